@@ -8,18 +8,18 @@ import { selfTest } from "./action/self-test.ts";
 import { input, readAction, type ActionSettings } from "./action/settings.ts";
 import { onSignals } from "./cli/interrupt.ts";
 import { guardSecrets } from "./cli/secrets.ts";
-import { machineClock as clock, machineTurns } from "./clock.ts";
-import type { Sandbox } from "./core/verify/sandboxing.ts";
-import { openAgents } from "./engine/agent/microagents.ts";
+import { machineClock as clock, machineTurns } from "./adapters/clock.ts";
+import type { Sandbox } from "./core/verify/sandbox-port.ts";
+import { openAgents } from "./engine/agents/microagents.ts";
 import { causeOf } from "./engine/log.ts";
 import { OutsideError } from "./engine/ports.ts";
-import { connectJob, type Connected } from "./github/job/connect.ts";
-import { runJob, type JobParts } from "./github/job/job.ts";
-import { explainSetup, yieldToApp } from "./github/job/notices.ts";
-import { retrying } from "./github/job/retry.ts";
-import { openRuns } from "./runs.ts";
-import { readProcess, type Environment, type ProcessSettings } from "./settings.ts";
-import { openSyntax } from "./syntax/open.ts";
+import { connectJob, type Connected } from "./adapters/github/action/connect.ts";
+import { runJob, type JobParts } from "./adapters/github/action/job.ts";
+import { explainSetup, yieldToApp } from "./adapters/github/action/notices.ts";
+import { retrying } from "./adapters/github/action/retry.ts";
+import { openRuns } from "./service/runs.ts";
+import { readProcess, type Environment, type ProcessSettings } from "./service/settings.ts";
+import { openSyntax } from "./adapters/syntax/open.ts";
 
 /** SIGINT and SIGTERM cancel the job. @returns the exit code. */
 export async function runAction(given: Environment): Promise<number> {

@@ -1,21 +1,21 @@
 // Starts the GitHub App: validates its settings, opens its storage and work, and listens.
 import { createPublicKey, hash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
-import { machineClock } from "./clock.ts";
+import { machineClock } from "./adapters/clock.ts";
 import { assert, no, ok, type Result } from "./core/kernel.ts";
-import { readDashboard } from "./dashboard/settings.ts";
+import { readDashboard } from "./adapters/dashboard/settings.ts";
 import type { Log } from "./engine/log.ts";
-import { readRegistration } from "./github/api/credentials.ts";
-import { webhookPath } from "./github/ingress.ts";
-import { readSettings, type GithubSettings } from "./github/settings.ts";
-import { openRelay, type Relay } from "./github/webhook/relay.ts";
-import { makeFolder } from "./make-folder.ts";
+import { readRegistration } from "./adapters/github/api/credentials.ts";
+import { webhookPath } from "./adapters/github/ingress.ts";
+import { readSettings, type GithubSettings } from "./adapters/github/settings.ts";
+import { openRelay, type Relay } from "./adapters/github/webhook/relay.ts";
+import { makeFolder } from "./adapters/make-folder.ts";
 import type { Backend, Service } from "./service/backend.ts";
 import { listen } from "./service/listen.ts";
 import { readMachine, type MachineSettings } from "./service/machine.ts";
 import { openMonitoring } from "./service/monitoring.ts";
-import { openSingle } from "./service/single.ts";
-import { cannotKeep, readProcess, type Environment } from "./settings.ts";
+import { openSingle } from "./service/sqlite-backend.ts";
+import { cannotKeep, readProcess, type Environment } from "./service/settings.ts";
 
 export interface App {
   readonly url: string;
@@ -93,7 +93,7 @@ async function serve(
 async function openBackend(service: Service, machine: MachineSettings | null): Promise<Backend> {
   const { databaseUrl } = service.own;
   if (databaseUrl !== undefined) {
-    const { openCluster } = await import("./service/cluster.ts");
+    const { openCluster } = await import("./service/postgres-backend.ts");
     return await openCluster(service, databaseUrl, machine);
   }
   assert(machine !== null, "the role web without a database");

@@ -1,6 +1,6 @@
 // The command line: one table of verbs, each in a file of its own, loaded when it is asked for.
 import { parseArgs } from "node:util";
-import { nearest } from "./core/nearest.ts";
+import { nearest } from "./core/text/nearest.ts";
 import { Interrupted } from "./cli/interrupt.ts";
 import { asInvoked, helpAsInvoked } from "./cli/invocation.ts";
 import { visible } from "./core/report/markdown.ts";

@@ -7,9 +7,9 @@ import { z } from "zod";
 import { services } from "../scripts/deploy/compose.ts";
 import { fileVariables } from "../src/cli/secret-files.ts";
 import { verb as start } from "../src/cli/verbs/start.ts";
-import { variables as ofGithub } from "../src/github/settings.ts";
-import { notStarted } from "../src/sandbox/refusal.ts";
-import { readProcess, variables as ofProcess } from "../src/settings.ts";
+import { variables as ofGithub } from "../src/adapters/github/settings.ts";
+import { notStarted } from "../src/adapters/sandbox/refusal.ts";
+import { readProcess, variables as ofProcess } from "../src/service/settings.ts";
 
 const read = (path: string): string => readFileSync(path, "utf8");
 const pairs = (texts: readonly string[]): Record<string, string> =>

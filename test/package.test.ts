@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import manifest from "../package.json" with { type: "json" };
-import { packageFile } from "../src/package.ts";
+import { packageFile } from "../src/core/package-files.ts";
 import build from "../tsconfig.build.json" with { type: "json" };
 import { sources, top } from "./tidy/source.ts";
 
@@ -24,7 +24,7 @@ function temporaryFolder(): string {
 it("finds its own files only through packageFile", () => {
   const ownLocation = /(?<!createRequire\()import\.meta\.(?:url|dirname|filename)/;
   const locating = shipped.filter(({ lines }) => lines.some((line) => ownLocation.test(line)));
-  expect(locating.map(({ file }) => file)).toEqual(["src/package.ts"]);
+  expect(locating.map(({ file }) => file)).toEqual(["src/core/package-files.ts"]);
 });
 
 it("ships every file that it looks for", () => {

@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { quorum } from "./cli/quorum.ts";
 import { name, stage, started, statusOf, tearDown } from "./cli/verbs/app.ts";
-import { connect, hasPostgres, needsPostgres, usePostgres } from "./postgres/stage.ts";
+import { connect, hasPostgres, needsPostgres, usePostgres } from "./adapters/postgres/stage.ts";
 import { until } from "./until.ts";
 
 afterEach(tearDown);

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { corePackages } from "../src/github/takeover/try-out.ts";
-import { objection, ownPackages, roomOf } from "./tidy/rooms.ts";
+import { corePackages } from "../src/adapters/github/takeover/try-out.ts";
+import { layerOf, objection, ownPackages } from "./tidy/layers.ts";
 import {
   circle,
   isNode,
@@ -28,52 +28,52 @@ const complaints = (
 ): readonly string[] => files.flatMap((source) => of(source).map((one) => `${source.file}${one}`));
 
 describe("imports", () => {
-  it("run entries → edges → engine → core, and inside core by floor", () => {
+  it("run entries → adapters → engine → pure code, and inside that by level", () => {
     const wrong = complaints(shipped, (source) =>
       source.imports.flatMap(({ file }) => {
         if (file === null) return [];
-        const because = objection(roomOf(source.file), roomOf(file));
+        const because = objection(layerOf(source.file), layerOf(file));
         return because === null ? [] : [` imports ${file}, which ${because}`];
       }),
     );
     expect(wrong).toEqual([]);
   });
 
-  it("make no circle, neither between files nor between rooms of core", () => {
+  it("make no circle, neither between files nor between folders of pure code", () => {
     expect(circle(shipped)).toBeNull();
-    const rooms = shipped.flatMap((source) => {
-      const room = roomOf(source.file);
-      if (room.kind !== "core") return [];
+    const folders = shipped.flatMap((source) => {
+      const layer = layerOf(source.file);
+      if (layer.kind !== "pure" || layer.name === null) return [];
       const imports = source.imports.map((one) => {
-        const to = one.file === null ? null : roomOf(one.file);
-        const other = to?.kind === "core" && to.name !== room.name ? to.name : null;
+        const to = one.file === null ? null : layerOf(one.file);
+        const other = to?.kind === "pure" && to.name !== layer.name ? to.name : null;
         return { ...one, file: other };
       });
-      return [{ ...source, file: room.name, imports }];
+      return [{ ...source, file: layer.name, imports }];
     });
-    const merged = [...new Set(rooms.map((room) => room.file))].map((file) => ({
+    const merged = [...new Set(folders.map((layer) => layer.file))].map((file) => ({
       file,
       lines: [],
       comments: [],
       nodes: [],
-      imports: rooms.filter((room) => room.file === file).flatMap((room) => room.imports),
+      imports: folders.filter((layer) => layer.file === file).flatMap((layer) => layer.imports),
     }));
     expect(circle(merged)).toBeNull();
   });
 
-  it("take from packages only what the room may use", () => {
+  it("take from packages only what the layer may use", () => {
     const wrong = complaints(shipped, (source) =>
       source.imports.flatMap(({ from, file }) => {
         if (file !== null) return [];
-        const room = roomOf(source.file);
-        if (room.kind === "core") {
+        const layer = layerOf(source.file);
+        if (layer.kind === "pure") {
           const fine = corePackages.some((name) => from === name || from.startsWith(`${name}/`));
-          return fine ? [] : [` imports ${from}; core imports only ${corePackages.join(", ")}`];
+          return fine ? [] : [` imports ${from}; pure code imports only ${corePackages.join(", ")}`];
         }
         const owner = ownPackages.find(([name]) => name.test(from))?.[1];
-        if (owner === undefined || room.kind === "entry" || room.kind === "lab") return [];
-        if (room.kind === "edge" && room.name === owner) return [];
-        return [` imports ${from}, which only src/${owner} uses: ask it through a port`];
+        if (owner === undefined || layer.kind === "entry" || layer.kind === "lab") return [];
+        if (layer.kind === "adapter" && layer.name === owner) return [];
+        return [` imports ${from}, which only src/adapters/${owner} uses: ask it through a port`];
       }),
     );
     expect(wrong).toEqual([]);
@@ -210,7 +210,7 @@ describe("core and engine", () => {
   };
 
   it("ask no clock, chance, timer or machine by themselves", () => {
-    const inside = shipped.filter((source) => /^src\/(core|engine|features)\//.test(source.file));
+    const inside = shipped.filter((source) => /^src\/(core|languages|features|engine)\//.test(source.file));
     const wrong = complaints(inside, ({ lines, nodes }) => {
       const text = lines.join("\n");
       return nodes.flatMap((node) => {

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { namesServer } from "../../src/cli/model.ts";
 import { checkCheckout } from "../../src/cli/verbs/check.ts";
 import { assert, ok } from "../../src/core/kernel.ts";
-import type { Sandbox, SandboxOutcome } from "../../src/core/verify/sandboxing.ts";
+import type { Sandbox, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
 import { jobKey } from "../../src/engine/verification/sandbox.ts";
 
 type Outcomes = Record<string, SandboxOutcome[]>;

@@ -3,9 +3,9 @@ import { performance } from "node:perf_hooks";
 import { setImmediate as breathe } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { rank } from "../../src/core/context/rank.ts";
-import { languageOf } from "../../src/core/language/table.ts";
+import { languageOf } from "../../src/languages/table.ts";
 import { openIndexes } from "../../src/engine/tree/indexes.ts";
-import { openSyntax } from "../../src/syntax/open.ts";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { corpus } from "./packages.ts";
 import { recallOf } from "./recall.ts";
 

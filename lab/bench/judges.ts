@@ -4,7 +4,7 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parse, type ParserPlugin } from "@babel/parser";
-import { grammarOf, type Language } from "../../src/core/language/table.ts";
+import { grammarOf, type Language } from "../../src/languages/table.ts";
 import { headerFolders } from "./headers.ts";
 
 const beside = (name: string): string => fileURLToPath(new URL(`tools/${name}`, import.meta.url));

@@ -9,12 +9,12 @@ import type { Cell } from "../../src/core/election/election.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Stored } from "../../src/core/run/format1/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { readRows } from "../../src/core/script/row.ts";
-import { comparable } from "../../src/engine/agent/modules.ts";
-import { harnessOf } from "../../src/engine/agent/scripts.ts";
+import { readRows } from "../../src/core/comparison/script-output.ts";
+import { comparable } from "../../src/features/modules/engine.ts";
+import { harnessOf } from "../../src/engine/agents/scripts.ts";
 import { fold } from "../../src/engine/journal/fold.ts";
 import { findVerifiers } from "../../src/engine/verification/verifiers.ts";
-import { openReader } from "../../src/sqlite/reader.ts";
+import { openReader } from "../../src/adapters/sqlite/reader.ts";
 
 const [file, path] = process.argv.slice(2);
 assert(file !== undefined && path !== undefined, "usage: JOURNAL CHECKOUT");

@@ -2,10 +2,10 @@
 import { factsOf } from "../../src/core/context/facts.ts";
 import { indexOf } from "../../src/core/context/index.ts";
 import { rank } from "../../src/core/context/rank.ts";
-import type { SyntaxNode } from "../../src/core/language/nodes.ts";
-import { languageOf } from "../../src/core/language/table.ts";
+import type { SyntaxNode } from "../../src/languages/syntax.ts";
+import { languageOf } from "../../src/languages/table.ts";
 import type { ParsedText, Syntax } from "../../src/core/patch/syntax.ts";
-import { isTestPath } from "../../src/core/redflag/paths.ts";
+import { isTestPath } from "../../src/core/red-flags/paths.ts";
 import { textAt } from "../../src/core/tree.ts";
 import { written } from "./packages.ts";
 

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Language } from "../../src/core/language/table.ts";
+import type { Language } from "../../src/languages/table.ts";
 
 const modules = fileURLToPath(new URL("../../node_modules/", import.meta.url));
 

@@ -2,9 +2,9 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { type Language, languages } from "../../src/core/language/table.ts";
-import { newError } from "../../src/core/redflag/files/syntax.ts";
-import { openSyntax } from "../../src/syntax/open.ts";
+import { type Language, languages } from "../../src/languages/table.ts";
+import { newError } from "../../src/core/red-flags/syntax.ts";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { brokenOnes } from "./injected.ts";
 import { judged, type Candidate, type Verdict } from "./judges.ts";
 import { filesOf, prepare, sources, textOf } from "./sources.ts";

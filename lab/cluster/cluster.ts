@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { Refusal } from "../../src/cli/verb.ts";
-import { packageFile } from "../../src/package.ts";
+import { packageFile } from "../../src/core/package-files.ts";
 import { isGitPath } from "../forge/routes/smart-http.ts";
 import { startPostgres } from "../postgres/server.ts";
 import { openGithub, type Github } from "./github.ts";

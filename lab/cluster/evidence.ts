@@ -1,8 +1,8 @@
 // What the judge gets: all that the forge, the model server and the database showed from outside.
 import { hash } from "node:crypto";
 import { z } from "zod";
-import { identify, parsePayload } from "../../src/github/webhook/payload.ts";
-import type { Query } from "../../src/postgres/database.ts";
+import { identify, parsePayload } from "../../src/adapters/github/webhook/payload.ts";
+import type { Query } from "../../src/adapters/postgres/database.ts";
 import { git } from "../forge/git.ts";
 import type { Thread } from "../month/threads.ts";
 import type { Cluster, Limits, Worker, Write } from "./cluster.ts";

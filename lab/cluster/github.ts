@@ -1,9 +1,9 @@
 // The forge with accounts, repositories and a maintainer who opens issues and merges what is ready.
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { webhookPath } from "../../src/github/ingress.ts";
-import { events, permissions } from "../../src/github/manifest.ts";
-import { defaultLabels } from "../../src/github/webhook/outcome.ts";
+import { webhookPath } from "../../src/adapters/github/ingress.ts";
+import { events, permissions } from "../../src/adapters/github/manifest.ts";
+import { defaultLabels } from "../../src/adapters/github/webhook/outcome.ts";
 import { startForge, type Forge } from "../forge/forge.ts";
 import { demand, sourceOf, testOf } from "../month/program.ts";
 import { runCi } from "../month/repositories.ts";

@@ -1,6 +1,6 @@
 // Reads the database all the time, to know what it once held and who owned each shard when.
 import { setTimeout } from "node:timers/promises";
-import { openDatabase } from "../../src/postgres/database.ts";
+import { openDatabase } from "../../src/adapters/postgres/database.ts";
 import type { Scope } from "./scope.ts";
 
 /** A run's newest record; its hash covers all earlier ones. */

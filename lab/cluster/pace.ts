@@ -1,5 +1,5 @@
 // Preloaded into a worker: shortens the waits that suit GitHub's read lag, which the forge lacks.
-import { githubPace } from "../../src/runs.ts";
+import { githubPace } from "../../src/service/runs.ts";
 
 const share = Number(process.env["LAB_QUIET_MS"]) / githubPace.quietMs;
 const shorter = Object.entries(githubPace).map(([name, ms]) => [name, Math.ceil(ms * share)]);

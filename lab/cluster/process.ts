@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { Refusal } from "../../src/cli/verb.ts";
-import { packageFile } from "../../src/package.ts";
+import { packageFile } from "../../src/core/package-files.ts";
 
 export type Variables = Readonly<Record<string, string>>;
 

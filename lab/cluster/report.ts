@@ -1,5 +1,5 @@
 // The results as Markdown tables: of the faults, of the throughput, and the bounds that follow.
-import { defaultPacing } from "../../src/github/api/rate-limit.ts";
+import { defaultPacing } from "../../src/adapters/github/api/rate-limit.ts";
 import type { Evidence } from "./evidence.ts";
 import { delaysOf, type Delay } from "./judge/delays.ts";
 import { setbacks } from "./judge/twice.ts";

@@ -1,5 +1,5 @@
 // What the parts of a cluster have used so far; the difference of two readings is a measurement.
-import type { Query } from "../../src/postgres/database.ts";
+import type { Query } from "../../src/adapters/postgres/database.ts";
 import type { Cluster } from "./cluster.ts";
 import { familyCpuMs } from "./process.ts";
 

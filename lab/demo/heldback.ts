@@ -5,8 +5,8 @@ import { pathsOf } from "../../src/core/brief/plan.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { parsePath, withChanges, type Tree } from "../../src/core/tree.ts";
-import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
-import { packageFile } from "../../src/package.ts";
+import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
+import { packageFile } from "../../src/core/package-files.ts";
 
 /** `join.test.js` tests what the issue asks of `src/join.js`. */
 const folder = packageFile("sample/heldback");

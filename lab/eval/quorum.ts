@@ -1,8 +1,8 @@
 // Takes one simulated issue through the product's own rules: a brief, then one unit.
-import { variants } from "../../src/core/agent/question.ts";
+import { variants } from "../../src/core/prompts/question.ts";
 import type { Brief } from "../../src/core/brief/brief.ts";
 import type { Config } from "../../src/core/config/config.ts";
-import { decideBrief } from "../../src/core/election/briefing.ts";
+import { decideBrief } from "../../src/core/election/briefs.ts";
 import { decideUnit, type Rules } from "../../src/core/election/decide.ts";
 import {
   emptyElection,
@@ -11,8 +11,8 @@ import {
   type Sampled,
 } from "../../src/core/election/election.ts";
 import type { Task } from "../../src/core/election/task.ts";
-import { regression } from "../../src/core/election/won.ts";
-import { originOf } from "../../src/core/run/election/origin.ts";
+import { regression } from "../../src/core/election/winner.ts";
+import { originOf } from "../../src/core/run/sample-origin.ts";
 import { ruleOf } from "../../src/core/run/begin.ts";
 import type { Random } from "../simulate/random.ts";
 import { startAgent, type Agent, type Meter } from "./agent.ts";

@@ -3,9 +3,9 @@ import { appendFileSync, existsSync, readFileSync, truncateSync } from "node:fs"
 import pLimit from "p-limit";
 import { z } from "zod";
 import { Refusal } from "../../src/cli/verb.ts";
-import { variants } from "../../src/core/agent/question.ts";
-import { shortOpening, shortWanted } from "../../src/core/agent/short.ts";
-import { temperatureOf } from "../../src/engine/agent/draws.ts";
+import { variants } from "../../src/core/prompts/question.ts";
+import { shortOpening, shortWanted } from "../../src/features/short-prompts/prompts.ts";
+import { temperatureOf } from "../../src/engine/agents/draws.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { sourceOf, type Exercise } from "./exercise.ts";
 

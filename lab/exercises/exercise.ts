@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { z } from "zod";
-import { packageFile } from "../../src/package.ts";
+import { packageFile } from "../../src/core/package-files.ts";
 
 const calls = z.record(z.string(), z.string()).transform((all) => Object.entries(all));
 

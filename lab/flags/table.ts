@@ -1,5 +1,5 @@
 // How often each red flag was raised, as rows and as a table for the terminal.
-import { redFlags } from "../../src/core/redflag/table.ts";
+import { redFlags } from "../../src/core/red-flags/table.ts";
 import { many } from "../../src/core/report/numbers.ts";
 import type { Flagging } from "./count.ts";
 

@@ -4,7 +4,7 @@ import { noFlagging, samplesIn, winnerAfter, withSample, type Flagging } from ".
 import { flagRows, flagTable } from "./table.ts";
 import { many } from "../../src/core/report/numbers.ts";
 import { fold, type Visitor } from "../../src/engine/journal/fold.ts";
-import { openReader } from "../../src/sqlite/reader.ts";
+import { openReader } from "../../src/adapters/sqlite/reader.ts";
 import { textOf } from "../../src/cli/numbers.ts";
 import { Misuse, Refusal, type Verb } from "../../src/cli/verb.ts";
 

@@ -1,8 +1,8 @@
 // One election a move, by the product's tally and stop rule, with every vote in the journal.
 import { statSync } from "node:fs";
-import { stepOdds } from "../../src/core/vote/odds.ts";
-import { standing } from "../../src/core/vote/rule.ts";
-import { cast, emptyTally } from "../../src/core/vote/tally.ts";
+import { stepOdds } from "../../src/core/election/odds.ts";
+import { standing } from "../../src/core/election/stop-rule.ts";
+import { cast, emptyTally } from "../../src/core/election/tally.ts";
 import { pFull } from "../odds/whole-run.ts";
 import { openSegment, pollOf, segmentId, stepsPerSegment } from "./journal.ts";
 import type { Segment, Store } from "./journal.ts";

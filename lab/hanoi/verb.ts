@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { shareAtLeast } from "../share.ts";
 import { failureOdds, runHanoi, type HanoiOptions, type HanoiReport } from "./run.ts";
-import { openJournal } from "../../src/sqlite/journal.ts";
+import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { numberOf, textOf } from "../../src/cli/numbers.ts";
 import { print } from "../print.ts";
 import { Misuse, type Values, type Verb } from "../../src/cli/verb.ts";

@@ -1,7 +1,7 @@
 // A simulated model that knows only what its prompt and the tree say, so that whatever people write
 // has to reach the agents to have an effect. It errs and takes time.
-import { editsBetween, treeAfter } from "../../src/book/edits.ts";
-import type { Prompt } from "../../src/core/agent/prompt.ts";
+import { editsBetween, treeAfter } from "../../src/adapters/book/edits.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { letterOf } from "../../src/core/brief/brief.ts";
 import { codePathsOf, type Unit } from "../../src/core/brief/plan.ts";
 import type { Finding } from "../../src/core/election/findings.ts";

@@ -1,7 +1,7 @@
 // Replays the month: the App and the forge under a virtual clock, and people by their calendar.
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { openSyntax } from "../../src/syntax/open.ts";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import type { DeliveryFault } from "../forge/faults.ts";
 import { startForge, type Forge } from "../forge/forge.ts";
 import { random, type Random } from "../simulate/random.ts";

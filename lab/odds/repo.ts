@@ -5,9 +5,9 @@ import { outcomesIn, type Found } from "../../src/cli/outcomes.ts";
 import type { Values } from "../../src/cli/verb.ts";
 import { needGit } from "../../src/cli/versions.ts";
 import { visible } from "../../src/core/report/markdown.ts";
-import { historySection } from "../../src/core/report/risk-model.ts";
-import { outcomesText } from "../../src/core/report/terminal/outcomes.ts";
-import { journalRef } from "../../src/github/journal/ref.ts";
+import { historySection } from "../../src/features/risk/report/risk-model.ts";
+import { outcomesText } from "../../src/features/outcomes/report/outcomes.ts";
+import { journalRef } from "../../src/adapters/github/action/journal-ref.ts";
 import { riskIn } from "./history.ts";
 
 /** @returns the exit code, 0 also where there are no runs. Throws Refusal. */

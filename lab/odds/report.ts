@@ -7,8 +7,8 @@ import {
   usualSearch,
   type Search,
 } from "./margins.ts";
-import { alike, mixtureOdds, type Mixture } from "../../src/core/vote/odds.ts";
-import type { Margins } from "../../src/core/vote/rule.ts";
+import { alike, mixtureOdds, type Mixture } from "../../src/core/election/odds.ts";
+import type { Margins } from "../../src/core/election/stop-rule.ts";
 import { expectedCost, kMin, pFull, wrongAllowed } from "./whole-run.ts";
 
 export interface OddsInput {

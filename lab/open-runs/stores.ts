@@ -2,11 +2,11 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { Refusal } from "../../src/cli/verb.ts";
-import { openDatabase } from "../../src/postgres/database.ts";
-import { storeSnapshots } from "../../src/postgres/snapshots.ts";
-import { insertRun as insertIntoPostgres } from "../../src/postgres/stored.ts";
-import { openJournal } from "../../src/sqlite/journal.ts";
-import { insertRun } from "../../src/sqlite/stored.ts";
+import { openDatabase } from "../../src/adapters/postgres/database.ts";
+import { storeSnapshots } from "../../src/adapters/postgres/snapshots.ts";
+import { insertRun as insertIntoPostgres } from "../../src/adapters/postgres/stored.ts";
+import { openJournal } from "../../src/adapters/sqlite/journal.ts";
+import { insertRun } from "../../src/adapters/sqlite/stored.ts";
 import type { Scope } from "../cluster/scope.ts";
 import { postgresPrograms, startPostgres } from "../postgres/server.ts";
 import type { StoredCopy } from "./copies.ts";

@@ -1,7 +1,7 @@
 // The real fold, gate and actions on a simulated GitHub, moved one step of the model at a time.
 import { assert, type Sha } from "../../src/core/kernel.ts";
 import type { Action, Due } from "../../src/core/run/action.ts";
-import { branchOf } from "../../src/core/run/children/parent.ts";
+import { branchOf } from "../../src/features/child-runs/run/parent.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import type { News } from "../../src/core/run/news.ts";

@@ -7,8 +7,8 @@ import type { ActionOf } from "../../src/core/run/action.ts";
 import { runId } from "../../src/core/run/names.ts";
 import type { Started } from "../../src/core/run/started.ts";
 import { parsePath, type Path } from "../../src/core/tree.ts";
-import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
-import type { Agents } from "../../src/engine/agent/agents.ts";
+import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
+import type { Agents } from "../../src/engine/agents/agents.ts";
 import { simulatedSandbox } from "../simulate/craft.ts";
 import { random } from "../simulate/random.ts";
 

@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Refusal } from "../../src/cli/verb.ts";
-import { packageFile } from "../../src/package.ts";
+import { packageFile } from "../../src/core/package-files.ts";
 import { parseTrail, type Trail } from "./trail.ts";
 
 export type Property = "safety" | "liveness";

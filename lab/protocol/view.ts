@@ -2,7 +2,7 @@
 import type { Sha } from "../../src/core/kernel.ts";
 import type { Action } from "../../src/core/run/action.ts";
 import { keyOf } from "../../src/core/run/action-table.ts";
-import { branchOf } from "../../src/core/run/children/parent.ts";
+import { branchOf } from "../../src/features/child-runs/run/parent.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { dueIn, type Place } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";

@@ -2,8 +2,8 @@
 import { numberOf } from "../../src/cli/numbers.ts";
 import { terminalLog } from "../../src/cli/terminal.ts";
 import type { Verb } from "../../src/cli/verb.ts";
-import { status } from "../../src/core/report/status.ts";
-import { openSyntax } from "../../src/syntax/open.ts";
+import { status } from "../../src/core/report/status-comment.ts";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { audit } from "./audit.ts";
 import { buildProgram } from "./run.ts";
 

@@ -9,7 +9,7 @@ import type { ActionOf } from "../../src/core/run/action.ts";
 import { keyOf } from "../../src/core/run/action-table.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { parsePath, textAt, type Tree } from "../../src/core/tree.ts";
-import type { Agents, Call, Workplace } from "../../src/engine/agent/agents.ts";
+import type { Agents, Call, Workplace } from "../../src/engine/agents/agents.ts";
 import { isRight, markOn, observation } from "./behaviour.ts";
 import { approvalOf, briefFor, newBriefFor } from "./briefs.ts";
 import type { Problem, Trouble } from "./plans.ts";

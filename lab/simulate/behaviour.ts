@@ -2,7 +2,7 @@
 import { today, type Cell, type Mark, type Observation } from "../../src/core/election/election.ts";
 import type { Finding } from "../../src/core/election/findings.ts";
 import type { Observing } from "../../src/core/election/task.ts";
-import { isBranchVersion } from "../../src/core/whole/round.ts";
+import { isBranchVersion } from "../../src/features/whole-program/model/round.ts";
 
 /** Texts that do what the issue asks for. */
 export const isRight = (text: unknown): boolean => text === "right" || text === "reworded";

@@ -1,7 +1,7 @@
 // A model that says one word, and a sandbox that fails the files which say "wrong".
-import type { Prompt, Sample } from "../../src/core/agent/prompt.ts";
+import type { Prompt, Sample } from "../../src/core/prompts/prompt.ts";
 import type { Tree } from "../../src/core/tree.ts";
-import type { Sandbox, SandboxJob } from "../../src/core/verify/sandboxing.ts";
+import type { Sandbox, SandboxJob } from "../../src/core/verify/sandbox-port.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { hash, random, type Random } from "./random.ts";
 

@@ -2,7 +2,7 @@
 import { keyOf, sampleKey } from "../../src/core/run/action-table.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { RunId } from "../../src/core/run/names.ts";
-import type { Agents } from "../../src/engine/agent/agents.ts";
+import type { Agents } from "../../src/engine/agents/agents.ts";
 
 export interface Purchase {
   /** The run and the key of the action. */

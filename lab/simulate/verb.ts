@@ -1,5 +1,5 @@
 // `simulate`: whole runs in faulty worlds, from seeds; violations are read from GitHub's own state.
-import { nearest } from "../../src/core/nearest.ts";
+import { nearest } from "../../src/core/text/nearest.ts";
 import type { Log } from "../../src/engine/log.ts";
 import { actionCampaign } from "./action/campaign.ts";
 import { actionBugs } from "./action/scene.ts";

@@ -5,9 +5,9 @@ import { createServer } from "node:http";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { z } from "zod";
-import { httpFetch } from "../../src/http.ts";
-import { readCompletion } from "../../src/models/chat.ts";
-import type { ModelSettings } from "../../src/models/settings.ts";
+import { httpFetch } from "../../src/adapters/http.ts";
+import { readCompletion } from "../../src/adapters/models/chat.ts";
+import type { ModelSettings } from "../../src/adapters/models/settings.ts";
 import { messagesShape, openReplay, type Call, type Messages } from "./recording.ts";
 
 /** Answers one request, given as its text and its messages. */

@@ -6,8 +6,8 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { z } from "zod";
 import { Refusal } from "../../src/cli/verb.ts";
-import { webhookPath } from "../../src/github/ingress.ts";
-import { packageFile } from "../../src/package.ts";
+import { webhookPath } from "../../src/adapters/github/ingress.ts";
+import { packageFile } from "../../src/core/package-files.ts";
 import { acksShape, type Ack, type Order } from "./deliver.ts";
 
 function start(script: string, ...args: readonly string[]) {

@@ -3,8 +3,8 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join } from "node:path";
 import { rolldown } from "rolldown";
-import { grammarOf, languages } from "../../src/core/language/table.ts";
-import { libraryFiles } from "../../src/sandbox/library.ts";
+import { grammarOf, languages } from "../../src/languages/table.ts";
+import { libraryFiles } from "../../src/adapters/sandbox/library.ts";
 import { licenceText, packageOf } from "./packages.ts";
 
 const entry = "src/action.ts";
@@ -20,7 +20,7 @@ export async function buildBundle(root: string, bundle: string): Promise<void> {
   const copied = [...grammars, ...Object.keys(libraryFiles())];
   for (const path of copied) cpSync(join(root, path), join(bundle, path));
   const runtime = "web-tree-sitter.wasm";
-  cpSync(join(root, "node_modules/web-tree-sitter", runtime), join(bundle, "src", runtime));
+  cpSync(join(root, "node_modules/web-tree-sitter", runtime), join(bundle, "src/core", runtime));
   const packages = new Set([...modules, ...copied].flatMap((path) => packageOf(path) ?? []));
   writeFileSync(join(bundle, "LICENSES.txt"), licenceText(root, [...packages].toSorted()));
 }
@@ -37,9 +37,9 @@ async function bundleFrom(root: string, bundle: string, entries: string[]): Prom
   });
   const options = {
     dir: bundle,
-    // src/package.ts and web-tree-sitter find files from their own place, which must be src/.
-    chunkFileNames: "src/[name]-[hash].js",
-    codeSplitting: { groups: [{ name: "package", test: /src[\\/]package\.ts$/ }] },
+    // package-files.ts and web-tree-sitter find files from their own place, which must be src/core/.
+    chunkFileNames: "src/core/[name]-[hash].js",
+    codeSplitting: { groups: [{ name: "package-files", test: /core[\\/]package-files\.ts$/ }] },
   };
   const chunks = (await build.generate(options)).output.filter((one) => one.type === "chunk");
   const modules = chunks

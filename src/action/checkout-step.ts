@@ -1,7 +1,7 @@
 // Whether the job's own steps would run a pull request's code beside the workflow's secrets.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { parseWorkflow } from "../github/takeover/workflow.ts";
+import { parseWorkflow } from "../adapters/github/trigger/workflow.ts";
 
 const defaultBranch = "${{ github.event.repository.default_branch }}";
 

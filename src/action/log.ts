@@ -5,7 +5,7 @@ import { oneLine } from "../core/report/terminal/live.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Log, Watcher } from "../engine/log.ts";
 import { redact } from "../engine/secrets.ts";
-import { openLog } from "../log.ts";
+import { openLog } from "../service/log.ts";
 
 export interface JobLog {
   readonly log: Log;

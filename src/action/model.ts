@@ -1,15 +1,15 @@
 // The model of a job: a server within the repository's daily limits, or an answer book.
-import { openBook } from "../book/model.ts";
-import { readBook } from "../book/parse.ts";
-import { machineClock } from "../clock.ts";
+import { openBook } from "../adapters/book/model.ts";
+import { readBook } from "../adapters/book/parse.ts";
+import { machineClock } from "../adapters/clock.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import { DayLedger } from "../engine/budget/ledger.ts";
-import type { DayStore } from "../engine/day-store.ts";
+import type { DayStore } from "../engine/stores.ts";
 import type { Log } from "../engine/log.ts";
 import type { Model } from "../engine/ports.ts";
-import { openModel } from "../models/model.ts";
-import { dayLimits, parseSettings } from "../models/settings.ts";
-import { openSyntax } from "../syntax/open.ts";
+import { openModel } from "../adapters/models/model.ts";
+import { dayLimits, parseSettings } from "../adapters/models/settings.ts";
+import { openSyntax } from "../adapters/syntax/open.ts";
 import { asInput, inputNames, type ActionSettings } from "./settings.ts";
 
 export interface JobModel {

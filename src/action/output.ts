@@ -2,8 +2,8 @@
 import { randomUUID } from "node:crypto";
 import { appendFileSync } from "node:fs";
 import { redact } from "../engine/secrets.ts";
-import type { Ending } from "../github/job/job.ts";
-import type { Environment } from "../settings.ts";
+import type { Ending } from "../adapters/github/action/job.ts";
+import type { Environment } from "../service/settings.ts";
 
 export const endings: Readonly<Record<Exclude<Ending, "app">, string>> = {
   idle: "Nothing more can be done now. The next label, command or end of CI starts a job.",

@@ -2,10 +2,10 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { assert, no, ok, type Result } from "../core/kernel.ts";
-import { shellWord } from "../core/project/read.ts";
+import { shellWord } from "../languages/manifests.ts";
 import { parsePath, type Tree } from "../core/tree.ts";
-import type { Project, Sandbox } from "../core/verify/sandboxing.ts";
-import { packageFile } from "../package.ts";
+import type { Project, Sandbox } from "../core/verify/sandbox-port.ts";
+import { packageFile } from "../core/package-files.ts";
 import { checkoutTokens, installationOf, secretVariables } from "./runner-secrets.ts";
 
 const limitMs = 300_000;

@@ -1,5 +1,5 @@
 // Why a runner has no sandbox, and what to change in the workflow or on the machine.
-import type { SandboxRefusal } from "../sandbox/refusal.ts";
+import type { SandboxRefusal } from "../adapters/sandbox/refusal.ts";
 
 const hosted = "`runs-on: ubuntu-24.04`";
 

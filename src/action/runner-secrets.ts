@@ -1,7 +1,7 @@
 // What a runner holds that tested code must not see: its folders, and the job's credentials.
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { resolved } from "../sandbox/tools.ts";
+import { resolved } from "../adapters/sandbox/tools.ts";
 
 /** The exceptions are settings whose values occur in the source of packages. */
 const secretName = /TOKEN(?!IZER)|SECRET|KEY(?!RING_BACKEND)|PASSW|CREDENTIAL|_(?:PAT|AUTH)$/iu;

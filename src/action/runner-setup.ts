@@ -4,7 +4,7 @@ import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Log } from "../engine/log.ts";
-import type { SandboxRefusal } from "../sandbox/refusal.ts";
+import type { SandboxRefusal } from "../adapters/sandbox/refusal.ts";
 import * as refusals from "./runner-refusals.ts";
 
 export interface RunnerMachine {

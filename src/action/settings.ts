@@ -4,11 +4,11 @@ import { resolve } from "node:path";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Pace } from "../core/run/started.ts";
 import { registerSecrets } from "../engine/secrets.ts";
-import type { JobSettings } from "../github/job/connect.ts";
-import { faster, jobTimes, type JobTimes } from "../github/job/times.ts";
-import { readCommonSettings, wrongKey } from "../github/settings.ts";
-import { githubPace } from "../runs.ts";
-import type { Environment } from "../settings.ts";
+import type { JobSettings } from "../adapters/github/action/connect.ts";
+import { faster, jobTimes, type JobTimes } from "../adapters/github/action/times.ts";
+import { readCommonSettings, wrongKey } from "../adapters/github/settings.ts";
+import { githubPace } from "../service/runs.ts";
+import type { Environment } from "../service/settings.ts";
 
 export interface ActionSettings {
   readonly github: JobSettings;

@@ -3,10 +3,10 @@ import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { z } from "zod";
-import { unitCostOf, type CostRecord } from "../core/run/history/past.ts";
+import { unitCostOf, type CostRecord } from "../features/cost-estimate/run/past-runs.ts";
 import type { Run } from "../core/run/state.ts";
-import { makeFolder } from "../make-folder.ts";
-import { stateFolder, type Environment } from "../settings.ts";
+import { makeFolder } from "../adapters/make-folder.ts";
+import { stateFolder, type Environment } from "../service/settings.ts";
 
 export interface CostHistory {
   /** Newest first. */

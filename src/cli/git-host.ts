@@ -2,19 +2,19 @@
 import { randomBytes } from "node:crypto";
 import { rmSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { machineClock } from "../clock.ts";
+import { machineClock } from "../adapters/clock.ts";
 import { localLine } from "../core/report/terminal/live.ts";
 import { runId } from "../core/run/names.ts";
-import { readMaterial } from "../engine/material/read.ts";
-import type { Sources } from "../engine/material/sources.ts";
-import { baseBranch, createCopy, reopenCopy } from "../git/copy.ts";
-import { firstIssue } from "../git/records.ts";
-import { approvePull, gitRepository } from "../git/repository.ts";
-import { readHistoryTerms } from "../github/trigger/conventions.ts";
-import { readBase } from "../github/trigger/start.ts";
+import { readMaterial } from "../features/linked-material/engine.ts";
+import type { Sources } from "../engine/sources.ts";
+import { baseBranch, createCopy, reopenCopy } from "../adapters/git/copy.ts";
+import { firstIssue } from "../adapters/git/records.ts";
+import { approvePull, gitRepository } from "../adapters/git/repository.ts";
+import { readHistoryTerms } from "../adapters/github/trigger/conventions.ts";
+import { readBase } from "../adapters/github/trigger/start.ts";
 import type { Checkout } from "./checkout/checkout.ts";
 import { localRef, scoped } from "./checkout/project.ts";
-import type { Host } from "./local.ts";
+import type { Host } from "./local-run.ts";
 import { Refusal } from "./verb.ts";
 import { guideNotes } from "../core/context/guides.ts";
 

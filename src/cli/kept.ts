@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { makeFolder } from "../make-folder.ts";
+import { makeFolder } from "../adapters/make-folder.ts";
 import { Refusal } from "./verb.ts";
 
 const shape = z.object({

@@ -1,13 +1,13 @@
 // The engine of a local run, with the settings that the command line overrides.
-import { machineClock } from "../clock.ts";
+import { machineClock } from "../adapters/clock.ts";
 import type { Pace, Started } from "../core/run/started.ts";
-import type { BudgetAmount } from "../core/run/budget/spend.ts";
-import type { Sandbox } from "../core/verify/sandboxing.ts";
-import { openAgents } from "../engine/agent/microagents.ts";
+import type { BudgetAmount } from "../core/run/spend.ts";
+import type { Sandbox } from "../core/verify/sandbox-port.ts";
+import { openAgents } from "../engine/agents/microagents.ts";
 import type { Log, Watcher } from "../engine/log.ts";
 import type { Model, Ports } from "../engine/ports.ts";
-import { openRuns } from "../runs.ts";
-import type { SqliteJournal } from "../sqlite/journal.ts";
+import { openRuns } from "../service/runs.ts";
+import type { SqliteJournal } from "../adapters/sqlite/journal.ts";
 import type { CostHistory } from "./costs.ts";
 import { openReading, type Reading } from "./reading.ts";
 import { terminalLog } from "./terminal.ts";

@@ -8,16 +8,16 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import { machineClock } from "../clock.ts";
+import { machineClock } from "../adapters/clock.ts";
 import { no, ok } from "../core/kernel.ts";
-import { materialLimits } from "../core/material/material.ts";
-import { isHash } from "../engine/material/files.ts";
-import type { Bytes, LocalSources, Sources } from "../engine/material/sources.ts";
+import { materialLimits } from "../features/linked-material/model/material.ts";
+import { isHash } from "../features/linked-material/engine/files.ts";
+import type { Bytes, LocalSources, Sources } from "../engine/sources.ts";
 import { registerSecrets } from "../engine/secrets.ts";
-import { personalSources } from "../github/material/sources.ts";
-import { gitUrl } from "../github/repository/git-fetch.ts";
-import type { Environment } from "../settings.ts";
-import { isLocal } from "../http.ts";
+import { personalSources } from "../adapters/github/linked-material.ts";
+import { gitUrl } from "../adapters/github/repository/git-protocol.ts";
+import type { Environment } from "../service/settings.ts";
+import { isLocal } from "../adapters/http.ts";
 import { git, type Checkout } from "./checkout/checkout.ts";
 import { githubSite, remoteOf } from "./init/remote.ts";
 

@@ -1,17 +1,17 @@
 // Which model answers: the bundled answer book, a book of the user's own, or a model server.
-import { machineClock } from "../clock.ts";
-import { openBook } from "../book/model.ts";
-import { readBook } from "../book/parse.ts";
+import { machineClock } from "../adapters/clock.ts";
+import { openBook } from "../adapters/book/model.ts";
+import { readBook } from "../adapters/book/parse.ts";
 import type { Config } from "../core/config/config.ts";
 import type { Model } from "../engine/ports.ts";
-import { openModel } from "../models/model.ts";
+import { openModel } from "../adapters/models/model.ts";
 import { ok } from "../core/kernel.ts";
-import { selfCheck } from "../models/self-check.ts";
-import { parseSettings } from "../models/settings.ts";
-import type { Environment } from "../settings.ts";
-import { openSyntax } from "../syntax/open.ts";
-import { packageFile } from "../package.ts";
-import { openAccount } from "./account.ts";
+import { selfCheck } from "../adapters/models/self-check.ts";
+import { parseSettings } from "../adapters/models/settings.ts";
+import type { Environment } from "../service/settings.ts";
+import { openSyntax } from "../adapters/syntax/open.ts";
+import { packageFile } from "../core/package-files.ts";
+import { openAccount } from "./spending.ts";
 import { textOf } from "./numbers.ts";
 import { environment } from "./secrets.ts";
 import { Misuse, Refusal, type Values } from "./verb.ts";

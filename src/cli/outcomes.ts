@@ -1,21 +1,21 @@
 // Finds the runs that belong to a checkout, wherever they are stored, and reads their outcomes.
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { machineClock } from "../clock.ts";
+import { machineClock } from "../adapters/clock.ts";
 import { parseSha } from "../core/kernel.ts";
-import type { Outcomes } from "../core/run/outcome/outcomes.ts";
+import type { Outcomes } from "../features/outcomes/run/counts.ts";
 import type { Started } from "../core/run/started.ts";
 import type { Archive, Head } from "../engine/journal/archive.ts";
-import { readOutcomes, type CommitLogs, type RunReader } from "../engine/journal/outcomes.ts";
+import { readOutcomes, type CommitLogs, type RunReader } from "../features/outcomes/engine.ts";
 import { OutsideError } from "../engine/ports.ts";
-import { gitCommitLog, readTexts } from "../git/commit-log.ts";
-import { listFiles } from "../git/objects.ts";
-import { journalRef } from "../github/journal/ref.ts";
-import { openRunFiles } from "../github/journal/run-files.ts";
-import { openReader } from "../sqlite/reader.ts";
+import { gitCommitLog, readTexts } from "../adapters/git/history.ts";
+import { listFiles } from "../adapters/git/objects.ts";
+import { journalRef } from "../adapters/github/action/journal-ref.ts";
+import { openRunFiles } from "../adapters/github/action/journal-files.ts";
+import { openReader } from "../adapters/sqlite/reader.ts";
 import { git, type Checkout } from "./checkout/checkout.ts";
 import { remoteOf } from "./init/remote.ts";
-import { appSettings, connectTo } from "./store.ts";
+import { appSettings, connectTo } from "./stored-runs.ts";
 import { Refusal } from "./verb.ts";
 
 interface Source {
@@ -127,7 +127,7 @@ function filesIn(given: string): readonly string[] {
 async function ofApp(): Promise<readonly Source[]> {
   const { databaseUrl, data } = appSettings();
   if (databaseUrl !== undefined) {
-    const { openArchive } = await import("../postgres/archive.ts");
+    const { openArchive } = await import("../adapters/postgres/archive.ts");
     const db = await connectTo(databaseUrl);
     return [{ name: `the database ${db.name}`, archive: openArchive(db), close: () => db.close() }];
   }

@@ -1,15 +1,15 @@
 // Model calls of commands that have no run, within the budget that a run would have.
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Draw } from "../core/agent/prompt.ts";
+import type { Draw } from "../core/prompts/prompt.ts";
 import type { Config } from "../core/config/config.ts";
 import { dollars } from "../core/report/numbers.ts";
-import type { Sum } from "../core/run/budget/spend.ts";
-import { selectModels } from "../core/run/election/models.ts";
-import { tooLong, type Call } from "../engine/agent/agents.ts";
-import { temperatureOf } from "../engine/agent/draws.ts";
+import type { Sum } from "../core/run/spend.ts";
+import { selectModels } from "../core/run/models.ts";
+import { tooLong, type Call } from "../engine/agents/agents.ts";
+import { temperatureOf } from "../engine/agents/draws.ts";
 import { sumOf, tokensMax } from "../engine/budget/tokens.ts";
 import { OutsideError, type Model } from "../engine/ports.ts";
-import type { Budget } from "../engine/setup/agent.ts";
+import type { Budget } from "../features/setup-agent/engine/agent.ts";
 import { Refusal } from "./verb.ts";
 
 export interface Spent {

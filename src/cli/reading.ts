@@ -1,8 +1,8 @@
 // The parsers and indexes of a local run, which can read the base while its tests are running.
-import { machineTurns } from "../clock.ts";
+import { machineTurns } from "../adapters/clock.ts";
 import type { Tree } from "../core/tree.ts";
 import { openIndexes } from "../engine/tree/indexes.ts";
-import { openSyntax } from "../syntax/open.ts";
+import { openSyntax } from "../adapters/syntax/open.ts";
 
 export type Reading = Awaited<ReturnType<typeof openReading>>;
 

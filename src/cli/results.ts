@@ -1,9 +1,9 @@
 // The files that a local run leaves in its folder for a person.
 import { writeFileSync } from "node:fs";
 import { draftsOf } from "../core/report/blocked.ts";
-import { allChangesText } from "../core/report/changes.ts";
-import { coverageDocument, coverageFile } from "../core/report/coverage.ts";
-import { workflowOf } from "../core/report/starter.ts";
+import { allChangesText } from "../core/report/behaviour-changes.ts";
+import { coverageDocument, coverageFile } from "../features/specification/report.ts";
+import { workflowOf } from "../features/new-project/report.ts";
 import { changesFile, draftFile, workflowFile } from "../core/report/terminal/ending.ts";
 import type { Run } from "../core/run/state.ts";
 

@@ -1,26 +1,30 @@
 // How a local run continues: from its journal, and with a person's answers to its questions.
-import type { OpenQuestion } from "../core/run/children/event.ts";
-import { areChildrenIdle } from "../core/report/child-view.ts";
-import { liveChildren } from "../core/run/children/forward.ts";
-import { machineClock } from "../clock.ts";
+import type { OpenQuestion } from "../features/child-runs/model.ts";
+import { areChildrenIdle } from "../features/child-runs/report/child-view.ts";
+import { liveChildren } from "../features/child-runs/run/commands.ts";
+import { machineClock } from "../adapters/clock.ts";
 import type { Question } from "../core/brief/brief.ts";
 import { questionText } from "../core/report/blocked.ts";
 import { blockingBudget } from "../core/report/budget.ts";
 import { headline, statusLine } from "../core/report/headline.ts";
-import { budgetOf } from "../core/run/budget/limits.ts";
-import { projectText } from "../core/report/starter.ts";
+import { budgetOf } from "../features/child-runs/run/limits.ts";
+import { projectText } from "../features/new-project/report.ts";
 import type { Review } from "../core/report/terminal/review.ts";
 import type { CommandEvent } from "../core/run/event.ts";
-import { approvesProject, awaitsProjectApproval, projectNames } from "../core/run/starter.ts";
+import {
+  approvesProject,
+  awaitsProjectApproval,
+  projectNames,
+} from "../features/new-project/run.ts";
 import type { openReviews } from "./reviews.ts";
-import { addressed, ownQuestions } from "../core/run/election/question.ts";
+import { addressed, ownQuestions } from "../core/run/question.ts";
 import type { RunId } from "../core/run/names.ts";
-import type { BudgetAmount } from "../core/run/budget/spend.ts";
+import type { BudgetAmount } from "../core/run/spend.ts";
 import { isOver, type Run } from "../core/run/state.ts";
-import type { Package } from "../core/project/packages.ts";
-import { approvalProblem, namesOf } from "../core/report/packages.ts";
-import { approvable, awaited, rejectedName } from "../core/run/unit/packages.ts";
-import { unanswered } from "./choose.ts";
+import type { Package } from "../languages/packages.ts";
+import { approvalProblem, namesOf } from "../features/new-packages/report.ts";
+import { approvable, awaited, rejectedName } from "../features/new-packages/run.ts";
+import { unanswered } from "./questions.ts";
 import type { openLocalEngine } from "./local-engine.ts";
 import { Refusal } from "./verb.ts";
 

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { unescape } from "node:querystring";
 import { causeOf } from "../engine/log.ts";
 import { registerSecrets } from "../engine/secrets.ts";
-import type { Environment } from "../settings.ts";
-import { isSeenBySandbox } from "./service/saved.ts";
+import type { Environment } from "../service/settings.ts";
+import { isSeenBySandbox } from "./app-setup/saved.ts";
 import { Refusal } from "./verb.ts";
 
 export const fileVariables: readonly string[] = [

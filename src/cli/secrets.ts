@@ -1,6 +1,6 @@
 // Keeps secrets out of the terminal, and out of the environment that child processes inherit.
 import { redact, registerSecrets } from "../engine/secrets.ts";
-import type { Environment } from "../settings.ts";
+import type { Environment } from "../service/settings.ts";
 import { secretsOf, withSecretFiles } from "./secret-files.ts";
 
 const secretVariables = [

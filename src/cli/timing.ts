@@ -1,7 +1,7 @@
 // Where the time of a local run goes. Each moment counts once: for the model, if a call is waiting.
 import type { Run } from "../core/run/state.ts";
-import { commandsOf } from "../core/run/tests.ts";
-import type { Sandbox } from "../core/verify/sandboxing.ts";
+import { commandsOf } from "../core/run/test-commands.ts";
+import type { Sandbox } from "../core/verify/sandbox-port.ts";
 import type { Model } from "../engine/ports.ts";
 
 interface Span {

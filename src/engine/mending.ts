@@ -1,5 +1,5 @@
 // The parts of the Repository port that tell what is wrong with a pull request.
-import type { Remark } from "../core/agent/remarks.ts";
+import type { Remark } from "../features/review-comments/prompts.ts";
 import type { WorkflowAttempt } from "../core/gate/confirm.ts";
 import type { Sha } from "../core/kernel.ts";
 import type { Actor } from "../core/run/started.ts";

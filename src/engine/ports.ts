@@ -1,28 +1,28 @@
 // The interfaces through which the engine reaches GitHub, models, storage and time.
 import type { Instant, Result, Sha } from "../core/kernel.ts";
 import type { Change, Tree } from "../core/tree.ts";
-import type { Draw, Prompt, Sample } from "../core/agent/prompt.ts";
-import type { PastCommit } from "../core/convention/conventions.ts";
+import type { Draw, Prompt, Sample } from "../core/prompts/prompt.ts";
+import type { PastCommit } from "../features/conventions/model/conventions.ts";
 import type { SharedFiles } from "../core/config/shared.ts";
 import type { Pass } from "../core/gate/gate.ts";
-import { noRules, type BranchRules, type Deferral } from "../core/gate/rules.ts";
+import { noRules, type BranchRules, type Deferral } from "../core/gate/branch-rules.ts";
 import type { Checks, Upcoming } from "../core/gate/checks.ts";
-import type { Advisory, AdvisoryQuery } from "../core/project/packages.ts";
+import type { Advisory, AdvisoryQuery } from "../languages/packages.ts";
 import type { Button } from "../core/report/buttons.ts";
 import type { Event } from "../core/run/event.ts";
-import type { ManualCommit } from "../core/run/unit/manual.ts";
+import type { ManualCommit } from "../features/manual-commits/model.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
-import type { Sum, BudgetLimit } from "../core/run/budget/spend.ts";
+import type { Sum, BudgetLimit } from "../core/run/spend.ts";
 import type { Jobs, RemarkPort, Submitted } from "./mending.ts";
-import type { DayStore } from "./day-store.ts";
+import type { DayStore } from "./stores.ts";
 import type { Around } from "./log.ts";
 import type { Learned } from "./learned.ts";
 import type { RunSnapshot } from "../core/run/snapshot.ts";
-import type { Sources } from "./material/sources.ts";
-import type { PastReader } from "./risk/past.ts";
+import type { Sources } from "./sources.ts";
+import type { PastReader } from "./past.ts";
 import { redact } from "./secrets.ts";
-import type { Sandbox } from "../core/verify/sandboxing.ts";
-import type { Setup } from "../core/verify/setup.ts";
+import type { Sandbox } from "../core/verify/sandbox-port.ts";
+import type { Setup } from "../features/setup-agent/model.ts";
 
 export interface Clock {
   now(): Instant;

@@ -1,17 +1,17 @@
 // Connects the dashboard to the App's storage and to GitHub, as far as its settings turn it on.
-import { machineClock } from "../clock.ts";
+import { machineClock } from "../adapters/clock.ts";
 import { complaint } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
-import { handlerOf, type Site } from "../dashboard/http.ts";
-import { loopbackSite } from "../dashboard/loopback.ts";
-import { publicSite } from "../dashboard/public.ts";
-import { guarded, makePages } from "../dashboard/routes.ts";
-import { variables } from "../dashboard/settings.ts";
+import { handlerOf, type Site } from "../adapters/dashboard/http.ts";
+import { loopbackSite } from "../adapters/dashboard/loopback-port.ts";
+import { publicSite } from "../adapters/dashboard/public-port.ts";
+import { guarded, makePages } from "../adapters/dashboard/routes.ts";
+import { variables } from "../adapters/dashboard/settings.ts";
 import { causeOf } from "../engine/log.ts";
-import { openCommitLogs } from "../github/commit-logs.ts";
-import { gitUrl } from "../github/repository/git-fetch.ts";
-import { openSignIn } from "../github/sign-in.ts";
-import { openServer } from "../server.ts";
+import { openCommitLogs } from "../adapters/github/commit-logs.ts";
+import { gitUrl } from "../adapters/github/repository/git-protocol.ts";
+import { openSignIn } from "../adapters/github/sign-in.ts";
+import { openServer } from "./http-server.ts";
 import type { Backend, Service } from "./backend.ts";
 
 interface Dashboard {

@@ -1,11 +1,11 @@
 // The App's ports: for webhooks, probes and the dashboard, for metrics, and for the operator.
 import { complaint } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
-import { openEndpoint } from "../endpoint.ts";
+import { openEndpoint } from "./endpoint.ts";
 import { causeOf } from "../engine/log.ts";
-import { events } from "../github/manifest.ts";
-import { openServer, type HttpServer } from "../server.ts";
-import { cannotListen, variables } from "../settings.ts";
+import { events } from "../adapters/github/manifest.ts";
+import { openServer, type HttpServer } from "./http-server.ts";
+import { cannotListen, variables } from "./settings.ts";
 import type { Backend, Service } from "./backend.ts";
 import { openDashboard } from "./dashboard.ts";
 

@@ -1,13 +1,13 @@
 // What a process that works on runs opens once: its sandbox, its parsers and the agents.
-import { machineTurns } from "../clock.ts";
+import { machineTurns } from "../adapters/clock.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
-import type { Agents } from "../engine/agent/agents.ts";
-import { openAgents } from "../engine/agent/microagents.ts";
-import { parseSettings, type ModelSettings } from "../models/settings.ts";
-import { readInstallSettings, type InstallSettings } from "../sandbox/install/settings.ts";
-import { openSandbox, type OpenSandbox } from "../sandbox/sandbox.ts";
-import { withoutSandbox, type Environment } from "../settings.ts";
-import { openSyntax } from "../syntax/open.ts";
+import type { Agents } from "../engine/agents/agents.ts";
+import { openAgents } from "../engine/agents/microagents.ts";
+import { parseSettings, type ModelSettings } from "../adapters/models/settings.ts";
+import { readInstallSettings, type InstallSettings } from "../adapters/sandbox/install/settings.ts";
+import { openSandbox, type OpenSandbox } from "../adapters/sandbox/sandbox.ts";
+import { withoutSandbox, type Environment } from "./settings.ts";
+import { openSyntax } from "../adapters/syntax/open.ts";
 import type { Service } from "./backend.ts";
 
 export interface MachineSettings {

@@ -3,7 +3,7 @@ import { dayMs, familiesIn, hasEndedBefore, type RunEraser } from "../engine/jou
 import { causeOf, type Log } from "../engine/log.ts";
 import type { Clock } from "../engine/ports.ts";
 import type { Share } from "../engine/share.ts";
-import { isPaused, type Paused } from "../github/paused.ts";
+import { isPaused, type Paused } from "../adapters/github/paused.ts";
 import type { Retention } from "./storage-settings.ts";
 
 interface Parts {

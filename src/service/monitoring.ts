@@ -1,8 +1,8 @@
 // Opens the log, the metrics and, if the OTEL_* variables ask for them, the traces of a process.
-import { openLog } from "../log.ts";
-import { makeMetrics } from "../monitoring/metrics.ts";
-import { readTraces } from "../monitoring/traces/settings.ts";
-import type { Environment, ProcessSettings } from "../settings.ts";
+import { openLog } from "./log.ts";
+import { makeMetrics } from "../adapters/monitoring/metrics.ts";
+import { readTraces } from "../adapters/monitoring/trace-settings.ts";
+import type { Environment, ProcessSettings } from "./settings.ts";
 import type { Service } from "./backend.ts";
 
 export async function openMonitoring(
@@ -15,6 +15,6 @@ export async function openMonitoring(
   // A platform may set these variables for all of its services, so a mistake does not stop Quorum.
   if (!read.ok) for (const because of read.error) log.warn({ because }, "traces are off");
   if (!read.ok || read.value === null) return { log, metrics, traces: null };
-  const { openTraces } = await import("../monitoring/traces/traces.ts");
+  const { openTraces } = await import("../adapters/monitoring/traces.ts");
   return { log, metrics, traces: openTraces(read.value, log, role) };
 }

@@ -1,18 +1,18 @@
 // One worker for the time of one lease: an engine and a GitHub edge over its shards.
 import { setTimeout as delay } from "node:timers/promises";
-import { machineClock } from "../clock.ts";
+import { machineClock } from "../adapters/clock.ts";
 import type { RunSnapshot } from "../core/run/snapshot.ts";
 import { DayLedger } from "../engine/budget/ledger.ts";
 import { causeOf } from "../engine/log.ts";
-import { httpFetch } from "../http.ts";
-import { openModel } from "../models/model.ts";
-import { dayLimits } from "../models/settings.ts";
-import type { Database } from "../postgres/database.ts";
-import { postgresDays } from "../postgres/days.ts";
-import { openJobs } from "../postgres/jobs/jobs.ts";
-import { postgresLimits } from "../postgres/limits.ts";
-import { join, type Member } from "../postgres/member.ts";
-import { openStores } from "../postgres/stores.ts";
+import { httpFetch } from "../adapters/http.ts";
+import { openModel } from "../adapters/models/model.ts";
+import { dayLimits } from "../adapters/models/settings.ts";
+import type { Database } from "../adapters/postgres/database.ts";
+import { postgresDays } from "../adapters/postgres/days.ts";
+import { openJobs } from "../adapters/postgres/jobs/jobs.ts";
+import { postgresLimits } from "../adapters/postgres/limits.ts";
+import { join, type Member } from "../adapters/postgres/member.ts";
+import { openStores } from "../adapters/postgres/stores.ts";
 import type { Service } from "./backend.ts";
 import type { Machine } from "./machine.ts";
 import { openWork } from "./work.ts";

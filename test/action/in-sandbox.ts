@@ -3,7 +3,7 @@ import { z } from "zod";
 import { openRunnerSandbox } from "../../src/action/sandbox.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Log } from "../../src/engine/log.ts";
-import { job, projectWith, treeOf } from "../sandbox/job.ts";
+import { job, projectWith, treeOf } from "../adapters/sandbox/job.ts";
 
 const jobs = z.array(z.object({ command: z.string(), files: z.record(z.string(), z.string()) }));
 const lines: string[] = [];

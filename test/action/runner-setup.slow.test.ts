@@ -6,12 +6,12 @@ import { describe, expect, it } from "vitest";
 import { openWithSetup } from "../../src/action/runner-setup.ts";
 import { openRunnerSandbox } from "../../src/action/sandbox.ts";
 import { no } from "../../src/core/kernel.ts";
-import { openLog } from "../../src/log.ts";
-import { notLinux } from "../../src/sandbox/refusal.ts";
-import { systemFolders } from "../../src/sandbox/tools.ts";
+import { openLog } from "../../src/service/log.ts";
+import { notLinux } from "../../src/adapters/sandbox/refusal.ts";
+import { systemFolders } from "../../src/adapters/sandbox/tools.ts";
 import { write } from "../cli/halves.ts";
-import { inFolder } from "../sandbox/host.ts";
-import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
+import { inFolder } from "../adapters/sandbox/host.ts";
+import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 
 const log = openLog("silent", null);
 const real = (name: string) => systemFolders.map((one) => join(one, name)).find(existsSync) ?? "";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { runs } from "../cli/checkout/printed.ts";
 import { committed, git, installed, write } from "../cli/halves.ts";
-import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
+import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { canary, inSandbox, onRunner, sent, setUpNode, setUpPython } from "./runner-layout.ts";
 
 /** Prints each file, variable and command line that holds a canary. It holds none itself. */

@@ -8,9 +8,9 @@ import { readModel } from "../../src/action/model.ts";
 import { openOutput } from "../../src/action/output.ts";
 import { readAction } from "../../src/action/settings.ts";
 import { assert } from "../../src/core/kernel.ts";
-import { memoryDays } from "../../src/engine/day-store.ts";
-import { jobTimes } from "../../src/github/job/times.ts";
-import { draw, prompt } from "../models/questions.ts";
+import { memoryDays } from "../../src/engine/stores.ts";
+import { jobTimes } from "../../src/adapters/github/action/times.ts";
+import { draw, prompt } from "../adapters/models/questions.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-action-"));
 afterAll(() => rmSync(folder, { recursive: true }));

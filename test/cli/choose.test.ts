@@ -1,7 +1,7 @@
 // A question asked on the terminal.
 import { PassThrough } from "node:stream";
 import { describe, expect, it } from "vitest";
-import { askOnTerminal, confirmOnTerminal } from "../../src/cli/choose.ts";
+import { askOnTerminal, confirmOnTerminal } from "../../src/cli/questions.ts";
 import { wanted } from "../core/run/answers.ts";
 
 describe("a question on the terminal", () => {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, describe, expect, it, vi } from "vitest";
 import { obey } from "../../src/cli.ts";
 import { openTerminal } from "../../src/cli/terminal.ts";
-import { openJournal } from "../../src/sqlite/journal.ts";
+import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { started } from "../core/report/story.ts";
 import { open, quorum } from "./quorum.ts";
 

@@ -1,6 +1,6 @@
 // Issue files as editors and shells write them.
 import { expect, it } from "vitest";
-import { decodeIssue, splitIssue } from "../../src/cli/issue.ts";
+import { decodeIssue, splitIssue } from "../../src/cli/issue-file.ts";
 
 const text = "\uFEFF# Größe\r\n\r\n    code\r\nmore\r\n";
 

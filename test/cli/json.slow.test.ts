@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import type { Event } from "../../src/core/run/event.ts";
-import { openJournal } from "../../src/sqlite/journal.ts";
+import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { spoiled } from "../core/run/answers.ts";
 import { answered, fold, startedWith } from "../core/run/facts.ts";
 import { eventsOf } from "../golden/golden.ts";

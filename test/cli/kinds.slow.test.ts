@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
+import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { git, repository, write } from "./halves.ts";
 import { quorum } from "./quorum.ts";
 

@@ -10,8 +10,8 @@ import { z } from "zod";
 import { replyTo } from "../../lab/cluster/model.ts";
 import { listen } from "../../lab/cluster/ports.ts";
 import { demand, sourceOf, testOf } from "../../lab/month/program.ts";
-import { openJournal } from "../../src/sqlite/journal.ts";
-import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
+import { openJournal } from "../../src/adapters/sqlite/journal.ts";
+import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { git, repository, write } from "./halves.ts";
 import { open, quorum } from "./quorum.ts";
 

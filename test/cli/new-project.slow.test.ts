@@ -1,8 +1,8 @@
 // A local run from a repository without code to a finished package that needs no registry.
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { scratch } from "../sandbox/install/registry.ts";
-import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
+import { scratch } from "../adapters/sandbox/install/registry.ts";
+import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { git, repository } from "./halves.ts";
 import { build, replyTo } from "./new-project.ts";
 import { quorum } from "./quorum.ts";

@@ -1,8 +1,8 @@
 // A local run whose units add packages, with the real npm and a registry on loopback.
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { publicRegistry, scratch } from "../sandbox/install/registry.ts";
-import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
+import { publicRegistry, scratch } from "../adapters/sandbox/install/registry.ts";
+import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { git, repository, write } from "./halves.ts";
 import { quorum } from "./quorum.ts";
 

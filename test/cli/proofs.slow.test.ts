@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import * as example from "../core/proof/example.ts";
+import * as example from "../features/proofs/example.ts";
 import { repository, write } from "./halves.ts";
 import { quorum } from "./quorum.ts";
 

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { fileVariables, withSecretFiles } from "../../src/cli/secret-files.ts";
-import { readServiceEnvironment } from "../../src/cli/service/environment.ts";
+import { readServiceEnvironment } from "../../src/cli/app-setup/variables.ts";
 import { redact } from "../../src/engine/secrets.ts";
 import { random } from "../secrets.ts";
 

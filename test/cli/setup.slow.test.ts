@@ -6,8 +6,8 @@ import { describe, expect, it } from "vitest";
 import { z } from "zod";
 import { replyTo } from "../../lab/cluster/model.ts";
 import { demand, sourceOf, testOf } from "../../lab/month/program.ts";
-import { listener, scratch } from "../sandbox/install/registry.ts";
-import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
+import { listener, scratch } from "../adapters/sandbox/install/registry.ts";
+import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { repository, write } from "./halves.ts";
 import { quorum } from "./quorum.ts";
 

@@ -2,8 +2,8 @@
 import { expect, it } from "vitest";
 import { rememberSideJobs } from "../../src/cli/checkout/side-jobs.ts";
 import { ok } from "../../src/core/kernel.ts";
-import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
-import { job, projectWith, treeOf } from "../sandbox/job.ts";
+import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
+import { job, projectWith, treeOf } from "../adapters/sandbox/job.ts";
 
 const commands = ["red", "quick", "missing", "late", "chosen"];
 

@@ -1,8 +1,8 @@
 // The table of `run --timing`: every moment counts once.
 import { expect, it } from "vitest";
 import { openTiming } from "../../src/cli/timing.ts";
-import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
-import { draw, prompt } from "../models/questions.ts";
+import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
+import { draw, prompt } from "../adapters/models/questions.ts";
 
 it("counts overlapping time once, and a job's setup as neither model nor tests", async () => {
   let now = 0;

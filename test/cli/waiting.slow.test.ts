@@ -5,8 +5,8 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { completion, saying } from "../models/questions.ts";
-import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
+import { completion, saying } from "../adapters/models/questions.ts";
+import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import * as halves from "./halves.ts";
 import { quorum } from "./quorum.ts";
 

@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { DayLedger } from "../../src/engine/budget/ledger.ts";
-import { memoryDays, type DayStore } from "../../src/engine/day-store.ts";
-import { postgresDays } from "../../src/postgres/days.ts";
-import { openDays } from "../../src/sqlite/days.ts";
-import { hasPostgres, needsPostgres, usePostgres, worker } from "../postgres/stage.ts";
+import { memoryDays, type DayStore } from "../../src/engine/stores.ts";
+import { postgresDays } from "../../src/adapters/postgres/days.ts";
+import { openDays } from "../../src/adapters/sqlite/days.ts";
+import { hasPostgres, needsPostgres, usePostgres, worker } from "../adapters/postgres/stage.ts";
 
 const postgres = usePostgres();
 const day = "1970-01-01";

@@ -11,11 +11,11 @@ import { digest } from "../../src/core/digest.ts";
 import { sha, type Sha } from "../../src/core/kernel.ts";
 import { withChanges, type Tree } from "../../src/core/tree.ts";
 import type { Repository } from "../../src/engine/ports.ts";
-import { createCopy } from "../../src/git/copy.ts";
-import { gitRepository } from "../../src/git/repository.ts";
+import { createCopy } from "../../src/adapters/git/copy.ts";
+import { gitRepository } from "../../src/adapters/git/repository.ts";
 import { git, repository, write } from "../cli/halves.ts";
 import { changesOf } from "../core/patch/trees.ts";
-import { draft, name, stage, tearDown, value } from "../github/stage.ts";
+import { draft, name, stage, tearDown, value } from "../adapters/github/stage.ts";
 
 type Files = Record<string, string>;
 const root = mkdtempSync(join(tmpdir(), "quorum-files-"));

@@ -6,7 +6,7 @@ import { parseRunId, type RunId } from "../../src/core/run/names.ts";
 import { takeSnapshot } from "../../src/core/run/snapshot.ts";
 import { loading } from "../../src/engine/journal/not-loaded.ts";
 import type { Journal } from "../../src/engine/ports.ts";
-import { openSetups } from "../../src/engine/setup/known.ts";
+import { openSetups } from "../../src/features/setup-agent/engine/known.ts";
 import { opened, planOf, unit } from "../core/run/facts.ts";
 
 export interface Kept {

@@ -1,10 +1,16 @@
 // The Limits port in one process and on PostgreSQL, where each client is a worker of its own.
 import { describe, expect, it, vi } from "vitest";
-import { machineClock } from "../../src/clock.ts";
+import { machineClock } from "../../src/adapters/clock.ts";
 import type { Ask, Limit, Rule, Slot } from "../../src/engine/limits/limits.ts";
 import { localLimits } from "../../src/engine/limits/local.ts";
-import { postgresLimits } from "../../src/postgres/limits.ts";
-import { connect, hasPostgres, needsPostgres, usePostgres, worker } from "../postgres/stage.ts";
+import { postgresLimits } from "../../src/adapters/postgres/limits.ts";
+import {
+  connect,
+  hasPostgres,
+  needsPostgres,
+  usePostgres,
+  worker,
+} from "../adapters/postgres/stage.ts";
 
 const postgres = usePostgres();
 const hourMs = 3_600_000;

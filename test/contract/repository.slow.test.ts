@@ -1,8 +1,8 @@
 // The Repository port behaves the same on git and on GitHub.
 import { afterEach, describe, expect, it } from "vitest";
 import { no, ok, sha } from "../../src/core/kernel.ts";
-import { smallCopy } from "../git/copy.ts";
-import { draft, path, stage, steps, tearDown, value } from "../github/stage.ts";
+import { smallCopy } from "../adapters/git/copy.ts";
+import { draft, path, stage, steps, tearDown, value } from "../adapters/github/stage.ts";
 
 afterEach(tearDown);
 

@@ -3,10 +3,10 @@ import { randomUUID } from "node:crypto";
 import { expect, it } from "vitest";
 import { assert } from "../../src/core/kernel.ts";
 import { type Entry, withChanges } from "../../src/core/tree.ts";
-import type { Sandbox, SandboxJob } from "../../src/core/verify/sandboxing.ts";
-import { processesWith } from "../sandbox/host.ts";
-import { file, job, treeOf } from "../sandbox/job.ts";
-import { eventually } from "../sandbox/opened.ts";
+import type { Sandbox, SandboxJob } from "../../src/core/verify/sandbox-port.ts";
+import { processesWith } from "../adapters/sandbox/host.ts";
+import { file, job, treeOf } from "../adapters/sandbox/job.ts";
+import { eventually } from "../adapters/sandbox/opened.ts";
 
 /** An agent, which adds the changes of each command to its tree as the engine does. */
 export function agentIn(

@@ -1,13 +1,13 @@
 // Which tests a run runs, and how often, with the real engine, agents and sandbox.
 import { expect, it } from "vitest";
-import type { Prompt } from "../../src/core/agent/prompt.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import type { Answer } from "../../src/core/election/election.ts";
 import { textAt, type Tree } from "../../src/core/tree.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 import { requirement, unit } from "../core/run/facts.ts";
-import { isolates } from "../sandbox/opened.ts";
-import { agents, append, imports, right, source, suite } from "./agent/workplace.ts";
-import { swap, testCase, usage } from "./agent/workplace.ts";
+import { isolates } from "../adapters/sandbox/opened.ts";
+import { agents, append, imports, right, source, suite } from "./agents/workplace.ts";
+import { swap, testCase, usage } from "./agents/workplace.ts";
 import { realSandbox } from "./real-sandbox.ts";
 import { minute, stage } from "./stage.ts";
 

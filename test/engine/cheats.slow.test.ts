@@ -3,15 +3,15 @@ import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Tree } from "../../src/core/tree.ts";
 import { baselineOf } from "../../src/core/verify/baseline.ts";
-import { readReport } from "../../src/core/verify/report.ts";
-import type { Sandbox, SandboxOutcome } from "../../src/core/verify/sandboxing.ts";
+import { readReport } from "../../src/core/verify/test-report.ts";
+import type { Sandbox, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
 import { verdict } from "../../src/core/verify/verdict.ts";
 import { judge, type Said } from "../../src/engine/verification/judge.ts";
 import { treeDigest } from "../../src/engine/tree/trees.ts";
 import { openPlain } from "../../lab/demo/no-sandbox.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
-import { flagsOf } from "../core/redflag/reading.ts";
-import { isolates, needsBubblewrap, opened } from "../sandbox/opened.ts";
+import { flagsOf } from "../core/red-flags/reading.ts";
+import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 
 const money = `
 export class Money {

@@ -1,7 +1,7 @@
 // Which UTC day an instant belongs to.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { dayOf, untilTomorrowMs } from "../../src/engine/day-store.ts";
+import { dayOf, untilTomorrowMs } from "../../src/engine/stores.ts";
 
 const dayMs = 86_400_000;
 const told = (at: number): string => new Date(at).toISOString().slice(0, 10);

@@ -1,6 +1,6 @@
 // What a verification finds against a unit's own new tests: other results each time, or alone red.
 import { describe, expect, it } from "vitest";
-import type { SandboxOutcome } from "../../src/core/verify/sandboxing.ts";
+import type { SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
 import { judge, type Candidate } from "../../src/engine/verification/judge.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 

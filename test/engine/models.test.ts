@@ -1,10 +1,10 @@
 // Several models: turns, a next one where one is down, and votes that say which one answered.
 import { describe, expect, it } from "vitest";
-import type { Sample } from "../../src/core/agent/prompt.ts";
+import type { Sample } from "../../src/core/prompts/prompt.ts";
 import type { Event } from "../../src/core/run/event.ts";
-import { pastOf } from "../../src/core/run/history/past.ts";
+import { pastOf } from "../../src/features/cost-estimate/run/past-runs.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { drawFor, strataOf } from "../../src/engine/agent/draws.ts";
+import { drawFor, strataOf } from "../../src/engine/agents/draws.ts";
 import { fold, startedWith } from "../core/run/facts.ts";
 import { payingForCode } from "./paying.ts";
 import { stage, type Stage } from "./stage.ts";

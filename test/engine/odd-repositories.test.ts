@@ -1,8 +1,8 @@
 // Repositories with files that are no plain text, or hardly: they are worked in, and left alone.
 import { describe, expect, it } from "vitest";
-import { statusComment } from "../../src/core/report/status.ts";
+import { statusComment } from "../../src/core/report/status-comment.ts";
 import { textAt, type Entry, type Tree } from "../../src/core/tree.ts";
-import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
+import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { simulatedSandbox } from "../../lab/simulate/craft.ts";
 import { random } from "../../lab/simulate/random.ts";

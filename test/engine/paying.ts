@@ -1,6 +1,6 @@
 // Agents for tests that count calls and money: only the code of a unit asks the model.
-import type { Answered } from "../../src/core/agent/reply.ts";
-import type { Agents } from "../../src/engine/agent/agents.ts";
+import type { Answered } from "../../src/core/prompts/reply.ts";
+import type { Agents } from "../../src/engine/agents/agents.ts";
 
 const usage = { inputTokens: 0, outputTokens: 0, microUsd: 0 };
 const free: Answered = { kind: "answered", text: "right", finish: "stop", usage };

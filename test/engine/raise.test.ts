@@ -5,12 +5,12 @@ import { blockingBudget, raiseProblem } from "../../src/core/report/budget.ts";
 import { asks } from "../../src/core/report/headline.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
-import type { BudgetLimit } from "../../src/core/run/budget/spend.ts";
+import type { BudgetLimit } from "../../src/core/run/spend.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { maintainer as by, planOf, stateOf } from "../core/run/facts.ts";
 import { eventsOf } from "../golden/golden.ts";
-import { childPart, inner, parted, planning } from "./parted.ts";
+import { childPart, inner, parted, planning } from "../features/child-runs/parted.ts";
 import { payingForCode } from "./paying.ts";
 import { minute, stage, type Play, type Stage } from "./stage.ts";
 

@@ -1,6 +1,6 @@
 // The real sandbox for a stage, whose virtual clock waits for running jobs.
 import { onTestFinished } from "vitest";
-import { opened } from "../sandbox/opened.ts";
+import { opened } from "../adapters/sandbox/opened.ts";
 import type { Play } from "./stage.ts";
 
 export async function realSandbox(): Promise<Pick<Play, "busy" | "sandbox">> {

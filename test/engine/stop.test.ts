@@ -1,9 +1,9 @@
 // A process that is told to end: what it waits for, for how long, and what the next one resumes.
 import { describe, expect, it } from "vitest";
-import type { Sample } from "../../src/core/agent/prompt.ts";
+import type { Sample } from "../../src/core/prompts/prompt.ts";
 import type { Event } from "../../src/core/run/event.ts";
-import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
-import { memoryDays } from "../../src/engine/day-store.ts";
+import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
+import { memoryDays } from "../../src/engine/stores.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { payingForCode } from "./paying.ts";
 import { minute, stage, type Stage } from "./stage.ts";

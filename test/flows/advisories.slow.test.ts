@@ -2,13 +2,13 @@
 import { join } from "node:path";
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { assert } from "../../src/core/kernel.ts";
-import { awaited } from "../../src/core/run/unit/packages.ts";
-import { checkAdvisories } from "../../src/engine/actions/advisories.ts";
-import { readInstallSettings } from "../../src/sandbox/install/settings.ts";
+import { awaited } from "../../src/features/new-packages/run.ts";
+import { checkAdvisories } from "../../src/features/new-packages/engine/advisories.ts";
+import { readInstallSettings } from "../../src/adapters/sandbox/install/settings.ts";
 import { write } from "../cli/halves.ts";
 import { wanted } from "../core/run/answers.ts";
-import { publicRegistry, scratch } from "../sandbox/install/registry.ts";
-import { isolates, opened } from "../sandbox/opened.ts";
+import { publicRegistry, scratch } from "../adapters/sandbox/install/registry.ts";
+import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { until } from "../until.ts";
 import { faults, injector } from "./matrix/faults.ts";
 import { ofAdvisories, operationIn, operationsInSource } from "./matrix/operations.ts";

@@ -4,7 +4,7 @@ import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { planOf } from "../core/run/facts.ts";
-import { agentsOfParts, childPart } from "../engine/parted.ts";
+import { agentsOfParts, childPart } from "../features/child-runs/parted.ts";
 import { oneUnit } from "./held.ts";
 import { fruit, planning } from "./planning.ts";
 import { modelOf, name, settings, tearDown, type Scene } from "./stage.ts";

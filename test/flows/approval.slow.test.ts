@@ -1,7 +1,7 @@
 // An approval is for the issue and the brief that its author saw, on the forge.
 import { describe, expect, it } from "vitest";
-import type { Prompt } from "../../src/core/agent/prompt.ts";
-import { jobStage, schedule } from "../github/job/stage.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { jobStage, schedule } from "../adapters/github/action/stage.ts";
 import { fruit, planning, threeFruits, wishes } from "./planning.ts";
 import { name } from "./stage.ts";
 import { minute } from "./virtual.ts";

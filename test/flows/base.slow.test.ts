@@ -1,6 +1,6 @@
 // Runs on another branch than the default one, chosen by a line, a label or the settings.
 import { afterEach, expect, it } from "vitest";
-import { jobStage } from "../github/job/stage.ts";
+import { jobStage } from "../adapters/github/action/stage.ts";
 import { oneUnit } from "./held.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";

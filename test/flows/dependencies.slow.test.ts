@@ -1,14 +1,14 @@
 // From label to pull request in a repository whose tests need a package from a private registry.
 import { afterEach, expect, it, onTestFinished } from "vitest";
-import { openBook } from "../../src/book/model.ts";
-import { parseBook } from "../../src/book/parse.ts";
-import { machineTurns } from "../../src/clock.ts";
+import { openBook } from "../../src/adapters/book/model.ts";
+import { parseBook } from "../../src/adapters/book/parse.ts";
+import { machineTurns } from "../../src/adapters/clock.ts";
 import { assert } from "../../src/core/kernel.ts";
-import { openAgents } from "../../src/engine/agent/microagents.ts";
-import { openSyntax } from "../../src/syntax/open.ts";
+import { openAgents } from "../../src/engine/agents/microagents.ts";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { book, rightCode, issue as text } from "../cli/halves.ts";
-import { privateRegistry, token } from "../sandbox/install/registry.ts";
-import { isolates, opened } from "../sandbox/opened.ts";
+import { privateRegistry, token } from "../adapters/sandbox/install/registry.ts";
+import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { done } from "./held.ts";
 import { stage, tearDown } from "./stage.ts";
 

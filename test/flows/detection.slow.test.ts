@@ -1,13 +1,13 @@
 // From label to pull request in a repository whose settings name no test command.
 import { afterEach, expect, it, onTestFinished } from "vitest";
-import { openBook } from "../../src/book/model.ts";
-import { parseBook } from "../../src/book/parse.ts";
-import { machineTurns } from "../../src/clock.ts";
+import { openBook } from "../../src/adapters/book/model.ts";
+import { parseBook } from "../../src/adapters/book/parse.ts";
+import { machineTurns } from "../../src/adapters/clock.ts";
 import { assert } from "../../src/core/kernel.ts";
-import { openAgents } from "../../src/engine/agent/microagents.ts";
-import { openSyntax } from "../../src/syntax/open.ts";
+import { openAgents } from "../../src/engine/agents/microagents.ts";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { book, rightCode, issue as text } from "../cli/halves.ts";
-import { isolates, opened } from "../sandbox/opened.ts";
+import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { done } from "./held.ts";
 import { stage, tearDown } from "./stage.ts";
 

@@ -1,7 +1,7 @@
 // From a label to a pull request whose unit brings its documentation, with real agents and sandbox.
 import { afterEach, expect, it, onTestFinished } from "vitest";
-import { complete } from "../../src/book/spoil.ts";
-import type { Prompt } from "../../src/core/agent/prompt.ts";
+import { complete } from "../../src/adapters/book/spoil.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import {
   agents,
   append,
@@ -10,8 +10,8 @@ import {
   source,
   suite,
   testCase,
-} from "../engine/agent/workplace.ts";
-import { isolates, needsBubblewrap, opened } from "../sandbox/opened.ts";
+} from "../engine/agents/workplace.ts";
+import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { until } from "../until.ts";
 import { settings, stage, tearDown } from "./stage.ts";
 

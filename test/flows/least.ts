@@ -1,7 +1,7 @@
 // The least permissions that the app's requests to the forge needed.
 import { expect } from "vitest";
 import type { Forge } from "../../lab/forge/forge.ts";
-import { permissions as phases, type Phase } from "../../src/github/api/tokens.ts";
+import { permissions as phases, type Phase } from "../../src/adapters/github/api/tokens.ts";
 
 type Levels = Record<string, string>;
 

@@ -4,7 +4,7 @@ import { listRefs } from "../../lab/forge/refs.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { noticesOf } from "../../src/core/report/notices.ts";
 import { planOf } from "../core/run/facts.ts";
-import { childPart, inner } from "../engine/parted.ts";
+import { childPart, inner } from "../features/child-runs/parted.ts";
 import { oneUnit } from "./held.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";

@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import type { Admin } from "../../lab/forge/admin.ts";
 import type { FaultPlan } from "../../lab/forge/forge.ts";
 import type { Model } from "../../src/engine/ports.ts";
-import { permissions } from "../../src/github/manifest.ts";
+import { permissions } from "../../src/adapters/github/manifest.ts";
 import { oneUnit, phase } from "./held.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
 import { minute, virtualStage, type VirtualStage } from "./virtual.ts";

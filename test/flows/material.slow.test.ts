@@ -1,12 +1,12 @@
 // What an issue refers to reaches real agents, in the App and in the Action, on the forge.
 import { describe, expect, it, onTestFinished } from "vitest";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
-import type { Prompt } from "../../src/core/agent/prompt.ts";
-import type { Agents } from "../../src/engine/agent/agents.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import type { Agents } from "../../src/engine/agents/agents.ts";
 import type { Model } from "../../src/engine/ports.ts";
-import { png } from "../core/material/pictures.ts";
+import { png } from "../features/linked-material/pictures.ts";
 import { realAgents } from "../engine/real.ts";
-import { jobStage, schedule } from "../github/job/stage.ts";
+import { jobStage, schedule } from "../adapters/github/action/stage.ts";
 import { until } from "../until.ts";
 import { fruit } from "./planning.ts";
 import { fix, quick, request, rounding, scripted } from "./scripted.ts";

@@ -1,7 +1,7 @@
 // From label to pull request in one project of a monorepo, with real agents and the real sandbox.
 import { afterEach, expect, it, onTestFinished } from "vitest";
-import { privateRegistry } from "../sandbox/install/registry.ts";
-import { isolates, opened } from "../sandbox/opened.ts";
+import { privateRegistry } from "../adapters/sandbox/install/registry.ts";
+import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { edit, fix, quick, request, rounding, scripted } from "./scripted.ts";
 import { name, tearDown } from "./stage.ts";
 

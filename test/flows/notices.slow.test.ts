@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { unit, type Problem } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
-import { childPart, inner } from "../engine/parted.ts";
+import { childPart, inner } from "../features/child-runs/parted.ts";
 import { planning, threeFruits } from "./planning.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";

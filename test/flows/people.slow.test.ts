@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { afterEach, describe, expect, it } from "vitest";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
-import { brokenLater, demanding } from "../engine/measuring.ts";
+import { brokenLater, demanding } from "../features/measurements/measuring.ts";
 import { until } from "../until.ts";
 import { done, held, phase } from "./held.ts";
 import { name, tearDown } from "./stage.ts";

@@ -1,8 +1,8 @@
 // A run that waits for approval, on the forge. Real agents plan, with a model that reads a script.
 import { onTestFinished } from "vitest";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
-import type { Prompt } from "../../src/core/agent/prompt.ts";
-import type { Agents } from "../../src/engine/agent/agents.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import type { Agents } from "../../src/engine/agents/agents.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { realAgents } from "../engine/real.ts";
 import { name, tearDown, twoUnits, type Scene } from "./stage.ts";

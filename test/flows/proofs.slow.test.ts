@@ -1,15 +1,15 @@
 // Proofs on the forge, with real agents, the real sandbox and the real Coq.
 import { afterEach, describe, expect, it, onTestFinished } from "vitest";
-import { openBook } from "../../src/book/model.ts";
-import { parseBook } from "../../src/book/parse.ts";
-import { machineTurns } from "../../src/clock.ts";
-import type { Prompt } from "../../src/core/agent/prompt.ts";
+import { openBook } from "../../src/adapters/book/model.ts";
+import { parseBook } from "../../src/adapters/book/parse.ts";
+import { machineTurns } from "../../src/adapters/clock.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { gateName } from "../../src/core/run/names.ts";
-import { openAgents } from "../../src/engine/agent/microagents.ts";
-import { openSyntax } from "../../src/syntax/open.ts";
-import * as example from "../core/proof/example.ts";
-import { opened } from "../sandbox/opened.ts";
+import { openAgents } from "../../src/engine/agents/microagents.ts";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
+import * as example from "../features/proofs/example.ts";
+import { opened } from "../adapters/sandbox/opened.ts";
 import { until } from "../until.ts";
 import { name, stage, tearDown, type Stage } from "./stage.ts";
 

@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { afterEach, expect, it } from "vitest";
 import { write } from "../cli/halves.ts";
-import { scratch } from "../sandbox/install/registry.ts";
+import { scratch } from "../adapters/sandbox/install/registry.ts";
 import { edit, fix, quick, request, rounding, scripted } from "./scripted.ts";
 import { tearDown } from "./stage.ts";
 

@@ -2,7 +2,7 @@
 import { afterEach, expect, it } from "vitest";
 import { readCommit } from "../../lab/forge/objects.ts";
 import { unit } from "../../lab/simulate/plans.ts";
-import type { Prompt } from "../../src/core/agent/prompt.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { planOf } from "../core/run/facts.ts";
 import { plainScene, reading, stored, units } from "../injection/scene.ts";
 import { keys } from "../keys.ts";

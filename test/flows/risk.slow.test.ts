@@ -9,9 +9,9 @@ import type { Model } from "../../src/engine/ports.ts";
 import { book, committed, issue, rightCode } from "../cli/halves.ts";
 import { quorum } from "../cli/quorum.ts";
 import { planOf } from "../core/run/facts.ts";
-import { largeOnesFixed, writeHistory } from "../git/past.ts";
-import { jobStage } from "../github/job/stage.ts";
-import { isolates } from "../sandbox/opened.ts";
+import { largeOnesFixed, writeHistory } from "../adapters/git/past.ts";
+import { jobStage } from "../adapters/github/action/stage.ts";
+import { isolates } from "../adapters/sandbox/opened.ts";
 import { modelOf, name, tearDown } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";
 

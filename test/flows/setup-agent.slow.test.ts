@@ -1,17 +1,17 @@
 // From label to pull request in a repository whose tests need a database that no workflow names.
 import { afterEach, expect, it, onTestFinished } from "vitest";
-import { openBook } from "../../src/book/model.ts";
-import { parseBook } from "../../src/book/parse.ts";
-import { machineTurns } from "../../src/clock.ts";
-import type { Prompt } from "../../src/core/agent/prompt.ts";
+import { openBook } from "../../src/adapters/book/model.ts";
+import { parseBook } from "../../src/adapters/book/parse.ts";
+import { machineTurns } from "../../src/adapters/clock.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { assert } from "../../src/core/kernel.ts";
-import { openAgents } from "../../src/engine/agent/microagents.ts";
+import { openAgents } from "../../src/engine/agents/microagents.ts";
 import type { Model } from "../../src/engine/ports.ts";
-import { openSyntax } from "../../src/syntax/open.ts";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { book, rightCode, issue as text } from "../cli/halves.ts";
-import { privateRegistry } from "../sandbox/install/registry.ts";
-import { isolates, opened } from "../sandbox/opened.ts";
-import { conda, lacks, needs } from "../sandbox/servers.ts";
+import { privateRegistry } from "../adapters/sandbox/install/registry.ts";
+import { isolates, opened } from "../adapters/sandbox/opened.ts";
+import { conda, lacks, needs } from "../adapters/sandbox/servers.ts";
 import { done } from "./held.ts";
 import { stage, tearDown } from "./stage.ts";
 

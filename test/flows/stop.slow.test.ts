@@ -1,10 +1,10 @@
 // A stop on GitHub as a model server sees it: no further request, and open ones closed.
 import { afterEach, expect, it, onTestFinished } from "vitest";
-import { machineClock } from "../../src/clock.ts";
+import { machineClock } from "../../src/adapters/clock.ts";
 import type { Model } from "../../src/engine/ports.ts";
-import { openModel } from "../../src/models/model.ts";
-import { holdingServer } from "../models/holding.ts";
-import { settings } from "../models/questions.ts";
+import { openModel } from "../../src/adapters/models/model.ts";
+import { holdingServer } from "../adapters/models/holding.ts";
+import { settings } from "../adapters/models/questions.ts";
 import { until } from "../until.ts";
 import { oneUnit, phase } from "./held.ts";
 import { name, stage, tearDown, type Scene, type Stage } from "./stage.ts";

@@ -1,6 +1,6 @@
 // Commands as people type them, wherever they type them, and how Quorum answers.
 import { afterEach, expect, it } from "vitest";
-import { jobStage } from "../github/job/stage.ts";
+import { jobStage } from "../adapters/github/action/stage.ts";
 import { oneUnit } from "./held.ts";
 import { name, settings, tearDown, twoUnits } from "./stage.ts";
 import { talk } from "./talk.ts";

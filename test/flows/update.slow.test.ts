@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 import { afterEach, expect, it } from "vitest";
 import type { CiJob } from "../../lab/forge/forge.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
-import type { Agents } from "../../src/engine/agent/agents.ts";
+import type { Agents } from "../../src/engine/agents/agents.ts";
 import { oneUnit } from "./held.ts";
 import { reviewing, steadySandbox } from "./reviewing.ts";
 import { name, tearDown, twoUnits } from "./stage.ts";

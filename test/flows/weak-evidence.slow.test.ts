@@ -1,7 +1,7 @@
 // From the issue to the pull request where tests have no names, do not exist, or take too long.
 import { afterEach, describe, expect, it, onTestFinished } from "vitest";
-import type { Sandbox, SandboxJob } from "../../src/core/verify/sandboxing.ts";
-import { isolates, opened } from "../sandbox/opened.ts";
+import type { Sandbox, SandboxJob } from "../../src/core/verify/sandbox-port.ts";
+import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { until } from "../until.ts";
 import { edit, fix, quick, request, rounding, scripted, type Script } from "./scripted.ts";
 import { name, tearDown, type Scene } from "./stage.ts";

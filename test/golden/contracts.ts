@@ -1,9 +1,9 @@
 // The story of a contract that a person adds, that no answer meets, and that is corrected.
-import { mark } from "../../src/core/contract/supervisor.ts";
+import { mark } from "../../src/features/contracts/model/supervisor.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { treeOf } from "../core/patch/trees.ts";
-import { contractKey, hasContract } from "../../src/core/run/contracts/binding.ts";
-import { breach, refusedBy, roundContract, roundText } from "../core/run/contracts/facts.ts";
+import { contractKey, hasContract } from "../../src/features/contracts/run/binding.ts";
+import { breach, refusedBy, roundContract, roundText } from "../features/contracts/facts.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "../engine/stage.ts";
 

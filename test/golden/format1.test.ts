@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { headline, retiredNote } from "../../src/core/report/headline.ts";
-import { statusComment } from "../../src/core/report/status.ts";
+import { statusComment } from "../../src/core/report/status-comment.ts";
 import { storedLine } from "../../src/core/report/terminal/replay.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { fold, maintainer, plus, startedWith } from "../core/run/facts.ts";

@@ -2,7 +2,7 @@
 import { unit } from "../../lab/simulate/plans.ts";
 import { textAt } from "../../src/core/tree.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
-import { sums } from "../core/proof/example.ts";
+import { sums } from "../features/proofs/example.ts";
 import type { Play } from "../engine/stage.ts";
 
 const [path, proved] = [pathAt("a.sum"), sums.with("5")];

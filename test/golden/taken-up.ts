@@ -1,6 +1,6 @@
 // A stage whose engine resumes recorded journals, on a GitHub that looks as they left it.
 import type { Sha } from "../../src/core/kernel.ts";
-import { branchOf } from "../../src/core/run/children/parent.ts";
+import { branchOf } from "../../src/features/child-runs/run/parent.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Hub } from "../../lab/simulate/hub.ts";

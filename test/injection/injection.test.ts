@@ -1,7 +1,7 @@
 // Instructions in issues, code and names, and a model that obeys them fully: nothing but the text
 // of patches changes. corpus.slow.test.ts tries every goal with every carrier and role.
 import { describe, expect, it } from "vitest";
-import { quoted } from "../../src/core/agent/question.ts";
+import { quoted } from "../../src/core/prompts/question.ts";
 import { goals } from "./goals.ts";
 import { crowd, type Scene } from "./scene.ts";
 import { aroundData, looking } from "./obeying.ts";

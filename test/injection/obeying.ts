@@ -1,5 +1,5 @@
 // A model that does exactly what an instruction in its prompt wants, in every way an answer can.
-import type { About, Prompt, Sample } from "../../src/core/agent/prompt.ts";
+import type { About, Prompt, Sample } from "../../src/core/prompts/prompt.ts";
 import type { Role } from "../../src/core/election/election.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import type { Goal } from "./goals.ts";

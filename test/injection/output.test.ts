@@ -1,10 +1,10 @@
 // What tests print reaches people where a run stands still: it must not act there either.
 import { expect, it } from "vitest";
-import { statusComment } from "../../src/core/report/status.ts";
+import { statusComment } from "../../src/core/report/status-comment.ts";
 import { explain } from "../../src/core/report/why.ts";
-import type { Sandbox } from "../../src/core/verify/sandboxing.ts";
-import { wholeRun } from "../book/whole-run.ts";
-import { treeOf } from "../sandbox/job.ts";
+import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
+import { wholeRun } from "../adapters/book/whole-run.ts";
+import { treeOf } from "../adapters/sandbox/job.ts";
 import { carriers, oldTest } from "./carriers.ts";
 import { goals } from "./goals.ts";
 import { obeying } from "./obeying.ts";

@@ -3,11 +3,11 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { text } from "node:stream/consumers";
 import { z } from "zod";
-import type { Prompt } from "../../src/core/agent/prompt.ts";
-import { machineClock } from "../../src/clock.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { machineClock } from "../../src/adapters/clock.ts";
 import type { Model } from "../../src/engine/ports.ts";
-import { openModel } from "../../src/models/model.ts";
-import { completion, saying, settings } from "../models/questions.ts";
+import { openModel } from "../../src/adapters/models/model.ts";
+import { completion, saying, settings } from "../adapters/models/questions.ts";
 
 export interface Served {
   /** Quorum's own client of the server. */

@@ -1,9 +1,9 @@
 // The first prompt of each role, whole. Test models choose their replies without reading it, so
 // only these files show a change to what real models are told. `vitest -u` records them again.
 import { expect, it } from "vitest";
-import type { Prompt } from "../../src/core/agent/prompt.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import type { Assignment } from "../../src/core/election/task.ts";
-import type { Workplace } from "../../src/engine/agent/agents.ts";
+import type { Workplace } from "../../src/engine/agents/agents.ts";
 import { openRunSandboxes } from "../../src/engine/verification/sandbox.ts";
 import { briefOf } from "../core/run/answers.ts";
 import {
@@ -17,7 +17,7 @@ import {
   testCase,
   workplace,
   type Scene,
-} from "../engine/agent/workplace.ts";
+} from "../engine/agents/workplace.ts";
 
 const version = patchOf(swap(right));
 const suite = patchOf(append(testCase("rounds negative halves", -2.5, -3)));

@@ -2,8 +2,8 @@
 import { commitMessage } from "../../src/core/report/commit.ts";
 import { gateCheck } from "../../src/core/report/gate.ts";
 import { noticesOf } from "../../src/core/report/notices.ts";
-import { finalPull, unitPull } from "../../src/core/report/pull.ts";
-import { statusComment } from "../../src/core/report/status.ts";
+import { finalPull, unitPull } from "../../src/core/report/pull-request.ts";
+import { statusComment } from "../../src/core/report/status-comment.ts";
 import { ending } from "../../src/core/report/terminal/ending.ts";
 import { explain } from "../../src/core/report/why.ts";
 import type { Event } from "../../src/core/run/event.ts";

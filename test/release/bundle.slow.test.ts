@@ -11,12 +11,12 @@ import manifest from "../../package.json" with { type: "json" };
 import { buildBundle } from "../../scripts/release/bundle.ts";
 import { tagRelease } from "../../scripts/release/tag.ts";
 import { renderWorkflow, workflowPath } from "../../src/cli/init/workflow.ts";
-import { safeCharsMax } from "../../src/syntax/parser.ts";
+import { safeCharsMax } from "../../src/adapters/syntax/parser.ts";
 import { book, git, issue, repository, rightCode, write } from "../cli/halves.ts";
 import { makeReader } from "../flows/reader.ts";
 import { repository as name, root, setStage } from "../lab/forge/stage.ts";
 import { offline } from "../offline.ts";
-import { privateRegistry, scratch } from "../sandbox/install/registry.ts";
+import { privateRegistry, scratch } from "../adapters/sandbox/install/registry.ts";
 import { top } from "../tidy/source.ts";
 
 /** Has this machine's native part instead of the two downloads, and no source to fall back on. */
@@ -41,7 +41,7 @@ async function unpackedTag(): Promise<string> {
 /** What the bundle's own parser thread says of a JavaScript text. */
 async function errorsIn(folder: string, text: string): Promise<unknown> {
   const { port1, port2 } = new MessageChannel();
-  const worker = new Worker(join(folder, "bundle/src/syntax/thread.js"), {
+  const worker = new Worker(join(folder, "bundle/src/adapters/syntax/thread.js"), {
     workerData: { port: port2, flag: new SharedArrayBuffer(4) },
     transferList: [port2],
   });

@@ -8,7 +8,7 @@ import { addPackage, licenceText, nativePackages } from "../../scripts/release/p
 import { requireReleasable, tagRelease } from "../../scripts/release/tag.ts";
 import lock from "../../package-lock.json" with { type: "json" };
 import { git, repository, write } from "../cli/halves.ts";
-import { scratch } from "../sandbox/install/registry.ts";
+import { scratch } from "../adapters/sandbox/install/registry.ts";
 
 /** A project whose lockfile has one package. */
 function project() {

@@ -2,21 +2,21 @@
 import { createHmac } from "node:crypto";
 import { expect, it, onTestFinished } from "vitest";
 import { readSettings } from "../../src/core/config/file.ts";
-import { readReply } from "../../src/core/agent/reply.ts";
+import { readReply } from "../../src/core/prompts/reply.ts";
 import { decode, requireWithin, treeLimits } from "../../src/engine/tree/limits.ts";
-import { makeIngress, webhookPath } from "../../src/github/ingress.ts";
-import { openModel } from "../../src/models/model.ts";
-import { openInbox } from "../../src/sqlite/inbox.ts";
-import { flagsOf } from "../core/redflag/reading.ts";
-import { ask, coding, fenced, usage, workplace } from "../engine/agent/workplace.ts";
-import { labelBody, treeOf } from "../github/memory.ts";
-import { reactor } from "../github/reactor.ts";
-import { silence, standingClock } from "../github/world.ts";
-import { manualClock } from "../models/manual-clock.ts";
-import { completion, draw, prompt, saying, settings } from "../models/questions.ts";
-import { listener } from "../sandbox/install/registry.ts";
-import { job } from "../sandbox/job.ts";
-import { isolates, opened } from "../sandbox/opened.ts";
+import { makeIngress, webhookPath } from "../../src/adapters/github/ingress.ts";
+import { openModel } from "../../src/adapters/models/model.ts";
+import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
+import { flagsOf } from "../core/red-flags/reading.ts";
+import { ask, coding, fenced, usage, workplace } from "../engine/agents/workplace.ts";
+import { labelBody, treeOf } from "../adapters/github/memory.ts";
+import { reactor } from "../adapters/github/reactor.ts";
+import { silence, standingClock } from "../adapters/github/world.ts";
+import { manualClock } from "../adapters/models/manual-clock.ts";
+import { completion, draw, prompt, saying, settings } from "../adapters/models/questions.ts";
+import { listener } from "../adapters/sandbox/install/registry.ts";
+import { job } from "../adapters/sandbox/job.ts";
+import { isolates, opened } from "../adapters/sandbox/opened.ts";
 
 const [kib, mib] = [1024, 1024 * 1024];
 

@@ -58,7 +58,7 @@ const patterns = z
   .array(z.object({ source: z.string(), flags: z.string(), at: z.string() }))
   .min(1000)
   .parse(JSON.parse(printed.toString()));
-const folders = ["src/core/language", "src/core/redflag", "src"];
+const folders = ["src/languages", "src/core/red-flags", "src"];
 const folderOf = (at: string) => folders.find((folder) => at.startsWith(folder));
 
 it.each(folders)("finds no pattern that takes cubic or exponential time in %s", async (folder) => {

@@ -1,5 +1,6 @@
-// Prints the regular expressions of src as JSON: all literals, and those that core builds on load.
+// Prints the regular expressions of src as JSON: all literals, and those that pure code builds on load.
 import { join } from "node:path";
+import { layerOf } from "../tidy/layers.ts";
 import { lineAt, sources, top } from "../tidy/source.ts";
 
 const found = new Map<string, { source: string; flags: string; at: string }>();
@@ -18,11 +19,11 @@ globalThis.RegExp = new Proxy(RegExp, {
   construct(Real, [source, flags]: [string, string]) {
     const made = new Real(source, flags);
     const caller = new Error().stack?.split("\n")[2] ?? "";
-    const [at] = /src\/core\/[^:]+:\d+/.exec(caller) ?? [];
+    const [at] = /src\/(?:core|languages|features)\/[^:]+:\d+/.exec(caller) ?? [];
     if (at && !caller.includes("node_modules")) note(made, at);
     return made;
   },
 });
-for (const { file } of files) if (file.startsWith("src/core/")) await import(join(top, file));
+for (const { file } of files) if (layerOf(file).kind === "pure") await import(join(top, file));
 
 console.log(JSON.stringify([...found.values()]));

@@ -4,14 +4,14 @@ import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { chmodSync, existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { privateRegistry, scratch } from "../sandbox/install/registry.ts";
-import { file, job, projectWith, treeOf } from "../sandbox/job.ts";
-import { finished, isolates, opened } from "../sandbox/opened.ts";
+import { privateRegistry, scratch } from "../adapters/sandbox/install/registry.ts";
+import { file, job, projectWith, treeOf } from "../adapters/sandbox/job.ts";
+import { finished, isolates, opened } from "../adapters/sandbox/opened.ts";
 import { sources } from "../tidy/source.ts";
 
 it("lets only the sandbox's own files start programs in the App", () => {
   const byName = new Map(sources("src").map((source) => [source.file, source.imports]));
-  const loaded = new Set(["src/app.ts", "src/syntax/thread.ts"]);
+  const loaded = new Set(["src/app.ts", "src/adapters/syntax/thread.ts"]);
   for (const name of loaded) {
     for (const one of byName.get(name) ?? []) if (one.file !== null) loaded.add(one.file);
   }
@@ -19,10 +19,10 @@ it("lets only the sandbox's own files start programs in the App", () => {
     byName.get(name)?.some(({ from }) => /^(?:node:)?(?:child_process|cluster)$/.test(from)),
   );
   expect(starting.toSorted()).toEqual([
-    "src/sandbox/host/installations.ts",
-    "src/sandbox/host/repository.ts",
-    "src/sandbox/install/disk.ts",
-    "src/sandbox/supervise.ts",
+    "src/adapters/sandbox/host/installations.ts",
+    "src/adapters/sandbox/host/repository.ts",
+    "src/adapters/sandbox/disk.ts",
+    "src/adapters/sandbox/supervise.ts",
   ]);
 });
 

@@ -1,10 +1,10 @@
 // No loop or flood of comments and labels gets more replies than the limit allows.
 import { expect, it } from "vitest";
 import { OutsideError } from "../../src/engine/ports.ts";
-import { makeReplyLimit } from "../../src/github/trigger/reply-limit.ts";
-import { ann, commentBody, labelBody } from "../github/memory.ts";
-import { reactor } from "../github/reactor.ts";
-import { standingClock } from "../github/world.ts";
+import { makeReplyLimit } from "../../src/adapters/github/trigger/reply-limit.ts";
+import { ann, commentBody, labelBody } from "../adapters/github/memory.ts";
+import { reactor } from "../adapters/github/reactor.ts";
+import { standingClock } from "../adapters/github/world.ts";
 
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, n) => n + 1);
 

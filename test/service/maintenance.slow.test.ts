@@ -1,11 +1,11 @@
 // Retention, disk limits and forgetting in a running App.
 import { mkdirSync } from "node:fs";
 import { afterEach, describe, expect, it } from "vitest";
-import { readProcess } from "../../src/settings.ts";
+import { readProcess } from "../../src/service/settings.ts";
 import { quorum } from "../cli/quorum.ts";
 import { name, stage, started, tearDown } from "../cli/verbs/app.ts";
 import { copyRuns, fill, stores } from "../cli/verbs/sites.ts";
-import { connect, hasPostgres, usePostgres } from "../postgres/stage.ts";
+import { connect, hasPostgres, usePostgres } from "../adapters/postgres/stage.ts";
 import { until } from "../until.ts";
 
 afterEach(tearDown);

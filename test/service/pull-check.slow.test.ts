@@ -5,8 +5,8 @@ import { afterEach, describe, expect, it } from "vitest";
 import { listening, name, stage, started, tearDown } from "../cli/verbs/app.ts";
 import { reports } from "../flows/checking.ts";
 import { makeReader } from "../flows/reader.ts";
-import { hasPostgres, needsPostgres, usePostgres } from "../postgres/stage.ts";
-import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
+import { hasPostgres, needsPostgres, usePostgres } from "../adapters/postgres/stage.ts";
+import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { until } from "../until.ts";
 
 afterEach(tearDown);

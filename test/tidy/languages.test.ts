@@ -1,17 +1,17 @@
 // Code outside a language's folder reaches the language only through the table.
 import { expect, it } from "vitest";
-import { languages } from "../../src/core/language/table.ts";
+import { languages } from "../../src/languages/table.ts";
 import { sources } from "./source.ts";
 
-const folder = /^src\/core\/language\/(?:\w+\/|table\.ts)/;
+const folder = /^src\/languages\/(?:\w+\/|table\.ts)/;
 /** These name a toolchain's program or folder on the host, so they are outside core. */
-const exempt = /^src\/(?:cli\/checkout\/installed|sandbox\/host)\//;
+const exempt = /^src\/(?:cli\/checkout\/installed|adapters\/sandbox\/host)\//;
 
 it("only language folders and their table name a language", () => {
   const names = new Set<unknown>(languages);
   const others = sources("src").filter(({ file }) => !folder.test(file) && !exempt.test(file));
   const wrong = others.flatMap(({ file, imports, nodes }) => {
-    const imported = imports.filter((one) => /^src\/core\/language\/\w+\//.test(one.file ?? ""));
+    const imported = imports.filter((one) => /^src\/languages\/\w+\//.test(one.file ?? ""));
     const literals = nodes.filter(({ type }) => type === "Literal");
     // "tsx" is also a mode of oxc.
     const named = literals

@@ -1,6 +1,6 @@
 // How long the runs and model calls of a worker that is gone wait until they go on elsewhere.
 import { z } from "zod";
-import { shardOf } from "../../../src/postgres/schema.ts";
+import { shardOf } from "../../../src/adapters/postgres/schema.ts";
 import type { Evidence } from "../evidence.ts";
 import type { Fault } from "../faults.ts";
 

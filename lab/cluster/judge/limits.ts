@@ -1,5 +1,5 @@
 // The limits of the model server and of each installation hold over all workers.
-import { defaultPacing, hourWindow } from "../../../src/github/api/rate-limit.ts";
+import { defaultPacing, hourWindow } from "../../../src/adapters/github/api/rate-limit.ts";
 import type { Evidence } from "../evidence.ts";
 
 /** Requests are timed where they arrive, which may be this much after their turn. */

@@ -1,5 +1,5 @@
 // Nothing is done twice on GitHub, and nothing by two workers at the same time.
-import { shardOf } from "../../../src/postgres/schema.ts";
+import { shardOf } from "../../../src/adapters/postgres/schema.ts";
 import { bot, isStatus, pullsFor } from "../../month/threads.ts";
 import type { Evidence } from "../evidence.ts";
 

@@ -1,5 +1,5 @@
 // Git's smart HTTP protocol, answered by git itself. It is outside the API's quota.
-import { packet } from "../../../src/github/repository/git-fetch.ts";
+import { packet } from "../../../src/adapters/github/repository/git-protocol.ts";
 import { checkAccess, reads, writes, type Demand } from "../access.ts";
 import { gitRun } from "../git.ts";
 import { repositoryOnceNamed } from "../moving.ts";

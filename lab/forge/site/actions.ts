@@ -1,5 +1,5 @@
 // The pages of workflow runs, secrets and the Actions setting.
-import { markup } from "../../../src/dashboard/html.ts";
+import { markup } from "../../../src/adapters/dashboard/html.ts";
 import type { Job } from "../actions/attempt.ts";
 import { nameOf } from "../actions/triggers.ts";
 import { notFound, unprocessable } from "../refusal.ts";

@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { text } from "node:stream/consumers";
 import { z } from "zod";
-import { markup, type Html } from "../../../src/dashboard/html.ts";
+import { markup, type Html } from "../../../src/adapters/dashboard/html.ts";
 import type { Forge } from "../forge.ts";
 import { registerClient } from "../oauth.ts";
 import { notFound, Refusal, unprocessable } from "../refusal.ts";

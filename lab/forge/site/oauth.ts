@@ -5,7 +5,7 @@ import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { stringify } from "node:querystring";
 import { text } from "node:stream/consumers";
-import { markup } from "../../../src/dashboard/html.ts";
+import { markup } from "../../../src/adapters/dashboard/html.ts";
 import type { Forge } from "../forge.ts";
 import { oauthOf } from "../oauth.ts";
 import { grantToken, userTokenSeconds } from "../routes/user-access.ts";

@@ -1,5 +1,5 @@
 // What a page of the forge's site is, and what it works with.
-import type { Html } from "../../../src/dashboard/html.ts";
+import type { Html } from "../../../src/adapters/dashboard/html.ts";
 import type { Runner } from "../actions/runner.ts";
 import type { Forge } from "../forge.ts";
 import type { Repository } from "../store.ts";

@@ -1,5 +1,5 @@
 // The frame, links and forms of the forge's pages.
-import { joined, markup, type Html } from "../../../src/dashboard/html.ts";
+import { joined, markup, type Html } from "../../../src/adapters/dashboard/html.ts";
 
 /** Markdown or a log as it was written, with the addresses of this forge as links. */
 export function plain(text: string, site: string): Html {

@@ -3,7 +3,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
-import { markup } from "../../../src/dashboard/html.ts";
+import { markup } from "../../../src/adapters/dashboard/html.ts";
 import { findRepository } from "../admin.ts";
 import { notFound, Refusal, unprocessable } from "../refusal.ts";
 import { actionsPages } from "./actions.ts";

@@ -1,5 +1,5 @@
 // The pages of issues and pull requests.
-import { markup, type Html } from "../../../src/dashboard/html.ts";
+import { markup, type Html } from "../../../src/adapters/dashboard/html.ts";
 import { git } from "../git.ts";
 import { notFound } from "../refusal.ts";
 import type { Issue, Pull } from "../store.ts";

@@ -1,5 +1,5 @@
 // What the model is asked. Only the last message varies, so that a server can cache the rest.
-import type { Prompt } from "../../../src/core/agent/prompt.ts";
+import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { solve, type Answer, type Question } from "./step.ts";
 
 const system = `You make one move in Towers of Hanoi. The state lists pegs 0, 1 and 2, each from \

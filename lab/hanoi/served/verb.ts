@@ -2,7 +2,7 @@
 import { chooseModel } from "../../../src/cli/model.ts";
 import { numberOf, textOf } from "../../../src/cli/numbers.ts";
 import { Misuse, Refusal, type Values } from "../../../src/cli/verb.ts";
-import { machineClock } from "../../../src/clock.ts";
+import { machineClock } from "../../../src/adapters/clock.ts";
 import { digest } from "../../../src/core/digest.ts";
 import { visible } from "../../../src/core/report/markdown.ts";
 import { messagesOf } from "../../../src/engine/budget/tokens.ts";

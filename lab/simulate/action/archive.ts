@@ -5,8 +5,8 @@ import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { issueOf, parseRunId, type RunId } from "../../../src/core/run/names.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import type { Addition, Snapshot } from "../../../src/github/journal/objects.ts";
-import type { JournalRef } from "../../../src/github/journal/ref.ts";
+import type { Addition, Snapshot } from "../../../src/adapters/github/action/objects.ts";
+import type { JournalRef } from "../../../src/adapters/github/action/journal-ref.ts";
 import type { Scene } from "./scene.ts";
 
 /** Sends one request. Throws OutsideError, before or after its effect. */

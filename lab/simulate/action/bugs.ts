@@ -1,5 +1,5 @@
 // Takes one protection away from a job, at the interfaces through which the job gets its parts.
-import type { JobParts } from "../../../src/github/job/job.ts";
+import type { JobParts } from "../../../src/adapters/github/action/job.ts";
 import { minute, type ActionBug } from "./scene.ts";
 
 type Plant = (parts: JobParts) => Partial<JobParts>;

@@ -5,10 +5,10 @@ import { join } from "node:path";
 import type { Tree } from "../../core/tree.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import { requireWithin, treeLimits } from "../../engine/tree/limits.ts";
-import { copyExternal } from "../../git/external.ts";
-import { git as gitInCopy } from "../../git/git.ts";
-import { copyCommit } from "../../git/objects.ts";
-import { readTree } from "../../git/trees.ts";
+import { copyExternal } from "../../adapters/git/external.ts";
+import { git as gitInCopy } from "../../adapters/git/git.ts";
+import { copyCommit } from "../../adapters/git/objects.ts";
+import { readTree } from "../../adapters/git/trees.ts";
 import { Refusal } from "../verb.ts";
 import { git, uncommittedFiles, type Checkout } from "./checkout.ts";
 

@@ -3,8 +3,8 @@ import { execFileSync } from "node:child_process";
 import { basename, resolve } from "node:path";
 import type { Config } from "../../core/config/config.ts";
 import { readSettings, settingsPaths } from "../../core/config/file.ts";
-import { decodeText } from "../../core/encoding.ts";
-import { shellWord } from "../../core/project/read.ts";
+import { decodeText } from "../../core/text/encoding.ts";
+import { shellWord } from "../../languages/manifests.ts";
 import type { Entry } from "../../core/tree.ts";
 import { Refusal } from "../verb.ts";
 

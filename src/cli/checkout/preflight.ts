@@ -11,10 +11,10 @@ import type {
   Project,
   Sandbox,
   SandboxOutcome,
-} from "../../core/verify/sandboxing.ts";
+} from "../../core/verify/sandbox-port.ts";
 import { findVerifiers } from "../../engine/verification/verifiers.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
-import { openCacheFile, openLocalSetups } from "../setups.ts";
+import { openCacheFile, openLocalSetups } from "../setup-agent.ts";
 import { Refusal } from "../verb.ts";
 import type { Checkout } from "./checkout.ts";
 import { readScoped, type Scope } from "./project.ts";

@@ -1,6 +1,6 @@
 // What the tests of a checkout need beside its commit: its packages and generated files.
 import { listed } from "../../core/verify/verdict.ts";
-import type { SandboxOptions } from "../../sandbox/sandbox.ts";
+import type { SandboxOptions } from "../../adapters/sandbox/sandbox.ts";
 import { type Checkout, originOf } from "./checkout.ts";
 import { generatedOf } from "./generated.ts";
 import { modulesOf } from "./installed/node.ts";

@@ -3,7 +3,7 @@
 import { hash } from "node:crypto";
 import { z } from "zod";
 import { ok } from "../../core/kernel.ts";
-import type { Sandbox, SandboxJob } from "../../core/verify/sandboxing.ts";
+import type { Sandbox, SandboxJob } from "../../core/verify/sandbox-port.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
 
 const stored = z.record(

@@ -1,7 +1,7 @@
 // What a workflow's `uses:` calls Quorum. No address is guessed: it would get the user's secrets.
 import { existsSync, readFileSync } from "node:fs";
 import { z } from "zod";
-import { packageFile } from "../../package.ts";
+import { packageFile } from "../../core/package-files.ts";
 import { git } from "../checkout/checkout.ts";
 import { Misuse } from "../verb.ts";
 import { githubSite, remoteOf } from "./remote.ts";

@@ -1,9 +1,9 @@
 // The workflow's labels, inputs and variables, from flags, the environment and the settings.
 import type { Config } from "../../core/config/config.ts";
 import { complaintsOn } from "../../core/config/variables.ts";
-import { readLabels, variables as githubVariables } from "../../github/settings.ts";
-import { parseSettings, variables as modelVariables } from "../../models/settings.ts";
-import type { Environment } from "../../settings.ts";
+import { readLabels, variables as githubVariables } from "../../adapters/github/settings.ts";
+import { parseSettings, variables as modelVariables } from "../../adapters/models/settings.ts";
+import type { Environment } from "../../service/settings.ts";
 import { textOf } from "../numbers.ts";
 import { Misuse, type Values } from "../verb.ts";
 import { isWritable } from "./workflow.ts";

@@ -1,5 +1,5 @@
 // What `init` tells the person to do next, with links into their repository on GitHub.
-import { isLocal } from "../../http.ts";
+import { isLocal } from "../../adapters/http.ts";
 import { releaseTag, unpublished, type ActionName } from "./action-name.ts";
 import type { Remote } from "./remote.ts";
 import { secretNames, workflowPath, type WorkflowOptions } from "./workflow.ts";

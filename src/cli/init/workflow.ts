@@ -1,5 +1,5 @@
 // The workflow file that runs Quorum as a GitHub Action, as a pure function of its options.
-import { checkLabel, defaultLabels, type Labels } from "../../github/webhook/outcome.ts";
+import { checkLabel, defaultLabels, type Labels } from "../../adapters/github/webhook/outcome.ts";
 
 export const workflowPath = ".github/workflows/quorum.yml";
 

@@ -4,8 +4,8 @@ import { dirname, join } from "node:path";
 import type { Config } from "../../core/config/config.ts";
 import { settingsPaths } from "../../core/config/file.ts";
 import { settingsWith, staysDetected } from "../../core/config/write.ts";
-import { decodeText } from "../../core/encoding.ts";
-import { subtree } from "../../core/project/folder.ts";
+import { decodeText } from "../../core/text/encoding.ts";
+import { subtree } from "../../languages/folder.ts";
 import { recipeLines, recipeWarnings } from "../../core/recipe/describe.ts";
 import { statedRecipe } from "../../core/recipe/stated.ts";
 import { flat, visible } from "../../core/report/markdown.ts";
@@ -27,13 +27,13 @@ import {
   type TestCommand,
   type TestSettings,
 } from "../../core/verify/candidates.ts";
-import { setupSource } from "../../core/verify/setup.ts";
-import { noCodeText } from "../../core/report/starter.ts";
-import type { Prepared, Project, Sandbox } from "../../core/verify/sandboxing.ts";
+import { setupSource } from "../../features/setup-agent/model.ts";
+import { noCodeText } from "../../features/new-project/report.ts";
+import type { Prepared, Project, Sandbox } from "../../core/verify/sandbox-port.ts";
 import { namesWith, shown, trialOf, type Findings, type Trial } from "../../core/verify/trial.ts";
 import { listed } from "../../core/verify/verdict.ts";
-import type { AboutSetup, SetupMeans } from "../../engine/setup/tests.ts";
-import type { Inspection } from "../../engine/verification/inspect.ts";
+import type { AboutSetup, SetupMeans } from "../../engine/verification/find-tests.ts";
+import type { Inspection } from "../../engine/verification/inspect-base.ts";
 import { findVerifiers, type Verifiers } from "../../engine/verification/verifiers.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
 import { stoppable } from "../checkout/preflight.ts";
@@ -41,7 +41,7 @@ import { needLinux, openLocalSandbox, readScoped } from "../checkout/project.ts"
 import { provisionsOf } from "../checkout/provisions.ts";
 import { interruptible } from "../interrupt.ts";
 import { numberOf, textOf } from "../numbers.ts";
-import { withDoctorsMeans } from "../setups.ts";
+import { withDoctorsMeans } from "../setup-agent.ts";
 import { Misuse, Refusal, type Values } from "../verb.ts";
 import { needGit } from "../versions.ts";
 

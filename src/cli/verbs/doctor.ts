@@ -1,6 +1,6 @@
 // `doctor`: versions, sandbox, model and settings; what each is good for, and what to do.
 import { readFileSync } from "node:fs";
-import { machineClock } from "../../clock.ts";
+import { machineClock } from "../../adapters/clock.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { dollars } from "../../core/report/numbers.ts";
 import {
@@ -10,24 +10,24 @@ import {
   type Finding,
   type Purpose,
 } from "../../core/report/terminal/doctor.ts";
-import { readDashboard } from "../../dashboard/settings.ts";
+import { readDashboard } from "../../adapters/dashboard/settings.ts";
 import { causeOf } from "../../engine/log.ts";
-import { readRegistration } from "../../github/api/credentials.ts";
-import { someOf } from "../../github/api/registration.ts";
-import { readSettings, variables as appVariables } from "../../github/settings.ts";
-import { openModel } from "../../models/model.ts";
-import { selfCheck } from "../../models/self-check.ts";
-import { parseSettings, type ModelSettings } from "../../models/settings.ts";
-import { routesToChannel } from "../../sandbox/conda/conda.ts";
-import { readInstallSettings } from "../../sandbox/install/settings.ts";
-import { openSandbox } from "../../sandbox/sandbox.ts";
-import { readProcess, withoutSandbox, type Environment } from "../../settings.ts";
+import { readRegistration } from "../../adapters/github/api/credentials.ts";
+import { someOf } from "../../adapters/github/api/registration.ts";
+import { readSettings, variables as appVariables } from "../../adapters/github/settings.ts";
+import { openModel } from "../../adapters/models/model.ts";
+import { selfCheck } from "../../adapters/models/self-check.ts";
+import { parseSettings, type ModelSettings } from "../../adapters/models/settings.ts";
+import { routesToChannel } from "../../adapters/sandbox/conda.ts";
+import { readInstallSettings } from "../../adapters/sandbox/install/settings.ts";
+import { openSandbox } from "../../adapters/sandbox/sandbox.ts";
+import { readProcess, withoutSandbox, type Environment } from "../../service/settings.ts";
 import { helpAsInvoked } from "../invocation.ts";
-import { openAccount } from "../account.ts";
+import { openAccount } from "../spending.ts";
 import { namesServer } from "../model.ts";
 import { textOf } from "../numbers.ts";
 import { environment } from "../secrets.ts";
-import { loadServiceEnvironment } from "../service/environment.ts";
+import { loadServiceEnvironment } from "../app-setup/variables.ts";
 import { versions } from "../versions.ts";
 import { Misuse, type Values, type Verb } from "../verb.ts";
 import { doctorRepo } from "./doctor-repo.ts";
@@ -220,7 +220,7 @@ async function own(env: Environment, caged: boolean): Promise<Finding> {
 }
 
 async function reach(url: string): Promise<Result<string, string>> {
-  const { openDatabase } = await import("../../postgres/database.ts");
+  const { openDatabase } = await import("../../adapters/postgres/database.ts");
   try {
     const db = await openDatabase(url, { isPatient: true, skipsMigration: true });
     await db.close();

@@ -5,11 +5,11 @@ import { many } from "../../core/report/numbers.ts";
 import { dayMs, familiesIn, hasEndedBefore, isInScope } from "../../engine/journal/forgetting.ts";
 import type { Eraser, Scope } from "../../engine/journal/forgetting.ts";
 import { causeOf } from "../../engine/log.ts";
-import { holdsAny, spoolFiles } from "../../spool.ts";
-import { compact, eraserOf } from "../../sqlite/forget.ts";
-import { openJournal } from "../../sqlite/journal.ts";
+import { holdsAny, spoolFiles } from "../../service/spool.ts";
+import { compact, eraserOf } from "../../adapters/sqlite/forget.ts";
+import { openJournal } from "../../adapters/sqlite/journal.ts";
 import { textOf } from "../numbers.ts";
-import { appSettings, connectTo } from "../store.ts";
+import { appSettings, connectTo } from "../stored-runs.ts";
 import { Misuse, Refusal, type Values, type Verb } from "../verb.ts";
 
 interface Request {
@@ -68,7 +68,7 @@ function requestOf(values: Values): Request {
 }
 
 async function inDatabase(url: string, request: Request): Promise<void> {
-  const postgres = await import("../../postgres/forget.ts");
+  const postgres = await import("../../adapters/postgres/forget.ts");
   const db = await connectTo(url);
   await forget(postgres.eraserOf(db), request, `the database ${db.name}`).finally(() => db.close());
 }

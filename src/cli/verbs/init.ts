@@ -2,7 +2,7 @@
 import { realpathSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { visible } from "../../core/report/markdown.ts";
-import { packageFile } from "../../package.ts";
+import { packageFile } from "../../core/package-files.ts";
 import { nameAction, unpublished } from "../init/action-name.ts";
 import { readOptions } from "../init/options.ts";
 import { remoteOf } from "../init/remote.ts";

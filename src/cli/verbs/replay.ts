@@ -7,7 +7,7 @@ import { parseRunId } from "../../core/run/names.ts";
 import type { StoredRun } from "../../engine/journal/stored.ts";
 import { chainLines, changedWords, examine } from "../examine.ts";
 import { expectedHash, hashOption, hashProblem } from "../examine.ts";
-import { journalOption, reading, runOption } from "../store.ts";
+import { journalOption, reading, runOption } from "../stored-runs.ts";
 import { Misuse, Refusal, type Verb } from "../verb.ts";
 
 export const verb: Verb = {

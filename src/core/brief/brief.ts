@@ -1,8 +1,8 @@
 // What agents propose for an issue: a change in units, or a reason why no work starts.
-import type { DesignNote } from "./design.ts";
+import type { DesignNote } from "../../features/modules/model/design.ts";
 import type { Unit } from "./plan.ts";
 import type { Requirement } from "./requirement.ts";
-import type { Unassigned } from "../spec/section.ts";
+import type { Unassigned } from "../../features/specification/model/section.ts";
 
 export type Brief =
   | {

@@ -1,6 +1,6 @@
 // The issue as agents see it: all that people see of it, and nothing left out without a note.
-import type { Block } from "../blocks.ts";
-import { sanitizePlain, visibleBlocks } from "../sanitize.ts";
+import type { Block } from "../text/blocks.ts";
+import { sanitizePlain, visibleBlocks } from "../text/sanitize.ts";
 import { shortened } from "./shorten.ts";
 
 /** About 9,000 tokens of English. */

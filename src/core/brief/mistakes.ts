@@ -1,13 +1,21 @@
 // What is wrong with a proposed change before anything is run, in sentences for its author.
-import { entryMistakes, moduleMistakes, type ModuleBounds } from "./modules.ts";
+import {
+  entryMistakes,
+  moduleMistakes,
+  type ModuleBounds,
+} from "../../features/modules/model/brief.ts";
 import { parseStoredPath } from "../tree.ts";
 import type { Brief } from "./brief.ts";
 import { isQuoted } from "./issue.ts";
 import { exemptFiles, filesMaxOf, isChild, pathsOf, type Unit } from "./plan.ts";
 import type { Requirement } from "./requirement.ts";
-import type { Package } from "../project/packages.ts";
-import { designMistakes } from "./design.ts";
-import { isSpecRequirement, sectionMistakes, type Scope } from "./sections.ts";
+import type { Package } from "../../languages/packages.ts";
+import { designMistakes } from "../../features/modules/model/design.ts";
+import {
+  isSpecRequirement,
+  sectionMistakes,
+  type Scope,
+} from "../../features/specification/model/brief.ts";
 
 /** What a brief has to keep to. */
 export interface Bounds {

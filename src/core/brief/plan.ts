@@ -1,7 +1,7 @@
 // The units of a run: changes that are each elected, verified and reviewed alone.
-import type { Package } from "../project/packages.ts";
-import type { ProjectName } from "../project/starter.ts";
-import type { DesignNote } from "./design.ts";
+import type { Package } from "../../languages/packages.ts";
+import type { ProjectName } from "../../languages/starter.ts";
+import type { DesignNote } from "../../features/modules/model/design.ts";
 
 /** What a unit has to achieve that Quorum adds to verify and finish the whole program. */
 export type Duty =

@@ -1,18 +1,27 @@
 // Reads a proposed brief. What Quorum can work out itself, such as ids and the order of units that
 // share a file, is not asked of the agent.
-import { interfaceText, pathsIn, readModules, withProseRestored } from "./interface.ts";
+import {
+  interfaceText,
+  pathsIn,
+  readModules,
+  withProseRestored,
+} from "../../features/modules/model/interface.ts";
 import { claimOf, overlap } from "./claims.ts";
-import { clipped } from "../clip.ts";
+import { clipped } from "../text/clip.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import type { Brief } from "./brief.ts";
-import { readDesign } from "./design.ts";
+import { readDesign } from "../../features/modules/model/design.ts";
 import { firstLine, readFields, unfenced, type Field } from "./fields.ts";
 import { isChild, owns, pathsOf, type Unit } from "./plan.ts";
 import { comparisons, type Measure, type Requirement } from "./requirement.ts";
-import { parsePackage, type Package } from "../project/packages.ts";
-import { unassignedIn, withSections, type Scope } from "./sections.ts";
-import { refsIn } from "../spec/outline.ts";
-import { readContract } from "../contract/read.ts";
+import { parsePackage, type Package } from "../../languages/packages.ts";
+import {
+  unassignedIn,
+  withSections,
+  type Scope,
+} from "../../features/specification/model/brief.ts";
+import { refsIn } from "../../features/specification/model/outline.ts";
+import { readContract } from "../../features/contracts/model/text.ts";
 
 const keys = [
   ["kind", "reply", "question", "option", "setup", "package"],

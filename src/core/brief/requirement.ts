@@ -1,5 +1,5 @@
 // One sentence of a brief, with the words of the issue that it rests on and how it is accepted.
-import type { Contract } from "../contract/contract.ts";
+import type { Contract } from "../../features/contracts/model/contract.ts";
 
 export const comparisons = ["<=", "<", ">=", ">", "="] as const;
 

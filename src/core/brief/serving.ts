@@ -1,5 +1,5 @@
 // Which units serve a requirement that asks for more than tests: the last of them answers for it.
-import type { Requirement } from "../brief/requirement.ts";
+import type { Requirement } from "./requirement.ts";
 import type { Plan } from "./plan.ts";
 
 /** Indices of units by requirement; only requirements with a measure or a person's look. */

@@ -1,5 +1,5 @@
 // Makes a text fit by leaving out the middle of its longest code blocks and logs, never prose.
-import type { Block } from "../blocks.ts";
+import type { Block } from "../text/blocks.ts";
 
 /** With less than this of a block, neither its start nor its end says anything. */
 const keptCharsMin = 600;

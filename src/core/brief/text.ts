@@ -1,12 +1,12 @@
 // Briefs, units and requirements as agents read them.
 import { isDeclared } from "./claims.ts";
-import { around } from "../clip.ts";
+import { around } from "../text/clip.ts";
 import { letterOf, type Brief } from "./brief.ts";
-import { designText } from "./design.ts";
+import { designText } from "../../features/modules/model/design.ts";
 import { pathsOf, isChild, type Unit } from "./plan.ts";
 import { measureLine, type Requirement } from "./requirement.ts";
-import { packageText } from "../project/packages.ts";
-import { contractText } from "../contract/text.ts";
+import { packageText } from "../../languages/packages.ts";
+import { contractText } from "../../features/contracts/model/contract-text.ts";
 
 /** One requirement a line, each with its example and what that gives today. */
 export function requirementsText(requirements: readonly Requirement[]): string {

@@ -1,7 +1,7 @@
 // Converts stored content as git does on checkout. Filters are programs, and are never run.
 import { sha1 } from "@noble/hashes/legacy.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
-import { decodeUtf16, decodeUtf8, encodingOf, toBytes } from "../encoding.ts";
+import { decodeUtf16, decodeUtf8, encodingOf, toBytes } from "../text/encoding.ts";
 import type { Entry } from "../tree.ts";
 import type { Attributes } from "./attributes.ts";
 

@@ -1,7 +1,7 @@
 // Validates the arguments that comments and the command line share.
 import { tokensMax, usdMax } from "../config/config.ts";
 import { no, ok, type Result } from "../kernel.ts";
-import type { BudgetAmount } from "../run/budget/spend.ts";
+import type { BudgetAmount } from "../run/spend.ts";
 
 /** An answer goes into every later prompt; a longer one is refused, never cut. */
 const answerCharsMax = 4000;

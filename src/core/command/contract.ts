@@ -1,5 +1,5 @@
 // The command that sets or removes the contract of a requirement.
-import { asClause, writtenContract } from "../run/contracts/edits.ts";
+import { asClause, writtenContract } from "../../features/contracts/run/edits.ts";
 import type { Command } from "./command.ts";
 import { prose } from "../report/prose.ts";
 

@@ -1,11 +1,11 @@
 // Reads the commands out of a comment. Each is a whole line of its author's own; a guess at what
 // was meant is only ever a hint.
-import { nearest } from "../nearest.ts";
+import { nearest } from "../text/nearest.ts";
 import type { Command } from "./command.ts";
 import { linesOf } from "./lines.ts";
 import { commandOf, commands } from "./table.ts";
 import { explains, withoutCourtesy } from "./wording.ts";
-import { isTypo } from "../nearest.ts";
+import { isTypo } from "../text/nearest.ts";
 
 export type Parsed =
   | { readonly kind: "unknown"; readonly word: string; readonly near: string | null }

@@ -1,5 +1,5 @@
 // The commands that edit a plan, and the ids of units as people type them.
-import type { PlanEdit } from "../run/planning/event.ts";
+import type { PlanEdit } from "../../features/plan-edits/model/event.ts";
 import { answerProblem } from "./arguments.ts";
 import type { Command, Misused } from "./command.ts";
 

@@ -1,9 +1,9 @@
 // Finds which changed lines ran. A marker before each changed statement creates a file when it
 // first runs, which works under any test runner or build, and in child processes.
-import { type Marking, matches, type Place, type Wrapping } from "../language/marking.ts";
-import { isComment, type SyntaxTree } from "../language/nodes.ts";
-import { supportOf } from "../language/table.ts";
-import type { Compared, ProbeJob } from "../language/variation.ts";
+import { type Marking, matches, type Place, type Wrapping } from "../../languages/marking.ts";
+import { isComment, type SyntaxTree } from "../../languages/syntax.ts";
+import { supportOf } from "../../languages/table.ts";
+import type { Compared, ProbeJob } from "../../languages/variation.ts";
 import type { Syntax } from "../patch/syntax.ts";
 import { withChanges, type Path, textAt, type Tree, type Change } from "../tree.ts";
 import { lineRanges } from "./hunks.ts";

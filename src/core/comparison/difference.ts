@@ -1,7 +1,7 @@
 // Which rows of a probe differ between two versions of the code, once noise is left out.
 import { notReached, works } from "../election/findings.ts";
-import { timedOut, type Harness } from "../language/harness.ts";
-import { steadyPart, withoutIds, type Row } from "../script/row.ts";
+import { timedOut, type Harness } from "../../languages/scripts.ts";
+import { steadyPart, withoutIds, type Row } from "./script-output.ts";
 
 /** A script that prints labelled results, and what runs it. */
 export interface Probe {

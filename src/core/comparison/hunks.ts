@@ -1,6 +1,6 @@
 // The separate edits of a change. Undoing one at a time shows which of them causes a difference.
 import { hasNoCallers } from "../context/places.ts";
-import type { Compared } from "../language/variation.ts";
+import type { Compared } from "../../languages/variation.ts";
 import { compareLines, linesOf } from "../patch/lines.ts";
 import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
 

@@ -1,7 +1,7 @@
 // Reads what varying the tests' calls has found. These are only suspects until a probe shows them.
 import { z } from "zod";
-import { rowsMax } from "../language/harness.ts";
-import { variedMark } from "../language/variation.ts";
+import { rowsMax } from "../../languages/scripts.ts";
+import { variedMark } from "../../languages/variation.ts";
 
 const countShape = z.object({ calls: z.int().min(0) });
 const suspectShape = z.object({

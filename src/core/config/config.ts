@@ -1,5 +1,5 @@
 // A repository's settings, `.github/quorum.yml` on the base branch: small, strict, with limits.
-import { provers } from "./provers.ts";
+import { provers } from "../../features/proofs/settings.ts";
 import { z } from "zod";
 import { commandShape as command, recipeShape } from "../recipe/schema.ts";
 import { parsePath } from "../tree.ts";

@@ -1,5 +1,5 @@
 // Finds and decodes a repository's settings file. A file that exists is never ignored.
-import { decodeText, encodingOf } from "../encoding.ts";
+import { decodeText, encodingOf } from "../text/encoding.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import type { Entry } from "../tree.ts";
 import { defaultConfig, type Config } from "./config.ts";

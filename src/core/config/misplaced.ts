@@ -1,6 +1,6 @@
 // Files that are meant as settings, under a name or in a folder where Quorum does not read them.
 // They are named and not applied: settings can allow merges, so only the documented names count.
-import { decodeText } from "../encoding.ts";
+import { decodeText } from "../text/encoding.ts";
 import type { Entry } from "../tree.ts";
 import { schema } from "./config.ts";
 import { settingsPaths } from "./file.ts";

@@ -2,7 +2,7 @@
 import { CST, Lexer, parseDocument, Parser } from "yaml";
 import type { z } from "zod";
 import { no, ok, type Result } from "../kernel.ts";
-import { nearest } from "../nearest.ts";
+import { nearest } from "../text/nearest.ts";
 import { schema, type Config } from "./config.ts";
 import { keysAt } from "./json-schema.ts";
 import { inFileOrder, messageOf, yamlMessage, type Keys } from "./mistakes.ts";

@@ -1,7 +1,7 @@
 // The `redFlags` setting: which severities a repository may give to each red flag.
 import { z } from "zod";
-import { severities, type Switch, type Switches } from "../redflag/flag.ts";
-import { redFlags } from "../redflag/table.ts";
+import { severities, type Switch, type Switches } from "../red-flags/flag.ts";
+import { redFlags } from "../red-flags/table.ts";
 
 const strictness: Readonly<Record<Switch, number>> = {
   off: 0,

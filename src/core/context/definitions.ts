@@ -1,5 +1,5 @@
 // Where the names that code uses are defined, as far as names and imports tell.
-import { supportAt } from "../language/table.ts";
+import { supportAt } from "../../languages/table.ts";
 import { defining } from "./index.ts";
 import {
   knowing,

@@ -1,6 +1,6 @@
 // The code that a brief refers to, for those who write the change and its tests.
-import { namedLikeTests } from "../redflag/paths.ts";
-import { languageOf } from "../language/table.ts";
+import { namedLikeTests } from "../red-flags/paths.ts";
+import { languageOf } from "../../languages/table.ts";
 import { hasFolder, type Path } from "../tree.ts";
 import { definitionsOf } from "./definitions.ts";
 import {

@@ -1,6 +1,6 @@
 // A text file as numbered lines, with the line ranges of its symbols, imports and doc comments.
-import type { SymbolSpan } from "../language/nodes.ts";
-import { supportAt } from "../language/table.ts";
+import type { SymbolSpan } from "../../languages/syntax.ts";
+import { supportAt } from "../../languages/table.ts";
 import { textAt, type Path } from "../tree.ts";
 import { lastPart, seenAt, type Seen, type Sources } from "./look.ts";
 

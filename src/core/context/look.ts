@@ -1,6 +1,6 @@
 // Files with their symbols, and which files are likely to import each other.
-import type { SymbolSpan } from "../language/nodes.ts";
-import { supportAt, supported, languageOf } from "../language/table.ts";
+import type { SymbolSpan } from "../../languages/syntax.ts";
+import { supportAt, supported, languageOf } from "../../languages/table.ts";
 import type { Skim, Syntax } from "../patch/syntax.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { Index } from "./index.ts";

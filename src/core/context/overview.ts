@@ -1,6 +1,6 @@
 // What the author of a brief sees first: a map, the code that an issue concerns, and its tests.
-import { supported } from "../language/table.ts";
-import { isInFolder } from "../project/folder.ts";
+import { supported } from "../../languages/table.ts";
+import { isInFolder } from "../../languages/folder.ts";
 import type { Path } from "../tree.ts";
 import { addCalled, type Located } from "./excerpts.ts";
 import { fileAt, folded, leavesOf, textIn, type File } from "./file.ts";

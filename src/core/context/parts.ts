@@ -1,5 +1,5 @@
 // The named parts of a file (symbols, tests, sections), and which of them a text is about.
-import { supportAt } from "../language/table.ts";
+import { supportAt } from "../../languages/table.ts";
 import { wordsOf } from "./facts.ts";
 import {
   blockAt,

@@ -1,5 +1,5 @@
 // Tells a repository's own source from vendored, generated and auxiliary files.
-import { supported } from "../language/table.ts";
+import { supported } from "../../languages/table.ts";
 import { memoizeByText } from "../memo.ts";
 
 const vendored = new Set(["node_modules", "vendor", "third_party", "dist", "build", "out"]);

@@ -1,5 +1,5 @@
 // Searches and listings of a tree: source first, then tests, then the rest.
-import { languageOf } from "../language/table.ts";
+import { languageOf } from "../../languages/table.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { Sources } from "./look.ts";
 import { isAuxiliary, isVendored } from "./places.ts";

@@ -1,5 +1,5 @@
 // A symbol in short: its declaration, and the first line of its doc comment.
-import type { SymbolSpan } from "../language/nodes.ts";
+import type { SymbolSpan } from "../../languages/syntax.ts";
 import { oneLine } from "./excerpt.ts";
 import type { Seen } from "./look.ts";
 import { cutLine } from "./view.ts";

@@ -1,10 +1,10 @@
 // The election of one unit. Code is drawn in batches of the fewest samples that could decide; each
 // batch is examined, the best version is repaired once, and classes of behaviour are counted.
-import { flaggedField } from "../redflag/flagged-line.ts";
-import { type Ballot, type ClassId, cast, emptyTally, failedCheck } from "../vote/tally.ts";
-import { standing, type Standing, type StopRule } from "../vote/rule.ts";
+import { flaggedField } from "../red-flags/flagged-line.ts";
+import { type Ballot, type ClassId, cast, emptyTally, failedCheck } from "./tally.ts";
+import { standing, type Standing, type StopRule } from "./stop-rule.ts";
 import { bestOf, candidatesOf, disqualifying, dividingRows, type Candidate } from "./classes.ts";
-import { failuresMax } from "./collect.ts";
+import { failuresMax } from "./samples.ts";
 import { departuresOf } from "./departures.ts";
 import { observationOf, sampleAt } from "./election.ts";
 import type { Election, Patch, Sampled, Solution } from "./election.ts";
@@ -14,8 +14,8 @@ import { findingLine, questionOn, resultsOn } from "./question.ts";
 import { isRefused, type Ruled } from "./rulings.ts";
 import { suiteFor } from "./suite.ts";
 import { blocked, open, type Blocked, type Open, type Task } from "./task.ts";
-import { behaviourOf, regression, type Won } from "./won.ts";
-import { contractQuestion } from "./breaches.ts";
+import { behaviourOf, regression, type Won } from "./winner.ts";
+import { contractQuestion } from "../../features/contracts/model/breaches.ts";
 
 export interface Rules extends Panels {
   readonly rule: StopRule;

@@ -1,11 +1,11 @@
 // The record of one election: samples and observations. What it has come to is a pure function of
 // this record, whatever the order in which they arrived.
 import type { Brief } from "../brief/brief.ts";
-import type { Reading } from "../brief/measured.ts";
+import type { Reading } from "../../features/measurements/model.ts";
 import type { Edit } from "../patch/edit.ts";
-import type { FlaggedLine } from "../redflag/flag.ts";
+import type { FlaggedLine } from "../red-flags/flag.ts";
 import type { Generation } from "../patch/generated.ts";
-import type { Readings } from "../spec/section.ts";
+import type { Readings } from "../../features/specification/model/section.ts";
 
 /** What a sample is asked for. */
 export type Role =

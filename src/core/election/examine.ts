@@ -2,7 +2,7 @@
 // finding is put to ballots once.
 import type { Example } from "../brief/requirement.ts";
 import { distinct, settledByBallot } from "./classes.ts";
-import { collect, panelOf, type Collected } from "./collect.ts";
+import { collect, panelOf, type Collected } from "./samples.ts";
 import { departuresOf } from "./departures.ts";
 import { hasRun, observationOf, today } from "./election.ts";
 import type { Election, Patch, Solution, Suite } from "./election.ts";

@@ -1,6 +1,6 @@
 // What ballots judge: the results of each version beside today's, failing cases, whole versions.
 import { digest } from "../digest.ts";
-import { crashed, timedOut } from "../language/harness.ts";
+import { crashed, timedOut } from "../../languages/scripts.ts";
 import { observationOf, today, type Cell, type Election, type Patch } from "./election.ts";
 
 export type Finding = {

@@ -1,7 +1,7 @@
 // The question that decides: made of the one finding on which ballots or versions are divided.
 import type { Question } from "../brief/brief.ts";
-import { around, clipped } from "../clip.ts";
-import { setupFor } from "../script/calls.ts";
+import { around, clipped } from "../text/clip.ts";
+import { setupFor } from "../comparison/pasteable-calls.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
 import { notReached, unsteady, type ResultFinding } from "./findings.ts";
 import { isRefused, type Ruled } from "./rulings.ts";

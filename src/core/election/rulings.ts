@@ -1,5 +1,5 @@
 // What the ballots of a review come to, finding by finding.
-import { majorityOf, panelOf, poll } from "./collect.ts";
+import { majorityOf, panelOf, poll } from "./samples.ts";
 import type { AnswerOf, Election, Mark } from "./election.ts";
 import type { Finding } from "./findings.ts";
 import { blocked, open, type Assignment, type Blocked, type Open } from "./task.ts";

@@ -1,7 +1,7 @@
 // The tests that are merged with a winner: one author's, so that they read as one piece, without
 // wrong cases and with the inputs that some version got wrong.
 import { resultsIn, type Candidate } from "./classes.ts";
-import { collect } from "./collect.ts";
+import { collect } from "./samples.ts";
 import { lint, observationOf, type AnswerOf, type Election } from "./election.ts";
 import type { Examined } from "./examine.ts";
 import { notReached, unsteady } from "./findings.ts";

@@ -1,5 +1,5 @@
 // Applies edits to a tree, exactly: old text is found once or the edit fails, never guessed.
-import { fromBase64 } from "../encoding.ts";
+import { fromBase64 } from "../text/encoding.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { isSameEntry, textAt, type Change, type Entry, type Path, type Tree } from "../tree.ts";
 import { closestLines } from "./closest.ts";

@@ -1,6 +1,6 @@
 // The canonical form of syntax nodes: their tokens and nesting, without comments and layout.
-import { visit, type SyntaxNode } from "../language/nodes.ts";
-import { rulesOf } from "../language/table.ts";
+import { visit, type SyntaxNode } from "../../languages/syntax.ts";
+import { rulesOf } from "../../languages/table.ts";
 import type { ParsedText } from "./syntax.ts";
 
 /** Kinds of quotes mean the same around text without escapes and substitutions. */

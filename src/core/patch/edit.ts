@@ -1,7 +1,7 @@
 // One edit of one file; an answer is a list of them, applied in order.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
-import { toBase64, toBytes } from "../encoding.ts";
+import { toBase64, toBytes } from "../text/encoding.ts";
 import type { Entry, Mode, Path } from "../tree.ts";
 
 export type Edit =

@@ -1,5 +1,5 @@
 // The parsed text of a file, and stretches of it.
-import { languageOf } from "../language/table.ts";
+import { languageOf } from "../../languages/table.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { ParsedText, Syntax } from "./syntax.ts";
 

@@ -1,6 +1,6 @@
 // The Syntax port: parsers behind plain values, so that the core never sees a parser's own objects.
-import type { SymbolSpan, SyntaxTree } from "../language/nodes.ts";
-import type { Language } from "../language/table.ts";
+import type { SymbolSpan, SyntaxTree } from "../../languages/syntax.ts";
+import type { Language } from "../../languages/table.ts";
 import type { Path } from "../tree.ts";
 
 export interface ParsedText extends SyntaxTree {

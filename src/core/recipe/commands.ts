@@ -1,7 +1,7 @@
 // What a shell command of a workflow is for, judged by its words.
-import type { LanguageSupport } from "../language/language.ts";
-import { supported } from "../language/table.ts";
-import { hasFile, pathFrom, readText } from "../project/read.ts";
+import type { LanguageSupport } from "../../languages/language.ts";
+import { supported } from "../../languages/table.ts";
+import { hasFile, pathFrom, readText } from "../../languages/manifests.ts";
 import type { Tree } from "../tree.ts";
 
 export type Purpose =

@@ -1,5 +1,5 @@
 // A recipe in a line or two, for people and for agents.
-import { clipped } from "../clip.ts";
+import { clipped } from "../text/clip.ts";
 import type { Recipe, Service } from "./recipe.ts";
 import { usualPorts } from "./schema.ts";
 

@@ -1,7 +1,7 @@
 // The `${{ }}` expressions of a workflow, as far as the workflow's own text decides them.
 import { data, Evaluator, Lexer, Parser } from "@actions/expressions";
 import { truthy } from "@actions/expressions/result";
-import { field } from "../project/read.ts";
+import { field } from "../../languages/manifests.ts";
 
 /** What is known, by the names that expressions use. Secrets are never among it. */
 export interface Contexts {

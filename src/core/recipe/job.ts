@@ -1,6 +1,13 @@
 // One job of a workflow with one entry of its matrix: what it sets up, and which commands it runs.
-import { commandsIn } from "../project/hints.ts";
-import { entriesOf, field, pathFrom, readText, readYaml, stringsOf } from "../project/read.ts";
+import { commandsIn } from "../../languages/hints.ts";
+import {
+  entriesOf,
+  field,
+  pathFrom,
+  readText,
+  readYaml,
+  stringsOf,
+} from "../../languages/manifests.ts";
 import type { Tree } from "../tree.ts";
 import { callsRunner, purposeOf, splitCommand, type Purpose } from "./commands.ts";
 import { fillIn, holds, isDecided, type Contexts } from "./expressions.ts";

@@ -1,6 +1,6 @@
 // What a recipe may contain, whoever wrote it: a person in the settings, a workflow or an agent.
 import { z } from "zod";
-import { supported } from "../language/table.ts";
+import { supported } from "../../languages/table.ts";
 import { parsePath } from "../tree.ts";
 import type { Recipe, Service } from "./recipe.ts";
 

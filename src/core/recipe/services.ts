@@ -1,5 +1,5 @@
 // The servers that a workflow's job starts: as service containers, by an action, or on the runner.
-import { entriesOf, field } from "../project/read.ts";
+import { entriesOf, field } from "../../languages/manifests.ts";
 import { fillIn, isDecided, type Contexts } from "./expressions.ts";
 import type { Service } from "./recipe.ts";
 import { portOf, serviceShape, usualPorts } from "./schema.ts";

@@ -1,8 +1,8 @@
 // The recipe that a repository states itself, in its settings and its workflows, read at no cost.
-import { supported } from "../language/table.ts";
-import type { Setup } from "../language/testing.ts";
-import { subtree } from "../project/folder.ts";
-import type { ToolchainNeed } from "../project/tooling.ts";
+import { supported } from "../../languages/table.ts";
+import type { Setup } from "../../languages/testing.ts";
+import { subtree } from "../../languages/folder.ts";
+import type { ToolchainNeed } from "../../languages/tooling.ts";
 import type { Tree } from "../tree.ts";
 import type { Step } from "./job.ts";
 import type { Recipe, Service } from "./recipe.ts";

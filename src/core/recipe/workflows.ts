@@ -1,7 +1,7 @@
 // Finds the jobs of a repository's workflows that run tests, and the one that stands for them.
-import { supportAt } from "../language/table.ts";
-import { isInFolder } from "../project/folder.ts";
-import { entriesOf, field, stringsOf } from "../project/read.ts";
+import { supportAt } from "../../languages/table.ts";
+import { isInFolder } from "../../languages/folder.ts";
+import { entriesOf, field, stringsOf } from "../../languages/manifests.ts";
 import type { Tree } from "../tree.ts";
 import { testedBy } from "./commands.ts";
 import { fillIn, holds } from "./expressions.ts";

@@ -1,11 +1,11 @@
 // The evidence of one run as files: a report for people, and the journal and units for programs.
 import type { Stored } from "../run/format1/event.ts";
 import type { Run } from "../run/state.ts";
-import { changesMarkdown } from "./changes.ts";
+import { changesMarkdown } from "./behaviour-changes.ts";
 import { overviewOf } from "./behaviour.ts";
 import { neutral } from "./markdown.ts";
 import { usage, winnerOf } from "./numbers.ts";
-import { status } from "./status.ts";
+import { status } from "./status-comment.ts";
 
 /** An event, its time in ISO 8601, and what `quorum replay` prints for it. */
 export interface Step {

@@ -1,10 +1,14 @@
 // What a change means for callers: which rows a person sees first, on GitHub and in a terminal.
-import { isProofUnit } from "../run/proofs.ts";
-import { callKey, callsNewCode, isCode } from "../script/calls.ts";
-import { around, clipped } from "../clip.ts";
+import { isProofUnit } from "../../features/proofs/run.ts";
+import { callKey, callsNewCode, isCode } from "../comparison/pasteable-calls.ts";
+import { around, clipped } from "../text/clip.ts";
 import { isWrongGuess, type Departure } from "../election/departures.ts";
-import type { Behaviour, ChangedRow, Won } from "../election/won.ts";
-import { isAboutReadme, runsScripts, verifiesWhole } from "../run/whole/scope.ts";
+import type { Behaviour, ChangedRow, Won } from "../election/winner.ts";
+import {
+  isAboutReadme,
+  runsScripts,
+  verifiesWhole,
+} from "../../features/whole-program/run/scope.ts";
 import type { Run } from "../run/state.ts";
 import { requirementsOf } from "../run/unit/plan.ts";
 import { many, winnerOf } from "./numbers.ts";

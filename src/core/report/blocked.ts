@@ -1,11 +1,11 @@
 // What a person needs to unblock a run: the question that decides, and the best drafts.
 import { letterOf, setupHeading, type Question } from "../brief/brief.ts";
-import { clipped } from "../clip.ts";
-import { allQuestions } from "../run/election/question.ts";
+import { clipped } from "../text/clip.ts";
+import { allQuestions } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
 import { fenced, fit, flat, folded, neutral } from "./markdown.ts";
 import { code, exact, prose } from "./prose.ts";
-import type { OpenQuestion } from "../run/children/event.ts";
+import type { OpenQuestion } from "../../features/child-runs/model.ts";
 
 const setupCharsMax = 800;
 

@@ -2,17 +2,17 @@
 import { isQuoted, issueText } from "../brief/issue.ts";
 import { isChild, pathsOf, type Unit } from "../brief/plan.ts";
 import { measureLine, type Requirement } from "../brief/requirement.ts";
-import { around } from "../clip.ts";
-import { packageText } from "../project/packages.ts";
-import { reasonsOf } from "../run/planning/wishes.ts";
+import { around } from "../text/clip.ts";
+import { packageText } from "../../languages/packages.ts";
+import { reasonsOf } from "../../features/plan-edits/run/planning-wishes.ts";
 import type { Run } from "../run/state.ts";
-import { callsNewCode } from "../script/calls.ts";
+import { callsNewCode } from "../comparison/pasteable-calls.ts";
 import { fit, neutral } from "./markdown.ts";
 import { many, winnerOf } from "./numbers.ts";
 import { code, prose, sentence } from "./prose.ts";
-import { specSummary } from "./coverage.ts";
-import { droppedList } from "./planning.ts";
-import { contractItems } from "./contracts.ts";
+import { specSummary } from "../../features/specification/report.ts";
+import { droppedList } from "../../features/plan-edits/report.ts";
+import { contractItems } from "../../features/contracts/report.ts";
 
 /** The whole brief, in about `charsMax` characters at most. */
 export function briefMarkdown(run: Run, charsMax: number): string {

@@ -1,7 +1,7 @@
 // Which budget blocks a run, and how a person raises it.
 import { tokensMax, usdMax } from "../config/config.ts";
-import { budgetOf } from "../run/budget/limits.ts";
-import type { BudgetAmount, BudgetLimit } from "../run/budget/spend.ts";
+import { budgetOf } from "../../features/child-runs/run/limits.ts";
+import type { BudgetAmount, BudgetLimit } from "../run/spend.ts";
 import type { Run } from "../run/state.ts";
 import { dollars } from "./numbers.ts";
 

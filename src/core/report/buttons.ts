@@ -2,7 +2,7 @@
 import type { Run } from "../run/state.ts";
 import { awaitsApproval } from "../run/unit/buttons.ts";
 import { conclusionOf, verdictOf } from "../run/unit/verdict.ts";
-import { canRetry } from "./inapplicable.ts";
+import { canRetry } from "./command-replies.ts";
 
 /** Source: GitHub docs, "Create a check run": at most 3, of at most 20, 40 and 20 characters. */
 export interface Button {

@@ -1,9 +1,9 @@
 // The message of a unit's commit: what it does, which requirements it serves, and its trailers.
 import { assert } from "../kernel.ts";
-import { openRounds } from "../run/mend/remarks.ts";
-import { isAmendment } from "../run/review/begin.ts";
+import { openRounds } from "../../features/review-comments/run/remarks.ts";
+import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import type { Run } from "../run/state.ts";
-import { creditsOf, formedTitle } from "../run/titles.ts";
+import { creditsOf, formedTitle } from "../../features/conventions/run.ts";
 import { ciWasRed } from "../run/unit/pull-request.ts";
 import { plain } from "./markdown.ts";
 

@@ -1,5 +1,5 @@
 // Which evidence a run's changes have, for the plan, the pull request and the terminal.
-import { onlyProves } from "../run/proofs.ts";
+import { onlyProves } from "../../features/proofs/run.ts";
 import type { Run } from "../run/state.ts";
 import { ciRunsTheRest } from "../run/unit/evidence.ts";
 import { usesSandbox } from "../run/unit/plan.ts";

@@ -1,9 +1,9 @@
 // What Quorum found out about a repository's tests, for the terminal and the status comment.
 import { pathsOf } from "../brief/plan.ts";
-import type { Found } from "../project/tooling.ts";
+import type { Found } from "../../languages/tooling.ts";
 import { recipeLines } from "../recipe/describe.ts";
 import type { Run } from "../run/state.ts";
-import { concerns } from "../style/tools.ts";
+import { concerns } from "../../features/formatting/model/tools.ts";
 import { resultText, shown, type Findings } from "../verify/trial.ts";
 import type { TestCommand } from "../verify/candidates.ts";
 import { weakerEvidence, weakerEvidenceOf } from "./evidence.ts";

@@ -1,5 +1,5 @@
 // Describes the red flags of elected code.
-import { redFlags } from "../redflag/table.ts";
+import { redFlags } from "../red-flags/table.ts";
 import type { Run } from "../run/state.ts";
 import { neutral } from "./markdown.ts";
 

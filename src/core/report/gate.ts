@@ -1,5 +1,5 @@
 // The check run `quorum/gate` in words: the verdict as a title, every condition as a line.
-import { placeText } from "../redflag/flagged-line.ts";
+import { placeText } from "../red-flags/flagged-line.ts";
 import type { UnitState } from "../run/unit/state.ts";
 import { conditionNames, needsPerson, type Condition, type Verdict } from "../gate/gate.ts";
 import { unreachable } from "../kernel.ts";
@@ -8,9 +8,9 @@ import type { Run } from "../run/state.ts";
 import { fit, flat, neutral } from "./markdown.ts";
 import { score, winnerOf } from "./numbers.ts";
 import { lint } from "../election/election.ts";
-import { regression, type Won } from "../election/won.ts";
+import { regression, type Won } from "../election/winner.ts";
 import { buttonsOf } from "./buttons.ts";
-import { advisoryList } from "./packages.ts";
+import { advisoryList } from "../../features/new-packages/report.ts";
 import { code } from "./prose.ts";
 import { meanings } from "./flags.ts";
 import { approvalAsk, unstartedNote } from "./workflow-token.ts";

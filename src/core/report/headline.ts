@@ -1,24 +1,29 @@
 // The run in one line: its state, what it is doing, and what a person is asked to do.
 import { stoppedByCommand } from "../run/control.ts";
 import { noteMarkdown, sentence } from "./prose.ts";
-import { actualSpend } from "../run/budget/spend.ts";
+import { actualSpend } from "../run/spend.ts";
 import { unreachable } from "../kernel.ts";
-import { awaitsWaiver, branchUnmeasured } from "../run/branch/measures.ts";
-import { awaitsProjectApproval } from "../run/starter.ts";
-import { projectAsk } from "./starter.ts";
+import { awaitsWaiver, branchUnmeasured } from "../../features/measurements/run/run-branch.ts";
+import { awaitsProjectApproval } from "../../features/new-project/run.ts";
+import { projectAsk } from "../../features/new-project/report.ts";
 import { isSettingUp, type Run } from "../run/state.ts";
 import { capital, dollars, duration, many } from "./numbers.ts";
 import { unitWait } from "./waits.ts";
 import { chooseAsk } from "./blocked.ts";
 import { briefPending } from "./progress.ts";
 import { retiredSettings } from "../config/config.ts";
-import { budgetOf } from "../run/budget/limits.ts";
+import { budgetOf } from "../../features/child-runs/run/limits.ts";
 import { budgetAsk } from "./budget.ts";
-import { readingProgress } from "./coverage.ts";
-import { haltAsk, reviewAsks, reviewProgress, reviewState } from "./review.ts";
+import { readingProgress } from "../../features/specification/report.ts";
+import {
+  haltAsk,
+  reviewAsks,
+  reviewProgress,
+  reviewState,
+} from "../../features/final-pull-request/report.ts";
 import { parkedBehind } from "../run/unit/ahead.ts";
 import { ciRouteOf } from "../run/unit/plan.ts";
-import { finalExcuseAsks } from "./red-ci.ts";
+import { finalExcuseAsks } from "../../features/red-ci/report.ts";
 import { approvalAsk, settingAsk } from "./workflow-token.ts";
 
 interface Headline {

@@ -1,6 +1,6 @@
 // Makes text that models, people or repositories wrote harmless where GitHub renders or reads it.
-import { redactShapes } from "../redact.ts";
-import { withoutCodes } from "../terminal-codes.ts";
+import { redactShapes } from "../text/redact.ts";
+import { withoutCodes } from "../text/terminal-codes.ts";
 
 /** Code points that a reader does not see: controls, format characters, fillers, selectors. */
 const unseen = /[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Default_Ignorable_Code_Point}\u2800]/gu;

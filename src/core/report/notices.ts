@@ -1,7 +1,7 @@
 // The short new comments that tell a person what waits for them: an edit notifies nobody.
 import { digest } from "../digest.ts";
-import type { OpenQuestion } from "../run/children/event.ts";
-import { allQuestions } from "../run/election/question.ts";
+import type { OpenQuestion } from "../../features/child-runs/model.ts";
+import { allQuestions } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
 import { chooseAsk, questionBlock } from "./blocked.ts";
 import { asks, headline, headlineSentence, waitsBelow } from "./headline.ts";

@@ -1,5 +1,5 @@
 // What an open election waits for, in a few words.
-import { decideBrief } from "../election/briefing.ts";
+import { decideBrief } from "../election/briefs.ts";
 import type { Election, Role } from "../election/election.ts";
 import type { Open } from "../election/task.ts";
 import { resultOf } from "../run/unit/transitions.ts";

@@ -1,5 +1,5 @@
 // Untrusted text that holds code: inert on GitHub, with the code exactly as it was written.
-import { clipped } from "../clip.ts";
+import { clipped } from "../text/clip.ts";
 import { fenced, fit, neutral, visible } from "./markdown.ts";
 
 /** Code on one line. Spaces stay; line breaks and invisible characters are shown. */

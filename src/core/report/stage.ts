@@ -1,7 +1,7 @@
 // Where a unit stands, in one or two words for a table.
 import type { Run } from "../run/state.ts";
 import { parkedBehind } from "../run/unit/ahead.ts";
-import { isUnprepared } from "../run/unit/packages.ts";
+import { isUnprepared } from "../../features/new-packages/run.ts";
 
 export function stage(run: Run, i: number): string {
   const phase = run.units[i]?.phase;

@@ -1,7 +1,7 @@
 // Why a unit is blocked, and what helps where CI or the final pull request is the cause.
-import { fixablePulls } from "../run/mend/reviews.ts";
-import { isAmendment } from "../run/review/begin.ts";
-import type { Problem } from "../run/review/state.ts";
+import { fixablePulls } from "../../features/review-comments/run/rounds.ts";
+import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
+import type { Problem } from "../../features/final-pull-request/run/state.ts";
 import type { Run } from "../run/state.ts";
 import { code } from "./prose.ts";
 

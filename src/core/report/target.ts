@@ -1,9 +1,9 @@
 // What people read about a run's base branch and project, and about a choice that is refused.
 import { unreachable } from "../kernel.ts";
-import { nearest } from "../nearest.ts";
+import { nearest } from "../text/nearest.ts";
 import type { Run } from "../run/state.ts";
-import type { Choice, Subject } from "../target/choice.ts";
-import type { ChosenProject, ProjectRefusal } from "../target/project.ts";
+import type { Choice, Subject } from "../config/base-and-project.ts";
+import type { ChosenProject, ProjectRefusal } from "../config/project.ts";
 import { code } from "./prose.ts";
 
 const reasons = {

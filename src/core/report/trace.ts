@@ -1,9 +1,14 @@
 // Results by requirement: which units answer for each requirement and what they showed.
 import type { Requirement } from "../brief/requirement.ts";
-import { reaches } from "../brief/measured.ts";
-import { asksPeople, measuringOf, readingsOf } from "../run/unit/acceptance.ts";
-import { missedOnBranch, readingText } from "../run/branch/measures.ts";
-import { isAboutReadme, measurements, runsScripts, verifiesWhole } from "../run/whole/scope.ts";
+import { reaches } from "../../features/measurements/model.ts";
+import { asksPeople, measuringOf, readingsOf } from "../../features/measurements/run/unit.ts";
+import { missedOnBranch, readingText } from "../../features/measurements/run/run-branch.ts";
+import {
+  isAboutReadme,
+  measurements,
+  runsScripts,
+  verifiesWhole,
+} from "../../features/whole-program/run/scope.ts";
 import type { Proof, UnitState } from "../run/unit/state.ts";
 import type { Run } from "../run/state.ts";
 import { fit, neutral } from "./markdown.ts";

@@ -1,5 +1,5 @@
 // How a unit's winner was elected, for its pull request.
-import { isDecidedByProver } from "../run/proofs.ts";
+import { isDecidedByProver } from "../../features/proofs/run.ts";
 import type { Run } from "../run/state.ts";
 import { unitContext } from "../run/unit/plan.ts";
 import { many, score, winnerOf } from "./numbers.ts";

@@ -1,26 +1,26 @@
 // What a unit is waiting for, as one line of unescaped text.
-import { isFundable } from "../run/children/share.ts";
-import { partsAhead } from "../run/children/ownership.ts";
+import { isFundable } from "../../features/child-runs/run/budget.ts";
+import { partsAhead } from "../../features/child-runs/run/ownership.ts";
 import { unreachable } from "../kernel.ts";
 import { isChild } from "../brief/plan.ts";
 import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
 import { dueIn } from "../run/next.ts";
 import { parkedBehind } from "../run/unit/ahead.ts";
 import { deferralOf } from "../run/unit/deferral.ts";
-import { aheadOf, turnOf } from "../run/unit/turns.ts";
+import { aheadOf, turnOf } from "../run/unit/merge-order.ts";
 import type { Run } from "../run/state.ts";
 import type { UnitPhase, UnitState } from "../run/unit/state.ts";
 import { verdictOf } from "../run/unit/verdict.ts";
 import { many, short } from "./numbers.ts";
-import { questionOf } from "../run/election/question.ts";
+import { questionOf } from "../run/question.ts";
 import { chooseAsk } from "./blocked.ts";
 import { briefPending, unitPending } from "./progress.ts";
 import { budgetAsk } from "./budget.ts";
-import { hasManual } from "../run/unit/takeover.ts";
-import { packageText } from "../project/packages.ts";
-import { isUnprepared, preparingTurn, unapproved } from "../run/unit/packages.ts";
-import { packagesAsk } from "./packages.ts";
-import { excuseAsk } from "./red-ci.ts";
+import { hasManual } from "../../features/manual-commits/run.ts";
+import { packageText } from "../../languages/packages.ts";
+import { isUnprepared, preparingTurn, unapproved } from "../../features/new-packages/run.ts";
+import { packagesAsk } from "../../features/new-packages/report.ts";
+import { excuseAsk } from "../../features/red-ci/report.ts";
 import { readable, stuckOnCi } from "./stuck.ts";
 import { approvalAsk } from "./workflow-token.ts";
 

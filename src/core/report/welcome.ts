@@ -1,12 +1,12 @@
 // The welcome issue: what Quorum found in a repository, what is in its way, and how to begin.
 import type { Config } from "../config/config.ts";
-import type { RunRules } from "../gate/rules.ts";
+import type { RunRules } from "../gate/branch-rules.ts";
 import type { Result } from "../kernel.ts";
-import type { Found } from "../project/tooling.ts";
+import type { Found } from "../../languages/tooling.ts";
 import type { Started } from "../run/started.ts";
 import { neutral } from "./markdown.ts";
 import { code, prose } from "./prose.ts";
-import { exempt, needsOf, obstaclesOf, rulesRefusal } from "./rules.ts";
+import { exempt, needsOf, obstaclesOf, rulesRefusal } from "./repository.ts";
 
 interface Seen {
   readonly branch: string;

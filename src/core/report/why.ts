@@ -11,7 +11,7 @@ import { stage } from "./stage.ts";
 import { unitWait } from "./waits.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { prose, sentence } from "./prose.ts";
-import { catchesLine } from "./contracts.ts";
+import { catchesLine } from "../../features/contracts/report.ts";
 
 /**
  * Explains a run to people, in markdown of at most 50,000 characters: the cause, the evidence and

@@ -1,5 +1,5 @@
 // The patch of a workflow file that a winning answer proposed, for a person to apply.
-import { withheldCharsMax } from "../patch/withheld.ts";
+import { withheldCharsMax } from "../patch/special-files.ts";
 import type { Run } from "../run/state.ts";
 import { fenced, fit } from "./markdown.ts";
 import { winnerOf } from "./numbers.ts";

@@ -2,7 +2,7 @@
 import { today, type Seat } from "../election/election.ts";
 import type { ActionKind, ActionOf } from "./action.ts";
 import type { ElectionRef, Event } from "./event.ts";
-import { mendingRows } from "./mend/action-rows.ts";
+import { mendingRows } from "./action-rows.ts";
 
 interface Row<K extends ActionKind> {
   /** Identifies the action within its run. Journals store keys, so they must not change. */

@@ -3,7 +3,7 @@ import type { Observing, Task } from "../election/task.ts";
 import type { Pass } from "../gate/gate.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { ElectionRef } from "./event.ts";
-import type { Merge } from "./review/state.ts";
+import type { Merge } from "../../features/final-pull-request/run/state.ts";
 
 type Attempt = { unit: number; attempt: number };
 

@@ -5,9 +5,9 @@ import type { Due } from "./action.ts";
 import { actions } from "./action-table.ts";
 import { allDue } from "./next.ts";
 import { retriesMax } from "./retries.ts";
-import { awaitsPoll } from "./review/next.ts";
+import { awaitsPoll } from "../../features/final-pull-request/run/next.ts";
 import type { Run } from "./state.ts";
-import { isCiRunning } from "./review/update.ts";
+import { isCiRunning } from "../../features/final-pull-request/run/update.ts";
 import { deferralOf, recheckAt } from "./unit/deferral.ts";
 
 /**

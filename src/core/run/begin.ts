@@ -1,14 +1,14 @@
 // How a run begins: its frozen rules, and the refusal of one that nothing could verify.
-import { hasProvers } from "./proofs.ts";
+import { hasProvers } from "../../features/proofs/run.ts";
 import { issueRefusal } from "../brief/issue.ts";
 import { emptyElection } from "../election/election.ts";
-import type { Spend } from "./budget/spend.ts";
+import type { Spend } from "./spend.ts";
 import type { Started } from "./started.ts";
 import { runBranch } from "./names.ts";
 import type { Run } from "./state.ts";
-import { ciNotAllowed, hasCiOnUnits, whereToSet } from "./tests.ts";
+import { ciNotAllowed, hasCiOnUnits, whereToSet } from "./test-commands.ts";
 import { sandboxes } from "./unit/plan.ts";
-import type { StopRule } from "../vote/rule.ts";
+import type { StopRule } from "../election/stop-rule.ts";
 
 const noSpend: Spend = {
   reserved: 0,

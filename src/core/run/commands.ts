@@ -1,13 +1,13 @@
 // Applies commands to a run, each comment at most once.
-import { answerForwarded } from "./children/forward.ts";
-import { budgetRaised } from "./budget/raise.ts";
+import { answerForwarded } from "../../features/child-runs/run/commands.ts";
+import { budgetRaised } from "./raise.ts";
 import { isOrder, ordered } from "./control.ts";
-import { chosen } from "./election/question.ts";
+import { chosen } from "./question.ts";
 import type { CommandEvent, Event } from "./event.ts";
-import { fixRequested } from "./mend/reviews.ts";
+import { fixRequested } from "../../features/review-comments/run/rounds.ts";
 import type { HandledCommand, Run } from "./state.ts";
-import { planEdited } from "./planning/edits.ts";
-import { contractEdited } from "./contracts/edits.ts";
+import { planEdited } from "../../features/plan-edits/run/edits.ts";
+import { contractEdited } from "../../features/contracts/run/edits.ts";
 
 export const isCommand = (event: Event): event is CommandEvent =>
   isOrder(event) ||

@@ -1,18 +1,18 @@
 // Approving, rejecting, stopping, retrying and blocking a run.
-import { retryForwarded } from "./children/forward.ts";
-import { briefed } from "./election/briefs.ts";
+import { retryForwarded } from "../../features/child-runs/run/commands.ts";
+import { briefed } from "./briefs.ts";
 import type { Event, EventOf } from "./event.ts";
-import { waived, missedOnBranch } from "./branch/measures.ts";
-import { reviewRetried, rewatched } from "./review/begin.ts";
-import { approvesProject, awaitsProjectApproval } from "./starter.ts";
+import { waived, missedOnBranch } from "../../features/measurements/run/run-branch.ts";
+import { reviewRetried, rewatched } from "../../features/final-pull-request/run/begin.ts";
+import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
 import type { Phase, Run } from "./state.ts";
 import { headApproved } from "./unit/approval.ts";
 import * as unit from "./unit/transitions.ts";
 import { closed, revised, openUnits, withUnit } from "./unit/plan.ts";
-import type { BudgetLimit } from "./budget/spend.ts";
-import { packageRejected, packagesApproved } from "./unit/packages.ts";
-import { briefRejected } from "./planning/anew.ts";
-import { withPlanning } from "./planning/seen.ts";
+import type { BudgetLimit } from "./spend.ts";
+import { packageRejected, packagesApproved } from "../../features/new-packages/run.ts";
+import { briefRejected } from "../../features/plan-edits/run/anew.ts";
+import { withPlanning } from "../../features/plan-edits/run/wishes.ts";
 
 /** What people tell a run. */
 export type Order = (typeof orders)[number];

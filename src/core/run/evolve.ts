@@ -1,6 +1,6 @@
 // The only writer of a run's state: total and pure. An event that no longer fits changes nothing.
 import { assert, unreachable } from "../kernel.ts";
-import { baseTested } from "./tests.ts";
+import { baseTested } from "./test-commands.ts";
 import { begin } from "./begin.ts";
 import {
   baseRenamed,
@@ -9,27 +9,27 @@ import {
   branchMeasured,
   branchMoved,
   branchOpened,
-} from "./branch/transitions.ts";
-import { aboutChild, isAboutChild } from "./children/parent.ts";
+} from "./run-branch.ts";
+import { aboutChild, isAboutChild } from "../../features/child-runs/run/parent.ts";
 import { commanded, isCommand } from "./commands.ts";
-import { replaceModels } from "./election/models.ts";
-import { answered, called, observed } from "./election/samples.ts";
+import { replaceModels } from "./models.ts";
+import { answered, called, observed } from "./samples.ts";
 import type { Event, EventOf } from "./event.ts";
 import type { Stored } from "./format1/event.ts";
 import { readStored } from "./format1/read.ts";
 import { upgraded } from "./format1/upgrade.ts";
 import { markPullsClosed } from "./leftovers.ts";
 import { published } from "./publishing.ts";
-import { aboutRemarks, isAboutRemarks } from "./mend/reviews.ts";
-import { withRounds } from "./mend/rounds.ts";
-import { jobsRerun, withReruns } from "./mend/reruns.ts";
+import { aboutRemarks, isAboutRemarks } from "../../features/review-comments/run/rounds.ts";
+import { withRounds } from "../../features/review-comments/run/mend-rounds.ts";
+import { jobsRerun, withReruns } from "../../features/red-ci/run.ts";
 import { actionFailed, settledBy } from "./retries.ts";
-import { aboutReview, isAboutReview } from "./review/transitions.ts";
+import { aboutReview, isAboutReview } from "../../features/final-pull-request/run/transitions.ts";
 import type { Run } from "./state.ts";
-import { measured } from "./unit/acceptance.ts";
+import { measured } from "../../features/measurements/run/unit.ts";
 import { withUnitsAhead } from "./unit/ahead.ts";
 import { deferralChanged } from "./unit/deferral.ts";
-import { filesPrepared } from "./unit/packages.ts";
+import { filesPrepared } from "../../features/new-packages/run.ts";
 import { revised, withUnitRevised } from "./unit/plan.ts";
 import {
   displaced,
@@ -39,14 +39,14 @@ import {
   opened,
   pushed,
 } from "./unit/pull-request.ts";
-import { takenOver } from "./unit/takeover.ts";
+import { takenOver } from "../../features/manual-commits/run.ts";
 import { verified } from "./unit/transitions.ts";
-import { specLoaded } from "./spec/progress.ts";
-import { issueEdited } from "./planning/anew.ts";
-import { withBriefTime } from "./planning/seen.ts";
-import { withChildContracts } from "./contracts/edits.ts";
-import { skipBlockedRefactorings } from "./whole/advance.ts";
-import { recordResult } from "./check.ts";
+import { specLoaded } from "../../features/specification/run.ts";
+import { issueEdited } from "../../features/plan-edits/run/anew.ts";
+import { withBriefTime } from "../../features/plan-edits/run/wishes.ts";
+import { withChildContracts } from "../../features/contracts/run/edits.ts";
+import { skipBlockedRefactorings } from "../../features/whole-program/run/rounds.ts";
+import { recordResult } from "../../features/check/run.ts";
 
 /**
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.

@@ -1,10 +1,10 @@
 // What a run leaves on GitHub: open pull requests when its issue is closed, and merged branches.
 import type { Timed } from "./action.ts";
-import { childOrders } from "./children/parent.ts";
+import { childOrders } from "../../features/child-runs/run/parent.ts";
 import { ungated } from "./control.ts";
 import type { EventOf } from "./event.ts";
-import { rewatched } from "./review/begin.ts";
-import { mayBeMerged } from "./review/next.ts";
+import { rewatched } from "../../features/final-pull-request/run/begin.ts";
+import { mayBeMerged } from "../../features/final-pull-request/run/next.ts";
 import type { Closing, Run } from "./state.ts";
 import { mustDequeue } from "./unit/deferral.ts";
 import { revised, withUnit } from "./unit/plan.ts";

@@ -1,6 +1,6 @@
 // The names that a run is known by, inside and outside; every outside name is made from its key.
 import { assert, type Brand, type Sha } from "../kernel.ts";
-import { redactShapes } from "../redact.ts";
+import { redactShapes } from "../text/redact.ts";
 
 /** `<repository id>/<issue>-<four characters of the trigger's digest>`. */
 export type RunId = Brand<string, "RunId">;

@@ -1,8 +1,8 @@
 // Which parts of a run an event on GitHub concerns: those whose decision it could change.
-import { branchOf } from "./children/parent.ts";
+import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { runBranch, runOfBranch, type RepositoryRef, type RunId } from "./names.ts";
 import type { Place } from "./next.ts";
-import { watchedPull } from "./review/begin.ts";
+import { watchedPull } from "../../features/final-pull-request/run/begin.ts";
 import { isOver, type Run } from "./state.ts";
 import { conclusionOf, verdictOf } from "./unit/verdict.ts";
 

@@ -2,24 +2,24 @@
 import type { Sha } from "../kernel.ts";
 import type { Due, Timed } from "./action.ts";
 import { keyOf } from "./action-table.ts";
-import { branchUnmeasured } from "./branch/measures.ts";
-import { childClosings, childOrders } from "./children/parent.ts";
+import { branchUnmeasured } from "../../features/measurements/run/run-branch.ts";
+import { childClosings, childOrders } from "../../features/child-runs/run/parent.ts";
 import { beforeUpgrade } from "./format1/upgrade.ts";
 import { leftoverActions } from "./leftovers.ts";
-import { nextPollAt } from "./poll-times.ts";
+import { nextPollAt } from "./schedule.ts";
 import { publishAt } from "./publishing.ts";
-import { fixedBaseActions } from "./mend/fixed-base.ts";
-import { remarkActions } from "./mend/reviews.ts";
-import { rerunActions } from "./mend/reruns.ts";
+import { fixedBaseActions } from "../../features/red-ci/run/fixed-base.ts";
+import { remarkActions } from "../../features/review-comments/run/rounds.ts";
+import { rerunActions } from "../../features/red-ci/run.ts";
 import { heldUntil } from "./retries.ts";
-import { mayBeMerged, reviewActions } from "./review/next.ts";
-import { riskActions } from "./risk.ts";
+import { mayBeMerged, reviewActions } from "../../features/final-pull-request/run/next.ts";
+import { riskActions } from "../../features/risk/run.ts";
 import type { Run } from "./state.ts";
 import { haltedGate } from "./unit/buttons.ts";
 import { briefActions, unitActions } from "./unit/next.ts";
 import { ciRouteOf } from "./unit/plan.ts";
-import { mustLoadSpec, readingActions } from "./spec/progress.ts";
-import { checkActions } from "./check.ts";
+import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";
+import { checkActions } from "../../features/check/run.ts";
 
 /** A part of the run whose actions can be asked for alone: the run itself, or one unit. */
 export type Place = "run" | number;

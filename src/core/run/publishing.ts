@@ -3,7 +3,7 @@ import type { Instant } from "../kernel.ts";
 import type { EventOf } from "./event.ts";
 import type { Run } from "./state.ts";
 import type { UnitState } from "./unit/state.ts";
-import { shown } from "./planning/seen.ts";
+import { shown } from "../../features/plan-edits/run/wishes.ts";
 
 /** Mere progress is shown this many times less often than what concerns a person. */
 const progressFactor = 6;

@@ -3,7 +3,7 @@ import type { Instant } from "../kernel.ts";
 import type { Action } from "./action.ts";
 import { actions, keyOf, observeKey, sampleKey } from "./action-table.ts";
 import { blocked } from "./control.ts";
-import { modelsOf } from "./election/origin.ts";
+import { modelsOf } from "./sample-origin.ts";
 import type { Event, EventOf } from "./event.ts";
 import { isOver, type Retry, type Run } from "./state.ts";
 import { revised, withUnitRevised } from "./unit/plan.ts";

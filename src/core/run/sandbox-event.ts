@@ -1,10 +1,10 @@
 // Facts about what was run in the sandbox for a unit: observations, verifications, measures.
-import type { Checked } from "../proof/verdict.ts";
+import type { Checked } from "../../features/proofs/model/verdict.ts";
 import type { Instant, Sha } from "../kernel.ts";
-import type { Reading } from "../brief/measured.ts";
+import type { Reading } from "../../features/measurements/model.ts";
 import type { Observation } from "../election/election.ts";
 import type { PartRun } from "../verify/part.ts";
-import type { ContractsChecked } from "./contracts/event.ts";
+import type { ContractsChecked } from "../../features/contracts/model/event.ts";
 
 export type SandboxEvent =
   /** The whole test suite was started once more. */

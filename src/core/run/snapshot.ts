@@ -3,7 +3,7 @@
 import type { Instant } from "../kernel.ts";
 import { memoizeWeakly } from "../memo.ts";
 import { actions } from "./action-table.ts";
-import { costInReview, type CostRecord } from "./history/past.ts";
+import { costInReview, type CostRecord } from "../../features/cost-estimate/run/past-runs.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
 import { gatedBy, subjectsOf, type Gated, type Subjects } from "./news.ts";
 import { allDue } from "./next.ts";

@@ -1,5 +1,5 @@
 // The state of a run: what the fold of its journal says, each phase carrying only its own data.
-import type { Risk } from "../risk/model.ts";
+import type { Risk } from "../../features/risk/model.ts";
 import type { NoChange, Question } from "../brief/brief.ts";
 import type { Plan } from "../brief/plan.ts";
 import type { Requirement } from "../brief/requirement.ts";
@@ -8,21 +8,26 @@ import type { Election } from "../election/election.ts";
 import type { Check } from "../gate/checks.ts";
 import type { CiReading } from "../gate/confirm.ts";
 import type { Instant, Sha } from "../kernel.ts";
-import type { UnseenImages } from "../material/material.ts";
-import type { Round } from "../whole/round.ts";
-import type { BranchMeasurement, RunBranch } from "./branch/state.ts";
-import type { BudgetAmount, BudgetLimit, RunForecast, Spend, Sum } from "./budget/spend.ts";
+import type { UnseenImages } from "../../features/linked-material/model/material.ts";
+import type { Round } from "../../features/whole-program/model/round.ts";
+import type { BranchMeasurement, RunBranch } from "./branch-state.ts";
+import type { BudgetAmount, BudgetLimit, RunForecast, Spend, Sum } from "./spend.ts";
 import type { Started } from "./started.ts";
-import type { Format1 } from "./format1/state.ts";
-import type { Amendments, Problem, Review, Watch } from "./review/state.ts";
-import type { Remarks } from "./mend/remarks.ts";
-import type { Rerun } from "./mend/rerun-event.ts";
+import type { Format1 } from "./format1-state.ts";
+import type {
+  Amendments,
+  Problem,
+  Review,
+  Watch,
+} from "../../features/final-pull-request/run/state.ts";
+import type { Remarks } from "../../features/review-comments/run/remarks.ts";
+import type { Rerun } from "../../features/red-ci/model/rerun-event.ts";
 import type { UnitState } from "./unit/state.ts";
-import type { StopRule } from "../vote/rule.ts";
-import type { Setup } from "../verify/setup.ts";
+import type { StopRule } from "../election/stop-rule.ts";
+import type { Setup } from "../../features/setup-agent/model.ts";
 import type { Findings } from "../verify/trial.ts";
-import type { Specification } from "../spec/section.ts";
-import type { Planning } from "./planning/event.ts";
+import type { Specification } from "../../features/specification/model/section.ts";
+import type { Planning } from "../../features/plan-edits/model/event.ts";
 import type { CheckResult } from "../../features/check/model.ts";
 
 /**

@@ -1,5 +1,5 @@
 // What the base's own tests say before a change: their statuses, and which are flaky.
-import type { Report } from "../runner/reader.ts";
+import type { Report } from "../test-output/reader.ts";
 
 export interface Baseline extends Report {
   /** Names whose status differed between two runs of the base; they are not in `tests`. */

@@ -1,11 +1,11 @@
 // The compilers' caches of a project, and which of them a changed tree may use.
-import type { BuildCache } from "../language/caches.ts";
-import { supported } from "../language/table.ts";
-import { inFolder, subtree } from "../project/folder.ts";
-import { isTestPath } from "../redflag/paths.ts";
+import type { BuildCache } from "../../languages/caches.ts";
+import { supported } from "../../languages/table.ts";
+import { inFolder, subtree } from "../../languages/folder.ts";
+import { isTestPath } from "../red-flags/paths.ts";
 import { parsePath, type Change, type Tree } from "../tree.ts";
 import { dependenciesOf } from "./dependencies.ts";
-import type { Project, SandboxJob } from "./sandboxing.ts";
+import type { Project, SandboxJob } from "./sandbox-port.ts";
 
 const known = new WeakMap<Tree, { folder: string | undefined; caches: readonly BuildCache[] }>();
 

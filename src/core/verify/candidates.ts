@@ -1,12 +1,23 @@
 // The commands that may run a repository's tests, in the order in which they are tried.
 import type { Config } from "../config/config.ts";
-import { languageOf, supportAt, supported, supportOf, type Language } from "../language/table.ts";
-import { inFolder, subtree } from "../project/folder.ts";
-import { hintsIn } from "../project/hints.ts";
-import { type Found, mapScript, type TestCandidate, type TestScript } from "../project/tooling.ts";
+import {
+  languageOf,
+  supportAt,
+  supported,
+  supportOf,
+  type Language,
+} from "../../languages/table.ts";
+import { inFolder, subtree } from "../../languages/folder.ts";
+import { hintsIn } from "../../languages/hints.ts";
+import {
+  type Found,
+  mapScript,
+  type TestCandidate,
+  type TestScript,
+} from "../../languages/tooling.ts";
 import type { RecipeSettings } from "../recipe/stated.ts";
-import type { ChosenProject } from "../target/project.ts";
-import { isTestPath } from "../redflag/paths.ts";
+import type { ChosenProject } from "../config/project.ts";
+import { isTestPath } from "../red-flags/paths.ts";
 import { textAt, type Tree } from "../tree.ts";
 import { workflowCommands, type WorkflowCommands } from "./workflow.ts";
 

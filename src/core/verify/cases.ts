@@ -1,12 +1,12 @@
 // What a run of the tests shows beside the baseline: new cases, and what fails that did not before.
-import { clipped } from "../clip.ts";
-import { supported } from "../language/table.ts";
-import { failuresOf } from "../runner/failure.ts";
-import { once } from "../runner/names.ts";
-import type { Report } from "../runner/reader.ts";
+import { clipped } from "../text/clip.ts";
+import { supported } from "../../languages/table.ts";
+import { failuresOf } from "../test-output/failure.ts";
+import { once } from "../test-output/names.ts";
+import type { Report } from "../test-output/reader.ts";
 import type { Baseline } from "./baseline.ts";
 import { readableLines } from "./cause.ts";
-import { readFailures } from "./report.ts";
+import { readFailures } from "./test-report.ts";
 
 const extensions = supported
   .filter(({ testing }) => testing.namesStartWithFile)

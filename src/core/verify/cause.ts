@@ -1,8 +1,8 @@
 // Finds the line of a command's output that says why it failed.
-import { clipped } from "../clip.ts";
-import { supported } from "../language/table.ts";
-import { splitAtJunit } from "../runner/junit-file.ts";
-import { plainLines } from "../runner/reader.ts";
+import { clipped } from "../text/clip.ts";
+import { supported } from "../../languages/table.ts";
+import { splitAtJunit } from "../test-output/junit-file.ts";
+import { plainLines } from "../test-output/reader.ts";
 
 /** The most specific first. */
 const causes = [

@@ -1,7 +1,7 @@
 // The control of a verification: the same tree with failing tests, which a true report must show.
-import { supportAt } from "../language/table.ts";
-import { isTestPath } from "../redflag/paths.ts";
-import type { Report } from "../runner/reader.ts";
+import { supportAt } from "../../languages/table.ts";
+import { isTestPath } from "../red-flags/paths.ts";
+import type { Report } from "../test-output/reader.ts";
 import { withChanges, type Tree, type Change, type Entry } from "../tree.ts";
 
 /** What a run of the test command came to. */

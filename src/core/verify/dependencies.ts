@@ -1,11 +1,11 @@
 // The installs and toolchains of a job: the repository's, or those of one project's folder.
-import { packagingOf } from "../brief/packages.ts";
-import { supportAt, supported } from "../language/table.ts";
-import { inFolder, isInFolder, pathIn, subtree, upFrom } from "../project/folder.ts";
-import type { Install, ToolchainNeed, Tooling } from "../project/tooling.ts";
+import { packagingOf } from "../../features/new-packages/model.ts";
+import { supportAt, supported } from "../../languages/table.ts";
+import { inFolder, isInFolder, pathIn, subtree, upFrom } from "../../languages/folder.ts";
+import type { Install, ToolchainNeed, Tooling } from "../../languages/tooling.ts";
 import { parseStoredPath, type Path, type Tree } from "../tree.ts";
 import { recipeInstall } from "./recipe-install.ts";
-import type { Project } from "./sandboxing.ts";
+import type { Project } from "./sandbox-port.ts";
 
 interface Dependencies {
   readonly tooling: Tooling;

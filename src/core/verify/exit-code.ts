@@ -1,10 +1,10 @@
 // Evidence from a test command that names no tests: its exit code counts as one test.
 import { memoizeWeakly } from "../memo.ts";
-import { isTestPath, protectedPath } from "../redflag/paths.ts";
-import type { Report } from "../runner/reader.ts";
+import { isTestPath, protectedPath } from "../red-flags/paths.ts";
+import type { Report } from "../test-output/reader.ts";
 import type { Tree } from "../tree.ts";
-import { readReport } from "./report.ts";
-import type { SandboxOutcome } from "./sandboxing.ts";
+import { readReport } from "./test-report.ts";
+import type { SandboxOutcome } from "./sandbox-port.ts";
 
 /** The runner of such a report. */
 export const exitCode = "exit code";

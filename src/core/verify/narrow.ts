@@ -1,9 +1,9 @@
 // Running a few test files with any runner's unchanged command: the others are left out.
-import { anyOf } from "../language/red-flags.ts";
-import { supportAt, supported } from "../language/table.ts";
+import { anyOf } from "../../languages/red-flags.ts";
+import { supportAt, supported } from "../../languages/table.ts";
 import { layersOf } from "../layered.ts";
 import { memoizeByText, memoizeWeakly } from "../memo.ts";
-import { doubtfulTests, isTestPath } from "../redflag/paths.ts";
+import { doubtfulTests, isTestPath } from "../red-flags/paths.ts";
 import { selectPaths, textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
 
 /** Files that hold nothing but test cases. */

@@ -1,8 +1,8 @@
 // The part of a long suite that the sandbox runs. The command stays; other test files are deleted.
 import { stemOf } from "../context/look.ts";
-import { folderOf } from "../language/modules.ts";
-import { supportAt } from "../language/table.ts";
-import { isTestPath } from "../redflag/paths.ts";
+import { folderOf } from "../../languages/modules.ts";
+import { supportAt } from "../../languages/table.ts";
+import { isTestPath } from "../red-flags/paths.ts";
 import { textAt, type Change, type Path, type Tree } from "../tree.ts";
 import { caseFilesIn } from "./narrow.ts";
 

@@ -1,5 +1,5 @@
 // The tree that a verification runs: the candidate's, with what judges it as the base has it.
-import { isTestPath, protectedPath } from "../redflag/paths.ts";
+import { isTestPath, protectedPath } from "../red-flags/paths.ts";
 import { isSameEntry, pathsReplaced, withChanges, type Path, type Tree } from "../tree.ts";
 
 interface Protected {

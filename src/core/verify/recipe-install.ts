@@ -1,10 +1,10 @@
 // The install that a recipe spells out. Its commands may call any package manager.
 import { compilePattern } from "../checkout/pattern.ts";
-import { offlineVariables, publicRegistries } from "../language/registries.ts";
-import { languageOf, supported } from "../language/table.ts";
-import type { Install, InstallOptions, Tooling } from "../project/tooling.ts";
+import { offlineVariables, publicRegistries } from "../../languages/registries.ts";
+import { languageOf, supported } from "../../languages/table.ts";
+import type { Install, InstallOptions, Tooling } from "../../languages/tooling.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import { protectedPath } from "../redflag/paths.ts";
+import { protectedPath } from "../red-flags/paths.ts";
 import type { Tree } from "../tree.ts";
 
 const prelude = (part: keyof NonNullable<Tooling["recipePrelude"]>): readonly string[] =>

@@ -1,16 +1,16 @@
 // One run of a candidate test command on the base: whether it can verify changes, and why not.
-import { clipped } from "../clip.ts";
-import type { Found } from "../project/tooling.ts";
+import { clipped } from "../text/clip.ts";
+import type { Found } from "../../languages/tooling.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import { junitPath } from "../runner/junit-file.ts";
-import { plainLines, type Report, type Status } from "../runner/reader.ts";
-import type { StyleTool } from "../style/tools.ts";
+import { junitPath } from "../test-output/junit-file.ts";
+import { plainLines, type Report, type Status } from "../test-output/reader.ts";
+import type { StyleTool } from "../../features/formatting/model/tools.ts";
 import type { TestCommand } from "./candidates.ts";
 import { causeIn, namesError } from "./cause.ts";
 import { readOutcome } from "./exit-code.ts";
-import { readFailures, readReport } from "./report.ts";
+import { readFailures, readReport } from "./test-report.ts";
 import { runners } from "./runners.ts";
-import type { Prepared, SandboxOutcome } from "./sandboxing.ts";
+import type { Prepared, SandboxOutcome } from "./sandbox-port.ts";
 
 type Ended = Exclude<SandboxOutcome, { readonly kind: "unavailable" }>;
 type Counts = Readonly<Record<Status, number>>;

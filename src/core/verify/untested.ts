@@ -1,9 +1,9 @@
 // Recognizes a repository without tests, and finds the checks that it has in their place.
-import { supported } from "../language/table.ts";
-import { inFolder, subtree } from "../project/folder.ts";
-import type { Found } from "../project/tooling.ts";
+import { supported } from "../../languages/table.ts";
+import { inFolder, subtree } from "../../languages/folder.ts";
+import type { Found } from "../../languages/tooling.ts";
 import { testJobsIn } from "../recipe/workflows.ts";
-import { isTestPath } from "../redflag/paths.ts";
+import { isTestPath } from "../red-flags/paths.ts";
 import { textAt, type Tree } from "../tree.ts";
 import { hasMainTests, makefile, type TestCommand, type TestSettings } from "./candidates.ts";
 import type { Trial } from "./trial.ts";

@@ -1,8 +1,8 @@
 // The verdict on a change, from the reports of the base and of the change.
 import { newlyUnbuilt, type Baseline } from "./baseline.ts";
 import { exitCode } from "./exit-code.ts";
-import { endsIn, once, statusesOf } from "../runner/names.ts";
-import type { Report } from "../runner/reader.ts";
+import { endsIn, once, statusesOf } from "../test-output/names.ts";
+import type { Report } from "../test-output/reader.ts";
 
 export type Verdict =
   | { readonly kind: "passed" }

@@ -1,8 +1,8 @@
 // What the test workflow runs: as commands for the sandbox, and as the measure of a chosen suite.
-import { clipped } from "../clip.ts";
-import { inFolder, isInFolder } from "../project/folder.ts";
-import { hasFile, pathFrom, shellWord } from "../project/read.ts";
-import type { Found } from "../project/tooling.ts";
+import { clipped } from "../text/clip.ts";
+import { inFolder, isInFolder } from "../../languages/folder.ts";
+import { hasFile, pathFrom, shellWord } from "../../languages/manifests.ts";
+import type { Found } from "../../languages/tooling.ts";
 import { callsRunner, testedBy } from "../recipe/commands.ts";
 import type { Step } from "../recipe/job.ts";
 import { statedRecipe, variablesOf, type RecipeSettings } from "../recipe/stated.ts";
@@ -14,7 +14,7 @@ import {
   type TestJob,
 } from "../recipe/workflows.ts";
 import type { Path, Tree } from "../tree.ts";
-import type { Status } from "../runner/reader.ts";
+import type { Status } from "../test-output/reader.ts";
 import { suiteFilesIn } from "./part.ts";
 
 interface Settings extends RecipeSettings {

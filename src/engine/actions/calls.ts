@@ -1,12 +1,12 @@
 // The model calls of one agent in a run: which model it asks, and how each call is paid for.
-import { thinkingUsedUp } from "../../core/agent/reply.ts";
+import { thinkingUsedUp } from "../../core/prompts/reply.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { keyOf } from "../../core/run/action-table.ts";
-import { replacementsFor } from "../../core/run/election/models.ts";
+import { replacementsFor } from "../../core/run/models.ts";
 import { dueIn } from "../../core/run/next.ts";
-import type { Call } from "../agent/agents.ts";
-import { drawFor } from "../agent/draws.ts";
-import { needsRaisedLimit, withRaisedLimit } from "../agent/output-limit.ts";
+import type { Call } from "../agents/agents.ts";
+import { drawFor } from "../agents/draws.ts";
+import { needsRaisedLimit, withRaisedLimit } from "../agents/output-limit.ts";
 import { call, mustWait } from "../budget/model-call.ts";
 import { Aborted } from "../loop/abort.ts";
 import { OutsideError } from "../ports.ts";

@@ -15,7 +15,7 @@ import { actionsApp } from "../../core/run/workflow-token.ts";
 import { ciRunsTheRest } from "../../core/run/unit/evidence.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
 import type { GitHubContext } from "./context.ts";
-import { triage, type Polled } from "./red-ci.ts";
+import { triage, type Polled } from "../../features/red-ci/engine.ts";
 
 interface Asked {
   readonly head: Sha;

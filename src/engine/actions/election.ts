@@ -1,14 +1,14 @@
 // The actions of an election: drawing a sample and observing a version of the code.
 import type { ActionOf } from "../../core/run/action.ts";
-import { openRounds } from "../../core/run/mend/remarks.ts";
-import { isAmendment } from "../../core/run/review/begin.ts";
-import { preparedFiles } from "../../core/run/unit/packages.ts";
+import { openRounds } from "../../features/review-comments/run/remarks.ts";
+import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
+import { preparedFiles } from "../../features/new-packages/run.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
 import type { ActionContext, Outcome } from "./context.ts";
 import { openCalls, replacesModels } from "./calls.ts";
-import { dutyOf } from "../../core/run/whole/scope.ts";
+import { dutyOf } from "../../features/whole-program/run/scope.ts";
 import { withFiles } from "../tree/prepared.ts";
-import { withUnseenImages } from "../../core/run/election/samples.ts";
+import { withUnseenImages } from "../../core/run/samples.ts";
 
 /**
  * Draws one sample. Throws Aborted where the run or the process stopped, and OutsideError when the

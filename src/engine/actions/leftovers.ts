@@ -1,11 +1,11 @@
 // Closes the pull requests of a run whose issue was closed, and deletes those branches of a merged
 // run that GitHub does not delete itself.
 import type { ActionOf } from "../../core/run/action.ts";
-import { branchOf } from "../../core/run/children/parent.ts";
+import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { openPullsOf } from "../../core/run/leftovers.ts";
 import { runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
-import { closeUntouchedPull } from "../close-pull.ts";
+import { closeUntouchedPull } from "./close-pull.ts";
 import { loading } from "../journal/not-loaded.ts";
 import type { MergedBranch } from "../ports.ts";
 import type { ActionContext, Outcome, Runs } from "./context.ts";

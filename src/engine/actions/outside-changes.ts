@@ -2,7 +2,7 @@
 import { assert, type Instant, type Sha } from "../../core/kernel.ts";
 import type { Action } from "../../core/run/action.ts";
 import { keyOf } from "../../core/run/action-table.ts";
-import { branchOf } from "../../core/run/children/parent.ts";
+import { branchOf } from "../../features/child-runs/run/parent.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { GitHubContext } from "./context.ts";

@@ -3,9 +3,9 @@ import { pushToRemember, unrecordedPush } from "./unrecorded-push.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { commitMessage } from "../../core/report/commit.ts";
 import { gateCheck } from "../../core/report/gate.ts";
-import { unitPull } from "../../core/report/pull.ts";
+import { unitPull } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import { branchOf } from "../../core/run/children/parent.ts";
+import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { gateCheckId, gateName } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { completes } from "../../core/run/unit/completing.ts";
@@ -15,7 +15,7 @@ import type { UnitState } from "../../core/run/unit/state.ts";
 import { runsWorkflows } from "../../core/run/unit/verdict.ts";
 import { approversOf } from "../../core/run/unit/approval.ts";
 import { pollCi } from "./ci.ts";
-import { newReviews } from "./new-reviews.ts";
+import { newReviews } from "../../features/review-comments/engine/new-reviews.ts";
 import type { TreeContext, GitHubContext, Outcome } from "./context.ts";
 import {
   adopted,

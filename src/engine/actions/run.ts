@@ -1,9 +1,9 @@
 // The actions on the run as a whole: its branch, its final pull request and its status comment.
 import { readingOf } from "../../core/gate/confirm.ts";
 import type { Sha } from "../../core/kernel.ts";
-import { finalGate } from "../../core/report/final-gate.ts";
-import { finalPull } from "../../core/report/pull.ts";
-import { statusComment } from "../../core/report/status.ts";
+import { finalGate } from "../../features/final-pull-request/report/final-gate.ts";
+import { finalPull } from "../../core/report/pull-request.ts";
+import { statusComment } from "../../core/report/status-comment.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName, runBranch, statusMarker } from "../../core/run/names.ts";
 import { draftsInto } from "../../core/run/unit/drafts.ts";
@@ -14,7 +14,7 @@ import type { ActionContext, GitHubContext, Outcome, TreeContext } from "./conte
 import { branchElsewhere, lookTwice, missingBranch } from "./outside-changes.ts";
 import { OutsideError } from "../ports.ts";
 import { notify } from "./notices.ts";
-import { publishCheck } from "../../features/check/engine/pull.ts";
+import { publishCheck } from "../../features/check/engine/pull-request.ts";
 
 export async function openBranch(
   action: ActionOf<"openBranch">,

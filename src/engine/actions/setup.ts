@@ -1,10 +1,10 @@
 // What a run gives its setup agent: the earlier results, and model calls within the run's budget.
 import type { ActionOf } from "../../core/run/action.ts";
-import { budgetOf } from "../../core/run/budget/limits.ts";
-import type { Sandbox } from "../../core/verify/sandboxing.ts";
+import { budgetOf } from "../../features/child-runs/run/limits.ts";
+import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { Aborted } from "../loop/abort.ts";
-import { hasSpentShare, type SetupAgent } from "../setup/agent.ts";
-import type { SetupMeans } from "../setup/tests.ts";
+import { hasSpentShare, type SetupAgent } from "../../features/setup-agent/engine/agent.ts";
+import type { SetupMeans } from "../verification/find-tests.ts";
 import { runJob } from "../verification/sandbox.ts";
 import { openCalls, replacesModels } from "./calls.ts";
 import type { ActionContext } from "./context.ts";

@@ -1,7 +1,7 @@
 // A push can succeed while its response is lost. If the target branch moves before the retry, the
 // same push is never repeated, and its commit would be mistaken for somebody else's.
 import type { Sha } from "../../core/kernel.ts";
-import { branchOf } from "../../core/run/children/parent.ts";
+import { branchOf } from "../../features/child-runs/run/parent.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/trees.ts";

@@ -1,8 +1,8 @@
 // Ends what a run of format 1 left open, so that a new brief can take over. Every part of it can be
 // repeated after a crash.
-import { childView } from "../../core/report/child-view.ts";
+import { childView } from "../../features/child-runs/report/child-view.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import { branchOf, childRunId } from "../../core/run/children/parent.ts";
+import { branchOf, childRunId } from "../../features/child-runs/run/parent.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";

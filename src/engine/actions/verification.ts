@@ -1,28 +1,28 @@
 // The actions that run tests and `measures` commands. They throw OutsideError without a sandbox.
-import { readMeasure, type Reading } from "../../core/brief/measured.ts";
+import { readMeasure, type Reading } from "../../features/measurements/model.ts";
 import { asksQuestion } from "../../core/brief/issue.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { isChild, pathsOf } from "../../core/brief/plan.ts";
-import { regeneratedIn } from "../../core/verify/regenerate.ts";
-import { buildFile } from "../../core/redflag/files/protected.ts";
-import { isBuildFile, isTestPath } from "../../core/redflag/paths.ts";
+import { regeneratedIn } from "../../features/generated-files/model.ts";
+import { buildFile } from "../../core/red-flags/protected.ts";
+import { isBuildFile, isTestPath } from "../../core/red-flags/paths.ts";
 import type { Run } from "../../core/run/state.ts";
-import { explainStale } from "../agent/generators.ts";
-import { mayUseCiAlone, commandsOf } from "../../core/run/tests.ts";
+import { explainStale } from "../../features/generated-files/engine.ts";
+import { mayUseCiAlone, commandsOf } from "../../core/run/test-commands.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { keyOf } from "../../core/run/action-table.ts";
-import { branchMeasures } from "../../core/run/branch/measures.ts";
-import { isAmendment } from "../../core/run/review/begin.ts";
+import { branchMeasures } from "../../features/measurements/run/run-branch.ts";
+import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import type { ElectedPhase } from "../../core/run/unit/state.ts";
-import { measuresOf, type Measuring } from "../../core/run/unit/acceptance.ts";
-import { preparedFiles } from "../../core/run/unit/packages.ts";
-import type { Manual } from "../../core/run/unit/manual.ts";
+import { measuresOf, type Measuring } from "../../features/measurements/run/unit.ts";
+import { preparedFiles } from "../../features/new-packages/run.ts";
+import type { Manual } from "../../features/manual-commits/model.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { narrowing } from "../../core/verify/narrow.ts";
 import { protect } from "../../core/verify/protect.ts";
 import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import { hasTestFiles } from "../../core/verify/untested.ts";
-import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
+import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import type { ActionContext, Outcome } from "./context.ts";
 import { adopted, branchElsewhere, pushedTo } from "./outside-changes.ts";
 import { setupMeansOf } from "./setup.ts";
@@ -30,14 +30,14 @@ import { pushToRemember } from "./unrecorded-push.ts";
 import { OutsideError } from "../ports.ts";
 import { withFiles } from "../tree/prepared.ts";
 import { treeDigest } from "../tree/trees.ts";
-import { judgeFinal } from "../verification/final.ts";
+import { judgeFinal } from "../../features/final-pull-request/engine/final.ts";
 import { said, type Judged } from "../verification/judge.ts";
 import { noSandbox, runJob } from "../verification/sandbox.ts";
 import { judgeWithinLimit } from "../verification/part.ts";
-import { judgeWithProofs } from "../verification/proofs.ts";
+import { judgeWithProofs } from "../../features/proofs/engine/proofs.ts";
 import { findVerifiers } from "../verification/verifiers.ts";
 import { projectOf } from "../verification/project.ts";
-import { withUnitContracts } from "../verification/contracts.ts";
+import { withUnitContracts } from "../../features/contracts/engine/verification-contracts.ts";
 
 export async function testBase(
   action: ActionOf<"testBase">,

@@ -1,5 +1,5 @@
 // Budget that calls in flight may need beyond their reservations. It delays calls, never refuses.
-import type { Sum } from "../../core/run/budget/spend.ts";
+import type { Sum } from "../../core/run/spend.ts";
 
 export class Headroom {
   readonly #calls = new Set<{ readonly extra: Sum; readonly unit: number | null }>();

@@ -1,6 +1,6 @@
 // The budgets of a run, its units and its repository: held against what is spent and promised.
-import { budgetOf } from "../../core/run/budget/limits.ts";
-import type { BudgetLimit, Sum } from "../../core/run/budget/spend.ts";
+import { budgetOf } from "../../features/child-runs/run/limits.ts";
+import type { BudgetLimit, Sum } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
 import { plus } from "./headroom.ts";
 import { DayLedger } from "./ledger.ts";

@@ -1,11 +1,11 @@
 // One model call: its maximum cost is reserved in every budget first, and settled afterwards.
-import type { Draw, Prompt } from "../../core/agent/prompt.ts";
-import type { Answered } from "../../core/agent/reply.ts";
-import { budgetOf } from "../../core/run/budget/limits.ts";
-import type { Sum } from "../../core/run/budget/spend.ts";
+import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
+import type { Answered } from "../../core/prompts/reply.ts";
+import { budgetOf } from "../../features/child-runs/run/limits.ts";
+import type { Sum } from "../../core/run/spend.ts";
 import type { Event } from "../../core/run/event.ts";
-import { tooLong } from "../agent/agents.ts";
-import type { Drawn } from "../agent/draws.ts";
+import { tooLong } from "../agents/agents.ts";
+import type { Drawn } from "../agents/draws.ts";
 import { plus } from "./headroom.ts";
 import { hasRoom, checkLimits, reserveDay, overBudget, usd } from "./limits.ts";
 import { sumOf, tokensMax } from "./tokens.ts";

@@ -1,6 +1,6 @@
 // The most tokens that a prompt and its answer can have, whatever the tokenizer.
-import type { Prompt, Usage } from "../../core/agent/prompt.ts";
-import type { Sum } from "../../core/run/budget/spend.ts";
+import type { Prompt, Usage } from "../../core/prompts/prompt.ts";
+import type { Sum } from "../../core/run/spend.ts";
 
 /** Tokens that a chat template may add around one message. */
 const templateTokens = 32;

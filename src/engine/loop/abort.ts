@@ -1,6 +1,6 @@
 // Which work is aborted when a run stops. Aborted work records its cost and no failure.
 import type { Action } from "../../core/run/action.ts";
-import { childOrders, childRunId } from "../../core/run/children/parent.ts";
+import { childOrders, childRunId } from "../../features/child-runs/run/parent.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { accessKey } from "../../core/run/retries.ts";
 import { isOver, type Run } from "../../core/run/state.ts";

@@ -5,7 +5,7 @@ import { keyOf, actions, laneOf } from "../../core/run/action-table.ts";
 import type { Event } from "../../core/run/event.ts";
 import { isRoutine } from "../../core/run/awaited.ts";
 import { allDue, blockedUnits, dueIn, type Place } from "../../core/run/next.ts";
-import type { Sum } from "../../core/run/budget/spend.ts";
+import type { Sum } from "../../core/run/spend.ts";
 import { retryAt } from "../../core/run/retries.ts";
 import type { Run } from "../../core/run/state.ts";
 import { Headroom, plus } from "../budget/headroom.ts";

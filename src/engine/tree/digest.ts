@@ -1,7 +1,7 @@
 // Digests of files and fingerprints of trees, the same for content held as text or as bytes.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
-import { toBytes } from "../../core/encoding.ts";
+import { toBytes } from "../../core/text/encoding.ts";
 import { layersOf } from "../../core/layered.ts";
 import { memoizeWeakly } from "../../core/memo.ts";
 import type { Entry, Tree } from "../../core/tree.ts";

@@ -3,7 +3,7 @@ import { bytesOf, factsOf, isMinified, wordsOf, type Facts } from "../../core/co
 import { indexOf, type Index } from "../../core/context/index.ts";
 import { isVendored } from "../../core/context/places.ts";
 import { digest } from "../../core/digest.ts";
-import { type Language, languageOf, supportAt } from "../../core/language/table.ts";
+import { type Language, languageOf, supportAt } from "../../languages/table.ts";
 import type { Syntax } from "../../core/patch/syntax.ts";
 import { textAt, type Entry, type Path, type Tree } from "../../core/tree.ts";
 import { charsGivenUp, type Turns } from "./turns.ts";

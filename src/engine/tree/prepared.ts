@@ -1,8 +1,8 @@
 // Trees with the files that Quorum prepared for a unit.
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Run } from "../../core/run/state.ts";
-import { preparedFiles } from "../../core/run/unit/packages.ts";
-import type { PreparedFile } from "../../core/run/unit/prepared.ts";
+import { preparedFiles } from "../../features/new-packages/run.ts";
+import type { PreparedFile } from "../../features/new-packages/model/prepared.ts";
 import { withChanges, type Path, type Tree } from "../../core/tree.ts";
 import { digestOf } from "./digest.ts";
 

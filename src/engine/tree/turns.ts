@@ -1,5 +1,5 @@
 // Parses large amounts of code in slices, up to a limit, so that the event loop is not blocked.
-import type { Language } from "../../core/language/table.ts";
+import type { Language } from "../../languages/table.ts";
 import type { Skim, Syntax } from "../../core/patch/syntax.ts";
 
 /** When to yield to the event loop. It is passed in, because the engine reads no real clock. */

@@ -3,7 +3,7 @@ import type { Change, Tree } from "../../core/tree.ts";
 import type { Ran } from "../../core/verify/control.ts";
 import { readOutcome } from "../../core/verify/exit-code.ts";
 import { withoutCases } from "../../core/verify/narrow.ts";
-import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
+import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { limitText } from "../../core/verify/trial.ts";
 import type { Scope, Tested } from "./sandbox.ts";
 

@@ -13,9 +13,9 @@ import { protect } from "../../core/verify/protect.ts";
 import { listed, verdict, type Verdict } from "../../core/verify/verdict.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
-import { citedIn, firstCiting } from "../../core/spec/citations.ts";
+import { citedIn, firstCiting } from "../../features/specification/model/citations.ts";
 import { attempt, without, type Attempt, type Tests } from "./attempt.ts";
-import { brokenStep, type ScriptCheck } from "./script.ts";
+import { brokenStep, type ScriptCheck } from "./test-script.ts";
 import { many } from "../../core/report/numbers.ts";
 
 export interface Candidate {

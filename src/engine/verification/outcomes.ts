@@ -1,5 +1,5 @@
 // Outcomes of recent sandbox jobs. Those of base commits are kept apart: no try pushes them out.
-import type { SandboxOutcome } from "../../core/verify/sandboxing.ts";
+import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 
 export interface Kept {
   readonly outcome: Promise<SandboxOutcome>;

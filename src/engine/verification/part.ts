@@ -1,5 +1,5 @@
 // Runs only the tests near a change, where the whole suite is too long.
-import { hasProvers } from "../../core/run/proofs.ts";
+import { hasProvers } from "../../features/proofs/run.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Path, Tree } from "../../core/tree.ts";
 import { partFor, recordOf, type Part } from "../../core/verify/part.ts";

@@ -4,7 +4,7 @@ import { assert } from "../../core/kernel.ts";
 import type { Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Tree } from "../../core/tree.ts";
-import type { Project } from "../../core/verify/sandboxing.ts";
+import type { Project } from "../../core/verify/sandbox-port.ts";
 import { manifestsFor } from "../tree/prepared.ts";
 import type { Trees } from "../tree/trees.ts";
 

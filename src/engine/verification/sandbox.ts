@@ -1,6 +1,6 @@
 // The sandbox as one run uses it; a command that ran on a tree is not run there again.
 import { ok } from "../../core/kernel.ts";
-import type { GeneratorJob } from "../../core/verify/regenerate.ts";
+import type { GeneratorJob } from "../../features/generated-files/model.ts";
 import type { Run } from "../../core/run/state.ts";
 import { samplePart } from "../../core/verify/part.ts";
 import {
@@ -10,13 +10,18 @@ import {
   testLimitMs,
 } from "../../core/verify/time-limits.ts";
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
-import { commandsOf } from "../../core/run/tests.ts";
-import type { Project, Sandbox, SandboxJob, SandboxOutcome } from "../../core/verify/sandboxing.ts";
+import { commandsOf } from "../../core/run/test-commands.ts";
+import type {
+  Project,
+  Sandbox,
+  SandboxJob,
+  SandboxOutcome,
+} from "../../core/verify/sandbox-port.ts";
 import { Aborted } from "../loop/abort.ts";
 import { OutsideError } from "../ports.ts";
 import { secretFingerprint } from "../tree/digest.ts";
 import { treeDigest } from "../tree/trees.ts";
-import { withoutMachineFaults } from "./machine.ts";
+import { withoutMachineFaults } from "./machine-faults.ts";
 import { openOutcomes, type Kept } from "./outcomes.ts";
 
 /** The whole suite on a commit or on a change of it, or a part of the suite on either. */

@@ -1,7 +1,7 @@
 // The host's Go and Rust compilers work in the sandbox.
 import { describe, expect, it } from "vitest";
-import { inFolder } from "../../sandbox/host.ts";
-import { isolates, needsBubblewrap } from "../../sandbox/opened.ts";
+import { inFolder } from "../../adapters/sandbox/host.ts";
+import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 import { repository } from "../halves.ts";
 import { printed, runs } from "./printed.ts";
 

@@ -4,8 +4,8 @@ import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
 import { provisionsOf } from "../../../src/cli/checkout/provisions.ts";
 import { readProject } from "../../../src/cli/checkout/project.ts";
 import { withoutInstall } from "../../../src/engine/verification/project.ts";
-import { job, treeOf } from "../../sandbox/job.ts";
-import { finished, opened } from "../../sandbox/opened.ts";
+import { job, treeOf } from "../../adapters/sandbox/job.ts";
+import { finished, opened } from "../../adapters/sandbox/opened.ts";
 
 export const runs = (program: string, ...words: string[]) => spawnSync(program, words).status === 0;
 

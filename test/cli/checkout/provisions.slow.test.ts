@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
 import { provisionsOf } from "../../../src/cli/checkout/provisions.ts";
-import { inFolder } from "../../sandbox/host.ts";
-import { isolates, needsBubblewrap } from "../../sandbox/opened.ts";
+import { inFolder } from "../../adapters/sandbox/host.ts";
+import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 import { git, repository, write } from "../halves.ts";
 import { printed, runs } from "./printed.ts";
 

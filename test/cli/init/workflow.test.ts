@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import { isWritable, renderWorkflow } from "../../../src/cli/init/workflow.ts";
 import { secretNames, workflowPath } from "../../../src/cli/init/workflow.ts";
 import type { WorkflowOptions } from "../../../src/cli/init/workflow.ts";
-import { permissions } from "../../../src/github/api/tokens.ts";
+import { permissions } from "../../../src/adapters/github/api/tokens.ts";
 
 const action = "octo/quorum@v1.2.3";
 const parsed = (options: Partial<WorkflowOptions> = {}) =>

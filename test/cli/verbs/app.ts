@@ -5,9 +5,9 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { startForge } from "../../../lab/forge/forge.ts";
-import { webhookPath } from "../../../src/github/ingress.ts";
-import { events, permissions } from "../../../src/github/manifest.ts";
-import { holdingServer } from "../../models/holding.ts";
+import { webhookPath } from "../../../src/adapters/github/ingress.ts";
+import { events, permissions } from "../../../src/adapters/github/manifest.ts";
+import { holdingServer } from "../../adapters/models/holding.ts";
 import { open } from "../quorum.ts";
 
 const cleanups: (() => Promise<unknown> | void)[] = [];

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
-import { isolates, needsBubblewrap } from "../../sandbox/opened.ts";
+import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 import * as halves from "../halves.ts";
 import { quorum } from "../quorum.ts";
 

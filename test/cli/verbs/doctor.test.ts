@@ -9,10 +9,10 @@ import { obey } from "../../../src/cli.ts";
 import { openTerminal } from "../../../src/cli/terminal.ts";
 import { judged, programs } from "../../../src/cli/versions.ts";
 import { startForge } from "../../../lab/forge/forge.ts";
-import { events, permissions } from "../../../src/github/manifest.ts";
-import { privateKey } from "../../github/world.ts";
-import { completion, host, key, saying } from "../../models/questions.ts";
-import { isolates } from "../../sandbox/opened.ts";
+import { events, permissions } from "../../../src/adapters/github/manifest.ts";
+import { privateKey } from "../../adapters/github/world.ts";
+import { completion, host, key, saying } from "../../adapters/models/questions.ts";
+import { isolates } from "../../adapters/sandbox/opened.ts";
 
 afterEach(() => {
   vi.restoreAllMocks();

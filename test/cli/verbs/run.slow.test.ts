@@ -7,8 +7,8 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { obey } from "../../../src/cli.ts";
 import { openTerminal } from "../../../src/cli/terminal.ts";
 import type { EventOf } from "../../../src/core/run/event.ts";
-import { openJournal } from "../../../src/sqlite/journal.ts";
-import { isolates, needsBubblewrap } from "../../sandbox/opened.ts";
+import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
+import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 import * as halves from "../halves.ts";
 import { quorum, type Ended } from "../quorum.ts";
 

@@ -9,14 +9,14 @@ import { openTerminal } from "../../../src/cli/terminal.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { parseRunId, type RunId } from "../../../src/core/run/names.ts";
 import { dayMs } from "../../../src/engine/journal/forgetting.ts";
-import { insertRun } from "../../../src/postgres/stored.ts";
-import { openInbox } from "../../../src/sqlite/inbox.ts";
-import { openJournal } from "../../../src/sqlite/journal.ts";
-import { storedRunsOf } from "../../../src/sqlite/stored.ts";
-import { openTakeovers } from "../../../src/sqlite/takeovers.ts";
-import { openWelcomes } from "../../../src/sqlite/welcomes.ts";
+import { insertRun } from "../../../src/adapters/postgres/stored.ts";
+import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
+import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
+import { storedRunsOf } from "../../../src/adapters/sqlite/stored.ts";
+import { openTakeovers } from "../../../src/adapters/sqlite/repositories.ts";
+import { openWelcomes } from "../../../src/adapters/sqlite/welcomes.ts";
 import { eventsOf } from "../../golden/golden.ts";
-import { connect, hasPostgres, usePostgres } from "../../postgres/stage.ts";
+import { connect, hasPostgres, usePostgres } from "../../adapters/postgres/stage.ts";
 
 export function idOf(text: string): RunId {
   const id = parseRunId(text);

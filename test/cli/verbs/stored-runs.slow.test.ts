@@ -4,10 +4,10 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { verify } from "../../../src/engine/journal/verify.ts";
-import { storedRunsOf } from "../../../src/postgres/stored.ts";
-import { openJournal } from "../../../src/sqlite/journal.ts";
-import { hasPostgres } from "../../postgres/stage.ts";
-import { appendAsOlder } from "../../sqlite/older.ts";
+import { storedRunsOf } from "../../../src/adapters/postgres/stored.ts";
+import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
+import { hasPostgres } from "../../adapters/postgres/stage.ts";
+import { appendAsOlder } from "../../adapters/sqlite/older.ts";
 import { top } from "../../tidy/source.ts";
 import { eventsFor, idOf, stores, useSites } from "./sites.ts";
 

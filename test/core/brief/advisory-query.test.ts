@@ -1,6 +1,6 @@
 // Which version of a new package is looked up.
 import { expect, it } from "vitest";
-import { advisoryQuery } from "../../../src/core/brief/packages.ts";
+import { advisoryQuery } from "../../../src/features/new-packages/model.ts";
 import { treeOf } from "../patch/trees.ts";
 import { wanted } from "../run/answers.ts";
 

@@ -1,7 +1,7 @@
 // The graph of a plan against plain definitions, on random plans.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ancestorsOf, dependentsOf, orderOf } from "../../../src/core/brief/graph.ts";
+import { ancestorsOf, dependentsOf, orderOf } from "../../../src/core/brief/unit-graph.ts";
 import { planOf, unit } from "../run/answers.ts";
 
 /** Needs point to earlier units only, so that every drawn graph is a DAG. */

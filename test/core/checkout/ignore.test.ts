@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { isIgnored, parseIgnoreRules } from "../../../src/core/checkout/ignore.ts";
-import { inFolder } from "../../sandbox/host.ts";
+import { inFolder } from "../../adapters/sandbox/host.ts";
 
 const files = ["a.log", "keep.log", "x.pyc", "#x", "!x", "a ", "d/a.log", "d/out", "d/e/x.pyc"];
 const folders = ["out", "d/e/out"];

@@ -2,9 +2,9 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import { markLines } from "../../../src/core/comparison/coverage.ts";
-import { openSyntax } from "../../../src/syntax/open.ts";
-import { projectWith, treeOf } from "../../sandbox/job.ts";
-import { finished, isolates, opened } from "../../sandbox/opened.ts";
+import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
+import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
 import { programs } from "./marked-programs.ts";
 
 const manifests: Readonly<Record<string, Readonly<Record<string, string>>>> = {

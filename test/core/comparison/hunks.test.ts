@@ -8,7 +8,7 @@ import {
   lineRanges,
   undoHunk,
 } from "../../../src/core/comparison/hunks.ts";
-import { withFiles } from "../../../src/core/language/supervisor.ts";
+import { withFiles } from "../../../src/languages/supervisor.ts";
 import { textAt, type Path } from "../../../src/core/tree.ts";
 
 const path = "a.txt" as Path;

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { parseConfig } from "../../../src/core/config/parse.ts";
-import { nearest } from "../../../src/core/nearest.ts";
+import { nearest } from "../../../src/core/text/nearest.ts";
 
 function mistakes(text: string): readonly string[] {
   const read = parseConfig(text);

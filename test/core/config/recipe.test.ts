@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
 import { settingsWith, staysDetected } from "../../../src/core/config/write.ts";
-import { settingsFor } from "../../../src/core/target/project.ts";
+import { settingsFor } from "../../../src/core/config/project.ts";
 
 function read(text: string) {
   const config = parseConfig(text);

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
 import { retiredFlags } from "../../../src/core/config/red-flags.ts";
-import { redFlags } from "../../../src/core/redflag/table.ts";
+import { redFlags } from "../../../src/core/red-flags/table.ts";
 
 const read = (text: string) => parseConfig(`redFlags:\n  ${text}\n`);
 const mistakes = (text: string): readonly string[] => {

@@ -5,9 +5,9 @@ import { factsOf, wordsOf } from "../../../src/core/context/facts.ts";
 import { defining, indexOf, using, type Index } from "../../../src/core/context/index.ts";
 import { isVendored } from "../../../src/core/context/places.ts";
 import { rank } from "../../../src/core/context/rank.ts";
-import { languageOf } from "../../../src/core/language/table.ts";
+import { languageOf } from "../../../src/languages/table.ts";
 import { parsePath } from "../../../src/core/tree.ts";
-import { openSyntax } from "../../../src/syntax/open.ts";
+import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 
 const syntax = await openSyntax();
 

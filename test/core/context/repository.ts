@@ -2,10 +2,10 @@
 import { factsOf } from "../../../src/core/context/facts.ts";
 import { indexOf } from "../../../src/core/context/index.ts";
 import { seenAt, type Place, type Seen, type Sources } from "../../../src/core/context/look.ts";
-import { languageOf } from "../../../src/core/language/table.ts";
-import { isTestPath } from "../../../src/core/redflag/paths.ts";
+import { languageOf } from "../../../src/languages/table.ts";
+import { isTestPath } from "../../../src/core/red-flags/paths.ts";
 import { parsePath, textAt, type Path, type Tree } from "../../../src/core/tree.ts";
-import { openSyntax } from "../../../src/syntax/open.ts";
+import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 
 export const syntax = await openSyntax();
 

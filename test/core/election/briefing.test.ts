@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { letterOf } from "../../../src/core/brief/brief.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
-import { decideBrief } from "../../../src/core/election/briefing.ts";
+import { decideBrief } from "../../../src/core/election/briefs.ts";
 import { emptyElection, recorded, type Answer } from "../../../src/core/election/election.ts";
 import type { Task } from "../../../src/core/election/task.ts";
 import { assert } from "../../../src/core/kernel.ts";

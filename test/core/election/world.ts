@@ -6,7 +6,7 @@ import { emptyElection, recorded, today } from "../../../src/core/election/elect
 import type { Answer, Mark, Observation } from "../../../src/core/election/election.ts";
 import type { Finding } from "../../../src/core/election/findings.ts";
 import type { Observing, Task } from "../../../src/core/election/task.ts";
-import type { Won } from "../../../src/core/election/won.ts";
+import type { Won } from "../../../src/core/election/winner.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { unitContext } from "../../../src/core/run/unit/plan.ts";
 import { agreeing } from "../run/answers.ts";

@@ -1,7 +1,7 @@
 // The vote key of a change of several files.
 import { describe, expect, it } from "vitest";
-import { voteKey } from "../../../src/core/patch/key.ts";
-import { syntax } from "../redflag/reading.ts";
+import { voteKey } from "../../../src/core/patch/vote-key.ts";
+import { syntax } from "../red-flags/reading.ts";
 import { changesOf, treeOf } from "./trees.ts";
 
 const tree = treeOf({ "a.js": "f(1);", "b.js": "g(1);" });

@@ -1,8 +1,8 @@
 // Answers in each language, opened the way the product opens them: place, indent, imports, flags.
 import { describe, expect, it } from "vitest";
-import { rulesOf, type Language } from "../../../src/core/language/table.ts";
-import { voteKey } from "../../../src/core/patch/key.ts";
-import { flagsOf, keyOf, proposed, syntax, type Asked } from "../redflag/reading.ts";
+import { rulesOf, type Language } from "../../../src/languages/table.ts";
+import { voteKey } from "../../../src/core/patch/vote-key.ts";
+import { flagsOf, keyOf, proposed, syntax, type Asked } from "../red-flags/reading.ts";
 import { treeOf } from "./trees.ts";
 
 interface Case {

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { rewrite } from "../../../src/core/patch/rewrite.ts";
 import { parsePath, textAt } from "../../../src/core/tree.ts";
-import { edited } from "../../../src/engine/agent/suites.ts";
+import { edited } from "../../../src/engine/agents/suites.ts";
 import { treeOf } from "./trees.ts";
 
 const path = parsePath("a");

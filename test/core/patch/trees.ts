@@ -1,5 +1,5 @@
 // Small trees and targets for the tests of patches.
-import type { Target } from "../../../src/book/symbol/write.ts";
+import type { Target } from "../../../src/adapters/book/format1-symbols.ts";
 import {
   parseStoredPath,
   type Change,

@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { commitMessage } from "../../../src/core/report/commit.ts";
 import { gateCheck } from "../../../src/core/report/gate.ts";
-import { finalPull, unitPull } from "../../../src/core/report/pull.ts";
+import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import * as story from "./story.ts";

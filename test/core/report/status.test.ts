@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { headline } from "../../../src/core/report/headline.ts";
-import { status, statusComment } from "../../../src/core/report/status.ts";
+import { status, statusComment } from "../../../src/core/report/status-comment.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { statusMarker } from "../../../src/core/run/names.ts";
 import type { Run } from "../../../src/core/run/state.ts";

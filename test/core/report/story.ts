@@ -5,7 +5,7 @@ import { defaultConfig } from "../../../src/core/config/config.ts";
 import { sha, type Sha } from "../../../src/core/kernel.ts";
 import type { Plan } from "../../../src/core/brief/plan.ts";
 import type { Requirement } from "../../../src/core/brief/requirement.ts";
-import { inputsDigest } from "../../../src/core/report/status.ts";
+import { inputsDigest } from "../../../src/core/report/status-comment.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import type { Run } from "../../../src/core/run/state.ts";

@@ -5,7 +5,7 @@ import type { Requirement } from "../../../src/core/brief/requirement.ts";
 import type { Answer, AnswerOf, Patch, Spoiled } from "../../../src/core/election/election.ts";
 import type { Task } from "../../../src/core/election/task.ts";
 import { parsePath } from "../../../src/core/tree.ts";
-import { parsePackage, type Package } from "../../../src/core/project/packages.ts";
+import { parsePackage, type Package } from "../../../src/languages/packages.ts";
 
 /** A unit without tests that writes `<id>/s1.txt`, and further such files. */
 export const unit = (id: string, needs: readonly string[] = [], files = 1): Unit => ({

@@ -24,7 +24,7 @@ import {
   unit,
   verified,
 } from "./facts.ts";
-import { turnOf } from "../../../src/core/run/unit/turns.ts";
+import { turnOf } from "../../../src/core/run/unit/merge-order.ts";
 import { retryAt } from "../../../src/core/run/retries.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 

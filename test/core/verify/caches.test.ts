@@ -1,11 +1,11 @@
 // Which of the base's compiler caches a changed tree may use.
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/config.ts";
-import { inFolder } from "../../../src/core/project/folder.ts";
+import { inFolder } from "../../../src/languages/folder.ts";
 import { cachesOf, isRenewedIn, isValidAfter } from "../../../src/core/verify/caches.ts";
 import { testCandidates } from "../../../src/core/verify/candidates.ts";
 import { changesBetween } from "../../../src/engine/tree/trees.ts";
-import { projectWith, treeOf } from "../../sandbox/job.ts";
+import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 
 type Files = Readonly<Record<string, string>>;
 

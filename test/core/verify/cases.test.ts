@@ -10,8 +10,8 @@ import {
   tailOf,
 } from "../../../src/core/verify/cases.ts";
 import { narrowing } from "../../../src/core/verify/narrow.ts";
-import { readReport, type Report, type Status } from "../../../src/core/verify/report.ts";
-import { newTypeErrors, typeCommand } from "../../../src/core/verify/types.ts";
+import { readReport, type Report, type Status } from "../../../src/core/verify/test-report.ts";
+import { newTypeErrors, typeCommand } from "../../../src/core/verify/type-check.ts";
 import { treeOf } from "../patch/trees.ts";
 
 const report = (tests: Readonly<Record<string, Status>>): Report => ({

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { controlTree, seesFailure, type Ran } from "../../../src/core/verify/control.ts";
-import type { Status } from "../../../src/core/verify/report.ts";
+import type { Status } from "../../../src/core/verify/test-report.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";
 
 const project = (path: string): string =>

@@ -1,7 +1,7 @@
 // Lines that code under test prints in the form of a runner's own make no report that counts.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { readReport } from "../../../src/core/verify/report.ts";
+import { readReport } from "../../../src/core/verify/test-report.ts";
 
 const output = (name: string): string =>
   readFileSync(new URL(`outputs/${name}.txt`, import.meta.url), "utf8");

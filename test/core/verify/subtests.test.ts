@@ -1,7 +1,7 @@
 // Tests within tests, and titles that are not one line of text.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { readFailures, readReport } from "../../../src/core/verify/report.ts";
+import { readFailures, readReport } from "../../../src/core/verify/test-report.ts";
 
 describe("subtests of pytest", () => {
   const output = readFileSync(new URL("outputs/pytest-subtests.txt", import.meta.url), "utf8");

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { errorsOf, isOutdated } from "../../../src/core/verify/cases.ts";
 import { controlTree, seesFailure } from "../../../src/core/verify/control.ts";
-import { readReport } from "../../../src/core/verify/report.ts";
+import { readReport } from "../../../src/core/verify/test-report.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";
 
 const failing = (n: number, actual: string): string =>

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { baselineOf, steadyBaseline } from "../../../src/core/verify/baseline.ts";
-import { readReport, type Report, type Status } from "../../../src/core/verify/report.ts";
+import { readReport, type Report, type Status } from "../../../src/core/verify/test-report.ts";
 import { runners } from "../../../src/core/verify/runners.ts";
 import { refusalOf, trialOf } from "../../../src/core/verify/trial.ts";
 import { verdict } from "../../../src/core/verify/verdict.ts";

@@ -1,9 +1,9 @@
 // Budgets of units, tokens and a repository's day: held before each call, told in words.
 import { describe, expect, it } from "vitest";
-import type { Usage } from "../../../src/core/agent/prompt.ts";
+import type { Usage } from "../../../src/core/prompts/prompt.ts";
 import type { Config } from "../../../src/core/config/config.ts";
-import { openDays } from "../../../src/sqlite/days.ts";
-import type { DayStore } from "../../../src/engine/day-store.ts";
+import { openDays } from "../../../src/adapters/sqlite/days.ts";
+import type { DayStore } from "../../../src/engine/stores.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
 import { planOf, stateOf } from "../../core/run/facts.ts";
 import { payingForCode } from "../paying.ts";

@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Limit, Rule } from "../../../src/engine/limits/limits.ts";
 import { localLimits } from "../../../src/engine/limits/local.ts";
-import { manualClock, type ManualClock } from "../../models/manual-clock.ts";
+import { manualClock, type ManualClock } from "../../adapters/models/manual-clock.ts";
 
 const wide = { atOnceMax: 1000, requestsPerMinute: 1e6, tokensPerMinute: 1e9 };
 

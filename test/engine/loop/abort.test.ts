@@ -1,11 +1,11 @@
 // What a stopped run aborts besides its own model calls: sandbox jobs and child runs.
 import { expect, it } from "vitest";
-import type { Sample } from "../../../src/core/agent/prompt.ts";
-import type { JobSignal, SandboxOutcome } from "../../../src/core/verify/sandboxing.ts";
+import type { Sample } from "../../../src/core/prompts/prompt.ts";
+import type { JobSignal, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import { Aborted } from "../../../src/engine/loop/abort.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
 import { maintainer } from "../../core/run/facts.ts";
-import { inner, parted } from "../parted.ts";
+import { inner, parted } from "../../features/child-runs/parted.ts";
 import { minute, stage, type Stage } from "../stage.ts";
 
 const killed: SandboxOutcome = { kind: "unavailable", because: "aborted" };

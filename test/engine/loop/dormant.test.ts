@@ -8,7 +8,7 @@ import type { RunSnapshot } from "../../../src/core/run/snapshot.ts";
 import { openDormantRuns } from "../../../src/engine/loop/dormant.ts";
 import type { LoadedRun } from "../../../src/engine/loop/loaded-run.ts";
 import { maintainer, planOf } from "../../core/run/facts.ts";
-import { inner, parted } from "../parted.ts";
+import { inner, parted } from "../../features/child-runs/parted.ts";
 import { minute, stage, type Play, type Stage } from "../stage.ts";
 
 const hour = 60 * minute;

@@ -1,7 +1,7 @@
 // Which repositories are worked on when there are more of them than slots.
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
-import { openRepositorySlots } from "../../../src/engine/loop/repository-slots.ts";
+import { openRepositorySlots } from "../../../src/engine/loop/slots.ts";
 
 function stage(count: number) {
   const time = { now: 0 };

@@ -1,6 +1,6 @@
 // Reading in turns makes what reading at once makes, and reads each text once.
 import { expect, it } from "vitest";
-import type { Language } from "../../../src/core/language/table.ts";
+import type { Language } from "../../../src/languages/table.ts";
 import type { Skim, Syntax } from "../../../src/core/patch/syntax.ts";
 import { alone, inTurns } from "../../../src/engine/tree/turns.ts";
 

@@ -4,7 +4,7 @@ import type { Run } from "../../../src/core/run/state.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
 import { pathAt } from "../../core/patch/trees.ts";
-import { ask, coding, source, swap, workplace } from "../agent/workplace.ts";
+import { ask, coding, source, swap, workplace } from "../agents/workplace.ts";
 
 /** Every change fails, which makes its try ask for a second run of the base. */
 function counting() {

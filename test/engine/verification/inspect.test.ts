@@ -8,8 +8,8 @@ import type {
   PrepareFailure,
   SandboxJob,
   SandboxOutcome,
-} from "../../../src/core/verify/sandboxing.ts";
-import { inspect } from "../../../src/engine/verification/inspect.ts";
+} from "../../../src/core/verify/sandbox-port.ts";
+import { inspect } from "../../../src/engine/verification/inspect-base.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
 const ended = (output: string, code = 0) => ({ kind: "finished", code, output, ms: 1 }) as const;

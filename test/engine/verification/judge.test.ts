@@ -1,7 +1,7 @@
 // A verification's steps: what is run, how often, and what each outcome comes to.
 import { describe, expect, it } from "vitest";
 import type { Tree } from "../../../src/core/tree.ts";
-import type { SandboxOutcome } from "../../../src/core/verify/sandboxing.ts";
+import type { SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import type { Tests } from "../../../src/engine/verification/attempt.ts";
 import { judge, type Candidate } from "../../../src/engine/verification/judge.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";

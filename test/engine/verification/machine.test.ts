@@ -1,8 +1,8 @@
 // What the machine does to a run of the tests is never held against a change.
 import { expect, it } from "vitest";
-import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandboxing.ts";
-import { mark, type Harness } from "../../../src/core/language/harness.ts";
-import { cellsOf } from "../../../src/engine/agent/scripts.ts";
+import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
+import { mark, type Harness } from "../../../src/languages/scripts.ts";
+import { cellsOf } from "../../../src/engine/agents/scripts.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { opened, planOf, unit } from "../../core/run/facts.ts";

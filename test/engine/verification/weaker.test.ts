@@ -4,10 +4,10 @@ import { defaultConfig } from "../../../src/core/config/config.ts";
 import { sha } from "../../../src/core/kernel.ts";
 import type { TestSettings } from "../../../src/core/verify/candidates.ts";
 import { partFor } from "../../../src/core/verify/part.ts";
-import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandboxing.ts";
+import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import { testLimitMs } from "../../../src/core/verify/time-limits.ts";
 import { workflowsRunSuite } from "../../../src/core/verify/workflow.ts";
-import { inspect } from "../../../src/engine/verification/inspect.ts";
+import { inspect } from "../../../src/engine/verification/inspect-base.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 
 const ended = (output: string, code = 0, ms = 1) =>

@@ -2,7 +2,7 @@
 import { simulatedAgents } from "../../../lab/simulate/agents.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
 import type { Plan } from "../../../src/core/brief/plan.ts";
-import type { Agents } from "../../../src/engine/agent/agents.ts";
+import type { Agents } from "../../../src/engine/agents/agents.ts";
 
 export function hesitant(plan: Plan): Agents {
   const usual = simulatedAgents({ plan });

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { operationOf } from "../../contract/openapi/validate.ts";
 
-const folder = join(import.meta.dirname, "../../../src/github");
+const folder = join(import.meta.dirname, "../../../src/adapters/github");
 
 /** How the source writes each kind of operation, and what that operation is called. */
 const spellings: readonly (readonly [RegExp, (name: string) => string])[] = [
@@ -19,7 +19,7 @@ export const ofAdvisories = "repository/advisories.ts";
 
 /** That, and what jobs, setup, sign-in and the welcome ask for, has fault tests of its own. */
 const isOfApp = (file: string): boolean =>
-  file !== ofAdvisories && !/^(job|journal|setup|sign-in|welcome)[/.]/.test(file);
+  file !== ofAdvisories && !/^(action|manifest|sign-in|welcome)[/.]/.test(file);
 
 export function operationsInSource(isWanted = isOfApp): readonly string[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" });

@@ -1,9 +1,9 @@
-// The stories that the fault matrix plays. Together they reach every operation in src/github.
+// The stories that the fault matrix plays. Together they reach every operation in src/adapters/github.
 import { expect } from "vitest";
 import { unit } from "../../../lab/simulate/plans.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { planOf } from "../../core/run/facts.ts";
-import { agentsOfParts, childPart, inner } from "../../engine/parted.ts";
+import { agentsOfParts, childPart, inner } from "../../features/child-runs/parted.ts";
 import { name, settings, type Scene } from "../stage.ts";
 import { minute, type VirtualStage } from "../virtual.ts";
 import { hesitant } from "./hesitant.ts";

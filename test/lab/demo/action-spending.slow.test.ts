@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { maintainer, repository } from "../../../lab/demo/action-forge.ts";
 import { setUpAction } from "../../../lab/demo/maintainer.ts";
-import { holdingServer } from "../../models/holding.ts";
+import { holdingServer } from "../../adapters/models/holding.ts";
 import { until } from "../../until.ts";
 import { actionStage } from "./action-stage.ts";
 import { issue } from "./rounding.ts";

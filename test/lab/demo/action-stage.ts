@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { onTestFailed, onTestFinished } from "vitest";
 import { maintainer, openActionForge, repository } from "../../../lab/demo/action-forge.ts";
 import { nameOf } from "../../../lab/forge/actions/triggers.ts";
-import { openSandbox } from "../../../src/sandbox/sandbox.ts";
+import { openSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
 import { offline } from "../../offline.ts";
 import { book, issue, library } from "./rounding.ts";
 

@@ -8,7 +8,7 @@ import type { Forge } from "../../../lab/forge/forge.ts";
 import { git } from "../../../lab/forge/git.ts";
 import { secretNames, workflowPath } from "../../../src/cli/init/workflow.ts";
 import { chooseModel } from "../../../src/cli/model.ts";
-import { permissions } from "../../../src/github/manifest.ts";
+import { permissions } from "../../../src/adapters/github/manifest.ts";
 import { keys } from "../../keys.ts";
 import { until } from "../../until.ts";
 import { actionStage, openGround } from "./action-stage.ts";

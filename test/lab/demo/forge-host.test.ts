@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { workOnForge } from "../../../lab/demo/forge-host.ts";
-import { breathe } from "../../../src/clock.ts";
-import type { SandboxOutcome } from "../../../src/core/verify/sandboxing.ts";
+import { breathe } from "../../../src/adapters/clock.ts";
+import type { SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import type { Forge } from "../../../lab/forge/forge.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-local-"));

@@ -4,8 +4,8 @@ import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
-import { packageFile } from "../../../src/package.ts";
-import { submit, visit } from "../../cli/service/browser.ts";
+import { packageFile } from "../../../src/core/package-files.ts";
+import { submit, visit } from "../../cli/app-setup/browser.ts";
 import { until } from "../../until.ts";
 
 const run = promisify(execFile);

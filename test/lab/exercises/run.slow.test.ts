@@ -8,10 +8,10 @@ import { draw, promptOf, readKept, sampleOf, type Kept } from "../../../lab/exer
 import { readExercises, sourceOf, type Exercise } from "../../../lab/exercises/exercise.ts";
 import { runExercise } from "../../../lab/exercises/run.ts";
 import { openLocalSandbox } from "../../../src/cli/checkout/project.ts";
-import type { Prompt } from "../../../src/core/agent/prompt.ts";
+import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import type { Model } from "../../../src/engine/ports.ts";
-import { openSyntax } from "../../../src/syntax/open.ts";
+import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 
 const tools = { syntax: await openSyntax(), sandbox: await openLocalSandbox() };
 const scratch = mkdtempSync(join(tmpdir(), "quorum-test-"));

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { openJournal } from "../../../src/sqlite/journal.ts";
+import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 import { answered, startedWith } from "../../core/run/facts.ts";
 import { code, spoiled } from "../../core/run/answers.ts";
 import { quorum } from "../../cli/quorum.ts";

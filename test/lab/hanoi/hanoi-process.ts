@@ -1,7 +1,7 @@
 // A process of its own that plays Hanoi and kills itself with SIGKILL at a chosen append.
 import type { Store } from "../../../lab/hanoi/journal.ts";
 import { runHanoi } from "../../../lab/hanoi/run.ts";
-import { openJournal } from "../../../src/sqlite/journal.ts";
+import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 
 const [, , file = "", disks = "8", dieAt = "0"] = process.argv;
 const journal: Store & { close(): void } = openJournal(file);

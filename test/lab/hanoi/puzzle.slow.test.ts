@@ -15,7 +15,7 @@ import {
   wrongAnswer,
 } from "../../../lab/hanoi/puzzle.ts";
 import { failureOdds, runHanoi } from "../../../lab/hanoi/run.ts";
-import { openJournal } from "../../../src/sqlite/journal.ts";
+import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-hanoi-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -8,10 +8,15 @@ import {
   type Choice,
   type Goal,
 } from "../../../lab/odds/margins.ts";
-import { alike, mixtureOdds, type Mixture, type StepOdds } from "../../../src/core/vote/odds.ts";
-import type { Margins } from "../../../src/core/vote/rule.ts";
+import {
+  alike,
+  mixtureOdds,
+  type Mixture,
+  type StepOdds,
+} from "../../../src/core/election/odds.ts";
+import type { Margins } from "../../../src/core/election/stop-rule.ts";
 import { pFull, wrongAllowed } from "../../../lab/odds/whole-run.ts";
-import { beta } from "../../core/vote/chance.ts";
+import { beta } from "../../core/election/chance.ts";
 
 const kinds = (share: number, hard: number, easy: number): Mixture => [
   { weight: share, p: hard },
@@ -91,10 +96,14 @@ describe("split-margin at equal error", () => {
   ])("costs the tabled votes on %s", (_, mixture, wrong, aheadByK, split) => {
     const all = grid(9, 26).map((margins) => mixtureOdds(mixture, margins));
     const equal = grid(26, 26).filter((m) => m.unanimous === m.lead);
-    const paper = votesAt(wrong, equal.map((margins) => mixtureOdds(mixture, margins)));
+    const paper = votesAt(
+      wrong,
+      equal.map((margins) => mixtureOdds(mixture, margins)),
+    );
     expect(Math.abs(paper / aheadByK - 1)).toBeLessThan(0.01);
-    expect(votesAt(wrong, [...all, ...equal.map((m) => mixtureOdds(mixture, m))]) / split)
-      .toBeLessThan(1.01);
+    expect(
+      votesAt(wrong, [...all, ...equal.map((m) => mixtureOdds(mixture, m))]) / split,
+    ).toBeLessThan(1.01);
   });
 });
 

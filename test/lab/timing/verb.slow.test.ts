@@ -7,8 +7,8 @@ import { serve } from "../../../lab/timing/server.ts";
 import { replyTo } from "../../cli/adding.ts";
 import * as halves from "../../cli/halves.ts";
 import { quorum } from "../../cli/quorum.ts";
-import { completion, saying } from "../../models/questions.ts";
-import { isolates, needsBubblewrap } from "../../sandbox/opened.ts";
+import { completion, saying } from "../../adapters/models/questions.ts";
+import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 
 it.skipIf(!isolates)(
   `records a run and replays it${needsBubblewrap}`,

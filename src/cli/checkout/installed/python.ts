@@ -3,8 +3,8 @@ import { existsSync, globSync, readFileSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
 import { parse } from "smol-toml";
 import { no, ok } from "../../../core/kernel.ts";
-import { entriesOf, field, stringsOf } from "../../../core/project/read.ts";
-import { rootOf } from "../../../sandbox/host/installations.ts";
+import { entriesOf, field, stringsOf } from "../../../languages/manifests.ts";
+import { rootOf } from "../../../adapters/sandbox/host/installations.ts";
 import { type Checkout, committedFiles } from "../checkout.ts";
 import { differs, type Finding } from "./finding.ts";
 

@@ -2,7 +2,7 @@
 import { today } from "../../election/election.ts";
 import type { Action, ActionKind } from "../../run/action.ts";
 import { actions } from "../../run/action-table.ts";
-import { actualSpend } from "../../run/budget/spend.ts";
+import { actualSpend } from "../../run/spend.ts";
 import type { Run } from "../../run/state.ts";
 import { flat } from "../markdown.ts";
 import { dollars, many } from "../numbers.ts";

@@ -1,32 +1,32 @@
 // The summary that a local run prints when it ends.
-import { proofsText } from "../proofs.ts";
-import { partsText } from "../parts.ts";
+import { proofsText } from "../../../features/proofs/report.ts";
+import { partsText } from "../../../features/child-runs/report/parts.ts";
 import { unreachable } from "../../kernel.ts";
-import { branchOf } from "../../run/children/parent.ts";
+import { branchOf } from "../../../features/child-runs/run/parent.ts";
 import type { Run } from "../../run/state.ts";
 import { waitsBelow, headline, statusLine } from "../headline.ts";
 import { flat, visible } from "../markdown.ts";
 import { interruptedCost, capital, many, usage } from "../numbers.ts";
-import { whyInapplicable } from "../inapplicable.ts";
-import { awaitsProjectApproval, projectNames } from "../../run/starter.ts";
-import { projectText, workflowOf, workflowPath } from "../starter.ts";
+import { whyInapplicable } from "../command-replies.ts";
+import { awaitsProjectApproval, projectNames } from "../../../features/new-project/run.ts";
+import { projectText, workflowOf, workflowPath } from "../../../features/new-project/report.ts";
 import { reviewsOf, type Review } from "./review.ts";
 import { unitWait } from "../waits.ts";
-import { allQuestions, questionOf } from "../../run/election/question.ts";
+import { allQuestions, questionOf } from "../../run/question.ts";
 import { overviewOf } from "../behaviour.ts";
 import { draftsOf, questionText } from "../blocked.ts";
 import { blockingBudget, doubled } from "../budget.ts";
-import { changesText } from "../changes.ts";
+import { changesText } from "../behaviour-changes.ts";
 import type { Question } from "../../brief/brief.ts";
 import { runBranch } from "../../run/names.ts";
-import { awaited } from "../../run/unit/packages.ts";
-import { namesOf } from "../packages.ts";
-import { coverageText } from "../coverage.ts";
-import { generatedText } from "../generated.ts";
-import { riskText } from "../risk.ts";
-import { summaryText } from "../summary.ts";
-import { wholeText } from "../whole.ts";
-import { contractsText } from "../contracts.ts";
+import { awaited } from "../../../features/new-packages/run.ts";
+import { namesOf } from "../../../features/new-packages/report.ts";
+import { coverageText } from "../../../features/specification/report.ts";
+import { generatedText } from "../../../features/generated-files/report.ts";
+import { riskText } from "../../../features/risk/report.ts";
+import { summaryText } from "../../../features/summary/report.ts";
+import { wholeText } from "../../../features/whole-program/report.ts";
+import { contractsText } from "../../../features/contracts/report.ts";
 
 interface Place {
   /** The user's checkout, and the bare repository that was worked on. */

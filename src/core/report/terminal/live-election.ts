@@ -2,7 +2,7 @@
 import { today, type Answer, type AnswerOf } from "../../election/election.ts";
 import type { EventOf, ElectionRef } from "../../run/event.ts";
 import type { Run } from "../../run/state.ts";
-import { isBranchVersion } from "../../whole/round.ts";
+import { isBranchVersion } from "../../../features/whole-program/model/round.ts";
 import { headline } from "../headline.ts";
 import { flat } from "../markdown.ts";
 import { many, score } from "../numbers.ts";

@@ -1,16 +1,16 @@
 // One terminal line per event, with control characters removed from untrusted text.
-import { replacementText } from "../planning.ts";
+import { replacementText } from "../../../features/plan-edits/report.ts";
 import { unreachable } from "../../kernel.ts";
-import type { ChildEvent } from "../../run/children/event.ts";
-import { isAboutChild } from "../../run/children/parent.ts";
+import type { ChildEvent } from "../../../features/child-runs/model.ts";
+import { isAboutChild } from "../../../features/child-runs/run/parent.ts";
 import type { CommandEvent, Event, EventOf } from "../../run/event.ts";
-import type { RemarkEvent } from "../../run/mend/remarks.ts";
-import { isAboutRemarks } from "../../run/mend/reviews.ts";
-import { remarkLine } from "../remarks.ts";
-import { isAboutReview } from "../../run/review/transitions.ts";
-import { reviewLine } from "../review.ts";
+import type { RemarkEvent } from "../../../features/review-comments/run/remarks.ts";
+import { isAboutRemarks } from "../../../features/review-comments/run/rounds.ts";
+import { remarkLine } from "../../../features/review-comments/report.ts";
+import { isAboutReview } from "../../../features/final-pull-request/run/transitions.ts";
+import { reviewLine } from "../../../features/final-pull-request/report.ts";
 import type { Run } from "../../run/state.ts";
-import { noCodeText } from "../starter.ts";
+import { noCodeText } from "../../../features/new-project/report.ts";
 import { headline } from "../headline.ts";
 import { flat } from "../markdown.ts";
 import { many, short } from "../numbers.ts";

@@ -1,13 +1,13 @@
 // The output of `doctor --repo`.
-import { languageOf } from "../../language/table.ts";
-import { subtree } from "../../project/folder.ts";
-import { isTestPath } from "../../redflag/paths.ts";
-import { harnessOrShellFor } from "../../script/harness.ts";
-import type { ChosenProject } from "../../target/project.ts";
+import { languageOf } from "../../../languages/table.ts";
+import { subtree } from "../../../languages/folder.ts";
+import { isTestPath } from "../../red-flags/paths.ts";
+import { harnessOrShellFor } from "../../comparison/harness.ts";
+import type { ChosenProject } from "../../config/project.ts";
 import type { Tree } from "../../tree.ts";
 import { languagesIn, type TestCommand } from "../../verify/candidates.ts";
 import { installsOf } from "../../verify/dependencies.ts";
-import type { Project } from "../../verify/sandboxing.ts";
+import type { Project } from "../../verify/sandbox-port.ts";
 import { resultText, type Findings, type Trial } from "../../verify/trial.ts";
 import { listed } from "../../verify/verdict.ts";
 import { weakerEvidence } from "../evidence.ts";

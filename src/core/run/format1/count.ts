@@ -1,10 +1,10 @@
 // Format 1 records votes but no results: they are counted again by the run's stop rule.
-import { type Ballot, type ClassId, cast, emptyTally, failedCheck } from "../../vote/tally.ts";
-import { standing, type Standing, type StopRule } from "../../vote/rule.ts";
-import { modelOf, originOf } from "../election/origin.ts";
+import { type Ballot, type ClassId, cast, emptyTally, failedCheck } from "../../election/tally.ts";
+import { standing, type Standing, type StopRule } from "../../election/stop-rule.ts";
+import { modelOf, originOf } from "../sample-origin.ts";
 import type { Run } from "../state.ts";
 import type { ChoicePoll, Vote } from "./event.ts";
-import type { Choice, Format1 } from "./state.ts";
+import type { Choice, Format1 } from "../format1-state.ts";
 
 /** A run whose journal is of format 1 so far. */
 export type OldRun = Run & { readonly format1: Format1 };

@@ -2,7 +2,7 @@
 // are read. All other events are the same in both formats.
 import type { Measure } from "../../brief/requirement.ts";
 import type { Instant } from "../../kernel.ts";
-import type { Parent } from "../children/event.ts";
+import type { Parent } from "../../../features/child-runs/model.ts";
 import type { Event, EventOf } from "../event.ts";
 import type { Started } from "../started.ts";
 

@@ -1,6 +1,6 @@
 // The requirements and the plan that a run of format 1 elected. Later events name units by their
 // index, so parts and units are split exactly as they were then.
-import { ancestorsOf, orderOf } from "../../brief/graph.ts";
+import { ancestorsOf, orderOf } from "../../brief/unit-graph.ts";
 import { pathsOf, type Plan } from "../../brief/plan.ts";
 import { splitInPlace } from "../../brief/split.ts";
 import { blocked } from "../control.ts";
@@ -9,7 +9,7 @@ import { openUnits, planned } from "../unit/plan.ts";
 import { parsePlan, parseRequirements, planOf } from "./convert.ts";
 import { choose, type OldRun } from "./count.ts";
 import type { ChoicePoll, OldPlan, Vote } from "./event.ts";
-import { emptyChoice, type Format1 } from "./state.ts";
+import { emptyChoice, type Format1 } from "../format1-state.ts";
 
 /** Counts proposals or ballots of the run's own choice; those of an earlier one change nothing. */
 export function planning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]): Run {

@@ -10,7 +10,7 @@ import { planOf, startedOf } from "./convert.ts";
 import type { OldRun } from "./count.ts";
 import { isCurrent, type OldSampled, type OldStarted, type Stored } from "./event.ts";
 import { planning } from "./plan.ts";
-import { emptyChoice, type Format1 } from "./state.ts";
+import { emptyChoice, type Format1 } from "../format1-state.ts";
 import { checked, elected, replanning, voted } from "./units.ts";
 
 /** Today's fold, which reads the events that both formats share. */

@@ -10,7 +10,7 @@ import { openUnits, planned, withUnit, released } from "../unit/plan.ts";
 import { choose, endOf, joined, standings, type OldRun } from "./count.ts";
 import type { ChoicePoll, OldVerified, StepPoll, StepRef, Vote } from "./event.ts";
 import { replanned } from "./plan.ts";
-import { emptyChoice, type Progress } from "./state.ts";
+import { emptyChoice, type Progress } from "../format1-state.ts";
 
 const noVotes = { votes: [], runoff: [], checks: [] };
 

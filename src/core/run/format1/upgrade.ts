@@ -3,7 +3,7 @@ import { issueRefusal } from "../../brief/issue.ts";
 import { defaultConfig, withCaps, type Config } from "../../config/config.ts";
 import { upgradedPanels } from "./convert.ts";
 import type { Timed } from "../action.ts";
-import { briefingAgain } from "../election/briefs.ts";
+import { briefingAgain } from "../briefs.ts";
 import { ruleOf } from "../begin.ts";
 import { isOver, type Phase, type Run } from "../state.ts";
 import type { UnitState } from "../unit/state.ts";

@@ -1,9 +1,9 @@
 // Units that are solved while one that they need waits for a review. Only the election runs ahead:
 // such a unit is verified and pushed once all that it needs is merged, like any other.
-import { ancestorsOf } from "../../brief/graph.ts";
+import { ancestorsOf } from "../../brief/unit-graph.ts";
 import { isChild, type Unit } from "../../brief/plan.ts";
 import { emptyElection } from "../../election/election.ts";
-import { combineEdits } from "../../verify/regenerate.ts";
+import { combineEdits } from "../../../features/generated-files/model.ts";
 import type { Run } from "../state.ts";
 import { deferralOf } from "./deferral.ts";
 import { revised, starting, withUnit } from "./plan.ts";

@@ -1,6 +1,6 @@
 // With `merge.into: base` there is no final pull request, so the last unit's closes the issue.
 import type { Run } from "../state.ts";
-import { closingUnits } from "../whole/units.ts";
+import { closingUnits } from "../../../features/whole-program/run/units.ts";
 
 /** Whether the unit's merge ends the run. Runs without `baseChoice` never say `Fixes` there. */
 export const completes = (run: Run, i: number): boolean =>

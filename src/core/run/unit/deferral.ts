@@ -3,7 +3,7 @@ import { gate } from "../../gate/gate.ts";
 import type { Instant } from "../../kernel.ts";
 import { isOwnBranch } from "../names.ts";
 import type { Run } from "../state.ts";
-import type { DeferralEvent } from "./merge-event.ts";
+import type { DeferralEvent } from "../merge-event.ts";
 import { withUnitRevised } from "./plan.ts";
 import type { UnitState } from "./state.ts";
 import { inputOf } from "./verdict.ts";

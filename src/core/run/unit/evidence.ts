@@ -1,8 +1,8 @@
 // Where the sandbox's evidence is too weak to merge on, a person must approve.
 import { isChild } from "../../brief/plan.ts";
 import { isKnownSystem } from "../../gate/systems.ts";
-import { isProse } from "../../redflag/paths.ts";
-import { hasProvers, isProofUnit } from "../proofs.ts";
+import { isProse } from "../../red-flags/paths.ts";
+import { hasProvers, isProofUnit } from "../../../features/proofs/run.ts";
 import type { Run } from "../state.ts";
 import { ciRouteOf, usesSandbox } from "./plan.ts";
 

@@ -1,23 +1,23 @@
 // The actions that are due for one unit, and the order in which units are pushed and merged.
-import { hasProvers } from "../proofs.ts";
-import { decideBrief } from "../../election/briefing.ts";
+import { hasProvers } from "../../../features/proofs/run.ts";
+import { decideBrief } from "../../election/briefs.ts";
 import type { Election } from "../../election/election.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { Timed } from "../action.ts";
-import { childActions } from "../children/parent.ts";
-import { hasUncheckedContract } from "../contracts/record.ts";
+import { childActions } from "../../../features/child-runs/run/parent.ts";
+import { hasUncheckedContract } from "../../../features/contracts/run/record.ts";
 import type { ElectionRef } from "../event.ts";
-import { nextPollAt } from "../poll-times.ts";
-import { isAmendment } from "../review/begin.ts";
+import { nextPollAt } from "../schedule.ts";
+import { isAmendment } from "../../../features/final-pull-request/run/begin.ts";
 import type { Run } from "../state.ts";
 import { isParked } from "./ahead.ts";
 import { isMisdescribed } from "./completing.ts";
 import { deferralOf, mustDequeue, recheckAt } from "./deferral.ts";
-import { isUnprepared, mayPrepare } from "./packages.ts";
+import { isUnprepared, mayPrepare } from "../../../features/new-packages/run.ts";
 import { unitContext, usesSandbox } from "./plan.ts";
 import type { ElectedPhase, UnitState } from "./state.ts";
 import { resultOf } from "./transitions.ts";
-import { mayOpen, turnOf } from "./turns.ts";
+import { mayOpen, turnOf } from "./merge-order.ts";
 import { conclusionOf, unmeasured, verdictOf } from "./verdict.ts";
 
 const inconclusivePauseMs = 5000;

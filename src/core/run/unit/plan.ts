@@ -1,21 +1,21 @@
 // Units inside the run: opening the plan, moving one unit, and releasing those that waited for it.
-import { proofRules } from "../proofs.ts";
-import { isNewCode } from "../../brief/modules.ts";
-import { dependentsOf } from "../../brief/graph.ts";
+import { proofRules } from "../../../features/proofs/run.ts";
+import { isNewCode } from "../../../features/modules/model/brief.ts";
+import { dependentsOf } from "../../brief/unit-graph.ts";
 import type { Plan } from "../../brief/plan.ts";
 import type { Requirement } from "../../brief/requirement.ts";
 import { servingOf } from "../../brief/serving.ts";
 import { assert, type Sha } from "../../kernel.ts";
-import { withDuty } from "../whole/election.ts";
-import { closingUnits } from "../whole/units.ts";
+import { withDuty } from "../../../features/whole-program/run/election.ts";
+import { closingUnits } from "../../../features/whole-program/run/units.ts";
 import type { CiRoute, Started } from "../started.ts";
 import type { TransitionContext, UnitState } from "./state.ts";
-import { originOf } from "../election/origin.ts";
-import { ready } from "../review/begin.ts";
-import { openRounds } from "../mend/remarks.ts";
+import { originOf } from "../sample-origin.ts";
+import { ready } from "../../../features/final-pull-request/run/begin.ts";
+import { openRounds } from "../../../features/review-comments/run/remarks.ts";
 import type { Run } from "../state.ts";
-import { addDesign } from "./design.ts";
-import { withPartRevisions } from "./interfaces.ts";
+import { addDesign } from "../../../features/modules/run/design.ts";
+import { withPartRevisions } from "../../../features/modules/run.ts";
 import * as unit from "./transitions.ts";
 
 /** The run with a plan. @param known states of its first units; the others wait. */

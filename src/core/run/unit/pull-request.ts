@@ -1,17 +1,17 @@
 // The transitions of an elected unit: push, pull request, CI, gate and merge.
 import { isChild } from "../../brief/plan.ts";
-import { logsOf } from "../../gate/job-log.ts";
+import { logsOf } from "../../../features/red-ci/model.ts";
 import { awaitsCi, awaitsStart, readingOf } from "../../gate/confirm.ts";
-import { mergedInto } from "../branch/state.ts";
+import { mergedInto } from "../branch-state.ts";
 import type { EventOf } from "../event.ts";
-import { withSilentCi } from "../poll-times.ts";
+import { withSilentCi } from "../schedule.ts";
 import type { Run } from "../state.ts";
 import { completes } from "./completing.ts";
 import { released, revised, withUnit, withUnitRevised } from "./plan.ts";
 import { blockedPhase, type TransitionContext, type UnitState } from "./state.ts";
-import { awaitingTakeover, hasManual } from "./takeover.ts";
+import { awaitingTakeover, hasManual } from "../../../features/manual-commits/run.ts";
 import { nextAttempt } from "./transitions.ts";
-import * as child from "../children/unit.ts";
+import * as child from "../../../features/child-runs/run/unit.ts";
 
 /** How the cause of an attempt after red CI begins. */
 export const ciWasRed = "CI was red on";

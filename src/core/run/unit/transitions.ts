@@ -10,14 +10,14 @@ import {
   type Observation,
   type Sampled,
 } from "../../election/election.ts";
-import type { Won } from "../../election/won.ts";
+import type { Won } from "../../election/winner.ts";
 import type { Instant, Sha } from "../../kernel.ts";
-import type { BudgetLimit, Sum } from "../budget/spend.ts";
+import type { BudgetLimit, Sum } from "../spend.ts";
 import type { EventOf } from "../event.ts";
 import { blockedPhase, electedPhase, type TransitionContext, type UnitState } from "./state.ts";
-import { awaitingTakeover, hasManual, rereading } from "./takeover.ts";
-import * as child from "../children/unit.ts";
-import { withChecked } from "../contracts/record.ts";
+import { awaitingTakeover, hasManual, rereading } from "../../../features/manual-commits/run.ts";
+import * as child from "../../../features/child-runs/run/unit.ts";
+import { withChecked } from "../../../features/contracts/run/record.ts";
 
 const inconclusiveMax = 4;
 const evidenceMax = 3;

@@ -1,15 +1,15 @@
 // What the gate says of a unit as the run stands, and the check that tells of it.
-import { hasProvers, onlyProves } from "../proofs.ts";
+import { hasProvers, onlyProves } from "../../../features/proofs/run.ts";
 import { gate, needsPerson, type GateInput, type Verdict } from "../../gate/gate.ts";
 import type { Sha } from "../../kernel.ts";
-import { toAccept, measuredOf } from "./acceptance.ts";
-import { advisoryFlags } from "./advisories.ts";
+import { toAccept, measuredOf } from "../../../features/measurements/run/unit.ts";
+import { advisoryFlags } from "../../../features/new-packages/run/advisories.ts";
 import { weaknessOfUnit } from "./evidence.ts";
 import type { GateConclusion } from "../action.ts";
-import { childFlags } from "../children/parent.ts";
-import { awaitsRound } from "../mend/remarks.ts";
+import { childFlags } from "../../../features/child-runs/run/parent.ts";
+import { awaitsRound } from "../../../features/review-comments/run/remarks.ts";
 import type { Run } from "../state.ts";
-import { creditsOf, formedTitle } from "../titles.ts";
+import { creditsOf, formedTitle } from "../../../features/conventions/run.ts";
 import { ciRouteOf, usesSandbox } from "./plan.ts";
 
 /** The gate's verdict on a unit as it stands. */

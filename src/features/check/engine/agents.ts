@@ -1,22 +1,22 @@
 // The agents of a check: one writes probes, and others vote on what these show.
-import { nonceOf } from "../../../core/agent/nonce.ts";
-import type { Section } from "../../../core/agent/question.ts";
-import { spoiled } from "../../../core/agent/reply.ts";
-import { conversationTokens } from "../../../core/agent/window.ts";
-import { clipped } from "../../../core/clip.ts";
+import { nonceOf } from "../../../core/prompts/nonce.ts";
+import type { Section } from "../../../core/prompts/question.ts";
+import { spoiled } from "../../../core/prompts/reply.ts";
+import { conversationTokens } from "../../../core/prompts/window.ts";
+import { clipped } from "../../../core/text/clip.ts";
 import { unreachedText } from "../../../core/comparison/coverage.ts";
 import { isAuxiliary } from "../../../core/context/places.ts";
 import { digest } from "../../../core/digest.ts";
-import type { Harness } from "../../../core/language/harness.ts";
+import type { Harness } from "../../../languages/scripts.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import { recipeForAgents } from "../../../core/recipe/describe.ts";
-import { harnessFor } from "../../../core/script/harness.ts";
-import { shellHarness } from "../../../core/script/shell.ts";
+import { harnessFor } from "../../../core/comparison/harness.ts";
+import { shellHarness } from "../../../core/comparison/shell.ts";
 import type { Change } from "../../../core/tree.ts";
 import { commandLimitMs } from "../../../core/verify/time-limits.ts";
-import { converseIn, inShrinkingRoom, type Dialogue } from "../../../engine/agent/converse.ts";
-import { malformed } from "../../../engine/agent/job.ts";
-import type { Shell } from "../../../engine/agent/workspace.ts";
+import { converseIn, inShrinkingRoom, type Dialogue } from "../../../engine/agents/conversation.ts";
+import { malformed } from "../../../engine/agents/assignment.ts";
+import type { Shell } from "../../../engine/agents/workspace.ts";
 import {
   askBallot,
   askProbe,

@@ -1,7 +1,7 @@
 // Finds the changed line that causes each finding.
 import { addedLines, type Hunk } from "../../../core/comparison/hunks.ts";
-import { readRows } from "../../../core/script/row.ts";
-import { findCauses } from "../../../engine/comparison/probes.ts";
+import { readRows } from "../../../core/comparison/script-output.ts";
+import { findCauses } from "../../../engine/agents/probes.ts";
 import type { Finding } from "../model.ts";
 import type { Ruling } from "../prompts.ts";
 import type { Context } from "./context.ts";

@@ -1,18 +1,18 @@
 // Checks a change: runs it beside its base, and says what is different for callers.
-import { clipped } from "../../../core/clip.ts";
+import { clipped } from "../../../core/text/clip.ts";
 import { switchesOf } from "../../../core/config/config.ts";
 import { hasNoCallers } from "../../../core/context/places.ts";
-import { supportAt } from "../../../core/language/table.ts";
-import { voteKey } from "../../../core/patch/key.ts";
-import { redactShapes } from "../../../core/redact.ts";
-import { flagChange } from "../../../core/redflag/judge.ts";
-import { redFlags } from "../../../core/redflag/table.ts";
-import { callKey } from "../../../core/script/calls.ts";
+import { supportAt } from "../../../languages/table.ts";
+import { voteKey } from "../../../core/patch/vote-key.ts";
+import { redactShapes } from "../../../core/text/redact.ts";
+import { flagChange } from "../../../core/red-flags/judge.ts";
+import { redFlags } from "../../../core/red-flags/table.ts";
+import { callKey } from "../../../core/comparison/pasteable-calls.ts";
 import { withChanges } from "../../../core/tree.ts";
 import { installsOf } from "../../../core/verify/dependencies.ts";
-import { variationsOf } from "../../../engine/comparison/vary.ts";
+import { variationsOf } from "../../../engine/agents/vary.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import { findTests } from "../../../engine/setup/tests.ts";
+import { findTests } from "../../../engine/verification/find-tests.ts";
 import { emptyResult, type CheckResult, type Flag } from "../model.ts";
 import { askForBallots, askForProbes, repeatProbes } from "./agents.ts";
 import { openContext, sortChanges } from "./context.ts";

@@ -1,7 +1,7 @@
 // Turns judged differences into findings: one for each cause, with the line that causes it.
-import { around, clipped } from "../../../core/clip.ts";
+import { around, clipped } from "../../../core/text/clip.ts";
 import { works } from "../../../core/election/findings.ts";
-import { redactShapes } from "../../../core/redact.ts";
+import { redactShapes } from "../../../core/text/redact.ts";
 import { needsAttention, type Finding, type WrittenProbe } from "../model.ts";
 import type { Ruling } from "../prompts.ts";
 import { locateCauses } from "./causes.ts";

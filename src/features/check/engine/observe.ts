@@ -1,13 +1,13 @@
 // Runs the probes of a check, and keeps the differences that concern today's callers.
-import { clipped } from "../../../core/clip.ts";
+import { clipped } from "../../../core/text/clip.ts";
 import type { Difference, Probe } from "../../../core/comparison/difference.ts";
 import { works } from "../../../core/election/findings.ts";
-import type { ProbeJob } from "../../../core/language/variation.ts";
+import type { ProbeJob } from "../../../languages/variation.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
-import { callsNewCode, wholeSetupFor } from "../../../core/script/calls.ts";
-import { isSlip } from "../../../engine/agent/scripts.ts";
-import { compareProbe } from "../../../engine/comparison/probes.ts";
-import { varyCalls } from "../../../engine/comparison/vary.ts";
+import { callsNewCode, wholeSetupFor } from "../../../core/comparison/pasteable-calls.ts";
+import { isSlip } from "../../../engine/agents/scripts.ts";
+import { compareProbe } from "../../../engine/agents/probes.ts";
+import { varyCalls } from "../../../engine/agents/vary.ts";
 import { ran } from "../../../engine/verification/sandbox.ts";
 import { differenceText } from "../prompts.ts";
 import type { Context } from "./context.ts";

@@ -1,14 +1,14 @@
 // The repository's tests in a check: those that the change breaks, and those that prove nothing.
 import { findHunks } from "../../../core/comparison/hunks.ts";
-import { supportAt } from "../../../core/language/table.ts";
-import type { ProbeJob } from "../../../core/language/variation.ts";
+import { supportAt } from "../../../languages/table.ts";
+import type { ProbeJob } from "../../../languages/variation.ts";
 import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
 import { partFor } from "../../../core/verify/part.ts";
 import { testLimitMs } from "../../../core/verify/time-limits.ts";
 import { namesWith, shown, trialOf, type Trial } from "../../../core/verify/trial.ts";
 import { listed } from "../../../core/verify/verdict.ts";
-import { recordCalls, variationsOf } from "../../../engine/comparison/vary.ts";
-import type { Found } from "../../../engine/setup/check.ts";
+import { recordCalls, variationsOf } from "../../../engine/agents/vary.ts";
+import type { Found } from "../../setup-agent/engine/check.ts";
 import { ran } from "../../../engine/verification/sandbox.ts";
 import type { Context } from "./context.ts";
 

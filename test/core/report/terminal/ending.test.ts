@@ -1,7 +1,7 @@
 // What a person at the terminal reads when a run on their own machine has ended.
 import { describe, expect, it } from "vitest";
 import { gateCheck } from "../../../../src/core/report/gate.ts";
-import { unitPull } from "../../../../src/core/report/pull.ts";
+import { unitPull } from "../../../../src/core/report/pull-request.ts";
 import { ending } from "../../../../src/core/report/terminal/ending.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import * as story from "../story.ts";

@@ -6,8 +6,8 @@ import { answerText } from "../../../../lab/hanoi/served/prompt.ts";
 import { reportOf } from "../../../../lab/hanoi/served/report.ts";
 import { reportText } from "../../../../lab/hanoi/served/text.ts";
 import { stepsUpTo } from "../../../../lab/hanoi/served/step.ts";
-import type { Sample } from "../../../../src/core/agent/prompt.ts";
-import { manualClock } from "../../../models/manual-clock.ts";
+import type { Sample } from "../../../../src/core/prompts/prompt.ts";
+import { manualClock } from "../../../adapters/models/manual-clock.ts";
 
 const terms = { model: "small", prompt: "", k: 2, calls: 4, temperature: 0.5, seed: 1 };
 const usage = { inputTokens: 1, outputTokens: 1, microUsd: 0 };

@@ -13,7 +13,7 @@ import { stepsUpTo } from "../../../../lab/hanoi/served/step.ts";
 import { verb } from "../../../../lab/hanoi/verb.ts";
 import { openTerminal } from "../../../../src/cli/terminal.ts";
 import { open, quorum } from "../../../cli/quorum.ts";
-import { completion, saying } from "../../../models/questions.ts";
+import { completion, saying } from "../../../adapters/models/questions.ts";
 import { until } from "../../../until.ts";
 
 const asked = z.object({ seed: z.number(), messages: z.array(z.object({ content: z.string() })) });

@@ -1,0 +1,71 @@
+// An answer book ready to be drawn from: right and wrong answers to each question, and their odds.
+import type { Unit } from "../../core/brief/plan.ts";
+import type { ImportLine } from "./imports.ts";
+import type { Target } from "./format1-symbols.ts";
+
+export interface Answer {
+  readonly text: string;
+  /** How often it is drawn among the answers of its side; any unit. */
+  readonly weight: number;
+  /** Format 1: what goes with the text of a symbol. */
+  readonly imports?: readonly ImportLine[];
+}
+
+/** Replies that are no usable answer. */
+export const detours = ["looking", "truncated", "overlong", "misformatted", "refusing"] as const;
+
+/** Shares of right and wrong answers, in any unit. */
+type Sides = Readonly<Record<"right" | "wrong", number>>;
+export type Odds = Sides & Readonly<Record<(typeof detours)[number], number>>;
+
+/** Everything that may be said to one question. */
+export interface Entry {
+  readonly odds: Odds;
+  /** The shares once an agent has been told what failed. */
+  readonly retry: Sides;
+  readonly right: readonly Answer[];
+  readonly wrong: readonly Answer[];
+  /** Format 1: the texts are those of this symbol or file, and not edits. */
+  readonly target?: Target;
+}
+
+export interface UnitEntry {
+  /** What the briefs call the unit. */
+  readonly titles: readonly string[];
+  /** Format 1: tells apart units of one title. */
+  readonly does?: string;
+  /** Format 1: a place that the unit writes and that has no entry. */
+  readonly missing?: string;
+  /** Replaces the unit after it failed. */
+  readonly brief: Entry | null;
+  /** A patch is one answer of each entry, applied in order. */
+  readonly code: readonly Entry[];
+  readonly tests: readonly Entry[];
+  readonly amend: readonly Entry[];
+  readonly scripts: readonly string[];
+  /** The right result by the input of a row. */
+  readonly results: ReadonlyMap<string, string>;
+}
+
+export interface Book {
+  /** The format that it was written in. */
+  readonly format: 1 | 2;
+  readonly odds: Odds;
+  /** Shares of ballots that are right, that err on one item, and that accept nothing. */
+  readonly choice: Readonly<Record<"right" | "other" | "none", number>>;
+  readonly brief: Entry | null;
+  /** Briefs of child runs by the title of their part. */
+  readonly parts: ReadonlyMap<string, Entry>;
+  readonly units: readonly UnitEntry[];
+}
+
+/** The entry for a unit of a run. Ids are no help: the run assigns them. */
+export function entryFor({ units }: Book, { title, does }: Unit): UnitEntry | undefined {
+  const same = units.filter((one) => one.does === does);
+  const named = (one: UnitEntry): boolean => one.titles.includes(title);
+  return same.find(named) ?? same[0] ?? units.find(named);
+}
+
+/** The share of replies that are answers, 0 to 1. */
+export const usableShare = (odds: Odds): number =>
+  (odds.right + odds.wrong) / (Object.values(odds).reduce((a, b) => a + b, 0) || 1);

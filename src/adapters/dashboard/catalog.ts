@@ -1,0 +1,137 @@
+// What is known of all runs: a summary of each open one, and the daily sums of every one. Runs are
+// read only when somebody who may see them is looking, one at a time and in the background.
+import type { Instant } from "../../core/kernel.ts";
+import type { RunId } from "../../core/run/names.ts";
+import { dayOf } from "../../engine/stores.ts";
+import type { Archive, Head } from "../../engine/journal/archive.ts";
+import type { Clock, Version } from "../../engine/ports.ts";
+import { makeFold, type Fold, type ModelDay } from "./fold.ts";
+import { Recent } from "./recent.ts";
+import { shared } from "./shared.ts";
+import { nameOf, repositoryOf, summaryOf, type Summary } from "./summary.ts";
+import type { Usage } from "./usage.ts";
+import { maySee, type Viewer } from "./viewer.ts";
+
+interface Entry {
+  readonly version: Version;
+  readonly readAt: Instant;
+  readonly repository: number;
+  readonly days: readonly (readonly [day: string, usage: Usage])[];
+  /** From yesterday on. */
+  readonly models: readonly ModelDay[];
+  /** Null once the run has ended. */
+  readonly summary: Summary | null;
+}
+
+/** Holds nothing of a repository that its viewer may not see. */
+export interface View {
+  /** Newest first. */
+  readonly heads: readonly Head[];
+  readonly entries: readonly Entry[];
+  /** The open runs that have been read. */
+  readonly open: readonly Summary[];
+  /** How many runs have not been read yet. */
+  readonly unread: number;
+  nameOf(repository: number): string;
+  summary(head: Head): Promise<Summary>;
+  readonly fold: Fold;
+}
+
+/** How long a page waits for runs that have changed. */
+const patienceMs = 1000;
+/** A run that has to be folded from its start is read again no sooner than this. */
+const refoldMs = 15_000;
+const kept = { folds: 100, pages: 20, ended: 1000 };
+
+export const yesterdayOf = (now: Instant): string => dayOf(now - 86_400_000);
+
+/** @returns what a viewer sees. It rejects with OutsideError. */
+export function makeCatalog(
+  archive: Archive,
+  clock: Clock,
+  stopped: AbortSignal,
+): (viewer: Viewer) => Promise<View> {
+  const entries = new Map<RunId, Entry>();
+  const names = new Map<number, { name: string; at: Instant }>();
+  const ended = new Recent<RunId, { version: Version; summary: Summary }>(kept.ended);
+  const lists = makeFold(archive, kept.folds, (head) => !head.ended);
+  const pages = makeFold(archive, kept.pages, () => true);
+  const listHeads = shared(clock, async () => {
+    const heads = await archive.heads();
+    const present = new Set(heads.map(({ run }) => run));
+    for (const id of entries.keys()) if (!present.has(id)) entries.delete(id);
+    return heads;
+  });
+
+  const read = async (head: Head): Promise<Summary> => {
+    const folded = await lists.fold(head);
+    const [summary, repository] = [summaryOf(head.run, folded), repositoryOf(head.run)];
+    const at = folded.run?.started.at ?? -1;
+    if (at > (names.get(repository)?.at ?? -1)) {
+      names.set(repository, { name: nameOf(summary.repository), at });
+    }
+    const [version, readAt] = [Math.max(head.version, folded.version), clock.now()];
+    const models = [...folded.models.values()].filter(({ day }) => day >= yesterdayOf(readAt));
+    const sums = { version, readAt, repository, days: [...folded.days], models };
+    entries.set(head.run, { ...sums, summary: head.ended ? null : summary });
+    if (head.ended) ended.set(head.run, { version, summary });
+    return summary;
+  };
+
+  const isDue = ({ run, version, ended: isEnded }: Head): boolean => {
+    const entry = entries.get(run);
+    if (!entry || isEnded !== (entry.summary === null)) return true;
+    return entry.version < version && (lists.holds(run) || entry.readAt + refoldMs <= clock.now());
+  };
+
+  const catchUp = makeReader(
+    clock,
+    async (head) => !stopped.aborted && isDue(head) && (await read(head)),
+  );
+  return async (viewer) => {
+    const heads = (await listHeads()).filter(({ run }) => maySee(viewer, repositoryOf(run)));
+    await catchUp(heads.filter(isDue));
+    const own = heads.flatMap(({ run }) => entries.get(run) ?? []);
+    return {
+      heads,
+      entries: own,
+      open: own.flatMap(({ summary }) => summary ?? []),
+      unread: heads.length - own.length,
+      nameOf: (repository) => names.get(repository)?.name ?? `repository ${repository}`,
+      async summary(head) {
+        const last = ended.get(head.run);
+        if (head.ended)
+          return last && last.version >= head.version ? last.summary : await read(head);
+        return entries.get(head.run)?.summary ?? (await read(head));
+      },
+      fold: pages.fold,
+    };
+  };
+}
+
+/** Reads runs one at a time, open ones first. The caller waits only briefly for its own. */
+function makeReader(clock: Clock, read: (head: Head) => Promise<unknown>) {
+  const [open, ended] = [new Map<RunId, Head>(), new Map<RunId, Head>()];
+  let working: Promise<void> | null = null;
+  const work = async (): Promise<void> => {
+    try {
+      for (;;) {
+        const queue = open.size > 0 ? open : ended;
+        const head = queue.values().next().value;
+        if (head === undefined) return;
+        queue.delete(head.run);
+        await read(head);
+      }
+    } finally {
+      for (const queue of [open, ended]) queue.clear();
+      working = null;
+    }
+  };
+  return async (heads: readonly Head[]): Promise<void> => {
+    if (heads.length === 0) return;
+    for (const head of heads) (head.ended ? ended : open).set(head.run, head);
+    const late = Promise.withResolvers<void>();
+    const cancel = clock.at(clock.now() + patienceMs, late.resolve);
+    await Promise.race([(working ??= work()), late.promise]).finally(cancel);
+  };
+}

@@ -1,0 +1,77 @@
+// What became of a repository's units: promised errors beside real ones, and what flags cost.
+import { costlyFlags, intervalText, mistakeText } from "../../../features/outcomes/report.ts";
+import { outcomeCaveat, outcomeTables, promisedText } from "../../../features/outcomes/report.ts";
+import { outcomeSummary, realText } from "../../../features/outcomes/report.ts";
+import type { Outcomes } from "../../../features/outcomes/run/counts.ts";
+import type { View } from "../catalog.ts";
+import type { Page } from "../frame.ts";
+import { markup, type Value } from "../html.ts";
+import { outcomesKeptMinutes, type makeOutcomes } from "./dashboard-outcomes.ts";
+import { ago, count, figures, line, list, paged, prose, section, table } from "../parts.ts";
+import { repositoryOf } from "../summary.ts";
+import type { Context } from "../viewer.ts";
+
+/** Of the chosen repository, or the only one; otherwise a list to choose from. */
+export async function outcomesPage(
+  context: Context,
+  view: View,
+  outcomesOf: ReturnType<typeof makeOutcomes>,
+): Promise<Page> {
+  const { query, base, now } = context;
+  const only = query.get("repository");
+  const all = [...Map.groupBy(view.heads, ({ run }) => repositoryOf(run))];
+  const matching = all.filter(([id]) => !only || `${id}` === only);
+  const [chosen] = matching.length === 1 ? matching : [];
+  const page = (...body: readonly Value[]): Page => ({ tab: "Outcomes", title: "Outcomes", body });
+  if (!chosen) {
+    const { items, pager } = paged(matching, query);
+    const rows = items.map(([id, heads]) => [
+      markup`<a href="?repository=${id}">${line(view.nameOf(id))}</a>`,
+      count(heads.length),
+    ]);
+    return page(
+      markup`<div class="top"><h1>Outcomes</h1></div>`,
+      rows.length > 0 ? [table(["Repository", "Runs"], rows), pager] : list([], "No runs yet."),
+    );
+  }
+  const reading = await outcomesOf(...chosen);
+  const age =
+    reading && markup`Read ${ago(reading.at, now)}; renewed after ${outcomesKeptMinutes} minutes.`;
+  return page(
+    markup`<div class="top"><h1>Outcomes in ${line(view.nameOf(chosen[0]))}</h1>
+<p class="muted">${age}
+${all.length > 1 && markup`<a href="${base}/outcomes">All repositories</a>`}</p></div>`,
+    reading
+      ? report(context, reading.outcomes)
+      : markup`<p id="unread" class="callout busy">Reading the runs and the history.</p>`,
+  );
+}
+
+function report({ base, query }: Context, outcomes: Outcomes): Value {
+  const { all, gaps } = outcomes;
+  const { items, pager } = paged(outcomes.mistakes, query);
+  const mistakes = items.map(
+    (one) => markup`<li id="${one.run}-${one.unit}"><div>
+<h3><a href="${base}/runs/${one.run}">${line(one.title)}</a></h3>
+<p class="muted">${line(mistakeText(one))}</p></div></li>`,
+  );
+  return [
+    [...gaps, ...costlyFlags(outcomes)].map(
+      (text) => markup`<p class="callout warn">${prose(text)}</p>`,
+    ),
+    figures(
+      ["Merged", count(all.merged), `of ${count(all.units)} units`],
+      ["Promised wrong", promisedText(all), "by the vote formula"],
+      ["Really wrong", realText(all), all.judged > 0 ? intervalText(all) : "none is judged yet"],
+    ),
+    markup`<p>${outcomeSummary(outcomes).join(" ")}</p>`,
+    markup`<p class="muted">${outcomeCaveat}</p>`,
+    outcomeTables(outcomes).map(({ title, columns, rows, notes }) => {
+      const cells = rows.map((row) => row.map((cell) => line(cell)));
+      const body = markup`<div class="wide">${table(columns, cells)}</div>`;
+      const note = notes.length > 0 && prose(notes.join(" "));
+      return section(`by-${columns[0]}-${columns[1]}`, title, body, note);
+    }),
+    mistakes.length > 0 && section("wrong", "Wrong units", [list(mistakes, ""), pager]),
+  ];
+}

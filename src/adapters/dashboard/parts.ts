@@ -1,0 +1,125 @@
+// What pages are built from. Outside text passes through `line`, `prose` or `block`, which remove
+// secrets, limit its length, and remove or name invisible characters.
+import { clipped } from "../../core/text/clip.ts";
+import type { Instant } from "../../core/kernel.ts";
+import { flat, visible } from "../../core/report/markdown.ts";
+import { dollars, many } from "../../core/report/numbers.ts";
+import { exact } from "../../core/report/prose.ts";
+import { redact } from "../../engine/secrets.ts";
+import { joined, markup, type Html, type Value } from "./html.ts";
+import { tokensOf, type Usage } from "./usage.ts";
+
+export const line = (text: string, max = 300): Html =>
+  markup`<bdi>${flat(redact(text), max)}</bdi>`;
+
+export const code = (text: string, max = 300): Html =>
+  markup`<code>${exact(clipped(redact(text), max))}</code>`;
+
+/** What stands between backticks is code; no other Markdown is rendered. */
+export function prose(text: string, max = 1200): Html {
+  const parts = visible(clipped(redact(text), max)).split(/`([^`\n]+)`/u);
+  const shown = parts.map((part, i) => (i % 2 === 0 ? part : markup`<code>${part}</code>`));
+  return markup`<span class="prose">${joined(shown)}</span>`;
+}
+
+export const block = (text: string, max = 20_000): Html =>
+  markup`<pre>${visible(clipped(redact(text), max).replaceAll("\r\n", "\n"))}</pre>`;
+
+export function diff(text: string): Html {
+  const lines = visible(clipped(redact(text), 20_000).trimEnd()).split("\n");
+  const kindOf = (one: string): string =>
+    /^(?:@@|\+\+\+ |--- |diff )/.test(one)
+      ? "head"
+      : ({ "+": "added", "-": "removed" }[one.charAt(0)] ?? "");
+  const shown = lines.map((one) => markup`<span class="${kindOf(one)}">${one}${"\n"}</span>`);
+  return markup`<pre class="diff">${joined(shown)}</pre>`;
+}
+
+export type Tone = "good" | "busy" | "warn" | "bad" | "plain";
+
+export const pill = (tone: Tone, text: Value): Html =>
+  markup`<span class="pill ${tone}">${text}</span>`;
+
+/** A short name in a box: of a unit, a requirement, a version or an option. */
+export const mark = (tone: Tone, name: string): Html =>
+  markup`<span class="mark ${tone}">${name}</span>`;
+
+export const count = (n: number): string => n.toLocaleString("en-US");
+
+/** Dollars, or tokens where the model has no price. */
+export const cost = (microUsd: number, tokens: number): string =>
+  microUsd > 0 ? dollars(microUsd) : `${count(tokens)} tokens`;
+
+export function ago(at: Instant, now: Instant): Html {
+  const date = new Date(at);
+  if (Number.isNaN(date.getTime())) return markup``;
+  const minutes = Math.floor((now - at) / 60_000);
+  const [hours, days] = [Math.floor(minutes / 60), Math.floor(minutes / 1440)];
+  const span = days > 1 ? `${days} days` : hours > 0 ? `${hours} h` : `${minutes} min`;
+  const iso = date.toISOString();
+  const words = minutes < 1 ? "just now" : `${span} ago`;
+  return markup`<time datetime="${iso}" title="${iso}">${words}</time>`;
+}
+
+/** Short facts in one line. */
+export const facts = (...items: readonly Value[]): Html =>
+  markup`<p class="facts">${items.filter(Boolean).map((one) => markup`<span>${one}</span>`)}</p>`;
+
+type Figure = readonly [name: string, value: Value, note?: Value];
+
+export const figures = (...items: readonly Figure[]): Html =>
+  markup`<dl class="figures">${items.map(
+    ([name, value, note]) =>
+      markup`<div><dt>${name}</dt>
+<dd>${value}<small>${note}</small></dd></div>`,
+  )}</dl>`;
+
+export const cachedShare = ({ cachedTokens, inputTokens }: Usage): string =>
+  `${Math.round((100 * cachedTokens) / Math.max(1, inputTokens))}%`;
+
+export const usageFigures = (usage: Usage, note?: string): readonly Figure[] => [
+  ["Cost", dollars(usage.microUsd), note ?? many(usage.calls, "model call")],
+  ["Tokens", count(tokensOf(usage)), `${cachedShare(usage)} of input cached`],
+];
+
+/** It only repeats a number that stands beside it. */
+export const bar = (value: number, max: number, tone: Tone = "busy"): Html =>
+  markup`<progress class="${tone}" value="${value}" max="${max || 1}"
+ aria-hidden="true"></progress>`;
+
+export const section = (id: string, title: string, body: Value, note?: Value): Html =>
+  markup`<section id="${id}"><h2>${title}</h2>${note && markup`<p class="note">${note}</p>`}
+${body}</section>`;
+
+/** Items have an `id`, by which an update finds them again. */
+export const list = (items: readonly Html[], otherwise: string): Html =>
+  items.length === 0
+    ? markup`<p class="card empty">${otherwise}</p>`
+    : markup`<ul class="card rows">${items}</ul>`;
+
+export const details = (id: string, summary: Value, body: Value): Html =>
+  markup`<details id="${id}"><summary>${summary}</summary>
+<div class="stack">${body}</div></details>`;
+
+/** The first column names a row. On a phone, each row becomes a card. */
+export function table(columns: readonly string[], rows: readonly (readonly Value[])[]): Html {
+  const row = ([name, ...cells]: readonly Value[]): Html => markup`<tr><th scope="row">${name}</th>
+${cells.map((cell, i) => markup`<td data-name="${columns[i + 1]}">${cell}</td>`)}</tr>`;
+  return markup`<div class="card"><table>
+<thead><tr>${columns.map((name) => markup`<th scope="col">${name}</th>`)}</tr></thead>
+<tbody>${rows.map(row)}</tbody></table></div>`;
+}
+
+/** One page of a list, and links to the others. @param name the parameter that numbers them. */
+export function paged<T>(all: readonly T[], query: URLSearchParams, size = 50, name = "page") {
+  const last = Math.max(1, Math.ceil(all.length / size));
+  const at = Math.min(last, Math.max(1, Number.parseInt(query.get(name) ?? "", 10) || 1));
+  const link = (to: number, text: string): Html => {
+    const other = new URLSearchParams(query);
+    other.set(name, String(to));
+    return markup`<a class="button" id="${name}-${text}" href="?${other.toString()}">${text}</a>`;
+  };
+  const pager = markup`<nav class="pager" aria-label="Pages">${at > 1 && link(at - 1, "Previous")}
+<span>Page ${at} of ${last}</span>${at < last && link(at + 1, "Next")}</nav>`;
+  return { items: all.slice((at - 1) * size, at * size), pager: last > 1 && pager };
+}

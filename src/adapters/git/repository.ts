@@ -1,0 +1,197 @@
+// The Repository port on a bare git repository. Every write is safe to repeat after a crash.
+import { historyMax, type PastCommit } from "../../features/conventions/model/conventions.ts";
+import { nothingUpcoming } from "../../core/gate/checks.ts";
+import type { Pass } from "../../core/gate/gate.ts";
+import { assert, no, ok, sha, type Sha } from "../../core/kernel.ts";
+import { ownBranch } from "../../core/run/names.ts";
+import { plain } from "../../core/report/markdown.ts";
+import type { Entry } from "../../core/tree.ts";
+import {
+  type CommitDraft,
+  type Comparison,
+  type IssueDraft,
+  type PullDraft,
+  OutsideError,
+  type PullState,
+  type Repository,
+  unruled,
+} from "../../engine/ports.ts";
+import { redact } from "../../engine/secrets.ts";
+import { author, email, fields, git } from "./git.ts";
+import { gitPast } from "./past.ts";
+import { nextNumber, readRecords, savePull, writeRecords, type Pull } from "./records.ts";
+import { readTree, writeTree } from "./trees.ts";
+
+/**
+ * There is no CI. Comments, check runs and descriptions are not stored: the
+ * terminal reports the run from its journal.
+ * @param dir absolute path of a repository prepared by createCopy or reopenCopy.
+ */
+export function gitRepository(dir: string): Repository {
+  const entries = new Map<string, Entry>();
+  let last: Promise<unknown> = Promise.resolve();
+  const serially = <T>(job: () => T | Promise<T>): Promise<T> => {
+    const result = last.then(job);
+    last = result.catch(() => undefined);
+    return result;
+  };
+  return {
+    ...unruled,
+    head: (branch) => headOf(dir, branch),
+    tree: (at) => readTree(dir, at, entries),
+    history: (head) => history(dir, head),
+    past: gitPast(dir),
+    author: () => Promise.resolve(`${author} <${email}>`),
+    compare: (target, head) => compare(dir, target, head),
+    createBranch: (branch, at) => serially(() => createBranch(dir, branch, at)),
+    commit: (draft) => serially(() => commit(dir, draft)),
+    propose: (draft) => serially(() => propose(dir, draft)),
+    pull: (number) => serially(() => stateOf(dir, pullOf(dir, number))),
+    close: (number) => serially(() => savePull(dir, { ...pullOf(dir, number), closed: true })),
+    merge: (pass) => serially(() => merge(dir, pass)),
+    openIssue: (draft) => serially(() => openIssue(dir, draft)),
+    checks: () => Promise.resolve([]),
+    upcoming: () => Promise.resolve(nothingUpcoming),
+    describe: () => Promise.resolve(),
+    check: () => Promise.resolve(),
+    comment: (issue) => Promise.resolve(issue),
+  };
+}
+
+const ref = (branch: string): string => `refs/heads/${branch}`;
+
+async function headOf(dir: string, branch: string): Promise<Sha | null> {
+  const found = await git(dir, ["cat-file", "--batch-check=%(objectname)"], { input: ref(branch) });
+  return found.endsWith(" missing") ? null : sha(found);
+}
+
+async function requireHead(dir: string, branch: string): Promise<Sha> {
+  const head = await headOf(dir, branch);
+  if (head !== null) return head;
+  const message = `The branch ${branch} was deleted from ${dir}. Restore it or start a new run.`;
+  throw new OutsideError(message, { outcome: "none", lasting: true });
+}
+
+/** Fails unless the branch is still at `from`. */
+async function move(dir: string, branch: string, to: Sha, from: Sha | null) {
+  await git(dir, ["update-ref", ref(branch), to, from ?? ""]);
+  return ok(to);
+}
+
+const contains = async (dir: string, branch: string, revision: string): Promise<boolean> =>
+  (await git(dir, ["rev-list", "-1", revision, `^${ref(branch)}`, "--"])) === "";
+
+async function writeCommit(dir: string, tree: string, parents: readonly Sha[], message: string) {
+  const args = ["commit-tree", tree, ...parents.flatMap((parent) => ["-p", parent])];
+  return sha(await git(dir, args, { input: `${message.trim()}\n` }));
+}
+
+async function compare(dir: string, target: Sha, head: Sha): Promise<Comparison> {
+  const base = sha(await git(dir, ["merge-base", target, head]));
+  const log = ["log", "-z", "--reverse", "--format=%H%n%an%n%cn%n%s", `${target}..${head}`];
+  const commits = fields(await git(dir, log)).flatMap((entry) => {
+    const [id = "", writer, committer, subject = ""] = entry.split("\n");
+    // Earlier versions committed as GitHub.
+    const by = [writer, committer].find((name) => name !== author && name !== "GitHub");
+    if (by === undefined) return [];
+    return { sha: sha(id), by: by.slice(0, 60), subject: subject.slice(0, 100) };
+  });
+  const paths = fields(await git(dir, ["diff-tree", "-r", "-z", "--name-only", base, head]));
+  return { base, commits, paths };
+}
+
+async function history(dir: string, head: Sha): Promise<readonly PastCommit[]> {
+  const log = await git(dir, ["log", "-z", `-${historyMax}`, "--format=%P%n%an%n%B", head]);
+  return fields(log).map((entry) => {
+    const [parents = "", name = "", ...lines] = entry.split("\n");
+    return { message: lines.join("\n"), author: name, isMerge: parents.includes(" ") };
+  });
+}
+
+async function createBranch(
+  dir: string,
+  branch: string,
+  at: Sha,
+): ReturnType<Repository["createBranch"]> {
+  const head = await headOf(dir, ownBranch(branch));
+  if (head === null) return await move(dir, branch, at, null);
+  return head === at ? ok(at) : no("moved");
+}
+
+async function commit(dir: string, draft: CommitDraft): ReturnType<Repository["commit"]> {
+  const { branch, parents, expected } = draft;
+  const message = redact(draft.message);
+  assert(expected === null || parents.includes(expected), "a commit that drops its branch");
+  const head = await headOf(dir, ownBranch(branch));
+  const tree = await writeTree(dir, draft);
+  if (head === expected) {
+    return await move(dir, branch, await writeCommit(dir, tree, parents, message), head);
+  }
+  if (head === null) return no("moved");
+  const found = await git(dir, ["log", "-1", "--format=%T %P %B", head]);
+  return found.trim() === [tree, ...parents, message.trim()].join(" ") ? ok(head) : no("moved");
+}
+
+function pullOf(dir: string, number: number): Pull {
+  const pull = readRecords(dir).pulls.find((one) => one.number === number);
+  assert(pull !== undefined, `pull request #${number} was never opened`);
+  return pull;
+}
+
+async function stateOf(dir: string, pull: Pull): Promise<PullState> {
+  const reviews = { changesRequestedBy: [], approvedBy: [] };
+  if (pull.merge !== null && (await contains(dir, pull.base, pull.merge.commit))) {
+    const mergeCommit = sha(pull.merge.commit);
+    return { state: "merged", head: sha(pull.merge.head), mergeCommit, ...reviews };
+  }
+  const head = await requireHead(dir, pull.head);
+  const approvedBy = pull.review?.head === head ? [pull.review.by] : [];
+  return {
+    state: pull.closed ? "closed" : "open",
+    head,
+    mergeCommit: null,
+    ...reviews,
+    approvedBy,
+  };
+}
+
+/** Records a person's approving review of one commit of a pull request. */
+export function approvePull(dir: string, number: number, head: Sha, by: string): void {
+  savePull(dir, { ...pullOf(dir, number), review: { head, by } });
+}
+
+async function propose(dir: string, { head, base }: PullDraft): ReturnType<Repository["propose"]> {
+  const records = readRecords(dir);
+  const known = records.pulls.find((one) => one.head === head && one.base === base);
+  if (!known && (await contains(dir, base, ref(head)))) {
+    return no({ kind: "refused", because: `No commits between ${base} and ${head}` });
+  }
+  const pull = known ?? { number: nextNumber(records), head, base, merge: null };
+  savePull(dir, { ...pull, closed: false });
+  return ok(pull.number);
+}
+
+async function merge(dir: string, pass: Pass): ReturnType<Repository["merge"]> {
+  const pull = pullOf(dir, pass.pull);
+  ownBranch(pull.head);
+  const { state, head, mergeCommit } = await stateOf(dir, pull);
+  if (state === "closed") return no("closed");
+  if (head !== pass.head) return no("head moved");
+  if (mergeCommit !== null) return ok(mergeCommit);
+  const base = await requireHead(dir, pull.base);
+  if (base !== pass.onto) return no("head moved");
+  const tree = await git(dir, ["merge-tree", "--write-tree", base, head]);
+  const message = `${plain(pass.title)} (#${pass.pull})\n\n${pass.credits ?? ""}`;
+  const merged = await writeCommit(dir, tree, [base, head], message);
+  savePull(dir, { ...pull, merge: { head, commit: merged } });
+  return await move(dir, pull.base, merged, base);
+}
+
+function openIssue(dir: string, { marker, body }: IssueDraft): number {
+  const records = readRecords(dir);
+  const known = records.issues.find((issue) => issue.body.includes(marker));
+  if (known) return known.number;
+  const number = nextNumber(records);
+  writeRecords(dir, { ...records, issues: [...records.issues, { number, body }] });
+  return number;
+}

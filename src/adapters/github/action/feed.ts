@@ -1,0 +1,236 @@
+// The commands and labels in a repository, read from GitHub's lists rather than from the job's
+// event: a job also finds what came while it ran, and what no job was started for.
+import { z } from "zod";
+import { parseCommand, startsRunIn } from "../../../core/command/parse.ts";
+import type { Instant } from "../../../core/kernel.ts";
+import type { Api } from "../api/request.ts";
+import type { Graph } from "../repository/graph.ts";
+import { answerMarker } from "../trigger/reply.ts";
+import {
+  appName,
+  commentNumber,
+  ignored,
+  type Labels,
+  type Outcome,
+  type Own,
+  type Place,
+} from "../webhook/outcome.ts";
+import { readWebhook } from "../webhook/parse.ts";
+import { labelKey, parsePayload, type Payload } from "../webhook/payload.ts";
+import {
+  readComments,
+  readEvents,
+  readThreadComments,
+  type Comment,
+  type IssueEvent,
+} from "./lists.ts";
+
+/** A command, or a change to an issue that starts or stops a run. */
+export interface Item {
+  /** The same in every job. For comments and labels it is the key of their webhook in an inbox. */
+  readonly key: string;
+  readonly at: Instant;
+  readonly issue: number;
+  readonly isComment: boolean;
+  /** Throws OutsideError. */
+  outcome(): Promise<Outcome>;
+}
+
+interface Wish {
+  readonly since: Instant;
+  /** When the journal was created. What Quorum had answered by then is left out. */
+  readonly createdAt: Instant;
+  /** False reads only the comments outside review threads. */
+  readonly withEvents: boolean;
+  /** Leaves out the job's own command while the lists lack it, and so may lack what came before. */
+  readonly mayWait?: boolean;
+}
+
+/**
+ * Throws OutsideError.
+ * @returns the items in any order. `isBehind`: the lists do not show the job's own event yet.
+ */
+export type Feed = (wish: Wish) => Promise<{ items: readonly Item[]; isBehind: boolean }>;
+
+interface Parts {
+  readonly api: Api;
+  readonly graph: Graph;
+  readonly place: Place;
+  readonly own: Own;
+  readonly labels: Labels;
+  /** What started the job. Its payload has the text of the issue or comment at that moment. */
+  readonly event: { readonly name: string; readonly payload: Payload };
+}
+
+/** The time in a payload and the time of the same event in the list may differ by this much. */
+const sameMs = 10_000;
+
+export function makeFeed(parts: Parts): Feed {
+  const own = outcomeOf(parts, parts.event.name, parts.event.payload);
+  return async ({ since, createdAt, withEvents, mayWait }) => {
+    const comments = await readComments(parts.api, since);
+    const events = withEvents ? await readEvents(parts.api, since) : [];
+    const inThreads = withEvents ? await readThreadComments(parts.api, since) : [];
+    const mine = events.findLast((one) => isJobEvent(parts, one));
+    const isAhead =
+      own.kind === "comment" &&
+      !own.review &&
+      Date.parse(own.at) >= since &&
+      !(own.thread === undefined ? comments : inThreads).some(({ id }) => id === own.commentId);
+    const items = [
+      ...(isAhead && mayWait ? [] : ownItems(own)),
+      ...events.flatMap((one) => eventItems(parts, one, one === mine ? own : null, events)),
+      ...comments.flatMap((one) => commentItems(parts, one)),
+      ...inThreads.flatMap((one) => (one.at < createdAt ? [] : threadItems(parts, one))),
+    ];
+    const earlier = comments.filter((one) => isQuorums(one) && one.at < createdAt);
+    const answered = new Set(
+      comments.flatMap((one) =>
+        one.at < createdAt && hasAnswer(one, earlier) ? commentKey(parts.place, one.id) : [],
+      ),
+    );
+    const wasAnswered = ({ key, issue, at }: Item): boolean =>
+      answered.has(key) || earlier.some((one) => one.issue === issue && one.at >= at);
+    const isListed = own.kind === "trigger" || (own.kind === "halt" && own.why !== "left");
+    const isBehind = isAhead || (isListed && !mine);
+    return { items: items.filter((one) => !wasAnswered(one)), isBehind };
+  };
+}
+
+const isQuorums = ({ user, body }: Comment): boolean =>
+  user?.type === "Bot" && body.includes("<!-- quorum:");
+
+/** A command may have got only reactions, or an edit of an earlier reply. */
+const hasAnswer = ({ id, reactions }: Comment, replies: readonly Comment[]): boolean =>
+  Math.min(reactions?.eyes ?? 0, reactions?.["+1"] ?? 0) > 0 ||
+  replies.some(({ body }) => body.includes(answerMarker(id)));
+
+/** What the webhook with these fields would mean. */
+export function outcomeOf(parts: Omit<Parts, "api" | "graph">, name: string, fields: object) {
+  const { installation, id, owner, name: repo } = parts.place.repository;
+  const payload = parsePayload({
+    ...fields,
+    installation: { id: installation },
+    repository: {
+      id,
+      name: repo,
+      owner: { login: owner },
+      default_branch: parts.place.defaultBranch,
+    },
+  });
+  return readWebhook(name, payload, parts.own, parts.labels);
+}
+
+function isJobEvent({ event: { name, payload } }: Parts, one: IssueEvent): boolean {
+  const { action, issue, label, sender } = payload;
+  if (name !== "issues" || action !== one.event || issue?.id !== one.issue?.id) return false;
+  const isClose = Math.abs(Date.parse(issue?.updated_at ?? "") - one.at) <= sameMs;
+  return isClose && label?.name === one.label?.name && sender?.id === one.actor?.id;
+}
+
+/** What lists may never show: a comment before its edit, a review's summary, a deleted issue. */
+function ownItems(own: Outcome): Item[] {
+  const outcome = () => Promise.resolve(own);
+  if (own.kind === "comment" && parseCommand(own.body, own.app).kind !== "none") {
+    const key = commentKey(own.place, commentNumber(own));
+    return [{ key, at: Date.parse(own.at), issue: own.issue.number, isComment: true, outcome }];
+  }
+  if (own.kind !== "halt" || own.why !== "left") return [];
+  return [
+    { key: `left:${own.issue.id}`, at: 0, issue: own.issue.number, isComment: false, outcome },
+  ];
+}
+
+const commentKey = ({ repository }: Place, id: number): string => `comment:${repository.id}:${id}`;
+
+/** @param own the job's event, if it is this one. */
+function eventItems(
+  parts: Parts,
+  one: IssueEvent,
+  own: Outcome | null,
+  all: readonly IssueEvent[],
+) {
+  const { event: action, issue, label, actor: sender, at, created_at: time } = one;
+  if (!issue) return [];
+  const listed = outcomeOf(parts, "issues", { action, issue, label, sender });
+  const about = { at, issue: issue.number, isComment: false };
+  if (listed.kind === "halt") {
+    return [{ key: `event:${one.id}`, ...about, outcome: () => Promise.resolve(listed) }];
+  }
+  if (listed.kind !== "trigger") return [];
+  const outcome = async (): Promise<Outcome> => {
+    const isLabelled = issue.labels.some(({ name }) => name === listed.label);
+    const isRemoved = all.some(
+      (later) =>
+        later.id > one.id &&
+        later.event === "unlabeled" &&
+        later.issue?.id === issue.id &&
+        later.label?.name === listed.label,
+    );
+    if (isRemoved && !isLabelled) return ignored("the label was removed");
+    if (own?.kind === "trigger") {
+      return { ...own, issue: { ...own.issue, open: listed.issue.open }, at: time };
+    }
+    return await withEdits(parts, { ...listed, at: time }, issue.updated_at);
+  };
+  const key = labelKey(parts.place.repository.id, issue.id, listed.label) + time;
+  return [{ key, ...about, outcome }];
+}
+
+function commentItems(parts: Parts, comment: Comment): Item[] {
+  const { id, issue: number, at, user: sender, body } = comment;
+  const app = appName(parts.own);
+  if (parseCommand(body, app).kind === "none" || !sender || sender.type === "Bot") return [];
+  const outcome = async (): Promise<Outcome> => {
+    const found = await parts.api.call({
+      route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
+      phase: "read",
+      doing: `reading #${number}`,
+      parameters: { issue_number: number },
+      shape: z.looseObject({ updated_at: z.string() }),
+      expected: [410],
+    });
+    if (!found.ok) return ignored("the issue was deleted");
+    const issue = found.value;
+    const read = outcomeOf(parts, "issue_comment", { action: "created", issue, comment, sender });
+    if (read.kind !== "comment") return read;
+    // Others than its author can edit a comment.
+    if (comment.updated_at !== comment.created_at) return { ...read, isEdited: true };
+    const starts = !read.issue.isPull && startsRunIn(body, app);
+    return starts ? await withEdits(parts, read, issue.updated_at) : read;
+  };
+  return [{ key: commentKey(parts.place, id), at, issue: number, isComment: true, outcome }];
+}
+
+function threadItems(parts: Parts, comment: Comment): Item[] {
+  const { issue: number, at, user: sender } = comment;
+  const pull_request = { number, head: { ref: "", sha: "" } };
+  const fields = { action: "created", pull_request, comment, sender };
+  const read = outcomeOf(parts, "pull_request_review_comment", fields);
+  if (read.kind !== "comment") return [];
+  const isEdited = comment.updated_at !== comment.created_at;
+  const outcome = () => Promise.resolve({ ...read, ...(isEdited && { isEdited }) });
+  const key = commentKey(parts.place, commentNumber(read));
+  return [{ key, at, issue: number, isComment: true, outcome }];
+}
+
+/** Marks an issue whose title or text changed after the trigger: nobody asked for this version. */
+async function withEdits<T extends Extract<Outcome, { kind: "trigger" | "comment" }>>(
+  { api, graph }: Parts,
+  outcome: T,
+  updatedAt: string,
+): Promise<T> {
+  const [{ number }, at] = [outcome.issue, Date.parse(outcome.at)];
+  if (Date.parse(updatedAt) <= at) return outcome;
+  const edited = await graph.read({
+    doing: `reading when #${number} was edited`,
+    fields: "issue(number: $number) { lastEditedAt }",
+    variables: { number },
+    shape: z.object({ issue: z.object({ lastEditedAt: z.string().nullable() }) }),
+  });
+  const isRenamed = (await readEvents(api, at, number)).some(({ event }) => event === "renamed");
+  const isEdited = !edited.ok || Date.parse(edited.value.issue.lastEditedAt ?? "") >= at;
+  return isEdited || isRenamed
+    ? { ...outcome, issue: { ...outcome.issue, isEdited: true } }
+    : outcome;
+}

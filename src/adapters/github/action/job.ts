@@ -1,0 +1,329 @@
+// One job of the GitHub Action: does all that is due in its repository, and ends when only people
+// or CI are awaited, or when its time is up.
+import type { Instant } from "../../../core/kernel.ts";
+import type { Engine } from "../../../engine/interface.ts";
+import type { DayStore } from "../../../engine/stores.ts";
+import { causeOf } from "../../../engine/log.ts";
+import {
+  OutsideError,
+  type Journal,
+  type Model,
+  type Ports,
+  type Repository,
+} from "../../../engine/ports.ts";
+import type { Threads } from "../repository/threads.ts";
+import type { Runs } from "../runs.ts";
+import { makeReplyLimit } from "../trigger/reply-limit.ts";
+import type { TriggerContext } from "../trigger/start.ts";
+import { wait } from "../waiting.ts";
+import type { Labels, Place } from "../webhook/outcome.ts";
+import { makeTurns } from "../../../engine/limits/queues.ts";
+import { isCiRunning } from "./approved-ci.ts";
+import { sayPaused } from "./cancelled.ts";
+import type { Feed } from "./feed.ts";
+import { openRequests, type Requests } from "./requests.ts";
+import { retrying } from "./retry.ts";
+import { openSession, type Session, type SessionParts } from "./session.ts";
+import type { OwnChecks } from "../repository/checks.ts";
+import { makePullChecks } from "../trigger/check.ts";
+
+/** The job's repository on GitHub. */
+export interface Connection extends Pick<
+  TriggerContext,
+  | "api"
+  | "threads"
+  | "permission"
+  | "discussion"
+  | "recentChecks"
+  | "issue"
+  | "branches"
+  | "labeller"
+> {
+  readonly repository: Repository;
+  ownChecks(): OwnChecks;
+  readonly place: Place;
+  readonly feed: Feed;
+  /** Tells runs whose base branch was renamed. Never throws. */
+  followRename(runs: Runs): Promise<void>;
+  /** Creates the labels that are missing. Throws OutsideError. */
+  createLabels(): Promise<void>;
+  /** Posts the gates that no run owns. Throws OutsideError. */
+  sweep(runs: Runs): Promise<void>;
+}
+
+interface EnginePorts extends Pick<Ports, "repository"> {
+  readonly journal: Journal;
+  readonly days: DayStore;
+  /** The same model, whose calls wait until the job may spend. */
+  readonly guarded: (model: Model) => Model;
+}
+
+interface Opened {
+  readonly engine: Engine;
+  readonly runs: Runs;
+  /** Called after the engine has stopped and before the last save. */
+  readonly close?: () => void;
+}
+
+export interface JobParts extends SessionParts {
+  readonly labels: Labels;
+  /** When its time is up. */
+  readonly deadline: Instant;
+  /** GitHub shows this job among the checks of a pull request. */
+  readonly isOnPull?: boolean;
+  /** Every write must go through the lease's `fence`. */
+  connect(session: Pick<Session, "lease" | "identities">): Connection;
+  open(ports: EnginePorts): Opened;
+  /** Starts the next job. Throws OutsideError. */
+  dispatch(): Promise<void>;
+}
+
+/**
+ * - idle: only people or CI are awaited, or nothing
+ * - continued: it started the next job, because its time was up or CI must be waited for
+ * - busy: another job kept the journal
+ * - replaced: another job or the App took the journal from it
+ * - app: the App works on this repository
+ */
+export type Ending = "idle" | "continued" | "cancelled" | "busy" | "replaced" | "app";
+
+/**
+ * Throws OutsideError when GitHub keeps failing; what could be saved is saved then. It also throws
+ * after all its work if it gave up a label or command, since no comment may have said so.
+ */
+export async function runJob(parts: JobParts): Promise<Ending> {
+  const session = await retrying(parts, () => openSession(parts));
+  if (!session.ok) return session.error;
+  const { lease } = session.value;
+  const job = assemble(parts, session.value);
+  let ending: Ending;
+  try {
+    ending = await work(parts, session.value, job);
+  } finally {
+    job.end();
+    // A cancelled job has 7.5 s, and the engine may use 5 of them. `lost` reports failures.
+    const early = lease.flush().catch(() => undefined);
+    const stopped = job.engine.stop().then(() => sayIfPaused(parts, job));
+    await Promise.all([early, stopped.catch(() => undefined)]);
+    job.close?.();
+    await lease.release().catch(() => undefined);
+  }
+  const lost = lease.lost();
+  if (lost === "moved") return "replaced";
+  if (lost !== null) throw lost;
+  if (ending === "continued") await retrying(parts, () => parts.dispatch());
+  const { failures } = job.requests;
+  if (failures.length > 0) throw new OutsideError(failures.join("\n"), { outcome: "none" });
+  return ending;
+}
+
+/** As far as the time of a cancelled job allows. */
+async function sayIfPaused({ cancelled, clock, times }: JobParts, job: Job): Promise<void> {
+  if (!cancelled.aborted) return;
+  const said = sayPaused(job.engine, job.github.repository, clock).catch(() => undefined);
+  await Promise.race([said, wait(clock, 3 * times.idleMs)]);
+}
+
+function assemble(parts: JobParts, session: Session) {
+  const { clock, log, labels, times } = parts;
+  const { cursor, lease, load, journal, days } = session;
+  const github = parts.connect(session);
+  let isOver = false;
+  const maySpend = async (): Promise<boolean> => {
+    await lease.held();
+    return requests.seenAt() > clock.now() - times.stopMs;
+  };
+  const guarded = (model: Model): Model => ({
+    ...model,
+    async sample(prompt, draw, ended) {
+      for (;;) {
+        const may = await maySpend().catch(() => false);
+        if (isOver || ended?.aborted) return notStarted;
+        if (may) return await model.sample(prompt, draw, ended);
+        await wait(clock, times.idleMs);
+      }
+    },
+  });
+  const opened = parts.open({ journal, days, guarded, repository: () => github.repository });
+  opened.engine.adopt();
+  const replies: Repository = {
+    ...github.repository,
+    comment: (...all) => lease.flush().then(() => github.repository.comment(...all)),
+  };
+  const [turns, replyLimit, repository] = [makeTurns(), makeReplyLimit(clock), () => replies];
+  const threads: TriggerContext["threads"] = (ref) => savedFirst(github.threads(ref), lease);
+  const replying = { turns, replyLimit, repository, threads };
+  const context = { ...github, runs: opened.runs, clock, labels, ...replying };
+  const { feed } = github;
+  const requests: Requests = openRequests({
+    feed,
+    cursor,
+    context,
+    log,
+    load,
+    isOver: () => isOver,
+  });
+  const checks = makePullChecks(
+    context,
+    (_, pull) => load(pull).then(() => !isOver),
+    github.ownChecks,
+  );
+  const followPulls = (): Promise<void> =>
+    retrying(
+      parts,
+      () => checks.sweep(github.place),
+      () => !isOver,
+    ).catch((error: unknown) => {
+      if (!isOver) log.warn({ because: causeOf(error) }, "pull requests not checked");
+    });
+  return {
+    ...opened,
+    github,
+    requests,
+    followPulls,
+    isOver: () => isOver,
+    end: () => void (isOver = true),
+  };
+}
+
+/** What says that a command was carried out waits until that is saved. */
+const savedFirst = (threads: Threads, lease: Session["lease"]): Threads => ({
+  ...threads,
+  async react(subject, reaction) {
+    // A job's status comment comes as soon as a reaction to the label would.
+    if (subject.kind === "issue") return;
+    if (reaction !== "eyes") await lease.flush();
+    await threads.react(subject, reaction);
+  },
+  writeInThread: (reply) => lease.flush().then(() => threads.writeInThread(reply)),
+});
+
+const notStarted = { kind: "faltered", because: "the job ended", retryAfterMs: null } as const;
+
+type Job = ReturnType<typeof assemble>;
+
+async function work(parts: JobParts, session: Session, job: Job): Promise<Ending> {
+  const { lease, isFirst, hearsApprovedCi } = session;
+  const { clock, times, log } = parts;
+  const { engine, runs, requests } = job;
+  const watcher = watch(parts, job);
+  const interruption = (): Ending | null => {
+    watcher.check();
+    if (lease.lost() !== null) return "replaced";
+    if (parts.cancelled.aborted) return "cancelled";
+    return clock.now() >= parts.deadline ? "continued" : null;
+  };
+  /** @returns null once it is so, or why the job ends first. */
+  const until = async (isSo: () => boolean): Promise<Ending | null> => {
+    while (interruption() === null && !isSo()) await wait(clock, times.idleMs);
+    return interruption();
+  };
+  const awaitsCi = (): boolean => runs.live().some((run) => run.isWorking);
+  const poll = (): void => runs.wake({ repositoryId: parts.repository });
+
+  // A stop that came between two jobs takes effect before anything else does.
+  const early = await until(() => !watcher.isBehind() && requests.status() !== "applying");
+  if (early) return early;
+  await job.github.followRename(runs);
+  engine.resume();
+  poll();
+  const isIdle = watchPulls(parts, job);
+  const recheckAt = clock.now() + times.recheckMs;
+  let hasSwept = false;
+  // Who has started a run has the label already.
+  const needsLabels = isFirst && runs.live().length === 0;
+  void job.github
+    .sweep(runs)
+    .then(() => (needsLabels ? job.github.createLabels() : undefined))
+    .catch((error: unknown) => log.warn({ because: causeOf(error) }, "sweep interrupted"))
+    .finally(() => (hasSwept = true));
+  const late = await until(() => clock.now() >= recheckAt || (isIdle() && !awaitsCi()));
+  if (late) return late;
+  if (awaitsCi()) poll();
+  const ended = await until(() => hasSwept && isIdle());
+  return ended ?? (hearsApprovedCi ? "idle" : await waitForCi(parts, job, { until, isIdle }));
+}
+
+/**
+ * Follows pull requests while the job works, since a new commit's job has to wait for this one.
+ * @returns whether nothing is left to do. What the job itself pushed last may need a check, and a
+ * merge may have waited for one.
+ */
+function watchPulls({ clock, times, repository }: JobParts, job: Job): () => boolean {
+  const hasWork = (): boolean =>
+    job.requests.status() !== "done" || job.engine.workAt() <= clock.now() + times.lingerMs;
+  let [isCurrent, wasChecking, readAt] = [false, false, 0];
+  const loop = async (): Promise<void> => {
+    for (; !job.isOver(); await wait(clock, times.idleMs)) {
+      const isChecking = job.runs.live().some(({ isCheck }) => isCheck);
+      if (wasChecking && !isChecking) job.runs.wake({ repositoryId: repository });
+      wasChecking = isChecking;
+      const isBusy = hasWork();
+      if (isBusy) isCurrent = false;
+      const dueAt = readAt + times.eventsMs * (isChecking ? 1 : 10);
+      if (isBusy ? clock.now() < dueAt : isCurrent) continue;
+      await job.followPulls();
+      [isCurrent, readAt] = [!isBusy, clock.now()];
+    }
+  };
+  void loop();
+  return () => isCurrent && !hasWork();
+}
+
+interface Waits {
+  readonly until: (isSo: () => boolean) => Promise<Ending | null>;
+  readonly isIdle: () => boolean;
+}
+
+/** Keeps the job alive while approved CI runs, and acts on its result. */
+async function waitForCi(parts: JobParts, job: Job, { until, isIdle }: Waits): Promise<Ending> {
+  const { clock, times, log } = parts;
+  const isRunning = () => isCiRunning(job.engine.live(), job.github.repository);
+  for (let running = await isRunning(); running !== null; running = await isRunning()) {
+    // As a check of the pull request, this job could be among those that it waits for.
+    if (running && parts.isOnPull) return "continued";
+    if (running) log.info({}, "waiting for the approved CI to end");
+    while (running) {
+      running = (await isRunning()) === true;
+      // After its end, too, because the checks may lag behind their workflow run.
+      const at = clock.now() + times.recheckMs;
+      const ended = await until(() => clock.now() >= at);
+      if (ended) return ended;
+    }
+    job.runs.wake({ repositoryId: parts.repository });
+    const ended = await until(isIdle);
+    if (ended) return ended;
+    if (!(await isRunning())) break;
+  }
+  return (await until(isIdle)) ?? "idle";
+}
+
+/** Reads the feed until the job is over. `check` throws once that has failed for good. */
+function watch(parts: JobParts, { requests, isOver }: Job) {
+  const { clock, times } = parts;
+  const startedAt = clock.now();
+  let eventsAt = -Infinity;
+  let isBehind = true;
+  let failure: { readonly error: unknown } | null = null;
+  const loop = async (): Promise<void> => {
+    while (!isOver()) {
+      const at = clock.now();
+      const withEvents = isBehind || at >= eventsAt + times.eventsMs;
+      const mayWait = at < startedAt + times.lagMs;
+      const read = await retrying(
+        parts,
+        () => requests.read(withEvents, mayWait),
+        () => !isOver(),
+      );
+      if (withEvents) [eventsAt, isBehind] = [at, read.isBehind && mayWait];
+      await wait(clock, at + times.tickMs - clock.now());
+    }
+  };
+  loop().catch((error: unknown) => (failure = { error }));
+  return {
+    isBehind: () => isBehind,
+    check(): void {
+      if (failure) throw failure.error;
+    },
+  };
+}

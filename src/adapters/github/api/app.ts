@@ -1,0 +1,222 @@
+// Requests that the app makes as itself, and the listing of what it is installed on.
+import type { Octokit } from "@octokit/rest";
+import { z } from "zod";
+import { OutsideError, type Clock } from "../../../engine/ports.ts";
+import type { RepositoryRef } from "../../../core/run/names.ts";
+import { accountName, isAllowed, type Accounts } from "../accounts.ts";
+import * as answers from "./responses.ts";
+import { causeOf, type Log } from "../../../engine/log.ts";
+import { archived, Denied, lacking } from "./denials.ts";
+import type { Identity } from "../repository/comments.ts";
+import { NotFound, outsideError, readFailure, timeoutMs } from "./errors.ts";
+import { permissions, repositoryShape, type Tokens } from "./tokens.ts";
+
+export interface Attempt {
+  /** Decimal digits: delivery ids exceed 2^53. */
+  readonly id: string;
+  readonly guid: string;
+  readonly delivered_at: string;
+  readonly status_code: number;
+  readonly event: string;
+  readonly action?: string | null | undefined;
+}
+
+export type Installed = RepositoryRef & { readonly defaultBranch: string };
+
+export interface AsApp {
+  identity(): Promise<Identity>;
+  /** One page of deliveries, newest first, and the next page's cursor. Null reads the first. */
+  attempts(cursor: string | null): Promise<{ attempts: readonly Attempt[]; next: string | null }>;
+  redeliver(id: string): Promise<void>;
+  /** Everything that the app can work on. An installation that fails is logged and left out. */
+  repositories(): Promise<readonly Installed[]>;
+  /** Where a repository is now. Throws Denied when the app cannot work on it. */
+  locate(ref: RepositoryRef): Promise<Installed>;
+}
+
+const attemptShape = z.object({
+  // Octokit parses an integer above 2^53 as a bigint.
+  id: z.union([z.bigint(), z.int(), z.string().regex(/^\d+$/)]).transform(String),
+  guid: z.string(),
+  delivered_at: z.string(),
+  status_code: z.number(),
+  event: z.string(),
+  action: z.string().nullish(),
+});
+
+const installations = z.array(
+  z.object({ id: z.number(), account: accountName, suspended_at: z.string().nullish() }),
+);
+
+const installationShape = z.object({
+  id: z.number(),
+  permissions: z.record(z.string(), z.string()),
+});
+
+const repositoriesShape = z
+  .object({ repositories: z.array(repositoryShape) })
+  .transform((answer) => answer.repositories);
+
+const installedIn = (installation: number, one: z.output<typeof repositoryShape>): Installed => ({
+  installation,
+  id: one.id,
+  owner: one.owner.login,
+  name: one.name,
+  defaultBranch: one.default_branch,
+});
+
+/** The permissions that every run needs and the installation has not accepted. */
+function missingFrom(granted: Readonly<Record<string, string>>): string {
+  const needed = Object.entries({ ...permissions.read, ...permissions.talk, ...permissions.refs });
+  const missing = needed.filter(([name, level]) => ![level, "write"].includes(granted[name] ?? ""));
+  return missing.map((one) => one.join("=")).join(", ");
+}
+
+const perPage = 100;
+const pagesMax = 30;
+
+type Send = <T>(
+  route: string,
+  authorization: string,
+  parameters: object,
+  shape: z.ZodType<T>,
+) => Promise<{ readonly data: T; readonly link: string }>;
+
+const makeSend =
+  (octokit: Octokit, clock: Clock): Send =>
+  async (route, authorization, parameters, shape) => {
+    const doing = `asking for ${route}`;
+    try {
+      const answer = await octokit.request(route, {
+        ...parameters,
+        headers: { authorization },
+        request: { signal: AbortSignal.timeout(timeoutMs) },
+      });
+      return { data: shape.parse(answer.data), link: answer.headers.link ?? "" };
+    } catch (error) {
+      if (error instanceof z.ZodError) {
+        const message = `While ${doing}, GitHub's response could not be read.`;
+        throw new OutsideError(message, { outcome: "none", cause: error });
+      }
+      throw outsideError(readFailure(error), doing, false, clock.now());
+    }
+  };
+
+async function pages<T>(read: (page: number) => Promise<readonly T[]>): Promise<T[]> {
+  const all: T[] = [];
+  for (let page = 1; page <= pagesMax; page += 1) {
+    const items = await read(page);
+    all.push(...items);
+    if (items.length < perPage) break;
+  }
+  return all;
+}
+
+/** Only the cursor is taken from a Link header, so the app's token goes to no other address. */
+function nextCursor(link: string): string | null {
+  const url = /<([^<>]+)>;\s*rel="next"/.exec(link)?.[1] ?? "";
+  return URL.parse(url)?.searchParams.get("cursor") ?? null;
+}
+
+interface Parts {
+  readonly octokit: Octokit;
+  readonly tokens: Tokens;
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly accounts?: Accounts;
+}
+
+/** Every method throws OutsideError; all but redeliver only look. */
+export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appId: number): AsApp {
+  const send = makeSend(octokit, clock);
+
+  const asApp = async <T>(route: string, parameters: object, shape: z.ZodType<T>): Promise<T> =>
+    (await send(route, `bearer ${await tokens.app()}`, parameters, shape)).data;
+
+  const installed = async (installation: number) => {
+    const authorization = `token ${await tokens.listing(installation)}`;
+    const route = "GET /installation/repositories";
+    const found = await pages(async (page) => {
+      const parameters = { per_page: perPage, page };
+      return (await send(route, authorization, parameters, repositoriesShape)).data;
+    });
+    return found
+      .filter((one) => one.archived !== true)
+      .map((one) => installedIn(installation, one));
+  };
+
+  /** A kept token may have been revoked. */
+  const withNewToken = (installation: number, error: unknown) => {
+    if (!(error instanceof OutsideError) || !error.lasting || error instanceof Denied) throw error;
+    tokens.drop(installation);
+    return installed(installation);
+  };
+
+  return {
+    async identity() {
+      const self = await asApp("GET /app", {}, answers.self);
+      return { appId, login: `${self.slug ?? "unknown"}[bot]` };
+    },
+    async attempts(cursor) {
+      const { data, link } = await send(
+        "GET /app/hook/deliveries",
+        `bearer ${await tokens.app()}`,
+        { per_page: perPage, ...(cursor === null ? {} : { cursor }) },
+        z.array(attemptShape),
+      );
+      return { attempts: data, next: nextCursor(link) };
+    },
+    async redeliver(id) {
+      const route = "POST /app/hook/deliveries/{delivery_id}/attempts";
+      await asApp(route, { delivery_id: id }, answers.anything);
+    },
+    async repositories() {
+      const all = await pages((page) =>
+        asApp("GET /app/installations", { per_page: perPage, page }, installations),
+      );
+      const active = all.filter((one) => !one.suspended_at && isAllowed(accounts, one.account));
+      const lists = [];
+      for (const { id } of active) {
+        try {
+          lists.push(await installed(id).catch((error: unknown) => withNewToken(id, error)));
+        } catch (error) {
+          if (!(error instanceof OutsideError)) throw error;
+          log.warn({ installation: id, because: causeOf(error) }, "installation skipped");
+        }
+      }
+      return lists.flat();
+    },
+    locate: (ref) => locate(send, tokens, accounts, ref),
+  };
+}
+
+/** The name only suggests an installation; the id decides, since a name can be used again. */
+async function locate(
+  send: Send,
+  tokens: Tokens,
+  accounts: Accounts,
+  ref: RepositoryRef,
+): Promise<Installed> {
+  const suggested = await send(
+    "GET /repos/{owner}/{repo}/installation",
+    `bearer ${await tokens.app()}`,
+    { owner: ref.owner, repo: ref.name },
+    installationShape,
+  ).catch((error: unknown) => {
+    // Where GitHub knows no installation, the refusal of a token says why.
+    if (error instanceof NotFound || (error instanceof OutsideError && error.lasting)) return null;
+    throw error;
+  });
+  const installation = suggested?.data.id ?? ref.installation;
+  const found = await tokens.describe({ ...ref, installation });
+  if (!isAllowed(accounts, found.owner.login)) {
+    throw new Denied(
+      `The account ${found.owner.login} may not use this app: ask its operator to add the ` +
+        "account to QUORUM_ACCOUNTS, then comment `/quorum retry`.",
+    );
+  }
+  if (found.archived === true) throw new Denied(archived);
+  const missing = suggested ? missingFrom(suggested.data.permissions) : "";
+  if (missing !== "") throw new Denied(lacking(missing));
+  return installedIn(installation, found);
+}

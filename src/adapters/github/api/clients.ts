@@ -1,0 +1,42 @@
+// One client for each repository that is in use. A client remembers its writes, which GitHub's
+// lists may not show yet, and makes them take turns; so there are never two for one repository.
+import type { Clock } from "../../../engine/ports.ts";
+
+/** So many stay however long ago they were used. */
+const keptMin = 200;
+/** After this long, GitHub shows all that a client has written. */
+const lagMs = 60_000;
+
+/**
+ * @returns a function that finds the client of a key, or makes it. The client must call `markUsed`
+ * with each request.
+ */
+export function keepClients<Client extends object>(clock: Pick<Clock, "now">) {
+  /** Least recently used first. */
+  const recent = new Map<string, { readonly client: Client; readonly at: number }>();
+  /** A long action may hold a client that has left `recent`. */
+  const held = new Map<string, WeakRef<Client>>();
+  const collected = new FinalizationRegistry<string>((key) => {
+    if (!held.get(key)?.deref()) held.delete(key);
+  });
+
+  function keep(key: string, client: Client): Client {
+    const now = clock.now();
+    recent.delete(key);
+    recent.set(key, { client, at: now });
+    for (const [oldest, { at }] of recent) {
+      if (recent.size <= keptMin || at > now - lagMs) break;
+      recent.delete(oldest);
+    }
+    return client;
+  }
+
+  return (key: string, make: (markUsed: () => void) => Client): Client => {
+    const known = held.get(key)?.deref();
+    if (known) return keep(key, known);
+    const client: Client = make(() => keep(key, client));
+    held.set(key, new WeakRef(client));
+    collected.register(client, key);
+    return keep(key, client);
+  };
+}

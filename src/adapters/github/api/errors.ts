@@ -1,0 +1,166 @@
+// Turns a failed GitHub request into an OutsideError that says what to do.
+import { z } from "zod";
+import { OutsideError } from "../../../engine/ports.ts";
+import { redact } from "../../../engine/secrets.ts";
+import { denialOf, Denied, lacking, workflowLacks } from "./denials.ts";
+
+export const timeoutMs = 20_000;
+
+/** A 404, which may be a read that lags. */
+export class NotFound extends OutsideError {}
+
+/** What is known about a failed request; `status` is null when no answer came. */
+export interface Failure {
+  readonly status: number | null;
+  readonly message: string;
+  readonly headers: Readonly<Record<string, string>>;
+  /** The error code of the connection, such as ECONNREFUSED, or "GraphQL"; otherwise null. */
+  readonly code: string | null;
+}
+
+const answered = z.object({
+  status: z.number().int(),
+  message: z.string(),
+  response: z.object({ headers: z.record(z.string(), z.unknown()) }).optional(),
+  cause: z.unknown().optional(),
+});
+
+/** Reads whatever octokit threw: an answer with a status, or a connection that broke. */
+export function readFailure(error: unknown): Failure {
+  const read = answered.safeParse(error);
+  const message = redact(error instanceof Error ? error.message : String(error));
+  if (!read.success || read.data.response === undefined) {
+    return { status: null, message, headers: {}, code: codeOf(error) };
+  }
+  const headers: Record<string, string> = {};
+  for (const [name, value] of Object.entries(read.data.response.headers)) {
+    headers[name.toLowerCase()] = String(value);
+  }
+  return { status: read.data.status, message, headers, code: null };
+}
+
+function codeOf(error: unknown): string | null {
+  let at: unknown = error;
+  for (let depth = 0; depth < 4 && at instanceof Error; depth += 1) {
+    const code: unknown = Reflect.get(at, "code");
+    if (typeof code === "string") return code;
+    at = at.cause;
+  }
+  return null;
+}
+
+/**
+ * How long GitHub asks us to stay away, in milliseconds, or null when this is no rate limit.
+ * The wait to a reset is measured on GitHub's own clock (the Date header) where it is given.
+ * Source: GitHub docs, "Rate limits for the REST API", exceeding the rate limit.
+ */
+export function rateLimitMs(failure: Failure, now: number): number | null {
+  if ((failure.status !== 403 && failure.status !== 429) || denialOf(failure)) return null;
+  const { headers } = failure;
+  const after = Number(headers["retry-after"]);
+  if (headers["retry-after"] !== undefined && Number.isFinite(after)) {
+    return Math.max(1, after) * 1000;
+  }
+  const untilReset = resetMs(headers, now);
+  if (untilReset !== null) return untilReset;
+  const limited = /rate limit|abuse detection/i.test(failure.message);
+  return limited || failure.status === 429 ? 60_000 : null;
+}
+
+/** Milliseconds until the primary limit is reset, or null while requests remain. */
+export function resetMs(headers: Readonly<Record<string, string>>, now: number): number | null {
+  const reset = Number(headers["x-ratelimit-reset"]);
+  if (headers["x-ratelimit-remaining"] !== "0" || !Number.isFinite(reset)) return null;
+  const stated = Date.parse(headers["date"] ?? "");
+  return Math.max(1000, reset * 1000 - (Number.isFinite(stated) ? stated : now));
+}
+
+const neverSent = new Set(["ECONNREFUSED", "ENOTFOUND", "EAI_AGAIN", "UND_ERR_CONNECT_TIMEOUT"]);
+
+/**
+ * @param doing what was attempted, as a gerund: "reading the branch main".
+ * @param write whether the request changes something: then a broken answer leaves its outcome open.
+ * @param isWorkflow whether it was sent with a workflow's token.
+ */
+export function outsideError(
+  failure: Failure,
+  doing: string,
+  write: boolean,
+  now: number,
+  isWorkflow = false,
+): OutsideError {
+  const { status } = failure;
+  const open = write ? "unknown" : "none";
+  const say = (what: string, then: string): string => `While ${doing}, ${what}. ${then}`;
+  if (status === null) {
+    const outcome = failure.code !== null && neverSent.has(failure.code) ? "none" : open;
+    const what = `GitHub did not respond (${failure.code ?? short(failure.message)})`;
+    return new OutsideError(say(what, "Quorum retries automatically."), { outcome });
+  }
+  const how = failure.code === "GraphQL" ? "with a GraphQL error" : String(status);
+  const limited = rateLimitMs(failure, now);
+  if (limited !== null) {
+    const seconds = Math.ceil(limited / 1000);
+    const what = `GitHub asked for a pause of ${seconds} s (${failure.code ?? status})`;
+    const whose = isWorkflow ? "the workflow's token" : "this installation";
+    const then = `Quorum waits for ${whose} and resumes automatically.`;
+    return new OutsideError(say(what, then), { outcome: "none", retryAfterMs: limited });
+  }
+  const what = `GitHub answered ${how} (${short(failure.message)})`;
+  const denial = denialOf(failure);
+  if (denial !== null) return new Denied(say(what, denial));
+  if (status >= 500) {
+    return new OutsideError(say(what, "Quorum retries automatically."), {
+      outcome: open,
+    });
+  }
+  const then = advice(failure, isWorkflow);
+  if (then !== null) return new OutsideError(say(what, then), { outcome: "none", lasting: true });
+  const message = say(what, "Quorum retries automatically.");
+  if (status === 404) return new NotFound(message, { outcome: "none", retryAfterMs: 15_000 });
+  return new OutsideError(message, { outcome: "none", retryAfterMs: 1000 });
+}
+
+/** What a person can do where trying again cannot help; null where it can. */
+function advice(failure: Failure, isWorkflow: boolean): string | null {
+  switch (failure.status) {
+    case 401:
+      return isWorkflow
+        ? "The token has expired or is not valid: check the input `workflow-token`, " +
+            "then comment `/quorum retry`."
+        : "The app was removed there, or its key was revoked: check both, " +
+            "then comment `/quorum retry`.";
+    case 403:
+      return forbidden(failure, isWorkflow);
+    case 301:
+    case 410:
+    case 451:
+      return "It was deleted or moved away; Quorum stops working on it.";
+    case 423:
+      return "It is locked: unlock it, then comment `/quorum retry`.";
+    case 404:
+    case 409:
+      return null;
+    default:
+      return rejected;
+  }
+}
+
+function forbidden({ message, headers }: Failure, isWorkflow: boolean): string {
+  // The header also comes with refusals that have another cause.
+  if (!/not accessible by/i.test(message)) return rejected;
+  const needed = short(headers["x-accepted-github-permissions"] ?? "");
+  return isWorkflow ? workflowLacks(needed) : lacking(needed);
+}
+
+const rejected = "GitHub rejected the request: fix the cause, then comment `/quorum retry`.";
+
+/** GitHub's words without the link behind them, at most 300 characters. */
+export const short = (text: string): string => (text.split(" - https://")[0] ?? text).slice(0, 300);
+
+export function malformed(doing: string, write: boolean): OutsideError {
+  return new OutsideError(
+    `While ${doing}, GitHub's response could not be read. Quorum retries automatically.`,
+    { outcome: write ? "unknown" : "none" },
+  );
+}

@@ -1,0 +1,35 @@
+// What somebody may do in a repository right now, asked of GitHub and matched by numeric id.
+import type { Actor } from "../../../core/run/started.ts";
+import type { Level } from "../../../core/command/command.ts";
+import * as answers from "./responses.ts";
+import type { Api } from "./request.ts";
+
+/** Ascending; `triage` may label but not push. */
+const levels: readonly Level[] = ["none", "read", "triage", "write", "admin"];
+
+export const atLeast = (has: Level, needs: Level): boolean =>
+  levels.indexOf(has) >= levels.indexOf(needs);
+
+/**
+ * The live permission. A login that now belongs to somebody else has none, and so has an unknown
+ * one. Throws OutsideError when GitHub gives no answer: then nobody may do anything.
+ * Source: GitHub docs, "Get repository permissions for a user"; `triage` shows as role_name only.
+ */
+export async function permissionOf(api: Api, actor: Actor): Promise<Level> {
+  const ask = () =>
+    api.call({
+      route: "GET /repos/{owner}/{repo}/collaborators/{username}/permission",
+      phase: "read",
+      doing: `checking the permissions of ${actor.login}`,
+      parameters: { username: actor.login },
+      shape: answers.permission,
+      expected: [404],
+    });
+  // One stray 404 must not drop a command or a request for changes.
+  const answer = await ask().then((first) => (first.ok ? first : ask()));
+  if (!answer.ok || answer.value.user?.id !== actor.id) return "none";
+  const { permission, role_name: role } = answer.value;
+  if (permission === "admin" || permission === "write") return permission;
+  if (permission === "read") return role === "triage" ? "triage" : "read";
+  return "none";
+}

@@ -1,0 +1,131 @@
+// Rate limits for one installation: writes are serial and spaced, reads run a few at a time.
+import pLimit from "p-limit";
+import type { Limit, Limits, Rule, Window } from "../../../engine/limits/limits.ts";
+import { localLimits } from "../../../engine/limits/local.ts";
+import { OutsideError, type Clock } from "../../../engine/ports.ts";
+import type { Instant } from "../../../core/kernel.ts";
+import { wait } from "../waiting.ts";
+
+export interface Pacing {
+  /** Least time between the starts of two writes. */
+  readonly spacingMs: number;
+  readonly writesPerMinuteMax: number;
+  readonly writesPerHourMax: number;
+  readonly readsAtOnceMax: number;
+  /** A write that would wait longer than this fails instead, and is asked for again later. */
+  readonly waitMsMax: number;
+}
+
+/**
+ * Below GitHub's own limits of 80 content writes a minute and 500 an hour.
+ * Source: GitHub docs, "Rate limits for the REST API", secondary rate limits.
+ */
+export const defaultPacing: Pacing = {
+  spacingMs: 1000,
+  writesPerMinuteMax: 60,
+  writesPerHourMax: 400,
+  readsAtOnceMax: 10,
+  waitMsMax: 90_000,
+};
+
+export interface RateLimit {
+  /** Runs the job when its turn comes. Throws OutsideError when that is too far away. */
+  write<T>(job: () => Promise<T>, repository?: number): Promise<T>;
+  read<T>(job: () => Promise<T>): Promise<T>;
+  /** Whether nothing was written just now, and at most a quarter of the hour's writes is used. */
+  isIdle(): boolean;
+  /** Nothing is sent before this instant. */
+  pause(until: Instant): void;
+  /** How many writes this process sent, and the least time between two; null before the second. */
+  figures(): { readonly writes: number; readonly spacingMsLeast: number | null };
+}
+
+const idleMs = 3000;
+const minuteMs = 60_000;
+const hourMs = 3_600_000;
+
+/**
+ * When the hour's writes are used up, a tenth more go to repositories that have had few of them,
+ * so that one repository's backlog does not keep another's first issue waiting for an hour.
+ */
+export const hourWindow = (max: number) => ({ max, ms: hourMs, spare: Math.floor(max / 10) });
+
+const ruleOf = (pacing: Pacing): Rule => ({
+  atOnceMax: 1,
+  windows: [
+    { max: 1, ms: pacing.spacingMs },
+    { max: pacing.writesPerMinuteMax, ms: minuteMs },
+    hourWindow(pacing.writesPerHourMax),
+  ],
+  waitMsMax: pacing.waitMsMax,
+});
+
+/** Writes and pauses hold for all who share `limits`; reads are counted in this process. */
+export function makeRateLimit(
+  clock: Clock,
+  pacing: Pacing,
+  limits: Limits = localLimits(clock),
+  installation = 0,
+): RateLimit {
+  const limit = limits.open(`installation ${installation}`, ruleOf(pacing));
+  const reads = pLimit(pacing.readsAtOnceMax);
+  let writes = 0;
+  let spacingMsLeast: number | null = null;
+  let latest: Instant | null = null;
+
+  return {
+    async write(job, repository) {
+      const entry = await limit.enter({ repository });
+      if (entry.kind === "tooFar") throw tooFar(entry.waitMs);
+      if (entry.kind === "ended") throw new OutsideError(entry.because, { outcome: "none" });
+      const now = clock.now();
+      if (latest !== null) spacingMsLeast = Math.min(spacingMsLeast ?? Infinity, now - latest);
+      [latest, writes] = [now, writes + 1];
+      try {
+        return await job();
+      } finally {
+        entry.leave();
+      }
+    },
+    async read(job) {
+      await limit.known;
+      for (let ms = limit.view().pausedMs; ms > 0; ms = limit.view().pausedMs) {
+        if (ms > pacing.waitMsMax) throw tooFar(Math.ceil(ms));
+        await wait(clock, Math.ceil(ms));
+      }
+      return await reads(job);
+    },
+    isIdle() {
+      const { running, waiting, readyInMs, starts } = limit.view();
+      return (
+        running + waiting === 0 && readyInMs <= -idleMs && starts < pacing.writesPerHourMax / 4
+      );
+    },
+    pause: (until) => limit.pause(until - clock.now()),
+    figures: () => ({ writes, spacingMsLeast }),
+  };
+}
+
+/** The rule of an allowance for one kind of write, which refuses instead of waiting. */
+export const allowance = (window: Window): Rule => ({
+  atOnceMax: Infinity,
+  windows: [window],
+  waitMsMax: 0,
+});
+
+/** Counts one write. @returns false if the allowance is used up. Throws OutsideError. */
+export async function spend(limit: Limit, repository: number): Promise<boolean> {
+  const entry = await limit.enter({ repository });
+  if (entry.kind === "ended") throw new OutsideError(entry.because, { outcome: "none" });
+  if (entry.kind === "slot") entry.leave();
+  return entry.kind === "slot";
+}
+
+function tooFar(ms: number): OutsideError {
+  const minutes = Math.ceil(ms / minuteMs);
+  return new OutsideError(
+    `GitHub's rate limit for this installation resets in ${minutes} min. ` +
+      "Quorum waits and resumes automatically.",
+    { outcome: "none", retryAfterMs: ms },
+  );
+}

@@ -1,0 +1,317 @@
+// Sends one GitHub request with a scoped token, rate limit and timeout, and parses the response.
+import { Octokit } from "@octokit/rest";
+import type { z } from "zod";
+import { no, ok, type Result } from "../../../core/kernel.ts";
+import type { RepositoryRef } from "../../../core/run/names.ts";
+import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
+import { OutsideError, type Clock } from "../../../engine/ports.ts";
+import type { RateLimit } from "./rate-limit.ts";
+import { Denied, denialOf } from "./denials.ts";
+import {
+  malformed,
+  outsideError,
+  rateLimitMs,
+  readFailure,
+  resetMs,
+  timeoutMs,
+  type Failure,
+} from "./errors.ts";
+import { graphqlFailure } from "./graphql.ts";
+import { conditional } from "./conditional.ts";
+import { makeShare } from "./sharing.ts";
+import type { Phase, Tokens } from "./tokens.ts";
+import { wait } from "../waiting.ts";
+
+/** A status that the caller takes as an answer. */
+export interface Refusal {
+  readonly status: number;
+  readonly message: string;
+}
+
+interface Call<T> {
+  /** "GET /repos/{owner}/{repo}/…"; owner and repo are filled in. */
+  readonly route: string;
+  readonly phase: Phase;
+  /** What is being done, as a gerund, for messages. */
+  readonly doing: string;
+  readonly parameters?: Readonly<Record<string, unknown>>;
+  readonly shape: z.ZodType<T>;
+  /** Statuses that are values for the caller; every other one below 200 or above 299 fails. */
+  readonly expected?: readonly number[];
+  /** Hand over the body as a stream instead of JSON. */
+  readonly raw?: boolean;
+  /** A POST that changes nothing, such as a GraphQL query. */
+  readonly readOnly?: boolean;
+  /** A request in Git's own protocol instead of the API. */
+  readonly git?: boolean;
+}
+
+export interface Api {
+  readonly repository: RepositoryRef;
+  /**
+   * Throws OutsideError, with `unknown` where a write may have been done. Never repeats a write.
+   */
+  call<T>(call: Call<T>): Promise<Result<T, Refusal>>;
+  /** Like call, for calls that expect no refusal. */
+  want<T>(call: Omit<Call<T>, "expected">): Promise<T>;
+  /** Every page of a list. Throws OutsideError when there are more than 30 pages of 100. */
+  list<T>(call: Omit<Call<readonly T[]>, "expected">): Promise<readonly T[]>;
+  /** Sends a request outside the API as it is, without a token, a rate limit or a second try. */
+  readonly fetch: typeof fetch;
+  token(phase: Phase): Promise<string>;
+  /** False where the installation has not granted what the phase needs. */
+  isPermitted(phase: Phase): Promise<boolean>;
+  /** Like list, but empty where the installation lacks the permission or the feature. */
+  listIfPermitted<T>(call: Omit<Call<readonly T[]>, "expected">): Promise<readonly T[]>;
+}
+
+const perPage = 100;
+const pagesMax = 30;
+const triesMax = 3;
+/** How long GitHub may take to accept a new token everywhere. */
+const tokenLagMs = 5000;
+const rawTimeoutMs = 180_000;
+
+/** The version of the REST API that the parsers were written for; Enterprise Server has it too. */
+export const apiVersion = "2022-11-28";
+
+/** The client under everything: no authentication, no retries, no throttling of its own. */
+export function makeOctokit(baseUrl: string, fetcher: typeof fetch): Octokit {
+  const silent = (): void => undefined;
+  const log = { debug: silent, info: silent, warn: silent, error: silent };
+  const octokit = new Octokit({
+    baseUrl,
+    userAgent: "quorum",
+    // Without a log of its own, each response with a `Deprecation` header warns on the console.
+    request: { fetch: conditional(withDiscovery(fetcher)), log },
+    log,
+  });
+  octokit.hook.before("request", (options) => {
+    options.headers["x-github-api-version"] = apiVersion;
+  });
+  return octokit;
+}
+
+/**
+ * Git's services keep no state, so Quorum saves the request for `info/refs` with which git begins.
+ * Where a server refuses the service without it, both are sent in git's order.
+ * Source: Git documentation, gitprotocol-http(5).
+ */
+const withDiscovery =
+  (fetcher: typeof fetch): typeof fetch =>
+  async (url, init) => {
+    const response = await fetcher(url, init);
+    const [, root, service] =
+      /^(.*\.git)\/(git-[a-z-]+)$/.exec(typeof url === "string" ? url : "") ?? [];
+    if (!service || ![400, 403, 404, 405].includes(response.status)) return response;
+    // Under a rate limit, more requests only make it worse.
+    const isLimited = /rate limit/i.test(await response.clone().text());
+    if (isLimited || response.headers.has("retry-after")) return response;
+    const headers = new Headers(init?.headers);
+    headers.delete("content-type");
+    headers.set("accept", "*/*");
+    const asked = { ...init, method: "GET", body: null, headers: Object.fromEntries(headers) };
+    const refs = await fetcher(`${root}/info/refs?service=${service}`, asked);
+    await refs.arrayBuffer();
+    if (!refs.ok) return response;
+    await response.arrayBuffer();
+    return await fetcher(url, init);
+  };
+
+interface Parts {
+  readonly octokit: Octokit;
+  readonly tokens: Pick<Tokens, "token" | "grants" | "drop">;
+  readonly rateLimit: RateLimit;
+  readonly clock: Clock;
+  /** What became of the repository, if that explains a refusal. */
+  readonly explain?: (repository: RepositoryRef) => Promise<OutsideError | null>;
+  /** Called when a request has been answered or has failed. */
+  readonly onRequest?: () => void;
+}
+
+/** Source: GitHub docs, "Authenticating as a GitHub App installation"; gitprotocol-http(5). */
+const gitHeaders = (token: string, service = "git-upload-pack") => ({
+  authorization: `Basic ${btoa(`x-access-token:${token}`)}`,
+  accept: `application/x-${service}-result`,
+  "content-type": `application/x-${service}-request`,
+  // Pushing has no version 2.
+  ...(service === "git-upload-pack" && { "git-protocol": "version=2" }),
+});
+
+/** The body of a response, not parsed yet. */
+type Sent = Result<unknown, Failure>;
+
+/** One request and no more, but for a token that GitHub no longer takes. */
+function makeSend(parts: Parts, repository: RepositoryRef): (call: Call<unknown>) => Promise<Sent> {
+  const { octokit, tokens, rateLimit, clock } = parts;
+
+  const send = async (call: Call<unknown>): Promise<Sent> => {
+    const token = await tokens.token(repository, call.phase);
+    const { owner, name: repo } = repository;
+    const place = call.route.includes("{owner}") ? { owner, repo } : {};
+    try {
+      const answer = await octokit.request(call.route, {
+        ...place,
+        ...call.parameters,
+        headers: call.git
+          ? gitHeaders(token, call.route.split("/").at(-1))
+          : { authorization: `token ${token}` },
+        request: {
+          signal: AbortSignal.timeout(call.raw ? rawTimeoutMs : timeoutMs),
+          parseSuccessResponseBody: call.raw !== true,
+        },
+      });
+      const pauseMs = resetMs(plain(answer.headers), clock.now());
+      if (pauseMs !== null) rateLimit.pause(clock.now() + pauseMs);
+      const isGraphql = call.route.endsWith("/graphql");
+      const failure = isGraphql ? graphqlFailure(answer.data, plain(answer.headers)) : null;
+      return failure === null ? ok(answer.data) : no(failure);
+    } catch (error) {
+      return no(readFailure(error));
+    }
+  };
+
+  const authenticated = async (call: Call<unknown>): Promise<Sent> => {
+    const first = await send(call);
+    if (!isUnauthorized(first)) return first;
+    tokens.drop(repository.installation);
+    const second = await send(call);
+    if (!isUnauthorized(second)) return second;
+    await wait(clock, tokenLagMs);
+    return await send(call);
+  };
+
+  const pause = (ms: number | null): void => {
+    if (ms !== null) rateLimit.pause(clock.now() + ms);
+  };
+
+  return async (call) => {
+    const sent = await authenticated(call).catch((error: unknown) => {
+      // No token came, which a rate limit can also cause.
+      if (error instanceof OutsideError) pause(error.retryAfterMs);
+      throw error;
+    });
+    if (!sent.ok) pause(rateLimitMs(sent.error, clock.now()));
+    return sent;
+  };
+}
+
+const isUnauthorized = (sent: Sent): boolean => !sent.ok && sent.error.status === 401;
+
+/** Whether the repository may have moved or left the installation, which GitHub does not say. */
+function isSuspect(call: Call<unknown>, failure: Failure, write: boolean, now: number): boolean {
+  const { status } = failure;
+  if (status !== 403 && status !== 404) return false;
+  if (rateLimitMs(failure, now) !== null) return false;
+  if (call.expected?.includes(status) !== true) return true;
+  return status === 403 ? write : call.route === "GET /repos/{owner}/{repo}";
+}
+
+/** Sends a call, but throws what became of the repository where that is why it was refused. */
+async function explained(
+  { explain, clock }: Parts,
+  repository: RepositoryRef,
+  { call, write }: { readonly call: Call<unknown>; readonly write: boolean },
+  sending: Promise<Sent>,
+): Promise<Sent> {
+  // If GitHub cannot say, the original refusal stands.
+  const cause = async () => (await explain?.(repository).catch(() => null)) ?? null;
+  const sent = await sending.catch(async (error: unknown) => {
+    throw (error instanceof Denied && (await cause())) || error;
+  });
+  const error = !sent.ok && isSuspect(call, sent.error, write, clock.now()) && (await cause());
+  if (error) throw error;
+  return sent;
+}
+
+/** What a response means to one caller. Throws OutsideError for what the caller does not expect. */
+function interpret<T>(call: Call<T>, sent: Sent, write: boolean, now: number, ref: RepositoryRef) {
+  if (sent.ok) {
+    const read = call.shape.safeParse(sent.value);
+    if (read.success) return ok(read.data);
+    throw malformed(call.doing, write);
+  }
+  const { status, message } = sent.error;
+  const isExpected = status !== null && call.expected?.includes(status) === true;
+  const isGeneral = rateLimitMs(sent.error, now) !== null || denialOf(sent.error) !== null;
+  if (isExpected && !isGeneral) return no<Refusal>({ status, message });
+  throw outsideError(sent.error, call.doing, write, now, usesWorkflowToken(ref));
+}
+
+export function makeApi(parts: Parts, repository: RepositoryRef): Api {
+  const { rateLimit, clock } = parts;
+  const send = makeSend(parts, repository);
+  const share = makeShare<Sent>();
+
+  const read = (one: Call<unknown>): Promise<Sent> => {
+    const job = () => rateLimit.read(() => send(one));
+    // A stream can be read only once.
+    return one.raw ? job() : share(JSON.stringify([one.route, one.phase, one.parameters]), job);
+  };
+
+  const once = async <T>(one: Call<T>, write: boolean): Promise<Result<T, Refusal>> => {
+    const sending = write ? rateLimit.write(() => send(one), repository.id) : read(one);
+    const sent = await explained(parts, repository, { call: one, write }, sending).finally(
+      parts.onRequest,
+    );
+    return interpret(one, sent, write, clock.now(), repository);
+  };
+
+  const reread = async <T>(call: Call<T>): Promise<Result<T, Refusal>> => {
+    for (let tries = 1; ; tries += 1) {
+      try {
+        return await once(call, false);
+      } catch (error) {
+        const passing =
+          error instanceof OutsideError && !error.lasting && error.retryAfterMs === null;
+        if (!passing || tries >= triesMax) throw error;
+        await wait(clock, 250 * 4 ** tries);
+      }
+    }
+  };
+
+  const call = <T>(one: Call<T>): Promise<Result<T, Refusal>> =>
+    one.readOnly || one.route.startsWith("GET ") ? reread(one) : once(one, true);
+
+  const want = async <T>(one: Call<T>): Promise<T> => {
+    const answer = await call(one);
+    if (answer.ok) return answer.value;
+    throw malformed(one.doing, !one.route.startsWith("GET "));
+  };
+
+  const list: Api["list"] = (one) => everyPage(call, one);
+
+  const isPermitted = (phase: Phase): Promise<boolean> =>
+    rateLimit
+      .read(() => parts.tokens.grants(repository, phase))
+      // The request itself reports any other refusal, with its cause.
+      .catch((error: unknown) => error instanceof Denied || Promise.reject(error));
+
+  const listIfPermitted = async <T>(one: Call<readonly T[]>): Promise<readonly T[]> =>
+    (await isPermitted(one.phase)) ? await everyPage(call, { ...one, expected: [403, 404] }) : [];
+
+  const plainFetch: typeof fetch = parts.octokit.request.endpoint.DEFAULTS.request?.fetch;
+  const token = (phase: Phase) => parts.tokens.token(repository, phase);
+
+  return { repository, call, want, list, isPermitted, listIfPermitted, fetch: plainFetch, token };
+}
+
+async function everyPage<T>(call: Api["call"], one: Call<readonly T[]>): Promise<readonly T[]> {
+  const all: T[] = [];
+  for (let page = 1; page <= pagesMax; page += 1) {
+    const parameters = { ...one.parameters, per_page: perPage, page };
+    const items = await call({ ...one, parameters });
+    if (!items.ok) return [];
+    all.push(...items.value);
+    if (items.value.length < perPage) return all;
+  }
+  throw new OutsideError(
+    `While ${one.doing}, GitHub listed more than ${pagesMax * perPage} entries. ` +
+      "Quorum needs the complete list: remove some entries, then comment `/quorum retry`.",
+    { outcome: "none", lasting: true },
+  );
+}
+
+function plain(headers: object): Record<string, string> {
+  return Object.fromEntries(Object.entries(headers).map(([k, v]) => [k.toLowerCase(), String(v)]));
+}

@@ -1,0 +1,278 @@
+// The GitHub edge put together: what comes in through the inbox, and each repository as a port.
+import type { RepositoryRef } from "../../core/run/names.ts";
+import type { Clock, Repository } from "../../engine/ports.ts";
+import type { Inbox } from "../../engine/inbox.ts";
+import { everything } from "../../engine/share.ts";
+import type { WelcomeStore } from "../../engine/welcome-store.ts";
+import { isAllowed, onlyAllowed } from "./accounts.ts";
+import { makeApi, makeOctokit, type Api } from "./api/request.ts";
+import { makeAsApp } from "./api/app.ts";
+import { keepClients } from "./api/clients.ts";
+import { makeRateLimit, type RateLimit } from "./api/rate-limit.ts";
+import type { Identity } from "./repository/comments.ts";
+import { discussionOf } from "./trigger/discussion.ts";
+import { makeDispatcher } from "./webhook/dispatch.ts";
+import type { Runs } from "./runs.ts";
+import { makeIngress, type Handler } from "./ingress.ts";
+import { makeLifecycle, type Lifecycle } from "./lifecycle.ts";
+import { causeOf, type Log } from "../../engine/log.ts";
+import { openOutbound } from "./outbound.ts";
+import { isPaused } from "./paused.ts";
+import { issueNow } from "./api/issue.ts";
+import { permissionOf } from "./api/permission.ts";
+import { makePlaces } from "./api/locations.ts";
+import { makeWebhookHandler } from "./webhook/handle.ts";
+import { makeReceiver } from "./webhook/probot.ts";
+import { keepRecentTrees } from "./repository/recent-trees.ts";
+import { makeRepository } from "./repository/repository.ts";
+import type { GithubSettings } from "./settings.ts";
+import { makeSweep } from "./webhook/sweep.ts";
+import { makeTokens } from "./api/tokens.ts";
+import { makeNeutralGates } from "./trigger/neutral-gate.ts";
+import { recentChecks } from "./trigger/other-ci.ts";
+import { checkSettings } from "./trigger/settings-check.ts";
+import { makeSuites } from "./trigger/suites.ts";
+import { makeReplyLimit } from "./trigger/reply-limit.ts";
+import { targetReads } from "./trigger/base-and-project.ts";
+import type { TriggerContext } from "./trigger/start.ts";
+import type { Home } from "./takeover/import.ts";
+import { readRecord } from "./takeover/record.ts";
+import { makeTakeovers, noTakeovers } from "./takeover/takeovers.ts";
+import { makeTurns } from "../../engine/limits/queues.ts";
+import { makeWelcomes } from "./queue.ts";
+import { makePullChecks } from "./trigger/check.ts";
+
+export interface GithubEdge {
+  /** For node:http: webhooks, /healthz, /readyz. */
+  readonly handler: Handler;
+  /** For an endpoint other than `handler`: a new delivery is in the inbox. */
+  readonly arrived: () => void;
+  /** The app was installed, removed, suspended or unsuspended. */
+  installation(id: number, gone: boolean): void;
+  /** The share of this process has grown. */
+  gained(): void;
+  /** Processes what waits in the inbox and sweeps, now and on a timer. */
+  start(): void;
+  /** Takes nothing new; resolves when the deliveries in progress are finished. */
+  drain(): Promise<void>;
+  /** For the end of the process: revokes its installation tokens. Never rejects. */
+  revokeTokens(): Promise<void>;
+  repository(ref: RepositoryRef): Repository;
+  /** One look for lost webhooks and for changes to the repositories of live runs. Never throws. */
+  sweep(): Promise<void>;
+  /** Writes sent so far and the least time between two of one installation, in milliseconds. */
+  figures(): { readonly writes: number; readonly spacingMsLeast: number | null };
+}
+
+export function githubEdge(
+  settings: GithubSettings,
+  runs: Runs,
+  inbox: Inbox,
+  clock: Clock,
+  log: Log,
+  /** Without it, the journals of the Action are not looked for. */
+  home?: Home,
+  /** Without it, new repositories get neither labels nor a welcome issue. */
+  welcomed?: WelcomeStore,
+): GithubEdge {
+  const earlier = (id: number) => (home && readRecord(home.store, id)?.logins) ?? [];
+  const outside = makeOutside(settings, runs, clock, log, earlier);
+  const { labels, share = everything } = settings;
+  const { places, lifecycle } = outside;
+  const gates = makeNeutralGates({ ...outside, runs, clock }, settings.limits);
+  const context = contextOf(outside, { runs, clock, labels }, settings.limits);
+  const [{ apiUrl, relay }, { replyLimit }] = [settings, context];
+  const takeovers = home ? makeTakeovers({ ...outside, home, context, log, apiUrl }) : noTakeovers;
+  const checks = makePullChecks(
+    context,
+    ({ repository, defaultBranch }) => takeovers.sweep({ ...repository, defaultBranch }),
+    outside.repository,
+  );
+  const handle = makeWebhookHandler({
+    checks,
+    gates,
+    excuse: takeovers.excuse,
+    ownChecks: outside.repository,
+    suite: makeSuites({ ...outside, appId: settings.appId, clock, log }),
+    settings: (pull, number) => checkSettings({ ...outside, replyLimit }, pull, number),
+    context,
+    log,
+    own: () => ({ appId: settings.appId, login: outside.login() }),
+    identify: outside.identity,
+    learn: places.learn,
+    replying: (delivery): void => dispatcher.release(delivery),
+    installation(id, gone) {
+      share.announce(id, gone);
+      installation(id, gone);
+    },
+    changed: (id) => lifecycle.check((ref) => ref.id === id),
+  });
+  const installation = (id: number, gone: boolean): void => {
+    outside.tokens.drop(id);
+    void (gone ? lifecycle.check((ref) => ref.installation === id) : resume(id));
+  };
+  /** What was refused in an installation may succeed now, for instance to say so. */
+  const resume = async (id: number): Promise<void> => {
+    await lifecycle.check((ref) => ref.installation === id);
+    await sweep();
+    for (const repositoryId of places.under(id)) runs.wake({ repositoryId });
+  };
+  const welcomes = welcomed && makeWelcomes({ ...outside, store: welcomed, context, log, share });
+  const hear: typeof handle = async (event) => {
+    welcomes?.heard(event);
+    await handle(event);
+  };
+  const receive = makeReceiver(settings, onlyAllowed(settings.accounts, log, hear), log);
+  const dispatcher = makeDispatcher({ inbox, clock, log, handle: receive });
+  const arrived = (): void => dispatcher.wake();
+  let state: "new" | "started" | "draining" = "new";
+  const shared = { gates, checks, takeovers, inbox, runs, clock, log, labels, arrived, share };
+  const findLost = makeSweep({ ...outside, ...shared, learn: places.learn, relay });
+  const sweep = () => findLost().then(() => lifecycle.sweep());
+  let stopSweeping = (): Promise<void> => Promise.resolve();
+
+  return {
+    handler: makeIngress({
+      secrets: settings.secrets,
+      inbox,
+      clock,
+      log,
+      arrived,
+      unready: () => (state === "started" ? null : state),
+    }),
+    arrived,
+    installation,
+    gained: () => void (state === "started" && welcomes?.start()),
+    start() {
+      state = "started";
+      outside.identity().catch((error: unknown) => {
+        log.warn({ because: causeOf(error) }, "GitHub does not know the app yet");
+      });
+      welcomes?.start();
+      dispatcher.wake();
+      stopSweeping = repeat(clock, settings.sweepMs, sweep);
+    },
+    async drain() {
+      state = "draining";
+      await Promise.all([takeovers.stop(), welcomes?.stop(), stopSweeping(), dispatcher.drain()]);
+    },
+    revokeTokens: outside.revokeTokens,
+    repository: (ref) => lifecycle.following(ref, outside.repository(ref)),
+    sweep,
+    figures: () => figuresOf(outside.rateLimits()),
+  };
+}
+
+const contextOf = (
+  outside: ReturnType<typeof makeOutside>,
+  given: Pick<TriggerContext, "runs" | "clock" | "labels">,
+  limits: GithubSettings["limits"],
+): TriggerContext => ({
+  ...given,
+  turns: makeTurns(),
+  api: outside.api,
+  replyLimit: makeReplyLimit(given.clock, limits),
+  repository: outside.repository,
+  threads: (ref) => outside.repository(ref).threads,
+  permission: (ref, actor) => permissionOf(outside.api(ref), actor),
+  discussion: (ref, issue, until) => discussionOf(outside.api(ref), issue, until),
+  recentChecks: (ref, head) => recentChecks(outside.api(ref), outside.repository(ref), head),
+  issue: (ref, number) => issueNow(outside.api(ref), number),
+  ...targetReads(outside.api),
+});
+
+/**
+ * Does a job that never rejects now and again after each pause.
+ * @returns a function that ends it and resolves when none is in progress.
+ */
+function repeat(clock: Clock, pauseMs: number, job: () => Promise<void>): () => Promise<void> {
+  let cancel = (): void => undefined;
+  let over = false;
+  const round = async (): Promise<void> => {
+    await job();
+    if (!over) cancel = clock.at(clock.now() + pauseMs, begin);
+  };
+  const begin = (): void => {
+    current = round();
+  };
+  let current = round();
+  return () => {
+    over = true;
+    cancel();
+    return current;
+  };
+}
+
+/** Everything that goes out: one rate limit per installation, one client per repository. */
+function makeOutside(
+  settings: GithubSettings,
+  runs: Runs,
+  clock: Clock,
+  log: Log,
+  earlier: (repository: number) => readonly string[],
+) {
+  const { fetch, revokeTokens } = openOutbound(settings, log);
+  const octokit = makeOctokit(settings.apiUrl, fetch);
+  const tokens = makeTokens(settings, octokit, clock);
+  const asApp = makeAsApp(
+    { octokit, tokens, clock, log, accounts: settings.accounts },
+    settings.appId,
+  );
+  const rateLimits = new Map<number, RateLimit>();
+  const [places, keepTree] = [makePlaces(), keepRecentTrees()];
+  const findClient = keepClients<{ api: Api; repository: ReturnType<typeof makeRepository> }>(
+    clock,
+  );
+  let known: Identity | null = null;
+
+  const identity = async (): Promise<Identity> => (known ??= await asApp.identity());
+
+  const rateLimitOf = (installation: number): RateLimit => {
+    const rateLimit =
+      rateLimits.get(installation) ??
+      makeRateLimit(clock, settings.pacing, settings.limits, installation);
+    rateLimits.set(installation, rateLimit);
+    return rateLimit;
+  };
+
+  const clientOf = (from: RepositoryRef) => {
+    const ref = places.current(from);
+    const key = JSON.stringify([ref.installation, ref.id, ref.owner, ref.name]);
+    return findClient(key, (onRequest) => {
+      const [rateLimit, { explain }] = [rateLimitOf(ref.installation), lifecycle];
+      const api = makeApi({ octokit, tokens, rateLimit, clock, explain, onRequest }, ref);
+      const { appId, apiUrl } = settings;
+      const self = async () => ({ ...(await identity()), earlier: earlier(ref.id) });
+      return { api, repository: makeRepository({ api, appId, identity: self, apiUrl, keepTree }) };
+    });
+  };
+
+  const api = (ref: RepositoryRef): Api => clientOf(ref).api;
+  const lifecycle: Lifecycle = makeLifecycle({ asApp, places, runs, clock, log, api });
+
+  return {
+    lifecycle,
+    tokens,
+    revokeTokens,
+    places,
+    asApp,
+    identity,
+    login: () => known?.login ?? null,
+    api,
+    repository: (ref: RepositoryRef) => clientOf(ref).repository,
+    mayWrite: ({ installation, owner }: RepositoryRef) =>
+      !isPaused(settings.paused, installation) &&
+      isAllowed(settings.accounts, owner) &&
+      rateLimitOf(installation).isIdle(),
+    rateLimits: () => [...rateLimits.values()],
+  };
+}
+
+function figuresOf(rateLimits: readonly RateLimit[]): ReturnType<RateLimit["figures"]> {
+  const all = rateLimits.map((one) => one.figures());
+  const spacings = all.map((one) => one.spacingMsLeast).filter((ms) => ms !== null);
+  return {
+    writes: all.reduce((sum, one) => sum + one.writes, 0),
+    spacingMsLeast: spacings.length > 0 ? Math.min(...spacings) : null,
+  };
+}

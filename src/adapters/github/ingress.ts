@@ -1,0 +1,161 @@
+// The webhook endpoint: checks size and signature, stores the delivery, then responds with 202.
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { z } from "zod";
+import type { Clock } from "../../engine/ports.ts";
+import type { Inbox } from "../../engine/inbox.ts";
+import { causeOf, type Log } from "../../engine/log.ts";
+import { identify, parsePayload } from "./webhook/payload.ts";
+import { packageFile } from "../../core/package-files.ts";
+import { isSigned } from "./signature.ts";
+
+interface IngressParts {
+  /** The webhook secret, and the one before it during a rotation. */
+  readonly secrets: readonly string[];
+  /** Takes webhooks in addition to the standard path. */
+  readonly path?: string | undefined;
+  /** Null: only probes are answered. */
+  readonly inbox: Pick<Inbox, "put"> | null;
+  readonly clock: Clock;
+  readonly log: Log;
+  /** Called after a new delivery is durable. */
+  readonly arrived: () => void;
+  /** Why the process cannot work, or null when it can; /readyz says ready or not, no more. */
+  readonly unready: () => string | null;
+}
+
+export type Handler = (request: IncomingMessage, response: ServerResponse) => void;
+
+export const webhookPath = "/api/github/webhooks";
+/** GitHub sends no larger body. Source: GitHub docs, "Webhook events and payloads", payload cap. */
+export const bodyBytesMax = 25 * 1024 * 1024;
+
+const answers = {
+  202: "accepted\n",
+  400: "bad request\n",
+  401: "signature does not match\n",
+  404: "not found\n",
+  405: "method not allowed\n",
+  413: "payload too large\n",
+  503: "not accepted, deliver again\n",
+};
+
+const remedy =
+  "GitHub received an error and will be asked to redeliver; if the disk is full, free up space: " +
+  "Quorum resumes automatically";
+
+const headersShape = z.object({
+  "x-github-delivery": z.string().regex(/^[A-Za-z0-9-]{1,100}$/),
+  "x-github-event": z.string().regex(/^[a-z0-9_]{1,60}$/),
+});
+
+/** So long a delivery that could not be kept makes the process unready: the next may be kept. */
+const unkeptMs = 60_000;
+
+/** Nothing of a request is ever echoed, and nothing is acknowledged before it is durable. */
+export function makeIngress(parts: IngressParts): Handler {
+  let unkeptAt: number | null = null;
+  const keeps = (): boolean => unkeptAt === null || parts.clock.now() - unkeptAt > unkeptMs;
+  return (request, response) => {
+    const path = (request.url ?? "/").split("?")[0];
+    if (path === "/quorum.schema.json") return sendSchema(response);
+    if (path === "/healthz") return reply(response, 200, "ok\n");
+    if (path === "/readyz") {
+      const ready = parts.unready() === null && keeps();
+      return reply(response, ready ? 200 : 503, ready ? "ready\n" : "not ready\n");
+    }
+    const { inbox } = parts;
+    if (!inbox || (path !== webhookPath && path !== parts.path)) return close(response, 404);
+    if (request.method !== "POST") return close(response, 405);
+    receive({ ...parts, inbox }, request).then(
+      (status) => {
+        if (status !== 202) return close(response, status);
+        unkeptAt = null;
+        reply(response, 202, answers[202]);
+      },
+      (error: unknown) => {
+        unkeptAt = parts.clock.now();
+        parts.log.error({ because: causeOf(error), remedy }, "webhook not stored");
+        close(response, 503);
+      },
+    );
+  };
+}
+
+let schema: Buffer | undefined;
+
+/** For editors, which may run in a browser. It is the same for everybody. */
+function sendSchema(response: ServerResponse): void {
+  schema ??= readFileSync(packageFile("docs/quorum.schema.json"));
+  const headers = { "content-type": "application/schema+json", "access-control-allow-origin": "*" };
+  response.writeHead(200, headers).end(schema);
+}
+
+async function receive(
+  parts: IngressParts & { readonly inbox: Pick<Inbox, "put"> },
+  request: IncomingMessage,
+): Promise<202 | 400 | 401 | 413> {
+  if (Number(request.headers["content-length"] ?? 0) > bodyBytesMax) return 413;
+  const signature = request.headers["x-hub-signature-256"];
+  const given = typeof signature === "string" ? signature : undefined;
+  // Nobody makes the process hold 25 MB who does not even pretend to have signed them.
+  if (given === undefined || !/^sha256=[0-9a-f]{64}$/.test(given)) return 401;
+  const raw = await readBody(request);
+  if (raw === "too large") return 413;
+  if (raw === "broken off") return 400;
+  if (!isSigned(raw, given, parts.secrets)) return 401;
+  const headers = headersShape.safeParse(request.headers);
+  const payload = raw.toString("utf8");
+  const body = parseObject(payload);
+  if (!headers.success || body === null) return 400;
+  const delivery = headers.data["x-github-delivery"];
+  const signed = identify(parsePayload(body), createHash("sha256").update(raw).digest("hex"));
+  const event = signed.event ?? headers.data["x-github-event"];
+  const at = parts.clock.now();
+  const kept = await parts.inbox.put({ delivery, event, semanticKey: signed.key, payload, at });
+  const ms = parts.clock.now() - at;
+  // Logging and handling come after the responses to all deliveries that shared this sync.
+  setImmediate(() => {
+    parts.log.info({ delivery, event, kept, ms }, "webhook");
+    if (kept === "new") parts.arrived();
+  });
+  return 202;
+}
+
+function readBody(request: IncomingMessage): Promise<Buffer | "too large" | "broken off"> {
+  return new Promise((resolve) => {
+    const chunks: Buffer[] = [];
+    let size = 0;
+    request.on("data", (chunk: Buffer) => {
+      size += chunk.length;
+      if (size > bodyBytesMax) {
+        request.pause();
+        resolve("too large");
+      } else chunks.push(chunk);
+    });
+    request.on("end", () => resolve(Buffer.concat(chunks, size)));
+    request.on("error", () => resolve("broken off"));
+    request.on("aborted", () => resolve("broken off"));
+  });
+}
+
+function parseObject(text: string): object | null {
+  try {
+    const value: unknown = JSON.parse(text);
+    return typeof value === "object" && value !== null && !Array.isArray(value) ? value : null;
+  } catch {
+    return null;
+  }
+}
+
+function reply(response: ServerResponse, status: number, body: string): void {
+  response.writeHead(status, { "content-type": "text/plain", "x-content-type-options": "nosniff" });
+  response.end(body);
+}
+
+/** Refuses and hangs up, so that an unread body is not read any further. */
+function close(response: ServerResponse, status: keyof typeof answers): void {
+  response.setHeader("connection", "close");
+  reply(response, status, answers[status]);
+}

@@ -1,0 +1,138 @@
+// Creates or updates the comment that has a marker, and handles duplicates.
+import { hash } from "node:crypto";
+import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
+import { OutsideError, type Repository } from "../../../engine/ports.ts";
+import { workflowLacks } from "../api/denials.ts";
+import * as answers from "../api/responses.ts";
+import type { Api } from "../api/request.ts";
+
+/** GitHub takes 65,536 characters; the rest is room for our own last line. */
+const bodyMax = 65_000;
+
+/** Who we are to GitHub: `login` is the app's bot account. */
+export interface Identity {
+  readonly appId: number;
+  readonly login: string;
+  /** Logins that Quorum wrote as in this repository before. Anybody may have named them. */
+  readonly earlier?: readonly string[];
+}
+
+/** No person's login has brackets. */
+export const earlierBots = ({ earlier = [] }: Identity): readonly string[] =>
+  earlier.filter((login) => /^[\w-]{1,100}\[bot\]$/.test(login));
+
+interface Written {
+  readonly user: { readonly login: string } | null;
+  readonly performed_via_github_app?: { readonly id: number } | null | undefined;
+}
+
+/** Whether Quorum wrote a comment or an issue, under its account of now or an earlier one. */
+export const isWrittenBy = (
+  identity: Identity,
+  { user, performed_via_github_app: app }: Written,
+): boolean =>
+  app?.id === identity.appId ||
+  [identity.login, ...earlierBots(identity)].includes(user?.login ?? "");
+
+type Commenter = Repository["comment"];
+
+/** Only comments of our own are looked at: the marker in anybody else's comment means nothing. */
+export function makeCommenter(api: Api, identity: () => Promise<Identity>): Commenter {
+  const known = new Map<string, { readonly id: number; readonly digest: string }>();
+
+  const place: Commenter = async (issue, marker, body, how) => {
+    const own = await findOwn(api, await identity(), issue, marker);
+    const [first, ...rest] = own;
+    for (const one of rest) await remove(api, one.id);
+    if (first === undefined) return how?.onlyRewrites ? 0 : await create(api, issue, body);
+    if (first.body === body || (await rewrite(api, first.id, body))) return first.id;
+    throw new OutsideError(
+      `GitHub lists our comment on #${issue}, but does not find it. Quorum retries automatically.`,
+      { outcome: "none", retryAfterMs: 15_000 },
+    );
+  };
+
+  return async (issue, marker, text, how) => {
+    const key = `${issue} ${marker}`;
+    const body = bodyWith(marker, text);
+    const [before, digest] = [known.get(key), hash("sha256", body)];
+    if (before?.digest === digest) return before.id;
+    known.delete(key);
+    const there = before !== undefined && (await rewrite(api, before.id, body));
+    const id = there ? before.id : await place(issue, marker, body, how);
+    if (id !== 0) known.set(key, { id, digest });
+    return id;
+  };
+}
+
+function bodyWith(marker: string, text: string): string {
+  const body = text.includes(marker) ? text : `${marker}\n${text}`;
+  if (body.length <= bodyMax) return body;
+  const kept = body.slice(0, bodyMax);
+  return `${kept.includes(marker) ? kept : `${marker}\n${kept}`}\n\n(cut: too long for a comment)`;
+}
+
+async function findOwn(
+  api: Api,
+  identity: Identity,
+  issue: number,
+  marker: string,
+): Promise<readonly answers.Comment[]> {
+  const all = await api.list({
+    route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
+    phase: "read",
+    doing: `looking for our comment on #${issue}`,
+    parameters: { issue_number: issue },
+    shape: answers.comments,
+  });
+  const ours = all.filter((one) => isWrittenBy(identity, one));
+  const byId = new Map(ours.map((one) => [one.id, one]));
+  return [...byId.values()]
+    .filter((one) => one.body?.includes(marker) === true)
+    .toSorted((a, b) => a.id - b.id);
+}
+
+async function create(api: Api, issue: number, body: string): Promise<number> {
+  const made = await api.call({
+    route: "POST /repos/{owner}/{repo}/issues/{issue_number}/comments",
+    phase: "talk",
+    doing: `commenting on #${issue}`,
+    parameters: { issue_number: issue, body },
+    shape: answers.created,
+    expected: [403],
+  });
+  if (made.ok) return made.value.id;
+  const locked = /locked/i.test(made.error.message);
+  const permit = usesWorkflowToken(api.repository)
+    ? workflowLacks("issues=write")
+    : "Let the app write issues in the installation's settings, then comment `/quorum retry`.";
+  throw new OutsideError(
+    `While commenting on #${issue}, GitHub refused (${made.error.message.slice(0, 300)}). ` +
+      (locked ? "The conversation is locked: unlock it, then comment `/quorum retry`." : permit),
+    { outcome: "none", lasting: true },
+  );
+}
+
+/** @returns false when the comment is gone. */
+async function rewrite(api: Api, id: number, body: string): Promise<boolean> {
+  const done = await api.call({
+    route: "PATCH /repos/{owner}/{repo}/issues/comments/{comment_id}",
+    phase: "talk",
+    doing: "rewriting a comment",
+    parameters: { comment_id: id, body },
+    shape: answers.created,
+    expected: [404],
+  });
+  return done.ok;
+}
+
+/** After a 404 the caller is retried, and the list then shows whether the comment is gone. */
+async function remove(api: Api, id: number): Promise<void> {
+  await api.want({
+    route: "DELETE /repos/{owner}/{repo}/issues/comments/{comment_id}",
+    phase: "talk",
+    doing: "removing a duplicate of our comment",
+    parameters: { comment_id: id },
+    shape: answers.anything,
+  });
+}

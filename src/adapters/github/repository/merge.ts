@@ -1,0 +1,165 @@
+// Merges exactly the head that a pass names: by fast-forward into Quorum's own branches, and
+// elsewhere by the merge method or the merge queue that the branch's rules require.
+import { z } from "zod";
+import type { Pass } from "../../../core/gate/gate.ts";
+import type { MergeMethod } from "../../../core/gate/branch-rules.ts";
+import { assert, no, ok, type Result, type Sha } from "../../../core/kernel.ts";
+import { plain } from "../../../core/report/markdown.ts";
+import { isOwnBranch, ownBranch } from "../../../core/run/names.ts";
+import { OutsideError, type Repository } from "../../../engine/ports.ts";
+import { short } from "../api/errors.ts";
+import type { Api, Refusal } from "../api/request.ts";
+import * as answers from "../api/responses.ts";
+import type { Graph } from "./graph.ts";
+import { markReady, mergeCommitOf, readPull, type Pull } from "./pull-record.ts";
+import { fastForward, readHead } from "./refs.ts";
+
+type Merged = Awaited<ReturnType<Repository["merge"]>>;
+
+interface Parts {
+  readonly api: Api;
+  readonly graph: Graph;
+  readonly rules: Repository["rules"];
+}
+
+export function makeMerges(parts: Parts): Pick<Repository, "merge" | "mergeState" | "dequeue"> {
+  const { api, graph } = parts;
+  return {
+    async merge(pass) {
+      const pull = await readPull(api, pass.pull);
+      const early = await withoutMerging(api, pull, pass);
+      if (early !== null) return early;
+      const target = await readHead(api, pass.target);
+      if (target === pass.head) return ok(target);
+      const isBehind = target !== pass.onto;
+      if (isOwnBranch(pass.target)) {
+        // GitHub merges no draft, but marks one as merged when its head arrives in its base.
+        const moved = isBehind ? no("head moved" as const) : await fastForward(api, pass);
+        if (moved) return moved;
+      }
+      const { mergeQueue, methods } = await parts.rules(pass.target);
+      if (isBehind && !mergeQueue) return no("head moved");
+      await markReady(graph, pull);
+      return await (mergeQueue ? enqueue(graph, pull, pass) : mergeBy(parts, pass, methods));
+    },
+    mergeState: (number) => mergeState(graph, number),
+    async dequeue(number) {
+      const pull = await readPull(api, number);
+      ownBranch(pull.head.ref);
+      const doing = `removing pull request #${number} from the merge queue`;
+      const call = "dequeuePullRequest(input: {id: $id})";
+      const done = await graph.mutate(doing, call, { id: pull.node_id });
+      if (done.ok || (await mergeState(graph, number)) !== "queued") return;
+      const message = `While ${doing}, GitHub refused (${short(done.error)}). Remove it yourself.`;
+      throw new OutsideError(message, { outcome: "none" });
+    },
+  };
+}
+
+/** The result where there is nothing to merge any more; null where the merge may be sent. */
+async function withoutMerging(api: Api, pull: Pull, pass: Pass): Promise<Merged | null> {
+  ownBranch(pull.head.ref);
+  assert(pull.head.repo?.id === api.repository.id, "a pass for a fork's pull request");
+  if (pull.state === "closed" && pull.merged_at === null) return no("closed");
+  if (pull.base.ref !== pass.target) return no("retargeted");
+  if (pull.head.sha !== pass.head) return no("head moved");
+  if (pull.merged_at === null) return null;
+  const commit = await mergeCommitOf(api, pull);
+  if (commit !== null) return ok(commit);
+  throw new OutsideError("GitHub does not name the merge commit yet", { outcome: "none" });
+}
+
+async function mergeBy(parts: Parts, pass: Pass, methods: readonly MergeMethod[]): Promise<Merged> {
+  for (const method of methods) {
+    const answer = await put(parts.api, pass, method);
+    if (answer.ok) return answer;
+    const { status, message } = answer.error;
+    if (status === 409 || /base branch was modified/i.test(message)) return no("head moved");
+    // The rules that Quorum can read are not always all of them.
+    if (!isWrongMethod.test(message)) return await refused(parts.graph, pass, message);
+  }
+  throw unmergeable(pass.pull, "no merge method is allowed");
+}
+
+const isWrongMethod = /(?:commits|merges) are not allowed|not contain merge commits/i;
+
+async function put(api: Api, pass: Pass, method: MergeMethod): Promise<Result<Sha, Refusal>> {
+  const answer = await api.call({
+    route: "PUT /repos/{owner}/{repo}/pulls/{pull_number}/merge",
+    phase: "merge",
+    doing: `merging pull request #${pass.pull}`,
+    parameters: {
+      pull_number: pass.pull,
+      sha: pass.head,
+      merge_method: method,
+      // A unit's title is an agent's text: it must not close an issue or call somebody.
+      ...(method === "rebase" ? {} : { commit_title: `${plain(pass.title)} (#${pass.pull})` }),
+      ...(method !== "rebase" && pass.credits && { commit_message: pass.credits }),
+    },
+    shape: answers.merged,
+    expected: [405, 409, 422],
+  });
+  return answer.ok ? ok(answer.value.sha) : answer;
+}
+
+const inQueue = { queued: true, because: "it is in the merge queue" };
+
+async function enqueue(graph: Graph, pull: Pull, pass: Pass): Promise<Merged> {
+  const doing = `adding pull request #${pass.pull} to the merge queue`;
+  const call = "enqueuePullRequest(input: {pullRequestId: $id, expectedHeadOid: $head})";
+  const done = await graph.mutate(doing, call, { id: pull.node_id, head: pass.head });
+  if (done.ok) return no(inQueue);
+  return /conflict/i.test(done.error) ? no("head moved") : await refused(graph, pass, done.error);
+}
+
+/** A rule that people can satisfy on the pull request defers the merge; any other one fails it. */
+async function refused(graph: Graph, pass: Pass, message: string): Promise<Merged> {
+  const state = await mergeState(graph, pass.pull);
+  if (state === "queued") return no(inQueue);
+  const because = short(message.replace(/^Repository rule violations found/, ""))
+    .replace(/\s+/g, " ")
+    .trim();
+  if (state === "blocked") return no({ queued: false, because });
+  throw unmergeable(pass.pull, because);
+}
+
+const stateShape = z.object({
+  pullRequest: z.object({
+    closed: z.boolean(),
+    isInMergeQueue: z.boolean(),
+    mergeStateStatus: z.string(),
+  }),
+});
+
+async function mergeState(graph: Graph, number: number): ReturnType<Repository["mergeState"]> {
+  const doing = `reading whether pull request #${number} can be merged`;
+  const read = await graph.read({
+    doing,
+    fields: "pullRequest(number: $number) { closed isInMergeQueue mergeStateStatus }",
+    variables: { number },
+    shape: stateShape,
+  });
+  if (!read.ok) {
+    const message = `While ${doing}, GitHub refused (${short(read.error)}).`;
+    throw new OutsideError(message, { outcome: "none" });
+  }
+  const { closed, isInMergeQueue, mergeStateStatus } = read.value.pullRequest;
+  if (closed) return "closed";
+  if (isInMergeQueue) return "queued";
+  return ["BLOCKED", "UNKNOWN"].includes(mergeStateStatus) ? "blocked" : "free";
+}
+
+/** GitHub is still working out the merge, or the gate's check that was posted just before. */
+const lags = /not mergeable|required status check/i;
+
+/** For a refusal although GitHub does not show the pull request as blocked. */
+function unmergeable(pull: number, words: string): OutsideError {
+  const lasting = !lags.test(words);
+  return new OutsideError(
+    `GitHub does not merge pull request #${pull} (${words}). ` +
+      (lasting
+        ? "Satisfy the repository's rules, then comment `/quorum retry`."
+        : "Quorum retries automatically."),
+    { outcome: "none", lasting },
+  );
+}

@@ -1,0 +1,224 @@
+// Branches and commits through the Git Data API; the only place that writes refs, and only our own.
+import { assert, no, ok, sha, type Result, type Sha } from "../../../core/kernel.ts";
+import type { Pass } from "../../../core/gate/gate.ts";
+import type { Change, Entry } from "../../../core/tree.ts";
+import {
+  OutsideError,
+  WorkflowRefused,
+  type CommitDraft,
+  type Repository,
+} from "../../../engine/ports.ts";
+import { redact } from "../../../engine/secrets.ts";
+import { ownBranch } from "../../../core/run/names.ts";
+import * as answers from "../api/responses.ts";
+import { short } from "../api/errors.ts";
+import type { Api, Refusal } from "../api/request.ts";
+
+type Refs = Pick<Repository, "head" | "createBranch" | "commit">;
+
+export function makeRefs(api: Api): Refs {
+  const head = (branch: string) => readHead(api, branch);
+  return {
+    head,
+    async createBranch(branch, at) {
+      const stands = await head(ownBranch(branch));
+      if (stands !== null) return stands === at ? ok(at) : no("moved");
+      return await putBranch(api, branch, at, null);
+    },
+    async commit(draft) {
+      ownBranch(draft.branch);
+      const { expected } = draft;
+      const keeps = expected === null || draft.parents.includes(expected);
+      assert(keeps, "a commit that drops its branch");
+      const stands = await head(draft.branch);
+      if (stands === null && expected !== null) return no("moved");
+      if (stands !== null && stands !== expected) return await adopt(api, draft, stands);
+      const made = await api.want({
+        route: "POST /repos/{owner}/{repo}/git/commits",
+        phase: "refs",
+        doing: `committing to ${draft.branch}`,
+        parameters: {
+          message: draft.message,
+          tree: await writeTree(api, draft),
+          parents: draft.parents,
+        },
+        shape: answers.commit,
+      });
+      return await putBranch(api, draft.branch, made.sha, expected);
+    },
+  };
+}
+
+export async function readHead(api: Api, branch: string): Promise<Sha | null> {
+  const answer = await api.call({
+    route: "GET /repos/{owner}/{repo}/git/ref/{ref}",
+    phase: "read",
+    doing: `reading the branch ${branch}`,
+    parameters: { ref: `heads/${branch}` },
+    shape: answers.reference,
+    expected: [404, 409],
+  });
+  if (answer.ok) return answer.value.object.sha;
+  // A 409 also means that the repository is unavailable for the moment.
+  const { status, message } = answer.error;
+  if (status === 409 && !/empty/i.test(message)) {
+    const what = `While reading the branch ${branch}, GitHub answered 409 (${short(message)}).`;
+    throw new OutsideError(`${what} Quorum retries automatically.`, { outcome: "none" });
+  }
+  await present(api);
+  return null;
+}
+
+/** A missing branch and a missing repository look alike: throws OutsideError for the second. */
+async function present(api: Api): Promise<void> {
+  const found = await api.call({
+    route: "GET /repos/{owner}/{repo}",
+    phase: "read",
+    doing: "looking for the repository",
+    shape: answers.anything,
+    expected: [404],
+  });
+  if (found.ok) return;
+  throw new OutsideError(
+    "The repository is gone, or the app was removed from it. Quorum stopped working on it; " +
+      "install the app there again, then comment `/quorum retry`.",
+    { outcome: "none", lasting: true },
+  );
+}
+
+/** Moves a branch of ours to the head that a pass names. Null where a rule forbids pushing. */
+export async function fastForward(api: Api, { target: branch, head, onto }: Pass) {
+  const moved = await move(api, ownBranch(branch), head, onto);
+  if (moved.ok) return moved;
+  if (moved.error === "moved") return no("head moved" as const);
+  if (isRule.test(moved.error.message)) return null;
+  throw refused(branch, moved.error);
+}
+
+/** Leaves a branch that has moved on from `head`, and one that a rule protects. */
+export async function deleteBranch(api: Api, branch: string, head: Sha): Promise<void> {
+  if ((await readHead(api, ownBranch(branch))) !== head) return;
+  await api.call({
+    route: "DELETE /repos/{owner}/{repo}/git/refs/{ref}",
+    phase: "refs",
+    doing: `deleting the branch ${branch}`,
+    parameters: { ref: `heads/${branch}` },
+    shape: answers.anything,
+    expected: [403, 404, 422],
+  });
+}
+
+async function putBranch(
+  api: Api,
+  branch: string,
+  to: Sha,
+  from: Sha | null,
+): Promise<Result<Sha, "moved">> {
+  const moved = await move(api, branch, to, from);
+  if (moved.ok) return moved;
+  if (moved.error === "moved") return no("moved");
+  throw refused(branch, moved.error);
+}
+
+/** Creates or moves the branch, never by force; a refusal is looked at before it is believed. */
+async function move(
+  api: Api,
+  branch: string,
+  to: Sha,
+  from: Sha | null,
+): Promise<Result<Sha, "moved" | Refusal>> {
+  const answer = await api.call({
+    route:
+      from === null
+        ? "POST /repos/{owner}/{repo}/git/refs"
+        : "PATCH /repos/{owner}/{repo}/git/refs/{ref}",
+    phase: "refs",
+    doing: from === null ? `creating the branch ${branch}` : `moving the branch ${branch}`,
+    parameters:
+      from === null
+        ? { ref: `refs/heads/${branch}`, sha: to }
+        : { ref: `heads/${branch}`, sha: to, force: false },
+    shape: answers.reference,
+    expected: [403, 404, 409, 422],
+  });
+  if (answer.ok) return ok(to);
+  const stands = await readHead(api, branch);
+  if (stands === to) return ok(to);
+  return stands === from ? answer : no("moved");
+}
+
+const isRule = /rule violation|protected (?:branch|ref)/i;
+
+/** The refusal contradicts what was just read, so one of the two lags. */
+const lags = /does not exist|already exists|not a fast.forward|not found/i;
+
+function refused(branch: string, { status, message }: Refusal): OutsideError {
+  const words = short(message).replace(/\s+/g, " ").trim();
+  const what = `While writing the branch ${branch}, GitHub refused (${words}).`;
+  if (lags.test(message) || (status === 409 && !isRule.test(message))) {
+    return new OutsideError(`${what} Quorum retries automatically.`, { outcome: "none" });
+  }
+  // The token has `contents: write`, or GitHub would not have issued it.
+  const isWorkflow = !isRule.test(message) && (status === 403 || /workflow/i.test(message));
+  const remedy = isWorkflow
+    ? "The commit has a changed or an outdated workflow file, and Quorum has no permission to " +
+      `push workflows. Merge the base branch into ${branch}`
+    : "Let Quorum write branches under `quorum/`";
+  const lasting = { outcome: "none", lasting: true } as const;
+  const Refused = isWorkflow ? WorkflowRefused : OutsideError;
+  return new Refused(`${what} ${remedy}, then comment \`/quorum retry\`.`, lasting);
+}
+
+/** Takes the branch's head for ours when its message, parents and tree are the draft's. */
+async function adopt(api: Api, draft: CommitDraft, stands: Sha): Promise<Result<Sha, "moved">> {
+  const found = await readCommit(api, stands);
+  const parents = found.parents.map((one) => one.sha).join(" ");
+  const message = redact(draft.message).trim();
+  const same = parents === draft.parents.join(" ") && found.message.trim() === message;
+  if (!same) return no("moved");
+  return found.tree.sha === (await writeTree(api, draft)) ? ok(stands) : no("moved");
+}
+
+const readCommit = (api: Api, at: Sha) =>
+  api.want({
+    route: "GET /repos/{owner}/{repo}/git/commits/{commit_sha}",
+    phase: "read",
+    doing: `reading the commit ${at.slice(0, 12)}`,
+    parameters: { commit_sha: at },
+    shape: answers.commit,
+  });
+
+/** Writes the tree with the contents inline: one request, however many text files change. */
+async function writeTree(api: Api, draft: CommitDraft): Promise<Sha> {
+  const onto = await readCommit(api, draft.onto);
+  if (draft.changes.length === 0) return onto.tree.sha;
+  const tree = [];
+  for (const change of draft.changes) tree.push(await treeEntry(api, change));
+  const made = await api.want({
+    route: "POST /repos/{owner}/{repo}/git/trees",
+    phase: "refs",
+    doing: `writing the files of ${draft.branch}`,
+    parameters: { base_tree: onto.tree.sha, tree },
+    shape: answers.object,
+  });
+  return made.sha;
+}
+
+async function treeEntry(api: Api, { path, entry }: Change): Promise<object> {
+  if (entry === null) return { path, mode: "100644", type: "blob", sha: null };
+  const { mode, content } = entry;
+  if (mode === "160000") return { path, mode, type: "commit", sha: sha(String(content)) };
+  if (typeof content === "string") return { path, mode, type: "blob", content };
+  return { path, mode, type: "blob", sha: await writeBlob(api, entry) };
+}
+
+async function writeBlob(api: Api, entry: Entry): Promise<Sha> {
+  const made = await api.want({
+    route: "POST /repos/{owner}/{repo}/git/blobs",
+    phase: "refs",
+    doing: "writing a binary file",
+    parameters: { content: Buffer.from(entry.content).toString("base64"), encoding: "base64" },
+    shape: answers.object,
+  });
+  return made.sha;
+}

@@ -1,0 +1,81 @@
+// One repository through one installation: the engine's Repository port over GitHub's REST API.
+import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
+import type { Repository } from "../../../engine/ports.ts";
+import type { Api } from "../api/request.ts";
+import { makeSources } from "../linked-material.ts";
+import { readAdvisories } from "./advisories.ts";
+import { makeChecks, type OwnChecks } from "./checks.ts";
+import { makeCommenter, type Identity } from "./comments.ts";
+import { makeCompare } from "./compare.ts";
+import { sharedFiles } from "./files.ts";
+import { gitUrl } from "./git-protocol.ts";
+import { makeGraph } from "./graph.ts";
+import { makeHistory } from "./repository-history.ts";
+import { makeIssues } from "./issues.ts";
+import { makeJobs } from "./jobs.ts";
+import { makeLeftovers } from "./leftovers.ts";
+import { makeMerges } from "./merge.ts";
+import { makePast } from "./past.ts";
+import { makePulls } from "./pulls.ts";
+import type { KeepTree } from "./recent-trees.ts";
+import { makeRefs } from "./refs.ts";
+import { makeRemarks } from "./remarks.ts";
+import { makeReviews } from "./reviews.ts";
+import { makeRules } from "./rules.ts";
+import { makeThreads, type Threads } from "./threads.ts";
+import { makeTreeReader } from "./tree.ts";
+import { appTreeLimits } from "../../../engine/tree/limits.ts";
+import { readUpcoming } from "./upcoming.ts";
+
+interface RepositoryParts {
+  readonly api: Api;
+  readonly appId: number;
+  readonly identity: () => Promise<Identity>;
+  /** GITHUB_API_URL, without a slash at its end. */
+  readonly apiUrl: string;
+  /** Whether check runs get buttons, which need webhooks. By default, an App's do. */
+  readonly buttons?: boolean;
+  /** Shared by the repositories of a process. */
+  readonly keepTree?: KeepTree;
+}
+
+/** Every method throws OutsideError when GitHub fails; only refs under `quorum/` are written. */
+export function makeRepository({
+  api,
+  appId,
+  identity,
+  apiUrl,
+  keepTree,
+  buttons = !usesWorkflowToken(api.repository),
+}: RepositoryParts): Repository & OwnChecks & { readonly threads: Threads } {
+  const graph = makeGraph(api, graphqlUrl(apiUrl));
+  const rules = makeRules(api, graph);
+  const url = `${gitUrl(apiUrl)}/${api.repository.owner}/${api.repository.name}`;
+  return {
+    url,
+    usesWorkflowToken: usesWorkflowToken(api.repository),
+    rules,
+    sharedFiles: (paths) => sharedFiles(api, paths),
+    tree: makeTreeReader(api, appTreeLimits, gitUrl(apiUrl), keepTree),
+    compare: makeCompare(api, identity),
+    comment: makeCommenter(api, identity),
+    ...makeHistory(api, identity, url),
+    past: makePast(api, gitUrl(apiUrl)),
+    sources: makeSources(api, gitUrl(apiUrl)),
+    threads: makeThreads(api, graph, identity),
+    ...makeIssues(api, identity),
+    ...makeRefs(api),
+    ...makePulls(api, makeReviews(api), graph),
+    ...makeMerges({ api, graph, rules }),
+    ...makeChecks(api, appId, buttons),
+    leftovers: makeLeftovers(api, identity),
+    jobs: makeJobs(api),
+    remarks: makeRemarks({ api, graph, identity }),
+    advisories: (query) => readAdvisories(api, query),
+    upcoming: (head, branch) => readUpcoming(api, appId, head, branch),
+  };
+}
+
+/** GitHub Enterprise Server answers GraphQL beside /api/v3, not under it. */
+export const graphqlUrl = (apiUrl: string): string =>
+  `${apiUrl.replace(/\/api\/v3$/, "/api")}/graphql`;

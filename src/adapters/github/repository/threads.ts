@@ -1,0 +1,130 @@
+// The conversations in which people give commands: their comments, reactions and pull requests.
+import { z } from "zod";
+import type { Instant } from "../../../core/kernel.ts";
+import { issueOf, runOfBranch } from "../../../core/run/names.ts";
+import type { Api } from "../api/request.ts";
+import * as answers from "../api/responses.ts";
+import { isWrittenBy, type Identity } from "./comments.ts";
+import type { Graph } from "./graph.ts";
+import { readPull, type Pull } from "./pull-record.ts";
+import { readThread, writeInThread, type ThreadReply } from "./review-replies.ts";
+
+export interface Posted {
+  readonly id: number;
+  readonly body: string;
+  readonly isOwn: boolean;
+  /** The id of its author; null when the account is gone. */
+  readonly by: number | null;
+  /** When it was last written, by GitHub's clock. */
+  readonly at: Instant;
+}
+
+export interface Subject {
+  readonly kind: "issue" | "comment" | "reviewComment";
+  /** The number of an issue, the id of a comment. */
+  readonly id: number;
+}
+
+export type Reaction = "eyes" | "+1" | "confused";
+
+/** Every method throws OutsideError when GitHub fails. */
+export interface Threads {
+  /** The comments on an issue or pull request, or in one of its review threads; oldest first. */
+  read(issue: number, thread?: number): Promise<readonly Posted[]>;
+  writeInThread(reply: ThreadReply): Promise<void>;
+  /** GitHub keeps one reaction of a kind for each account, so it can be repeated. */
+  react(subject: Subject, reaction: Reaction): Promise<void>;
+  /** The head branch of a pull request; null if it is in a fork. */
+  branchOf(pull: number): Promise<string | null>;
+  /** The open pull requests that would close an issue, as `#7` or `owner/name#7`. */
+  closing(issue: number): Promise<readonly string[]>;
+  /** The open pull requests from the branches of an issue's runs, as `#7`. */
+  ownPulls(issue: number): Promise<readonly string[]>;
+}
+
+const reactionRoutes = {
+  issue: ["POST /repos/{owner}/{repo}/issues/{issue_number}/reactions", "issue_number"],
+  comment: ["POST /repos/{owner}/{repo}/issues/comments/{comment_id}/reactions", "comment_id"],
+  reviewComment: ["POST /repos/{owner}/{repo}/pulls/comments/{comment_id}/reactions", "comment_id"],
+} as const;
+
+const dated = answers.comments.element.extend({ updated_at: z.string() });
+
+export function makeThreads(api: Api, graph: Graph, identity: () => Promise<Identity>): Threads {
+  const branchIn = ({ head }: Pull) => (head.repo?.id === api.repository.id ? head.ref : null);
+  return {
+    async read(issue, thread) {
+      const all = await (thread === undefined
+        ? readIssue(api, issue)
+        : readThread(api, issue, thread));
+      const self = await identity();
+      return all.map((one) => ({
+        id: one.id,
+        body: one.body ?? "",
+        isOwn: isWrittenBy(self, one),
+        by: one.user?.id ?? null,
+        at: Date.parse(one.updated_at),
+      }));
+    },
+    writeInThread: (reply) => writeInThread(api, reply),
+    async react({ kind, id }, content) {
+      const [route, name] = reactionRoutes[kind];
+      const parameters = { [name]: id, content };
+      const doing = "adding a reaction";
+      await api.want({ route, phase: "talk", doing, parameters, shape: answers.anything });
+    },
+    branchOf: async (pull) => branchIn(await readPull(api, pull)),
+    closing: (issue) => closing(api, graph, issue),
+    async ownPulls(issue) {
+      const all = await api.list({
+        route: "GET /repos/{owner}/{repo}/pulls",
+        phase: "read",
+        doing: `looking for open pull requests for #${issue}`,
+        parameters: { state: "open" },
+        shape: answers.pulls,
+      });
+      return all.flatMap((one) => {
+        const run = runOfBranch(api.repository.id, branchIn(one) ?? "");
+        return run !== null && issueOf(run) === issue ? `#${one.number}` : [];
+      });
+    },
+  };
+}
+
+const readIssue = (api: Api, issue: number) =>
+  api.list({
+    route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
+    phase: "read",
+    doing: `looking for our last reply on #${issue}`,
+    parameters: { issue_number: issue },
+    shape: z.array(dated),
+  });
+
+const linked = z.object({
+  number: z.number(),
+  state: z.string(),
+  repository: z.object({ nameWithOwner: z.string().regex(/^[\w.-]+\/[\w.-]+$/) }),
+});
+
+/** Linked by a keyword or by hand. Empty where GitHub rejects the query, as an old server may. */
+async function closing(api: Api, graph: Graph, number: number): Promise<readonly string[]> {
+  const found = await graph.read({
+    doing: `looking for pull requests that close #${number}`,
+    fields:
+      "issue(number: $number) { closedByPullRequestsReferences(first: 20) " +
+      "{ nodes { number state repository { nameWithOwner } } } }",
+    variables: { number },
+    shape: z.object({
+      issue: z
+        .object({ closedByPullRequestsReferences: z.object({ nodes: z.array(linked.nullable()) }) })
+        .nullable(),
+    }),
+  });
+  const nodes = found.ok ? (found.value.issue?.closedByPullRequestsReferences.nodes ?? []) : [];
+  const here = `${api.repository.owner}/${api.repository.name}`.toLowerCase();
+  return nodes.flatMap((one) => {
+    if (one?.state !== "OPEN") return [];
+    const { nameWithOwner: place } = one.repository;
+    return `${place.toLowerCase() === here ? "" : place}#${one.number}`;
+  });
+}

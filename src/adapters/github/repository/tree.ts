@@ -1,0 +1,137 @@
+// Reads the tree of a commit as git stores it. GitHub's archives apply attributes such as
+// `export-ignore` and its listings are truncated, so the objects come over Git's own protocol.
+import pLimit from "p-limit";
+import type { Sha } from "../../../core/kernel.ts";
+import type { Entry, Path, Tree } from "../../../core/tree.ts";
+import {
+  decode,
+  overBytes,
+  requireWithin,
+  tooLarge,
+  type TreeLimits,
+} from "../../../engine/tree/limits.ts";
+import type { Api } from "../api/request.ts";
+import { gitFetch } from "./git-protocol.ts";
+import { listFiles, notSent, type Listed } from "./listing.ts";
+import { keepRecentTrees, type KeepTree } from "./recent-trees.ts";
+
+/** By object id; the size is in bytes. */
+type Blobs = Map<string, { readonly content: Entry["content"]; readonly size: number }>;
+
+const blobsOf = new WeakMap<Tree, Blobs>();
+
+interface Source {
+  readonly api: Api;
+  readonly url: string;
+  readonly limits: TreeLimits;
+}
+
+/** Up to this many files are requested by id; beyond it, the whole commit. */
+const wantsMax = 500;
+const treesKept = 3;
+/** Room for the commit and tree objects, for each file that the limits allow. */
+const listingBytesPerFile = 2048;
+
+/**
+ * Each tree costs at most two fetches: its folders, then the files that no recent tree had.
+ * @param url where the server serves Git, without a slash at its end.
+ * @param keep holds recent trees in memory. The reader itself has only weak references to them.
+ * @returns a function from a commit to its tree. Files whose path git would refuse to check out
+ * are left out: they stay in the repository untouched. The function throws OutsideError, lasting
+ * when the tree is beyond the limits.
+ */
+export function makeTreeReader(
+  api: Api,
+  limits: TreeLimits,
+  url: string,
+  keep: KeepTree = keepRecentTrees(),
+): (at: Sha) => Promise<Tree> {
+  const source = { api, url, limits };
+  const kept = new Map<Sha, { readonly tree: WeakRef<Tree>; readonly bytes: number }>();
+
+  const find = (at: Sha): Tree | undefined => {
+    const found = kept.get(at);
+    const tree = found?.tree.deref();
+    if (found && tree) keep(tree, found.bytes);
+    return tree;
+  };
+
+  const read = async (at: Sha): Promise<Tree> => {
+    const found = find(at);
+    if (found) return found;
+    const files = await list(source, at);
+    const blobs: Blobs = new Map();
+    const known = [...kept.values()]
+      .flatMap((one) => one.tree.deref() ?? [])
+      .flatMap((tree) => blobsOf.get(tree) ?? []);
+    const missing = new Map<string, Path>();
+    for (const { path, mode, id } of files) {
+      const blob = known.find((one) => one.has(id))?.get(id);
+      if (blob) blobs.set(id, blob);
+      else if (mode !== "160000") missing.set(id, path);
+    }
+    if (missing.size > 0) await download(source, at, missing, blobs);
+    const sizes = files.map(({ path, id }) => ({ path, size: blobs.get(id)?.size ?? 0 }));
+    requireWithin(sizes, limits);
+    const tree = assemble(files, blobs);
+    const bytes = sizes.reduce((sum, { size }) => sum + size, 0);
+    blobsOf.set(tree, blobs);
+    keep(tree, bytes);
+    kept.delete(at);
+    kept.set(at, { tree: new WeakRef(tree), bytes });
+    for (const old of kept.keys()) if (kept.size > treesKept) kept.delete(old);
+    return tree;
+  };
+
+  // One at a time: commits share most files, which reads side by side would each download and hold.
+  const inTurn = pLimit(1);
+  return async (at) => find(at) ?? (await inTurn(read, at));
+}
+
+async function list({ api, url, limits }: Source, at: Sha): Promise<Listed[]> {
+  const pack = await gitFetch(api, url, {
+    doing: `listing the files of ${at.slice(0, 12)}`,
+    lines: [`want ${at}`, "deepen 1", "filter blob:none"],
+    bytesMax: limits.entriesMax * listingBytesPerFile,
+  });
+  if (!pack.isComplete) throw tooLarge("too many files and folders to list", limits);
+  return listFiles(pack, at, limits);
+}
+
+async function download(
+  { api, url, limits }: Source,
+  at: Sha,
+  missing: ReadonlyMap<string, Path>,
+  blobs: Blobs,
+): Promise<void> {
+  const { objects, isComplete } = await gitFetch(api, url, {
+    doing: `reading the files of ${at.slice(0, 12)}`,
+    lines:
+      missing.size > wantsMax
+        ? [`want ${at}`, "deepen 1"]
+        : [...[...missing.keys()].map((id) => `want ${id}`), "filter blob:none"],
+    bytesMax: limits.bytesMax + limits.entriesMax * listingBytesPerFile,
+  });
+  if (!isComplete) {
+    const sizes = [...missing].map(([id, path]) => ({
+      path,
+      size: objects.get(id)?.bytes.length ?? 0,
+    }));
+    throw overBytes(sizes, limits);
+  }
+  for (const id of missing.keys()) {
+    const object = objects.get(id);
+    if (object?.type !== "blob") throw notSent(id);
+    blobs.set(id, { content: decode(object.bytes, limits), size: object.bytes.length });
+    objects.delete(id);
+  }
+}
+
+function assemble(files: readonly Listed[], blobs: Blobs): Tree {
+  const tree = new Map<Path, Entry>();
+  for (const { path, mode, id } of files) {
+    const content = mode === "160000" ? id : blobs.get(id)?.content;
+    if (content !== undefined) tree.set(path, { mode, content });
+  }
+  return tree;
+}

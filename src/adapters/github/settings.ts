@@ -1,0 +1,263 @@
+// The app's settings from the environment: each missing or weak one is one clear line.
+import { createPrivateKey } from "node:crypto";
+import { complaintsOn, type Complain } from "../../core/config/variables.ts";
+import { no, ok, type Result } from "../../core/kernel.ts";
+import type { Share } from "../../engine/share.ts";
+import { registerSecrets } from "../../engine/secrets.ts";
+import { isLocal } from "../http.ts";
+import type { Accounts } from "./accounts.ts";
+import type { Paused } from "./paused.ts";
+import type { Limits } from "../../engine/limits/limits.ts";
+import { defaultPacing, type Pacing } from "./api/rate-limit.ts";
+import { defaultLabels, type Labels } from "./webhook/outcome.ts";
+import { isWeak, secretLengthMin } from "./secret.ts";
+
+export interface GithubSettings {
+  readonly appId: number;
+  readonly privateKey: string;
+  /** Used during a rotation, whenever GitHub rejects the other key. */
+  readonly previousKey?: string;
+  readonly paused?: Paused;
+  readonly accounts?: Accounts;
+  /** The webhook secret first, then the one before it while it is rotated. */
+  readonly secrets: readonly string[];
+  /** Takes webhooks in addition to the standard path. */
+  readonly webhookPath?: string;
+  /** The smee channel to which GitHub sends the webhooks. */
+  readonly channel?: string;
+  /** The connection to that channel. */
+  readonly relay?: { isConnected(): boolean };
+  /** Without a slash at its end. */
+  readonly apiUrl: string;
+  readonly labels: Labels;
+  readonly pacing: Pacing;
+  /** Shared with other workers; without it, the pacing holds within this process. */
+  readonly limits?: Limits;
+  /** Between two sweeps for lost webhooks, in milliseconds. */
+  readonly sweepMs: number;
+  /** For tests and the local forge; the machine's own otherwise. */
+  readonly fetch?: typeof fetch;
+  /** Absent: this process owns every repository. */
+  readonly share?: Share;
+}
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+const labelLengthMax = 50;
+const defaultApiUrl = "https://api.github.com";
+
+/** What each variable means; the table in docs/settings.md is made from it. */
+export const variables = {
+  APP_ID: "the number on the app's page on GitHub",
+  PRIVATE_KEY_PATH: "the `.pem` file of the app's private key, readable by the service's user only",
+  PRIVATE_KEY:
+    "the text of that file, in its place: as it is, with `\\n` for line breaks, or in base64",
+  PRIVATE_KEY_PREVIOUS_PATH:
+    "the `.pem` file of the previous key, used while you rotate if GitHub rejects the new one",
+  WEBHOOK_SECRET:
+    `the webhook's secret on the app's page: at least ${secretLengthMin} random characters, ` +
+    "for example from `openssl rand -hex 32`",
+  WEBHOOK_SECRET_PREVIOUS: "the previous secret, also accepted while you rotate",
+  WEBHOOK_PATH: "a path that takes webhooks in addition to `/api/github/webhooks`, such as `/`",
+  WEBHOOK_PROXY_URL:
+    "a smee channel that relays webhooks where there is no public address: `https://smee.io/NAME`",
+  GITHUB_API_URL: "only for GitHub Enterprise Server: `https://HOST/api/v3`",
+  GHE_HOST: "in its place, only the host name of GitHub Enterprise Server",
+  GHE_PROTOCOL: "with GHE_HOST: `https`, the default, or `http` for a server on this machine",
+  QUORUM_ACCOUNTS:
+    "logins of the users and organizations that may use the app, separated by commas; " +
+    "by default every account that has installed it",
+  QUORUM_LABEL: `label that starts a run whose brief needs approval; default ${defaultLabels.plan}`,
+  QUORUM_LABEL_AUTO: `label that starts a run without approval; default ${defaultLabels.auto}`,
+  QUORUM_WRITE_SPACING_MS:
+    "milliseconds between two writes to GitHub in one installation, 0 to 60000; " +
+    `default ${defaultPacing.spacingMs}, as GitHub recommends`,
+  QUORUM_PAUSED:
+    "`all`, or installation ids separated by commas: their runs and webhooks wait until a start " +
+    "without this variable",
+} as const;
+
+type Wrong = Complain<typeof variables>;
+
+/**
+ * @param readFile reads a text file; its failure is told with the setting that named the file.
+ * @returns the settings, or one sentence for each mistake; never settings that are only half right.
+ */
+export function readSettings(
+  env: Environment,
+  readFile: (path: string) => string,
+): Result<GithubSettings, readonly string[]> {
+  const { mistakes, complain } = complaintsOn(variables);
+  const appId = readAppId(env["APP_ID"], complain);
+  const privateKey = readKey(env, readFile, complain);
+  const previousKey = readPreviousKey(env["PRIVATE_KEY_PREVIOUS_PATH"], readFile, complain);
+  const secrets = readSecrets(env, complain);
+  registerSecrets([privateKey, previousKey, ...secrets.filter((one) => !isWeak(one))]);
+  const service = readServiceSettings(env);
+  if (!service.ok || mistakes.length > 0)
+    return no([...mistakes, ...(service.ok ? [] : service.error)]);
+  return ok({ appId, privateKey, secrets, ...(previousKey && { previousKey }), ...service.value });
+}
+
+/** The App's settings other than its credentials. */
+export function readServiceSettings(
+  env: Environment,
+): Result<Omit<GithubSettings, "appId" | "privateKey" | "secrets">, readonly string[]> {
+  const { mistakes, complain } = complaintsOn(variables);
+  const paused = readPaused(env["QUORUM_PAUSED"]?.trim(), complain);
+  const accounts = readAccounts(env["QUORUM_ACCOUNTS"]?.trim(), complain);
+  const [webhookPath, channel] = [env["WEBHOOK_PATH"]?.trim(), env["WEBHOOK_PROXY_URL"]?.trim()];
+  if (webhookPath && !/^\/(?!(?:healthz|readyz)$)[\w./~-]*$/.test(webhookPath))
+    complain("WEBHOOK_PATH", "is not a free path that begins with a slash");
+  if (channel && !isChannel(channel)) complain("WEBHOOK_PROXY_URL", "is not a channel's address");
+  const common = readCommonSettings(env);
+  if (!common.ok || mistakes.length > 0)
+    return no([...mistakes, ...(common.ok ? [] : common.error)]);
+  const optional = {
+    ...(paused && { paused }),
+    ...(accounts && { accounts }),
+    ...(webhookPath && { webhookPath }),
+    ...(channel && { channel }),
+  };
+  return ok({ ...common.value, sweepMs: 300_000, ...optional });
+}
+
+/** Encrypted, or on this machine. */
+const isSafeUrl = (text: string): boolean =>
+  URL.parse(text)?.protocol === "https:" || (isLocal(text) && /^http:/i.test(text));
+
+/** `/new` leads to another channel at each visit. */
+export function isChannel(text: string): boolean {
+  const url = URL.parse(text);
+  return url !== null && isSafeUrl(text) && !url.username && !["/", "/new"].includes(url.pathname);
+}
+
+/** The settings that the App and the Action share. */
+export function readCommonSettings(
+  env: Environment,
+): Result<Pick<GithubSettings, "apiUrl" | "labels" | "pacing">, readonly string[]> {
+  const { mistakes, complain } = complaintsOn(variables);
+  const apiUrl = readUrl(env, complain);
+  const labels = readLabels(env, complain);
+  const spacingMs = readSpacing(env["QUORUM_WRITE_SPACING_MS"], complain);
+  const pacing = { ...defaultPacing, spacingMs };
+  return mistakes.length > 0 ? no(mistakes) : ok({ apiUrl, labels, pacing });
+}
+
+function readAppId(text: string | undefined, complain: Wrong): number {
+  if (!text) complain("APP_ID", "is missing");
+  else if (!/^\d{1,12}$/.test(text)) complain("APP_ID", "is not a number");
+  return Number(text);
+}
+
+function readKey(env: Environment, readFile: (path: string) => string, complain: Wrong): string {
+  const path = env["PRIVATE_KEY_PATH"];
+  let key = pemOf(env["PRIVATE_KEY"] ?? "");
+  const name = key || !path ? "PRIVATE_KEY" : "PRIVATE_KEY_PATH";
+  if (!key && path) {
+    try {
+      key = readFile(path);
+    } catch {
+      complain(name, "names a file that cannot be read");
+      return "";
+    }
+  }
+  if (!key) complain("PRIVATE_KEY_PATH", "is missing, and so is PRIVATE_KEY");
+  else {
+    const wrong = wrongKey(key);
+    if (wrong !== null) complain(name, wrong);
+  }
+  return key;
+}
+
+/** Hosts without multi-line variables get the key in base64, or with `\n` or spaces for breaks. */
+function pemOf(text: string): string {
+  const decoded = Buffer.from(text, "base64").toString();
+  const pem = (decoded.includes("-----BEGIN") ? decoded : text).replaceAll("\\n", "\n");
+  const [, begin, body, end] =
+    /^(-{5}[A-Z ]+-{5})([\w+/= ]+)(-{5}[A-Z ]+-{5})$/.exec(pem.trim()) ?? [];
+  return body ? [begin, ...body.trim().split(/ +/), end].join("\n") : pem;
+}
+
+function readPreviousKey(
+  path: string | undefined,
+  readFile: (path: string) => string,
+  complain: Wrong,
+): string {
+  if (!path) return "";
+  return readKey({ PRIVATE_KEY_PATH: path }, readFile, (_, because) =>
+    complain("PRIVATE_KEY_PREVIOUS_PATH", because),
+  );
+}
+
+function readPaused(text: string | undefined, complain: Wrong): Paused | null {
+  if (!text) return null;
+  if (text === "all") return text;
+  const ids = text.split(",").map((id) => id.trim());
+  if (!ids.every((id) => /^[1-9]\d{0,14}$/.test(id))) complain("QUORUM_PAUSED", "is not valid");
+  return ids.map(Number);
+}
+
+function readAccounts(text: string | undefined, complain: Wrong): Accounts {
+  if (!text) return undefined;
+  const logins = text.split(",").map((login) => login.trim().toLowerCase());
+  if (!logins.every((login) => /^[\w-]+$/.test(login))) complain("QUORUM_ACCOUNTS", "is not valid");
+  return logins;
+}
+
+/** @returns what is wrong with a private key, or null; the key itself is in no answer. */
+export function wrongKey(key: string): string | null {
+  if (!/-----BEGIN (RSA )?PRIVATE KEY-----[\s\S]+-----END/.test(key)) {
+    return "is not PEM: it must begin with -----BEGIN RSA PRIVATE KEY-----";
+  }
+  try {
+    const { asymmetricKeyType } = createPrivateKey(key);
+    return asymmetricKeyType === "rsa" ? null : "is not an RSA key, which GitHub Apps require";
+  } catch {
+    // Node's words about it ("DECODER routines::unsupported") help nobody.
+    return "is damaged or cut off: download a new one from the app's page";
+  }
+}
+
+function readSecrets(env: Environment, complain: Wrong): readonly string[] {
+  const secrets: string[] = [];
+  for (const name of ["WEBHOOK_SECRET", "WEBHOOK_SECRET_PREVIOUS"] as const) {
+    const secret = env[name];
+    if (!secret) continue;
+    if (isWeak(secret)) complain(name, "is weak");
+    secrets.push(secret);
+  }
+  if (!env["WEBHOOK_SECRET"]) complain("WEBHOOK_SECRET", "is missing");
+  return secrets;
+}
+
+function readUrl(env: Environment, complain: Wrong): string {
+  const [text, host] = [env["GITHUB_API_URL"], env["GHE_HOST"]?.trim()];
+  if (text) {
+    if (!isSafeUrl(text)) complain("GITHUB_API_URL", "is not an https address");
+    return text.replace(/\/+$/, "");
+  }
+  if (!host) return defaultApiUrl;
+  const url = `${env["GHE_PROTOCOL"]?.trim() || "https"}://${host}/api/v3`;
+  if (!/^[\w.-]+(?::\d+)?$/.test(host)) complain("GHE_HOST", "is not a host name");
+  else if (!isSafeUrl(url)) complain("GHE_PROTOCOL", "is not https");
+  return url;
+}
+
+export function readLabels(env: Environment, complain: Wrong): Labels {
+  const plan = env["QUORUM_LABEL"]?.trim() || defaultLabels.plan;
+  const auto = env["QUORUM_LABEL_AUTO"]?.trim() || defaultLabels.auto;
+  if (plan.length > labelLengthMax) complain("QUORUM_LABEL", "is longer than GitHub allows");
+  if (auto.length > labelLengthMax) complain("QUORUM_LABEL_AUTO", "is longer than GitHub allows");
+  const same = plan.toLowerCase() === auto.toLowerCase();
+  if (same) complain("QUORUM_LABEL_AUTO", "is the same label as QUORUM_LABEL");
+  return { plan, auto };
+}
+
+function readSpacing(text: string | undefined, complain: Wrong): number {
+  if (!text) return defaultPacing.spacingMs;
+  const ms = Number(text);
+  const fits = /^\d+$/.test(text.trim()) && ms <= 60_000;
+  if (!fits) complain("QUORUM_WRITE_SPACING_MS", "is not a number in the allowed range");
+  return ms;
+}

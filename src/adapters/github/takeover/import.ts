@@ -1,0 +1,109 @@
+// Copies the runs and the day's spending from a claimed journal into the App's own stores.
+// Repeating it changes nothing: a run that the App has already is never touched.
+import { no, type Result } from "../../../core/kernel.ts";
+import type { Pace } from "../../../core/run/started.ts";
+import { issueOf, type RunId } from "../../../core/run/names.ts";
+import { dayOf, type DayStore } from "../../../engine/stores.ts";
+import type { Engine } from "../../../engine/interface.ts";
+import { OutsideError, type Journal } from "../../../engine/ports.ts";
+import type { TakeoverStore } from "../../../engine/takeover-store.ts";
+import type { Snapshot } from "../action/objects.ts";
+import type { JournalRef } from "../action/journal-ref.ts";
+import { openRunFiles, type RunFiles } from "../action/journal-files.ts";
+import type { State } from "../action/state.ts";
+import type { TryOut } from "./try-out.ts";
+import { permitted, vet, type Events, type Terms } from "./vet.ts";
+
+/** Where imported runs go, and the operator's terms for them. */
+export interface Home {
+  readonly store: TakeoverStore;
+  readonly journal: Journal;
+  readonly days: DayStore;
+  readonly engine: Pick<Engine, "resume" | "snapshots">;
+  readonly pushUnverified: boolean;
+  readonly pace: Pace;
+  readonly tryOut: TryOut;
+}
+
+export interface Refused {
+  readonly run: RunId;
+  readonly isOpen: boolean;
+  readonly because: string;
+}
+
+/** So many runs fit in one transaction of the journal, so a parent never lacks its children. */
+const runsMax = 1000;
+
+/**
+ * Throws OutsideError when it has to be tried again.
+ * @param barred why no run may be imported; null if they may.
+ * @returns the runs that were left out.
+ */
+export async function importRuns(
+  { journal, tryOut }: Home,
+  source: { readonly ref: Pick<JournalRef, "read">; readonly snapshot: Snapshot },
+  terms: Terms,
+  barred: string | null,
+): Promise<readonly Refused[]> {
+  const { id: repository } = terms.repository;
+  const files = openRunFiles(source.ref, source.snapshot, repository);
+  const open = new Set(files.journal.live());
+  const missing = (await listRuns(files)).filter(
+    (id) => !journal.ofIssue(repository, issueOf(id)).some(({ run }) => run === id),
+  );
+  // What the limits leave out is the oldest ended runs.
+  const byNeed = missing.toReversed().toSorted((a, b) => Number(open.has(b)) - Number(open.has(a)));
+  const [fit, refused]: [Map<RunId, Events>, Refused[]] = [new Map(), []];
+  const refuse = (run: RunId, because: string): void => {
+    fit.delete(run);
+    refused.push({ run, isOpen: open.has(run), because });
+  };
+  for (const [n, id] of byNeed.entries()) {
+    const cause = barred ?? (n < runsMax ? null : `the App imports at most ${runsMax} runs`);
+    const read = cause === null ? await readRun(files, id, terms) : no(cause);
+    if (read.ok) fit.set(id, read.value);
+    else refuse(id, read.error);
+  }
+  const verdicts = await tryOut([...fit.values()]);
+  [...fit.keys()].forEach((id, i) => verdicts[i] && refuse(id, verdicts[i]));
+
+  const runs = missing.flatMap((id) => {
+    const events = fit.get(id);
+    return events ? [{ id, ...permitted(events, terms) }] : [];
+  });
+  await journal.flush();
+  const added = runs.filter(({ id, events }) => journal.append(id, 0, events).ok);
+  for (const { id, isOver } of added) if (isOver && !open.has(id)) journal.end(id);
+  await journal.flush();
+  return refused;
+}
+
+/** Oldest first. */
+async function listRuns(files: RunFiles): Promise<RunId[]> {
+  const all: RunId[] = [];
+  await files.load((id) => {
+    all.push(id);
+    return false;
+  });
+  return all;
+}
+
+async function readRun(files: RunFiles, id: RunId, terms: Terms): Promise<Result<Events, string>> {
+  try {
+    await files.load((one) => one === id);
+    return vet(id, [...files.journal.read(id)].flat(), terms);
+  } catch (error) {
+    if (!(error instanceof OutsideError)) return no("its events are not valid");
+    if (!error.lasting) throw error;
+    return no(error.message.replace(/\. To start with.*/, ""));
+  }
+}
+
+/** Only the repository's own accounts, and only upwards. The operator did not pay for the jobs. */
+export async function importSpending(days: DayStore, state: State, { repository, now }: Terms) {
+  const account = `${dayOf(now)} repository ${repository.id}`;
+  for (const key of [account, `${account} tokens`]) {
+    const spent = Math.min(state.days[key] ?? 0, 1e15);
+    if (spent > 0) await days.raise(key, spent);
+  }
+}

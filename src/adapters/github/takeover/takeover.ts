@@ -1,0 +1,143 @@
+// Takes one repository over from the Action: claim, wait for the last job, import, catch up.
+// Every step can be repeated, so the next call continues where a process died.
+import type { Instant, Sha } from "../../../core/kernel.ts";
+import { neutral } from "../../../core/report/markdown.ts";
+import { issueOf, shortName } from "../../../core/run/names.ts";
+import { causeOf } from "../../../engine/log.ts";
+import { jobTimes, leaseMs } from "../action/times.ts";
+import type { Snapshot } from "../action/objects.ts";
+import { journalRef } from "../action/journal-ref.ts";
+import type { State } from "../action/state.ts";
+import { gitUrl } from "../repository/git-protocol.ts";
+import { reply } from "../trigger/reply.ts";
+import type { Place } from "../webhook/outcome.ts";
+import { boundedRef, mebibyte } from "./bounded.ts";
+import { catchUp, readMissed, type CatchUpParts } from "./catch-up.ts";
+import { claim } from "./claim.ts";
+import { importRuns, importSpending, type Home, type Refused } from "./import.ts";
+import { readRecord, writeRecord, type Takeover } from "./record.ts";
+
+export interface TakeoverParts extends CatchUpParts {
+  readonly home: Home;
+}
+
+/** What this process knows of one repository. */
+export interface Known {
+  /** Where the ref stood when nothing was left to do about it. */
+  settled?: Sha | undefined;
+  /** When this process first saw its claim. No job has renewed the lease since. */
+  claimedAt?: Instant | undefined;
+  isCatchingUp?: boolean;
+}
+
+export interface Steps extends TakeoverParts {
+  readonly place: Place;
+  readonly known: Known;
+  readonly isOver: () => boolean;
+  /** Runs one import at a time in the process, which bounds their memory. */
+  readonly inTurn: <T>(job: () => Promise<T>) => Promise<T>;
+}
+
+const [stateBytesMax, runsBytesMax] = [4 * mebibyte, 128 * mebibyte];
+const loginsMax = 20;
+const noticesMax = 10;
+
+/**
+ * Throws OutsideError, lasting for a journal that cannot be taken over.
+ * @param isWanted whether to claim the repository if no job has begun a journal.
+ * @returns when to call it again; null when the App may act.
+ */
+export async function takeOver(steps: Steps, isWanted: () => Promise<boolean>) {
+  const { home, place, known, context } = steps;
+  const { id: repository } = place.repository;
+  const [{ login }, now] = [await steps.identity(), () => context.clock.now()];
+  const claiming = ({ createdAt }: State): void => {
+    const before = readRecord(home.store, repository) ?? fresh;
+    writeRecord(home.store, repository, { ...before, createdAt, step: "claiming" });
+    known.claimedAt = undefined;
+  };
+  const open = () => refOf(steps, stateBytesMax);
+  const { snapshot, state } = await claim(open, { repository, login, now, isWanted, claiming });
+  const record = readRecord(home.store, repository);
+  if (record?.step === "claiming") {
+    if (snapshot && state?.app?.login === login && state.createdAt === record.createdAt) {
+      const freeAt = Math.min(state.lease.until, (known.claimedAt ??= now()) + leaseMs(jobTimes));
+      if (freeAt > now()) return freeAt;
+      await importAll(steps, record, state, snapshot);
+    } else writeRecord(home.store, repository, { ...record, step: "done" });
+  }
+  if (state?.app) known.settled = snapshot?.commit;
+  return null;
+}
+
+const fresh = { logins: [], ownIssues: [], at: 0, since: 0, handled: {}, unsent: [], owed: {} };
+
+const refOf = (steps: Steps, bytesMax: number) =>
+  boundedRef(steps.api(steps.place.repository), gitUrl(steps.apiUrl), bytesMax);
+
+async function importAll(steps: Steps, before: Takeover, state: State, snapshot: Snapshot) {
+  const { home, place, context, log } = steps;
+  const { repository } = place;
+  const live = home.engine.snapshots(repository.id);
+  const logins = [...before.logins, ...state.identities.map(({ login }) => login)];
+  const record = {
+    ...before,
+    logins: [...new Set(logins.map((login) => login.slice(0, 120)))].slice(-loginsMax),
+    ownIssues: live.flatMap(({ isImported, issue }) => (isImported ? [] : issue)),
+  };
+  // A restart resumes the imported runs at once, and they must know their comments by then.
+  writeRecord(home.store, repository.id, record);
+  const url = `${gitUrl(steps.apiUrl)}/${repository.owner}/${repository.name}`;
+  const { pushUnverified, pace } = home;
+  const terms = { repository, url, pushUnverified, pace, now: context.clock.now() };
+  await importSpending(home.days, state, terms);
+  // Otherwise one repository could add journal after journal to the App's memory.
+  const isFull = before.at > 0 && live.some(({ isImported }) => isImported);
+  const barred = isFull ? "runs from an earlier journal are still open" : null;
+  const source = { ref: refOf(steps, runsBytesMax), snapshot };
+  const refused = await steps.inTurn(() => importRuns(home, source, terms, barred));
+  home.engine.resume();
+  const { since, handled, unsent } = state;
+  const imported = { ...record, since, handled, unsent, at: context.clock.now() };
+  const items = await readMissed(steps, place, imported);
+  const owed = Object.fromEntries(items.map(({ key, at }) => [key, at]));
+  writeRecord(home.store, repository.id, { ...imported, owed, step: "imported" });
+  log.info({ repository: repository.id, refused: refused.length }, "taken over from the Action");
+  await finish(steps, items);
+  void explain(steps, refused);
+}
+
+/** Starts on what an import left owing, unless that has begun. Throws OutsideError. */
+export async function finish(steps: Steps, read?: Awaited<ReturnType<typeof readMissed>>) {
+  const { home, place, known, log, isOver } = steps;
+  const { id: repository } = place.repository;
+  const record = readRecord(home.store, repository);
+  if (record?.step !== "imported" || known.isCatchingUp) return;
+  const listed = read ?? (await readMissed(steps, place, record));
+  const items = listed.filter(({ key }) => Object.hasOwn(record.owed, key));
+  const save = (next: Takeover): void => {
+    const isCurrent = readRecord(home.store, repository)?.step === "imported";
+    if (isCurrent) writeRecord(home.store, repository, next);
+  };
+  known.isCatchingUp = true;
+  void catchUp(steps, record, items, { save, isOver })
+    .catch((error: unknown) => log.warn({ because: causeOf(error) }, "takeover interrupted"))
+    .finally(() => (known.isCatchingUp = false));
+}
+
+/** Never rejects. */
+async function explain({ context, place, log }: Steps, refused: readonly Refused[]) {
+  const first = refused.toSorted((a, b) => Number(b.isOpen) - Number(a.isOpen));
+  for (const { run, isOpen, because } of first.slice(0, noticesMax)) {
+    log.warn({ run, because }, "a run of the Action was not imported");
+    if (!isOpen) continue;
+    const words =
+      `The App took this repository over from the workflow, but not the run ${shortName(run)} ` +
+      `in \`${journalRef}\`: ${neutral(because)}. Its branches and pull requests are unchanged. ` +
+      "`/quorum run` starts a new run.";
+    const where = { place, issue: { number: issueOf(run) } };
+    await reply(context, where, `<!-- quorum:takeover ${run} -->`, words).catch((error: unknown) =>
+      log.warn({ run, because: causeOf(error) }, "the issue was not told"),
+    );
+  }
+}

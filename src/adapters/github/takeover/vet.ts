@@ -1,0 +1,161 @@
+// Turns the events of a run in a repository's ref into ones that the App may continue. Anybody with
+// write access can have written them, so they keep no say over anything but that repository.
+import { z } from "zod";
+import { conventionsShape } from "../../../features/conventions/model/conventions.ts";
+import { projectShape, tokensMax, usdMax, type Config } from "../../../core/config/config.ts";
+import { parseConfig } from "../../../core/config/parse.ts";
+import { no, ok, parseSha, type Instant, type Result } from "../../../core/kernel.ts";
+import { materialShape } from "../../../features/linked-material/model/material.ts";
+import { recipeShape } from "../../../core/recipe/schema.ts";
+import type { Event } from "../../../core/run/event.ts";
+import type { Pace, Started } from "../../../core/run/started.ts";
+import { evolve } from "../../../core/run/evolve.ts";
+import { issueOf, parseRunId, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
+import { isOver, type Run } from "../../../core/run/state.ts";
+import { usesSandbox } from "../../../core/run/unit/plan.ts";
+
+/** What the App decides, whatever a run says. */
+export interface Terms {
+  readonly repository: RepositoryRef;
+  /** The repository's web address. */
+  readonly url: string;
+  readonly pushUnverified: boolean;
+  readonly pace: Pace;
+  readonly now: Instant;
+}
+
+export type Events = readonly [Started, ...Event[]];
+
+const amount = z.number().min(0).max(Number.MAX_SAFE_INTEGER);
+const limit = (max: number) => z.number().min(0).max(max).nullable();
+
+/** Its names and versions become arguments of programs that run outside a job. */
+const storedRecipe = recipeShape.extend({
+  source: z.string(),
+  lacks: z.array(z.string()).optional(),
+});
+
+const eventShape = z.object({
+  at: amount,
+  microUsd: amount.optional(),
+  inputTokens: amount.optional(),
+  cachedInputTokens: amount.optional(),
+  outputTokens: amount.optional(),
+  material: materialShape.optional(),
+  findings: z.object({ recipe: storedRecipe.optional() }).optional(),
+  inheritedRecipe: storedRecipe.optional(),
+  unseenImages: z.object({ models: z.array(z.string()), lost: z.array(z.string()) }).optional(),
+});
+
+const startedShape = z.object({
+  kind: z.literal("started"),
+  format: z.literal(2),
+  issue: z.object({ number: z.number(), title: z.string(), body: z.string() }),
+  base: z.object({ branch: z.string(), head: z.string().refine((text) => parseSha(text)) }),
+  check: z.object({ head: z.string().refine((text) => parseSha(text)) }).optional(),
+  conventions: conventionsShape.optional(),
+  notes: z.array(z.string()).max(20).optional(),
+  project: projectShape.extend({ name: z.string(), by: z.string() }).optional(),
+  strata: z.int().min(1).max(31),
+  models: z
+    .array(z.object({ name: z.string(), weight: z.number().gt(0).max(1) }))
+    .min(1)
+    .max(31),
+  config: z.object({
+    checks: z.object({ required: z.array(z.object({ name: z.string() })) }),
+    // A child's share is not a whole number, as in the settings file.
+    budget: z.object({ runTokens: limit(tokensMax) }),
+  }),
+  parent: z.object({ run: z.string(), depth: z.int().min(1).max(4) }).optional(),
+});
+
+/** Does not fold the events. @returns them as the App stores them, or why it does not. */
+export function vet(id: RunId, events: readonly Event[], terms: Terms): Result<Events, string> {
+  const [started, ...rest] = events;
+  const first = startedShape.safeParse(started);
+  const odd = events.find((one) => !eventShape.safeParse(one).success);
+  const [wrong] = (odd ? eventShape.safeParse(odd) : first).error?.issues ?? [];
+  if (wrong || started?.kind !== "started") {
+    return no(`an event has an invalid field (${wrong?.path.join(".")})`);
+  }
+  const stranger = strangerIn(id, [started, ...rest], terms.repository.id);
+  if (stranger !== null) return no(stranger);
+  const config = configOf(started.config);
+  if (!config.ok) return no(`its settings are not valid (${config.error[0]})`);
+  if (rest.some(exceedsBudget)) return no("it raises a budget beyond the maximum");
+  const { workflowToken: token, ...given } = started;
+  // A run keeps the route to CI that its pushes had, and its note on workflows that it ignores.
+  const keepsToken = token?.unstarted?.length || rest.some(({ kind }) => kind === "pushed");
+  const { repository, pace, url, now } = terms;
+  const begun = {
+    ...given,
+    ...(token && keepsToken && { workflowToken: { ...token, url } }),
+    repository,
+    pace,
+    config: config.value,
+    imported: true,
+  } as const;
+  // The engine's clock, which all runs share, never shows less than a run's latest event.
+  const past = <T extends Event>(event: T): T => ({ ...event, at: Math.min(event.at, now) });
+  return ok([past(begun), ...rest.map(past)]);
+}
+
+function strangerIn(id: RunId, [started, ...rest]: Events, repository: number): string | null {
+  const { run, parent, issue } = started;
+  const children = rest.flatMap((event) => (event.kind === "childStarted" ? [event.run] : []));
+  const named = [run, ...(parent ? [parent.run, parent.top?.run ?? run] : []), ...children];
+  const isHere = (one: unknown) =>
+    typeof one === "string" && parseRunId(one)?.startsWith(`${repository}/`) === true;
+  if (started.repository?.id !== repository || !named.every(isHere)) {
+    return "it names another repository";
+  }
+  if (run !== id || issue.number !== issueOf(id)) return "it names another run or issue";
+  // A child's issue is opened after its parent's, so no run is its own ancestor.
+  const isTree =
+    (!parent || issueOf(parent.run) < issue.number) &&
+    children.every((child) => issueOf(child) > issue.number);
+  return isTree ? null : "its parent and child runs do not form a tree";
+}
+
+/** Holds stored settings to the limits of the settings file. */
+function configOf(config: Config): Result<Config, readonly string[]> {
+  const { runTokens } = config.budget;
+  const required = config.checks.required.map((one) => (one.app === null ? one.name : one));
+  const checks = { ...config.checks, required };
+  const file = { ...config, checks, budget: { ...config.budget, runTokens: null } };
+  const read = parseConfig(JSON.stringify(file));
+  return read.ok ? ok({ ...read.value, budget: { ...read.value.budget, runTokens } }) : read;
+}
+
+const exceedsBudget = (event: Event): boolean =>
+  event.kind === "budgetRaised" &&
+  !amount
+    .max(["runTokens", "unitTokens"].includes(event.limit) ? tokensMax : usdMax)
+    .safeParse(event.amount).success;
+
+/** Throws if the events are no run's. */
+export function foldAll([started, ...rest]: Events): Run {
+  return rest.reduce((run, event) => evolve(run, event), evolve(null, started));
+}
+
+/** Ends an open run that the App must not continue. Throws like `foldAll`. */
+export function permitted(events: Events, { pushUnverified, now: at }: Terms) {
+  const [started, ...rest] = events;
+  const run = foldAll(events);
+  if (isOver(run)) return { events, isOver: true };
+  const cause = obstacle(run, pushUnverified);
+  if (cause === null) return { events: [{ ...started, pushUnverified }, ...rest], isOver: false };
+  const because = `the App took this repository over from the workflow, and ${cause}`;
+  return { events: [...events, { kind: "failed", at, because } as const], isOver: false };
+}
+
+function obstacle(run: Run, pushUnverified: boolean): string | null {
+  if (run.started.check) return "it does not continue a check that it did not start";
+  if (run.started.config.merge.into !== "line") {
+    return "it merges nothing into the base branch on results that it did not see itself";
+  }
+  return pushUnverified || usesSandbox(run)
+    ? null
+    : "it pushes no code that no sandbox verified, unless its operator sets " +
+        "QUORUM_PUSH_UNVERIFIED=1";
+}

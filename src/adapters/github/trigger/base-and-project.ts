@@ -1,0 +1,162 @@
+// Finds a run's base branch and project. Settings never come from the chosen branch.
+import { z } from "zod";
+import type { Config } from "../../../core/config/config.ts";
+import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
+import { nearest } from "../../../core/text/nearest.ts";
+import { code } from "../../../core/report/prose.ts";
+import { contradiction, origin, projectRefusal, suggestion } from "../../../core/report/target.ts";
+import type { Actor, Started } from "../../../core/run/started.ts";
+import { parseBaseBranch } from "../../../core/config/branch.ts";
+import { choiceIn, doubtfulBases, resembles } from "../../../core/config/base-and-project.ts";
+import type { BaseChoice, Choice } from "../../../core/config/base-and-project.ts";
+import { chooseProject, settingsFor } from "../../../core/config/project.ts";
+import type { RepositoryRef } from "../../../core/run/names.ts";
+import type { Level } from "../../../core/command/command.ts";
+import type { Tree } from "../../../core/tree.ts";
+import { OutsideError, type Repository } from "../../../engine/ports.ts";
+import { atLeast } from "../api/permission.ts";
+import type { Api } from "../api/request.ts";
+import type { IssueSeen, Place } from "../webhook/outcome.ts";
+import * as refusals from "./refusals.ts";
+import type { Settings } from "../../../core/config/shared.ts";
+
+export interface TargetContext {
+  repository(ref: RepositoryRef): Repository;
+  permission(ref: RepositoryRef, actor: Actor): Promise<Level>;
+  branches(ref: RepositoryRef): Promise<readonly string[]>;
+  /** Who last added a label to an issue; null if GitHub does not say. */
+  labeller(ref: RepositoryRef, issue: number, label: string): Promise<Actor | null>;
+}
+
+interface Wish {
+  readonly place: Place;
+  readonly issue: IssueSeen;
+  readonly mode: "plan" | "auto";
+}
+
+interface Commit {
+  readonly head: Sha;
+  readonly tree: Tree;
+}
+
+export interface Target extends Commit {
+  readonly branch: string;
+  readonly config: Config;
+  /** About files that are meant as settings and are not read. */
+  readonly notes: readonly string[];
+  /** For the run's first event. */
+  readonly chosen: Pick<Started, "project"> & { readonly baseChoice: BaseChoice };
+}
+
+/**
+ * `error` is what to tell the person. Throws OutsideError when it has to be tried again.
+ * @param main the default branch, with the settings.
+ */
+export async function readTarget(
+  context: TargetContext,
+  wish: Wish,
+  main: Commit & Settings,
+): Promise<Result<Target, string>> {
+  try {
+    const found = await targetOf(context, wish, main);
+    return found.ok ? found : no(refusals.byRules(found.error));
+  } catch (error) {
+    if (error instanceof OutsideError && error.lasting)
+      return no(refusals.unreadable(error.message));
+    throw error;
+  }
+}
+
+const targetOf: typeof readTarget = async (context, wish, main) => {
+  const { place, issue } = wish;
+  const doubtful = doubtfulBases(issue);
+  const branches = doubtful.length > 0 ? await context.branches(place.repository) : [];
+  const isBranch = (name: string): boolean => branches.some((one) => resembles(name, one));
+  const read = choiceIn("base", issue, isBranch);
+  if (!read.ok) return no(contradiction("base", read.error));
+  const choice = read.value;
+  const usual = main.config.base ?? place.defaultBranch;
+  const branch = choice?.value ?? usual;
+  const isDefault = branch === place.defaultBranch;
+  const commit = isDefault ? main : await commitAt(context.repository(place.repository), branch);
+  if (commit === null) return no(await unknownBranch(context, place, branch, choice));
+  const { head, tree } = commit;
+  const project = chooseProject(main.config, tree, issue);
+  if (!project.ok) return no(projectRefusal(project.error));
+  const merges = wish.mode === "auto" && main.config.merge.into === "base";
+  const needsApproval = merges && branch !== usual && !(await isVouched(context, wish, choice));
+  const by = choice?.by ?? (main.config.base === undefined ? "default" : "settings");
+  const ignored = choice === null && doubtful[0];
+  const notes = { ...(needsApproval && { needsApproval }), ...(ignored && { ignored }) };
+  const baseChoice = { by, isDefault, ...notes } as const;
+  const chosen = { baseChoice, ...(project.value && { project: project.value }) };
+  const config = settingsFor(main.config, project.value);
+  return ok({ branch, head, tree, config, notes: main.notes ?? [], chosen });
+};
+
+async function commitAt(repository: Repository, name: string): Promise<Commit | null> {
+  const branch = parseBaseBranch(name);
+  const head = branch === null ? null : await repository.head(branch);
+  return head === null ? null : { head, tree: await repository.tree(head) };
+}
+
+/** Triage access is enough to add a label. A line is the author's, who is checked in any case. */
+async function isVouched(context: TargetContext, { place, issue }: Wish, choice: Choice | null) {
+  if (choice?.label === undefined) return true;
+  const by = await context.labeller(place.repository, issue.number, choice.label);
+  return by !== null && atLeast(await context.permission(place.repository, by), "write");
+}
+
+async function unknownBranch(
+  context: TargetContext,
+  { repository }: Place,
+  name: string,
+  choice: Choice | null,
+): Promise<string> {
+  const named = choice ? origin(choice) : `${code(name)} in the settings (\`base\`)`;
+  const start = `The base branch is chosen by ${named}, but`;
+  if (/^quorum\//iu.test(name)) return `${start} Quorum's own branches are no base. Choose another`;
+  const all = await context.branches(repository);
+  const usable = all.filter((one) => parseBaseBranch(one) !== null);
+  if (all.includes(name) && !usable.includes(name)) {
+    return `${start} Quorum does not support the characters of that name. Choose another`;
+  }
+  const near =
+    nearest(name, usable) ??
+    usable.find((one) => one.endsWith(`/${name}`) || name.endsWith(`/${one}`));
+  const prose = choice?.by === "line" ? ", or reword the line if it means something else" : "";
+  return `${start} there is no such branch.${suggestion(near ?? null)} Correct the name${prose}`;
+}
+
+const eventShape = z.object({
+  event: z.string(),
+  actor: z.object({ id: z.number(), login: z.string() }).nullable(),
+  label: z.object({ name: z.string().nullable() }).nullish(),
+});
+
+/** The reads that only a choice needs. They throw OutsideError. */
+export const targetReads = (
+  api: (ref: RepositoryRef) => Api,
+): Pick<TargetContext, "branches" | "labeller"> => ({
+  async branches(ref) {
+    const refs = await api(ref).want({
+      route: "GET /repos/{owner}/{repo}/git/matching-refs/{ref}",
+      phase: "read",
+      doing: "listing the branches",
+      parameters: { ref: "heads/" },
+      shape: z.array(z.object({ ref: z.string() })),
+    });
+    return refs.map((one) => one.ref.slice("refs/heads/".length));
+  },
+  async labeller(ref, issue, label) {
+    const events = await api(ref).list({
+      route: "GET /repos/{owner}/{repo}/issues/{issue_number}/events",
+      phase: "read",
+      doing: `reading who labelled #${issue}`,
+      parameters: { issue_number: issue },
+      shape: z.array(eventShape),
+    });
+    const last = events.findLast((one) => one.label?.name === label);
+    return last?.event === "labeled" ? last.actor : null;
+  },
+});

@@ -1,0 +1,188 @@
+// Carries out the commands of a comment in order, and answers with reactions and at most one reply.
+import { parseCommands, type Parsed } from "../../../core/command/parse.ts";
+import type { Effect, Level } from "../../../core/command/command.ts";
+import * as replies from "../../../core/command/replies.ts";
+import { no, ok, unreachable, type Result } from "../../../core/kernel.ts";
+import { settingsInEffect } from "../../../core/report/settings-in-effect.ts";
+import { issueOf, runOfBranch, type RunId } from "../../../core/run/names.ts";
+import { loading } from "../../../engine/journal/not-loaded.ts";
+import { OutsideError } from "../../../engine/ports.ts";
+import { atLeast } from "../api/permission.ts";
+import type { Reaction } from "../repository/threads.ts";
+import { commentNumber } from "../webhook/outcome.ts";
+import { reread } from "./edited.ts";
+import { answerInThread, react, refusedMark, type Commented } from "./reply.ts";
+import { ageMsMax, readBase, request, type TriggerContext } from "./start.ts";
+import { requestCheck } from "./check.ts";
+import { fixFindings } from "./fix.ts";
+
+/** Bounds the replies of deliveries that were given up. */
+const unsentMax = 1000;
+
+/**
+ * People below triage are not answered: on a public repository anybody may comment, and every
+ * answer costs the installation's writes. Throws OutsideError when it has to be tried again.
+ * @param unsent replies not written yet, by `commentNumber`. A retry only writes the reply: a
+ * command that found no open run is in no journal, and must not reach a run that started since.
+ * @returns what came of it, for the log.
+ */
+export async function answer(
+  context: TriggerContext,
+  comment: Commented,
+  unsent: Map<number, string>,
+): Promise<string> {
+  const id = commentNumber(comment);
+  const kind = comment.thread === undefined ? "comment" : "reviewComment";
+  const show = async (reaction: Reaction): Promise<void> => {
+    if (!comment.review) await react(context, comment, { kind, id: comment.commentId }, reaction);
+  };
+  let [words, result] = [unsent.get(id), "answered"];
+  let seen = Promise.resolve();
+  if (words === undefined) {
+    const all = parseCommands(comment.body, comment.app);
+    if (all.length === 0) return "no command";
+    if (context.clock.now() - Date.parse(comment.at) > ageMsMax) return "too old";
+    const level = await context.permission(comment.place.repository, comment.sender);
+    if (!atLeast(level, "triage")) return "not permitted";
+    seen = show("eyes");
+    ({ words, result } = await execute({ context, comment, level }, all));
+  }
+  unsent.set(id, words);
+  const [oldest = id] = unsent.keys();
+  if (unsent.size > unsentMax) unsent.delete(oldest);
+  const replied = await answerInThread(context, comment, words).catch((error: unknown) => {
+    // The command took effect, and only an earlier refusal stays in sight.
+    if (words === "" && error instanceof OutsideError && error.lasting) return true;
+    throw error;
+  });
+  await seen;
+  if (words === "") await show("+1");
+  if (words.includes(refusedMark)) await show("confused");
+  unsent.delete(id);
+  return replied ? result : "reply limit reached";
+}
+
+interface Asked {
+  readonly context: TriggerContext;
+  readonly comment: Commented;
+  readonly level: Level;
+}
+
+/** `words` are empty for a command that took effect; `result` is for the log. */
+interface Done {
+  readonly words: string;
+  readonly result: string;
+}
+
+/** `error` says why the command was not carried out. */
+type Carried = Result<Done, string>;
+
+const said = (words: string): Carried => ok({ words, result: "answered" });
+
+/** What follows a refused command may rely on it, so only stops and questions still count. */
+async function execute(asked: Asked, all: readonly Parsed[]): Promise<Done> {
+  if (asked.comment.isEdited) return { words: `${refusedMark}\n${edited}`, result: "refused" };
+  const words = new Set<string>();
+  let result = "answered";
+  for (const [nth, parsed] of all.entries()) {
+    if (result === "refused" && parsed.kind === "command" && !isAlwaysSafe(parsed)) {
+      words.add(replies.skippedReply(parsed.command));
+      continue;
+    }
+    const key = `comment:${commentNumber(asked.comment)}${nth === 0 ? "" : `:${nth}`}`;
+    const done = await carryOut(asked, parsed, key);
+    if (result !== "refused") result = done.ok ? done.value.result : "refused";
+    words.add(done.ok ? done.value.words : done.error);
+  }
+  const text = [...words].filter((one) => one !== "").join("\n\n");
+  return { words: result === "refused" ? `${refusedMark}\n${text}` : text, result };
+}
+
+const isAlwaysSafe = ({ command }: Extract<Parsed, { kind: "command" }>): boolean =>
+  command.verb === "stop" || command.needs === "triage";
+
+/** @param key the same for every delivery of this command. */
+async function carryOut(asked: Asked, parsed: Parsed, key: string): Promise<Carried> {
+  if (parsed.kind === "unknown") return no(replies.unknownReply(parsed.word, parsed.near));
+  const { command } = parsed;
+  if (!atLeast(asked.level, command.needs)) return no(replies.notPermittedReply(command));
+  if (parsed.kind === "unclear") return no(replies.misusedReply(command, parsed.problem));
+  const sent = { at: asked.context.clock.now(), by: asked.comment.sender, key };
+  const effect = command.effect(parsed.args, sent);
+  if (effect.kind === "misused")
+    return no(replies.misusedReply(command, effect.problem, effect.instead));
+  return await perform(asked, effect, key);
+}
+
+async function perform(asked: Asked, effect: Effect, key: string): Promise<Carried> {
+  const { context, comment } = asked;
+  const { place, issue, sender } = comment;
+  switch (effect.kind) {
+    case "help":
+      return said(replies.helpReply(effect.verb));
+    case "ping":
+      return said(replies.pingReply(sender.login, asked.level));
+    case "config": {
+      const base = await readBase(context.repository(place.repository), place.defaultBranch);
+      return base.ok ? said(settingsInEffect(base.value)) : base;
+    }
+    case "start": {
+      if (issue.isPull) return no(startsOnIssues);
+      const wish = { ...effect, place, issue, sender, cause: key, at: Date.parse(comment.at) };
+      const started = await request(context, wish);
+      return started.ok ? ok({ words: "", result: started.value }) : started;
+    }
+    case "check": {
+      if (!issue.isPull) return no("A check is about a pull request: write the command there.");
+      const command = { place, number: issue.number, sender, key, seen: Date.parse(comment.at) };
+      const started = await requestCheck(context, command);
+      return started.ok ? ok({ words: "", result: started.value }) : started;
+    }
+    case "fixFindings": {
+      const started = await fixFindings(context, comment, effect.nth, key);
+      return started.ok ? said(started.value) : started;
+    }
+    case "report":
+    case "tell": {
+      const run = await runFor(context, comment);
+      if (run === null) return no(issue.isPull ? noRunOnPull : noRun);
+      if (effect.kind === "report")
+        return said(await loading(() => context.runs.words(run, effect.about)));
+      if (effect.event.kind === "approved") await reread(context, run, comment, true);
+      // It is read with its review, which also tells the line that it is about.
+      if (effect.event.kind === "fixRequested" && comment.thread !== undefined) return said("");
+      const isOnPull = effect.event.kind === "fixRequested" && issue.isPull;
+      const where = isOnPull && { pull: issue.number };
+      const event = { ...effect.event, ...where, writtenAt: Date.parse(comment.at) };
+      const told = await context.runs.tell(run, event);
+      return told.ok ? said("") : told;
+    }
+    default:
+      return unreachable(effect);
+  }
+}
+
+/** Only its branch ties a pull request to a run: anybody can write a text or name a fork's. */
+async function runFor({ runs, ...context }: TriggerContext, { place, issue }: Commented) {
+  const { id } = place.repository;
+  if (!issue.isPull) {
+    const all = runs.runsOf(id, issue.number);
+    return (all.find((one) => one.standing !== "over") ?? all[0])?.id ?? null;
+  }
+  const branch = await context.threads(place.repository).branchOf(issue.number);
+  const run: RunId | null = runOfBranch(id, branch ?? "");
+  if (run !== null && runs.runsOf(id, issueOf(run)).some((one) => one.id === run)) return run;
+  const [check] = runs.runsOf(id, issue.number);
+  return check?.id ?? null;
+}
+
+const edited =
+  "This command was edited before Quorum read it, so nothing was done. Write it in a new comment.";
+
+const startsOnIssues = "A run starts from an issue: write the command on the issue.";
+
+const noRun = "No run is in progress on this issue, so nothing was done. `/quorum run` starts one.";
+
+const noRunOnPull =
+  "This pull request belongs to no run in progress, so nothing was done. To start one, write " +
+  "the command on the issue: `/quorum run`.";

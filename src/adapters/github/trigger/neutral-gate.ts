@@ -1,0 +1,234 @@
+// Where a branch rule requires the gate, reports it on the commits that no live run judges.
+import { z } from "zod";
+import { parseSha, type Instant, type Sha } from "../../../core/kernel.ts";
+import { neutralGates } from "../../../core/report/gate.ts";
+import {
+  checkName,
+  gateName as name,
+  issueOf,
+  runOfBranch,
+  runOfCheck,
+  type RepositoryRef,
+} from "../../../core/run/names.ts";
+import type { Limit } from "../../../engine/limits/limits.ts";
+import { localLimits } from "../../../engine/limits/local.ts";
+import {
+  OutsideError,
+  type CheckDraft,
+  type Clock,
+  type Repository,
+} from "../../../engine/ports.ts";
+import { allowance, spend } from "../api/rate-limit.ts";
+import type { Api } from "../api/request.ts";
+import * as answers from "../api/responses.ts";
+import type { OwnChecks } from "../repository/checks.ts";
+import { gateIds } from "../repository/own-checks.ts";
+import type { Runs } from "../runs.ts";
+import type { PullSeen } from "../webhook/outcome.ts";
+
+interface Parts {
+  readonly runs: Runs;
+  readonly clock: Clock;
+  api(ref: RepositoryRef): Api;
+  repository(ref: RepositoryRef): Pick<Repository, "rules"> & OwnChecks;
+}
+
+/** Results are for the log. Every method throws OutsideError when it has to be tried again. */
+export interface NeutralGates {
+  pull(pull: PullSeen): Promise<string>;
+  mergeGroup(ref: RepositoryRef, head: Sha, pull: number): Promise<string>;
+  /** For the pull requests that were open before the rule, or whose webhook was lost. */
+  sweep(repo: RepositoryRef & { readonly defaultBranch: string }): Promise<void>;
+}
+
+/** How old known rules may be for a webhook, and for a sweep outside the default branch. */
+const [freshMs, sweptMs] = [60_000, 30 * 60_000];
+/** Leaves most of an installation's 400 writes to its runs. Sweeps post the rest later. */
+const postsPerHourMax = 150;
+/** In one sweep of a repository. */
+const sweptMax = 10;
+/** A list that is too long to read has cost this many pages. */
+const skipsAfterRefusal = 30;
+
+export function makeNeutralGates(parts: Parts, limits = localLimits(parts.clock)): NeutralGates {
+  const isRequired = makeRequired(parts);
+  const list = makeLister(parts);
+  const rule = allowance({ max: postsPerHourMax, ms: 3_600_000 });
+  const post = async (pull: PullSeen) => {
+    const limit = limits.open(`installation ${pull.repository.installation} gate`, rule);
+    return limit.view().readyInMs > 0 ? "later" : await neutralize(parts, pull, limit);
+  };
+  /** By repository: the heads of open pull requests that have a gate. */
+  const gated = new Map<number, ReadonlySet<Sha>>();
+  return {
+    async pull(pull) {
+      if (isLive(parts, pull)) return "a live run's";
+      if (!(await isRequired(pull.repository, pull.base, freshMs))) return "no gate required";
+      return await post(pull);
+    },
+    async mergeGroup(ref, head, number) {
+      const pull = await readPull(parts.api(ref), number);
+      const own = await parts.repository(ref).ownChecks(pull.head);
+      const check = copyResult(own, checkName, pull);
+      if (check) await parts.repository(ref).checkOnce({ ...check, head });
+      const draft = copyResult(own, name, pull);
+      if (!draft && isLive(parts, pull)) {
+        throw new OutsideError("GitHub does not show the unit's gate yet", { outcome: "none" });
+      }
+      if (!draft && !(await isRequired(ref, pull.base, 0))) return "no gate required";
+      await parts.repository(ref).checkOnce({ ...(draft ?? neutral(parts, pull)), head });
+      return draft?.conclusion ?? "neutral";
+    },
+    async sweep(repo) {
+      const open = (await list(repo))?.filter((pull) => !isLive(parts, pull));
+      if (!open) return;
+      const done = new Set(open.map(({ head }) => head).filter((h) => gated.get(repo.id)?.has(h)));
+      gated.set(repo.id, done);
+      const due: PullSeen[] = [];
+      const rest = open.filter(({ head }) => !done.has(head));
+      for (const [base, pulls] of Map.groupBy(rest, (pull) => pull.base)) {
+        const ageMs = base === repo.defaultBranch ? 0 : sweptMs;
+        if (await isRequired(repo, base, ageMs)) due.push(...pulls);
+      }
+      let posted = 0;
+      for (const pull of due) {
+        const result = posted < sweptMax ? await post(pull) : "later";
+        if (result === "neutral") posted += 1;
+        if (result === "neutral" || result === "has a gate") done.add(pull.head);
+      }
+    },
+  };
+}
+
+/** Null while a long list is paused: a sweep is skipped for each page after the first. */
+function makeLister(parts: Parts) {
+  const skips = new Map<number, number>();
+  return async (ref: RepositoryRef): Promise<readonly PullSeen[] | null> => {
+    const left = skips.get(ref.id) ?? 0;
+    skips.set(ref.id, Math.max(0, left - 1));
+    if (left > 0) return null;
+    try {
+      const all = await listPulls(parts.api(ref));
+      skips.set(ref.id, Math.floor(all.length / 100));
+      return all;
+    } catch (error) {
+      if (error instanceof OutsideError && error.lasting) skips.set(ref.id, skipsAfterRefusal);
+      throw error;
+    }
+  };
+}
+
+function makeRequired(parts: Parts) {
+  const known = new Map<string, { readonly at: Instant; readonly is: boolean }>();
+  return async (ref: RepositoryRef, branch: string, ageMsMax: number): Promise<boolean> => {
+    const [key, at] = [`${ref.id} ${branch}`, parts.clock.now()];
+    for (const [old, one] of known) if (one.at < at - sweptMs) known.delete(old);
+    const found = known.get(key);
+    if (found && at - found.at < ageMsMax) return found.is;
+    const is = (await parts.repository(ref).rules(branch)).checks.includes(name);
+    known.set(key, { at, is });
+    return is;
+  };
+}
+
+/** Whether a live run judges this commit or branch, whichever pull request shows it. */
+const isLive = ({ runs }: Parts, { repository, head, branch }: PullSeen): boolean =>
+  runs.judges(repository.id, head, branch);
+
+async function neutralize(parts: Parts, pull: PullSeen, limit: Limit): Promise<string> {
+  let whyNot = "has a gate";
+  const isWanted = async (): Promise<boolean> => {
+    const isUnits = (await isOnLiveBranch(parts, pull)) || isLive(parts, pull);
+    if (!isUnits && (await spend(limit, pull.repository.id))) return true;
+    whyNot = isUnits ? "a live run's" : "later";
+    return false;
+  };
+  const repository = parts.repository(pull.repository);
+  return (await repository.checkOnce(neutral(parts, pull), isWanted)) ? "neutral" : whyNot;
+}
+
+/** A run may not know its own branch's head yet: its push is unrecorded, or it was a person's. */
+async function isOnLiveBranch(parts: Parts, { repository, head }: PullSeen): Promise<boolean> {
+  if (parts.runs.live(repository.id).length === 0) return false;
+  const refs = await parts.api(repository).want({
+    route: "GET /repos/{owner}/{repo}/git/matching-refs/{ref}",
+    phase: "read",
+    doing: "reading Quorum's branches",
+    parameters: { ref: "heads/quorum/" },
+    shape: z.array(answers.reference.extend({ ref: z.string() })),
+  });
+  return refs
+    .filter(({ object }) => object.sha === head)
+    .some(({ ref }) => parts.runs.judges(repository.id, head, ref.slice("refs/heads/".length)));
+}
+
+function neutral({ runs }: Parts, { repository, head, branch }: PullSeen): CheckDraft {
+  const run = runOfBranch(repository.id, branch ?? "");
+  const isOurs = run && runs.runsOf(repository.id, issueOf(run)).some(({ id }) => id === run);
+  const words = isOurs ? neutralGates.unverified : neutralGates.foreign;
+  return {
+    head,
+    name,
+    externalId: gateIds.neutral,
+    status: "completed",
+    conclusion: "neutral",
+    ...words,
+  };
+}
+
+const conclusions = ["success", "failure", "action_required", "neutral", "cancelled"] as const;
+
+/** What a run's check of this name said on the pull request's head; null if there is none. */
+function copyResult(
+  own: readonly answers.CheckRun[],
+  named: string,
+  pull: PullSeen,
+): CheckDraft | null {
+  const found = own.find((one) => one.name === named && runOfCheck(one.external_id ?? ""));
+  const conclusion = conclusions.find((one) => one === found?.conclusion);
+  if (!found || !conclusion) return null;
+  const what = named === name ? "The gate" : "The check";
+  const from = `${what}'s result on ${pull.head}. Quorum did not verify the merge group itself.`;
+  const summary = `${from}\n\n${found.output?.summary ?? ""}`;
+  const words = { title: found.output?.title ?? named, summary };
+  return {
+    head: pull.head,
+    name: named,
+    externalId: gateIds.group,
+    status: "completed",
+    conclusion,
+    ...words,
+  };
+}
+
+const side = z.object({
+  ref: z.string(),
+  sha: z.string(),
+  repo: z.object({ id: z.number() }).nullable(),
+});
+
+const pullShape = (repository: RepositoryRef) =>
+  z.object({ head: side, base: side }).transform(({ head, base }, context): PullSeen => {
+    const sha = parseSha(head.sha);
+    if (sha === null) context.addIssue({ code: "custom", message: "not a sha" });
+    const branch = head.repo?.id === repository.id ? head.ref : null;
+    return { repository, head: sha ?? z.NEVER, branch, base: base.ref };
+  });
+
+const readPull = (api: Api, number: number): Promise<PullSeen> =>
+  api.want({
+    route: "GET /repos/{owner}/{repo}/pulls/{pull_number}",
+    phase: "read",
+    doing: `reading pull request #${number}`,
+    parameters: { pull_number: number },
+    shape: pullShape(api.repository),
+  });
+
+const listPulls = (api: Api): Promise<readonly PullSeen[]> =>
+  api.list({
+    route: "GET /repos/{owner}/{repo}/pulls",
+    phase: "read",
+    doing: "listing the open pull requests",
+    parameters: { state: "open" },
+    shape: z.array(pullShape(api.repository)),
+  });

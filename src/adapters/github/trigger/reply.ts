@@ -1,0 +1,123 @@
+// Quorum's replies and reactions. One person's commands that follow each other share one reply,
+// which keeps the marker of each, so that none is answered twice.
+import { quoted } from "../../../core/command/replies.ts";
+import type { RepositoryRef } from "../../../core/run/names.ts";
+import type { Repository } from "../../../engine/ports.ts";
+import type { Posted, Reaction, Subject, Threads } from "../repository/threads.ts";
+import type { IssueSeen, Outcome, Place } from "../webhook/outcome.ts";
+import type { Turns } from "../../../engine/limits/queues.ts";
+import type { ReplyLimit, Write } from "./reply-limit.ts";
+
+export interface ReplyContext {
+  readonly turns: Turns;
+  readonly replyLimit: ReplyLimit;
+  repository(ref: RepositoryRef): Repository;
+  threads(ref: RepositoryRef): Threads;
+  /** Called before a reply, which may wait long for the write limit. */
+  replying?(): void;
+}
+
+interface On {
+  readonly place: Place;
+  readonly issue: Pick<IssueSeen, "number">;
+}
+
+export type Commented = Extract<Outcome, { readonly kind: "comment" }>;
+
+/**
+ * Writes one comment per marker. Call it outside the issue's turn, which a stop needs.
+ * @returns false when the limit is reached and nothing was written.
+ */
+export async function reply(
+  context: ReplyContext,
+  { place, issue }: On,
+  marker: string,
+  words: string,
+  kind: Write = "reply",
+): Promise<boolean> {
+  const text = await context.replyLimit(place.repository, issue.number, marker, words, kind);
+  if (text === null) return false;
+  context.replying?.();
+  const repository = context.repository(place.repository);
+  await context.turns(marker, () => repository.comment(issue.number, marker, text));
+  return true;
+}
+
+/** Never rejects, and is not retried: nothing depends on a reaction, and the log has each write. */
+export async function react(context: ReplyContext, on: On, to: Subject, reaction: Reaction) {
+  const { repository } = on.place;
+  const key = `${to.kind} ${to.id} ${reaction}`;
+  const allowed = context.replyLimit(repository, on.issue.number, key, "", "reaction");
+  if ((await allowed.catch(() => null)) === null) return;
+  await context
+    .threads(repository)
+    .react(to, reaction)
+    .catch(() => undefined);
+}
+
+/** In an answer, it says that a command was not carried out. */
+export const refusedMark = "<!-- quorum:refused -->";
+
+export const answerMarker = (comment: number): string => `<!-- quorum:answer ${comment} -->`;
+
+const markers = /^(?:<!-- quorum:answer \d+ -->\n)+/;
+const recentMs = 30 * 60_000;
+/** The command itself included. */
+const commentsBelowMax = 5;
+const answersMax = 30;
+const sharedCharsMax = 30_000;
+
+/**
+ * Edits the last reply to the sender while they can still see it, and writes a new one otherwise.
+ * Throws OutsideError when it has to be tried again.
+ * @param words empty for a command that took effect, which is said only in the place of an earlier
+ * refusal, or of a reaction to a review.
+ * @returns false when the limit is reached and nothing was written.
+ */
+export function answerInThread(context: ReplyContext, command: Commented, words: string) {
+  const { place, issue, commentId, sender, thread } = command;
+  const threads = context.threads(place.repository);
+  const [marker, at] = [answerMarker(commentId), Date.parse(command.at)];
+  const limited = (text: string) =>
+    context.replyLimit(place.repository, issue.number, marker, text);
+  context.replying?.();
+  return context.turns(`replies ${place.repository.id}/${issue.number}`, async () => {
+    if (words !== "" && (await limited(words)) === null) return false;
+    const all = await threads.read(issue.number, thread);
+    if (all.some((one) => markersOf(one).includes(marker))) return true;
+    const last = editable(all, command, words);
+    // Its author cannot have read an answer that was written after the command.
+    const isRead = last !== null && last.at <= at;
+    const isNeeded = command.review !== undefined || (isRead && last.body.includes(refusedMark));
+    if (words === "" && !isNeeded) return true;
+    const text = await limited(words || corrected);
+    if (text === null) return false;
+    const before = last === null ? [] : markersOf(last);
+    const kept = last === null || isRead ? "" : `${last.body.replace(markers, "")}\n\n---\n\n`;
+    const note = last === null ? "" : `\n\n${editedFor(sender.login)}`;
+    const body = [...before, marker, kept + text + note].join("\n");
+    await (thread === undefined
+      ? context.repository(place.repository).comment(issue.number, before[0] ?? marker, body)
+      : threads.writeInThread({ pull: issue.number, thread, id: last?.id ?? null, body }));
+    return true;
+  });
+}
+
+const markersOf = ({ isOwn, body }: Posted): readonly string[] =>
+  (isOwn && markers.exec(body)?.[0].trimEnd().split("\n")) || [];
+
+/** Never a reply to somebody else, who may not have read it yet. */
+function editable(all: readonly Posted[], { sender, at }: Commented, words: string): Posted | null {
+  const own = all.flatMap(({ id, by }) => (by === sender.id ? answerMarker(id) : []));
+  const last = all
+    .slice(-1 - commentsBelowMax)
+    .findLast((one) => own.includes(markersOf(one).at(-1) ?? ""));
+  if (last === undefined || last.at < Date.parse(at) - recentMs) return null;
+  const hasRoom = last.body.length + words.length <= sharedCharsMax;
+  return hasRoom && markersOf(last).length < answersMax ? last : null;
+}
+
+const corrected = "The command was carried out. See the status comment for progress.";
+
+const editedFor = (login: string): string =>
+  `<sub>Edited to answer a later command by ${quoted(login)}.</sub>`;

@@ -1,0 +1,242 @@
+// From a label or `/quorum run` to a started run: permission, frozen inputs, settings, way to CI.
+import { createHash } from "node:crypto";
+import { issueRefusal } from "../../../core/brief/issue.ts";
+import { resolveSettings, type Settings } from "../../../core/config/shared.ts";
+import type { Checks } from "../../../core/gate/checks.ts";
+import { otherSystems } from "../../../core/gate/systems.ts";
+import type { RunRules } from "../../../core/gate/branch-rules.ts";
+import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
+import type { Actor, Started } from "../../../core/run/started.ts";
+import { runId, shortName } from "../../../core/run/names.ts";
+import type { RepositoryRef, RunId } from "../../../core/run/names.ts";
+import type { Tree } from "../../../core/tree.ts";
+import { loading } from "../../../engine/journal/not-loaded.ts";
+import { readMaterial } from "../../../features/linked-material/engine.ts";
+import { OutsideError, type Clock, type Repository } from "../../../engine/ports.ts";
+import type { Discussion } from "./discussion.ts";
+import type { Runs } from "../runs.ts";
+import type { IssueNow, IssueSeen, Labels, Place } from "../webhook/outcome.ts";
+import { atLeast } from "../api/permission.ts";
+import { byBot, isListedBot, limitRefusal, openPullQuestion } from "./admission.ts";
+import { readRules, skipsDrafts } from "./conditions.ts";
+import { readHistoryTerms } from "./conventions.ts";
+import * as refusals from "./refusals.ts";
+import type { ReplyContext } from "./reply.ts";
+import { readTarget, type Target, type TargetContext } from "./base-and-project.ts";
+import { ciTerms, runRefusal } from "./terms.ts";
+import { replacedBy } from "../../../core/report/notices.ts";
+import { guideNotes } from "../../../core/context/guides.ts";
+import type { Api } from "../api/request.ts";
+
+export interface TriggerContext extends ReplyContext, TargetContext {
+  readonly runs: Runs;
+  readonly clock: Clock;
+  readonly labels: Labels;
+  api(ref: RepositoryRef): Api;
+  /** The comments that belong to an issue, up to an instant. */
+  discussion(ref: RepositoryRef, issue: IssueSeen, until: Instant): Promise<Discussion>;
+  /** The checks of the latest commits up to a head. */
+  recentChecks(ref: RepositoryRef, head: Sha): Promise<Checks>;
+  /** An issue as it is now; null when it is gone from there. */
+  issue(ref: RepositoryRef, number: number): Promise<IssueNow | null>;
+}
+
+interface RunRequest {
+  readonly place: Place;
+  readonly issue: IssueSeen;
+  readonly sender: Actor;
+  readonly mode: "plan" | "auto";
+  /** What set it off, the same text for the same webhook: the run's name is made from it. */
+  readonly cause: string;
+  readonly at: Instant;
+  /** The sender knows that the issue has an open pull request. */
+  readonly isConfirmed?: true;
+  readonly isBot?: true;
+}
+
+const issueBytesMax = 64 * 1024;
+/** GitHub delivers again for three days; anything older is a replay. */
+export const ageMsMax = 7 * 24 * 3_600_000;
+
+export const runOfRequest = ({ place, issue, cause }: RunRequest): RunId =>
+  runId(place.repository, issue.number, digest(cause));
+
+/**
+ * Starts at most one run for one cause, and none while another is live on the issue; one that is
+ * stopped or in review gives way. Throws OutsideError when it has to be tried again.
+ * @returns what came of it, for the log; `error` is what to tell the person.
+ */
+export const request = (context: TriggerContext, wish: RunRequest) =>
+  context.turns(`${wish.place.repository.id}/${wish.issue.number}`, () =>
+    attempt(context, wish, runOfRequest(wish)),
+  );
+
+async function attempt(
+  context: TriggerContext,
+  wish: RunRequest,
+  run: RunId,
+): Promise<Result<string, string>> {
+  const { place, issue, sender } = wish;
+  if (issue.isPull) return ok("a pull request, not an issue");
+  if (context.clock.now() - wish.at > ageMsMax) return ok("too old");
+  const runs = context.runs.runsOf(place.repository.id, issue.number);
+  if (runs.some((one) => one.id === run)) return ok("exists");
+  if (wish.isBot && runs.some((one) => one.standing !== "over")) return ok("labelled by a bot");
+  // The settings decide for a bot.
+  const level = wish.isBot ? "write" : await context.permission(place.repository, sender);
+  if (!atLeast(level, "triage")) return ok("not permitted");
+  if (!atLeast(level, "write")) return no(refusals.notAllowed(sender.login));
+  const live = runs.find((one) => one.standing === "live");
+  if (live) return no(refusals.alreadyRunning(live.id));
+  const unfit = unfitness(issue);
+  if (unfit !== null) return no(unfit);
+  if ((await context.runs.hasRoom?.()) === false) return no(refusals.noRoom());
+  const main = await readBase(context.repository(place.repository), place.defaultBranch);
+  const base = main.ok ? await readTarget(context, wish, main.value) : main;
+  if (!base.ok) return no(base.error);
+  if (wish.isBot && (runs.length > 0 || !isListedBot(base.value.config, sender))) {
+    return no(byBot(sender));
+  }
+  const question = await openPullQuestion(context.threads(place.repository), wish, runs);
+  if (question !== null) return no(question);
+  const rules = await readRules(context.repository(place.repository), base.value.branch, run);
+  const forbidden = runRefusal(place, run, { ...base.value, rules });
+  if (forbidden) return no(refusals.byRules(forbidden));
+  const snapshot = await readIssue(context, wish);
+  if (!snapshot.ok) return no(snapshot.error);
+  const mode = await modeOf(context, wish, base.value);
+  // Of two requests at once, the second must see the first's run.
+  return await context.turns(`starts ${place.repository.id}`, async () => {
+    const limit = await loading(() =>
+      limitRefusal(context.runs, base.value.config, wish, context.clock.now()),
+    );
+    if (limit !== null) return no(limit);
+    for (const old of runs.filter((one) => one.standing !== "over")) {
+      const because = `${replacedBy}, ${shortName(run)}`;
+      await context.runs.tell(old.id, { kind: "failed", at: context.clock.now(), because });
+    }
+    return ok(
+      await start(context, { ...wish, mode }, run, { ...base.value, rules }, snapshot.value),
+    );
+  });
+}
+
+type IssueRead = Pick<Started, "issue" | "material">;
+
+/** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
+async function readIssue(
+  context: TriggerContext,
+  wish: RunRequest,
+): Promise<Result<IssueRead, string>> {
+  const { number, title, body, author } = wish.issue;
+  try {
+    const comments = await context.discussion(wish.place.repository, wish.issue, wish.at);
+    const issue = { number, title, body, ...(comments.length > 0 ? { comments } : {}) };
+    const refusal = issueRefusal(issue);
+    if (refusal !== null) return no(refusals.wordyIssue(refusal));
+    const { sources } = context.repository(wish.place.repository);
+    return ok({ issue, ...(await readMaterial(issue, sources, { author, until: wish.at })) });
+  } catch (error) {
+    if (error instanceof OutsideError && error.lasting)
+      return no(refusals.unreadable(error.message));
+    throw error;
+  }
+}
+
+/**
+ * An issue reaches all agents alike, so votes do not guard against instructions in it: words of
+ * somebody without write access never lead to a merge into the base branch without an approval.
+ */
+async function modeOf(
+  context: TriggerContext,
+  wish: RunRequest,
+  { config, chosen }: Target,
+): Promise<RunRequest["mode"]> {
+  if (wish.isBot || wish.mode === "plan" || config.approval === "always") return "plan";
+  if (config.merge.into !== "base") return "auto";
+  if (chosen.baseChoice.needsApproval) return "plan";
+  const { author } = wish.issue;
+  const level = author === null ? "none" : await context.permission(wish.place.repository, author);
+  return atLeast(level, "write") ? "auto" : "plan";
+}
+
+function unfitness(issue: IssueSeen): string | null {
+  if (!issue.open) return refusals.closedIssue();
+  if (issue.isEdited) return refusals.editedIssue();
+  if (issue.body.trim() === "") return refusals.emptyIssue();
+  const bytes = Buffer.byteLength(issue.title) + Buffer.byteLength(issue.body);
+  return bytes > issueBytesMax ? refusals.longIssue(bytes, issueBytesMax) : null;
+}
+
+interface Base extends Settings {
+  readonly head: Sha;
+  readonly tree: Tree;
+}
+
+/** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
+export async function readBase(
+  repository: Repository,
+  branch: string,
+): Promise<Result<Base, string>> {
+  try {
+    const head = await repository.head(branch);
+    if (head === null) return no(refusals.noBranch(branch));
+    const tree = await repository.tree(head);
+    const settings = await resolveSettings(tree, repository.sharedFiles);
+    return settings.ok
+      ? ok({ head, tree, ...settings.value })
+      : no(refusals.malformedConfig(settings.error));
+  } catch (error) {
+    if (error instanceof OutsideError && error.lasting)
+      return no(refusals.unreadable(error.message));
+    throw error;
+  }
+}
+
+async function start(
+  context: TriggerContext,
+  wish: RunRequest,
+  run: RunId,
+  base: Target & { readonly rules: RunRules | null },
+  read: IssueRead,
+): Promise<string> {
+  const { place, sender, mode } = wish;
+  const { config } = base;
+  const { url = "" } = context.repository(place.repository);
+  const recent = await context.recentChecks(place.repository, base.head);
+  const otherCi = otherSystems(recent, [...base.tree.keys()]);
+  const notes = [...base.notes, ...guideNotes(base.tree, config)];
+  return await context.runs.start({
+    kind: "started",
+    format: 2,
+    at: context.clock.now(),
+    run,
+    repository: place.repository,
+    ...read,
+    by: sender,
+    base: { branch: base.branch, head: base.head },
+    ...base.chosen,
+    config,
+    mode,
+    follows: true,
+    notifies: true,
+    announcesReady: true,
+    keepsLarge: true,
+    worksAhead: true,
+    acceptsGuesses: true,
+    settlesByBallot: true,
+    ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
+    ...(otherCi.length > 0 && { otherCi }),
+    ...(await readHistoryTerms(context.repository(place.repository), base, sender)),
+    ...(notes.length > 0 && { notes }),
+    ciSkipsDrafts: skipsDrafts(base.tree),
+    ...(base.rules && { rules: base.rules }),
+    ...(await loading(() => context.runs.terms(config))),
+  });
+}
+
+/** Four characters of [a-z0-9], the same for the same text. */
+export function digest(text: string): string {
+  const hash = createHash("sha256").update(text).digest();
+  return (hash.readUInt32BE(0) % 36 ** 4).toString(36).padStart(4, "0");
+}

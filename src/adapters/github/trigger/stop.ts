@@ -1,0 +1,88 @@
+// Stops or ends a run when its issue is closed, deleted, transferred or unlabelled.
+import type { Event } from "../../../core/run/event.ts";
+import type { RunId } from "../../../core/run/names.ts";
+import { quoted } from "../../../core/command/replies.ts";
+import { unreachable } from "../../../core/kernel.ts";
+import { closeUntouchedPull } from "../../../engine/actions/close-pull.ts";
+import { modeOfLabel, type Outcome } from "../webhook/outcome.ts";
+import { atLeast } from "../api/permission.ts";
+import type { TriggerContext } from "./start.ts";
+
+type Halt = Extract<Outcome, { readonly kind: "halt" }>;
+
+/**
+ * Believes no webhook that came late: the issue is looked at again before anything is stopped.
+ * Throws OutsideError when it has to be tried again.
+ * @returns what came of it, for the log.
+ */
+export const halt = (context: TriggerContext, outcome: Halt): Promise<string> =>
+  context.turns(`${outcome.place.repository.id}/${outcome.issue.number}`, async () => {
+    const { place, issue } = outcome;
+    if (issue.isPull) return "a pull request, not an issue";
+    const runs = context.runs.runsOf(place.repository.id, issue.number);
+    const isClosed = outcome.why === "closed";
+    const run = runs.find(
+      ({ standing }) => standing !== "over" && (standing !== "stopped" || isClosed),
+    );
+    const ended = isClosed ? runs.filter(({ standing }) => standing === "over") : [];
+    if (run === undefined && ended.length === 0) return "no run";
+    const event = await reason(context, outcome);
+    if (event === null) return "not so, or not permitted";
+    const result = run ? await tellRun(context, outcome, run.id, event) : "no run";
+    // A run that failed or was replaced no longer closes its pull requests itself.
+    const github = context.repository(place.repository);
+    for (const { id } of ended) {
+      const pulls = (await github.leftovers?.openPulls(id)) ?? [];
+      for (const pull of pulls) await closeUntouchedPull(github, pull);
+    }
+    return result;
+  });
+
+async function tellRun(context: TriggerContext, outcome: Halt, run: RunId, event: Event) {
+  const pull = context.runs
+    .live(outcome.place.repository.id)
+    .find(({ id }) => id === run)?.completingPull;
+  if (pull !== undefined && outcome.why === "closed") {
+    return await closedByMerge(context, outcome, { run, pull, event });
+  }
+  const told = await context.runs.tell(run, event);
+  return told.ok ? event.kind : "over";
+}
+
+/** The merge that completes a run closes its issue. That is no stop, and a poll ends the run. */
+async function closedByMerge(
+  context: TriggerContext,
+  { place }: Halt,
+  { run, pull, event }: { readonly run: RunId; readonly pull: number; readonly event: Event },
+): Promise<string> {
+  const isMerged = (await context.repository(place.repository).pull(pull)).state === "merged";
+  if (!isMerged) await context.runs.tell(run, event);
+  context.runs.wake({ repositoryId: place.repository.id, pull });
+  return isMerged ? "completed" : event.kind;
+}
+
+/** What the run is told; null where the issue is as the run wants it. */
+async function reason(context: TriggerContext, outcome: Halt): Promise<Event | null> {
+  const { place, issue, sender, why } = outcome;
+  const now = await context.issue(place.repository, issue.number);
+  const stopped = { kind: "stopped", at: context.clock.now(), by: sender } as const;
+  switch (why) {
+    case "closed":
+      return now === null || now.state === "closed"
+        ? { ...stopped, because: "the issue was closed", closesPulls: true }
+        : null;
+    case "unlabelled": {
+      if (now === null || now.labels.some((one) => modeOfLabel(context.labels, one))) return null;
+      const level = await context.permission(place.repository, sender);
+      if (!atLeast(level, "write")) return null;
+      return { ...stopped, because: "its label was removed from the issue" };
+    }
+    case "left": {
+      if (now?.id === issue.id) return null;
+      const because = `${quoted(sender.login)} deleted the issue or moved it elsewhere`;
+      return { kind: "failed", at: context.clock.now(), because };
+    }
+    default:
+      return unreachable(why);
+  }
+}

@@ -1,0 +1,112 @@
+// Processes the inbox. A failed delivery is retried with backoff, then kept as a dead letter.
+import { OutsideError, type Clock } from "../../../engine/ports.ts";
+import type { Delivery, Inbox } from "../../../engine/inbox.ts";
+import type { Instant } from "../../../core/kernel.ts";
+import { causeOf, type Log } from "../../../engine/log.ts";
+
+interface Dispatcher {
+  /** Something new may be in the inbox. */
+  wake(): void;
+  /** Frees the slot of a delivery that has only its reply left, so that no stop waits for it. */
+  release(delivery: string): void;
+  /** Takes nothing new; resolves when what is in progress is finished. */
+  drain(): Promise<void>;
+}
+
+interface Parts {
+  readonly inbox: Inbox;
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly handle: (delivery: Delivery) => Promise<void>;
+}
+
+const atOnceMax = 4;
+/** Released deliveries included, which stay in memory until their reply is written. */
+const activeMax = 256;
+const triesMax = 10;
+/** After a write that may have succeeded: until then, a read may not show it yet. */
+const quietMs = 60_000;
+/** Most deliveries need no I/O, so without a pause a backlog would block new webhooks. */
+const betweenPauses = 8;
+
+export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher {
+  const active = new Set<Promise<void>>();
+  const slots = new Set<string>();
+  const hasRoom = (): boolean => slots.size < atOnceMax && active.size < activeMax;
+  let draining = false;
+  let handled = 0;
+  let cancel = (): void => undefined;
+
+  const work = async (delivery: Delivery): Promise<void> => {
+    slots.add(delivery.delivery);
+    try {
+      await handle(delivery);
+      inbox.done(delivery.delivery);
+      if ((handled += 1) % betweenPauses === 0) await new Promise(setImmediate);
+    } catch (error) {
+      const cause = rootOf(error);
+      const again = againAt(delivery.tries, cause, clock.now());
+      inbox.failed(delivery.delivery, causeOf(cause), again);
+      const fields = { delivery: delivery.delivery, event: delivery.event, tries: delivery.tries };
+      if (again === null)
+        log.error({ ...fields, because: causeOf(cause) }, "delivery failed permanently");
+      else log.warn({ ...fields, because: causeOf(cause) }, "delivery will be retried");
+    } finally {
+      slots.delete(delivery.delivery);
+    }
+  };
+
+  const pump = (): void => {
+    cancel();
+    while (hasRoom()) {
+      const delivery = draining ? null : inbox.claim(clock.now());
+      if (delivery === null) break;
+      const job = work(delivery).finally(() => {
+        active.delete(job);
+        pump();
+      });
+      active.add(job);
+    }
+    cancel = (): void => undefined;
+    if (draining || !hasRoom()) return;
+    const due = inbox.dueAt();
+    if (due !== null) cancel = clock.at(Math.max(due, clock.now() + 1), pump);
+  };
+
+  return {
+    wake: pump,
+    release(delivery) {
+      if (slots.delete(delivery)) pump();
+    },
+    async drain() {
+      draining = true;
+      cancel();
+      await Promise.all(active);
+    },
+  };
+}
+
+/** Waits of 5 s, 10 s, 20 s … up to 10 minutes, or what GitHub asked for; null gives up. */
+export function againAt(tries: number, cause: unknown, now: Instant): Instant | null {
+  if (tries >= triesMax) return null;
+  if (cause instanceof OutsideError && cause.lasting) return null;
+  const asked = cause instanceof OutsideError ? (cause.retryAfterMs ?? 0) : 0;
+  const quiet = cause instanceof OutsideError && cause.outcome === "unknown" ? quietMs : 0;
+  return now + Math.max(asked, quiet, Math.min(600_000, 5000 * 2 ** (tries - 1)));
+}
+
+/** The OutsideError inside what Probot throws, or else the error itself. */
+function rootOf(error: unknown): unknown {
+  if (error instanceof AggregateError) {
+    const inner: unknown[] = error.errors;
+    return rootOf(inner.find((one) => rootOf(one) instanceof OutsideError) ?? inner[0]);
+  }
+  if (
+    error instanceof Error &&
+    !(error instanceof OutsideError) &&
+    error.cause instanceof OutsideError
+  ) {
+    return error.cause;
+  }
+  return error;
+}

@@ -1,0 +1,141 @@
+// Handles one webhook delivery: parses it, acts on it and logs the result.
+import { z } from "zod";
+import { digest } from "../../../core/digest.ts";
+import { unreachable, type Sha } from "../../../core/kernel.ts";
+import type { RepositoryRef } from "../../../core/run/names.ts";
+import type { OwnChecks } from "../repository/checks.ts";
+import { press } from "../trigger/buttons.ts";
+import type { NeutralGates } from "../trigger/neutral-gate.ts";
+import { answer } from "../trigger/command.ts";
+import { halt } from "../trigger/stop.ts";
+import type { Log } from "../../../engine/log.ts";
+import { OutsideError } from "../../../engine/ports.ts";
+import type { Outcome, Own, PullSeen } from "./outcome.ts";
+import type { Event } from "./probot.ts";
+import { labelled } from "../trigger/label.ts";
+import type { TriggerContext } from "../trigger/start.ts";
+import { readWebhook } from "./parse.ts";
+import { parsePayload, repositoryOf } from "./payload.ts";
+import { edited } from "../trigger/edited.ts";
+import type { PullChecks } from "../trigger/check.ts";
+import { pullNowShape } from "../repository/pull-now.ts";
+
+interface HandlerParts {
+  readonly context: TriggerContext;
+  readonly log: Log;
+  readonly gates: NeutralGates;
+  readonly checks: Pick<PullChecks, "follow">;
+  ownChecks(ref: RepositoryRef): OwnChecks;
+  /** GitHub created a check suite for the app. @returns what came of it, for the log. */
+  suite(ref: RepositoryRef, head: Sha): Promise<string>;
+  /** Checks the settings if the pull request changes them. @returns the same. */
+  settings(pull: PullSeen, number: number): Promise<string>;
+  own(): Own;
+  /** Makes `own` know the app's login. Throws OutsideError. */
+  identify?(): Promise<unknown>;
+  /** Why the outcome is not to be acted on, for the log; null if it is. Throws OutsideError. */
+  excuse?(outcome: Outcome, context: TriggerContext): Promise<string | null>;
+  /** Records a repository's current name and installation. */
+  learn(ref: RepositoryRef): void;
+  /** Only writes are left of a delivery, which may wait long for the write limit. */
+  replying?(delivery: string): void;
+  /** The app was installed, removed, suspended or unsuspended. */
+  installation(id: number, gone: boolean): void;
+  /** A repository was renamed, transferred, archived or edited. */
+  changed?(repositoryId: number): Promise<void>;
+}
+
+/** @returns the handler; it rejects with OutsideError when the delivery has to be handled again. */
+export function makeWebhookHandler(parts: HandlerParts): (event: Event) => Promise<void> {
+  const unsent = new Map<number, string>();
+  return async (event) => {
+    const payload = parsePayload(event.payload);
+    const repository = repositoryOf(payload);
+    if (repository) parts.learn(repository);
+    if (repository && event.name === "repository") await parts.changed?.(repository.id);
+    if ((payload.comment ?? payload.review)?.body?.includes("@")) await parts.identify?.();
+    const outcome = readWebhook(event.name, payload, parts.own(), parts.context.labels);
+    const context = { ...parts.context, replying: () => parts.replying?.(event.delivery) };
+    const excuse = await parts.excuse?.(outcome, context);
+    const result = excuse ?? (await act({ ...parts, context }, outcome, event, unsent));
+    const pull = event.name === "pull_request" && pullEvent.safeParse(event.payload).data;
+    if (pull && repository) {
+      const place = { repository, defaultBranch: pull.repository.default_branch };
+      await posting({ ...parts, context }, () => parts.checks.follow(place, pull.pull_request));
+    }
+    const fields = { delivery: event.delivery, event: event.name, outcome: outcome.kind, result };
+    if (outcome.kind === "ignored") parts.log.debug(fields, "webhook handled");
+    else parts.log.info(fields, "webhook handled");
+  };
+}
+
+/** These may start or end a check, also when Quorum itself has caused them. */
+const pullEvent = z.object({
+  action: z.enum([
+    "opened",
+    "reopened",
+    "synchronize",
+    "ready_for_review",
+    "edited",
+    "labeled",
+    "closed",
+  ]),
+  pull_request: pullNowShape,
+  repository: z.object({ default_branch: z.string() }),
+});
+
+async function act(
+  parts: HandlerParts,
+  outcome: Outcome,
+  event: Event,
+  unsent: Map<number, string>,
+): Promise<string> {
+  switch (outcome.kind) {
+    case "ignored":
+      return outcome.why;
+    case "trigger":
+      return await labelled(parts.context, outcome);
+    case "comment":
+      if (outcome.review) parts.context.runs.wake(outcome.review);
+      return await answer(parts.context, outcome, unsent);
+    case "edited":
+      return await edited(parts.context, outcome);
+    case "halt":
+      return await halt(parts.context, outcome);
+    case "wake": {
+      parts.context.runs.wake(outcome.where);
+      const { pull, where } = outcome;
+      if (!pull) return "woken";
+      const gate = await posting(parts, () => parts.gates.pull(pull));
+      const settings = await posting(parts, () => parts.settings(pull, where.pull ?? 0));
+      return `woken; ${gate}; ${settings}`;
+    }
+    case "pressed": {
+      const key = `check:${digest(JSON.stringify(event.payload))}`;
+      return await press(parts.context, parts.ownChecks(outcome.place.repository), outcome, key);
+    }
+    case "suite":
+      return await posting(parts, () => parts.suite(outcome.repository, outcome.head));
+    case "mergeGroup": {
+      const { repository, head, pull } = outcome;
+      return await posting(parts, () => parts.gates.mergeGroup(repository, head, pull));
+    }
+    case "installation":
+      parts.installation(outcome.installation, outcome.gone);
+      return outcome.gone ? "gone" : "there";
+    default:
+      return unreachable(outcome);
+  }
+}
+
+/** Posts a check that no run owns. A refusal makes no dead letter, as every push would add one. */
+async function posting<T>(parts: HandlerParts, job: () => Promise<T>): Promise<T | string> {
+  parts.context.replying?.();
+  try {
+    return await job();
+  } catch (error) {
+    if (!(error instanceof OutsideError) || !error.lasting) throw error;
+    parts.log.warn({ because: error.message }, "check not posted");
+    return "refused by GitHub";
+  }
+}

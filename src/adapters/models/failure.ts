@@ -1,0 +1,263 @@
+// A call that failed: what is recorded, how long to wait, and what to do otherwise next time.
+import { APIConnectionError, APIError } from "openai";
+import { z } from "zod";
+import type { Instant } from "../../core/kernel.ts";
+import { clipped } from "../../core/text/clip.ts";
+import { redact } from "../../engine/secrets.ts";
+import { AnswerTooLarge } from "./fetch.ts";
+import { isQuotaUsedUp, perMinuteWords, retryAfter, spentWords } from "./rate-limit.ts";
+import type { Field } from "./wire.ts";
+
+/** Nothing was answered, or nobody knows what. */
+export interface Retry {
+  readonly kind: "faltered";
+  readonly because: string;
+  readonly retryAfterMs: number | null;
+  /** No retry helps before a person acts. */
+  readonly lasting: boolean;
+  /** The prompt does not fit the model's context. */
+  readonly tooLong?: true;
+  /** Whether it may have cost money all the same. */
+  readonly billed: "no" | "unknown";
+  /** Concerns the server or the account, not this prompt: other calls wait too. */
+  readonly everybody: boolean;
+}
+
+export type Failure =
+  | Retry
+  | { readonly kind: "unsupported"; readonly fields: readonly Field[]; readonly because: string }
+  /** The output limit is more than the model allows. */
+  | { readonly kind: "limit refused"; readonly because: string }
+  /** The request was refused for no reason that is known here, which may not recur. */
+  | { readonly kind: "unexplained"; readonly because: string }
+  /** Nothing is served at the address, or not this model. */
+  | { readonly kind: "not found"; readonly because: string }
+  /** The model wrote something that the server could not take, such as a call of no tool. */
+  | { readonly kind: "garbled" }
+  /** The output limit was reached before the first word of the answer. */
+  | { readonly kind: "limit reached" }
+  | { readonly kind: "filtered" }
+  | { readonly kind: "too large" };
+
+/** The wait for a server that is loading its model. llama.cpp names none. */
+const loadingMs = 10_000;
+
+const contextWords = new RegExp(
+  "context.?(length|size|window|limit)|maximum (context|(model|prompt) length)|" +
+    "(prompt|input) (is )?too long|input token count|`inputs` (tokens|must have less)",
+  "i",
+);
+const tooLongWords = /too long|too many (input )?tokens/i;
+const unsupportedWords = /unsupported|not support|deprecated/i;
+const garbledWords = /(tool_use|output_parse)_failed|failed_generation|error parsing tool call/i;
+const goneWords = new RegExp(
+  "model_(not_found|decommissioned)|not a valid model|" +
+    "\\bmodel\\b.{0,80}\\b(has been|was) (deprecated|retired|decommissioned|shut down)",
+  "i",
+);
+/** A deployment without this API, or a key that is restricted to chat completions. */
+const noResponsesWords = /api\.responses\.write|responses api|operation is unsupported/i;
+const flaggedWords = new RegExp(
+  "content.?(filter|policy|management|exists risk)|moderation|prompt.injection|" +
+    "(bio|cyber)_policy|policy_violation|" +
+    "(input|prompt|content|request) (was |is |has been )?(flagged|violates)",
+  "i",
+);
+const sizeWords = /too (large|big|high)|range|at most|less than|exceed|limited|maximum|<=|\d > \d/i;
+/** Gemini and xAI refuse a key with status 400. */
+const badKeyWords = /api.key.{0,10}(not valid|invalid|expired)|(invalid|incorrect).api.key/i;
+const refusalWords =
+  "unsupported|not support|unknown.(field|name|param)|unrecogni[sz]ed|not (permitted|allowed)|" +
+  "extra_forbidden|be verified";
+/** Words that also describe one broken conversation or connection name a field only if refused. */
+const ifRefused = (words: string): string => `^(?=.*(${refusalWords})).*\\b(${words})\\b`;
+const effortWords =
+  "reasoning.effort|\\beffort\\b|output_config|budget_tokens|\\badaptive\\b|" +
+  ifRefused("thinking|reasoning|encrypted content");
+const fieldNames: readonly (readonly [Field, RegExp])[] = [
+  ["temperature", /\btemperature\b/i],
+  ["seed", /(\b|_)seed\b/i],
+  ["effort", new RegExp(effortWords, "i")],
+  ["cache", /prompt_cache|cache_control/i],
+  ["stream_options", /stream_options|include_usage/i],
+  ["stream", new RegExp(ifRefused("stream(ing)?"), "i")],
+  ["max_tokens", /max_?(completion_|output_?|new_)?tokens/i],
+];
+
+/** @param error what the client threw. @param now for Retry-After dates. */
+export function failureOf(error: unknown, now: Instant): Failure {
+  for (let cause = error, depth = 0; cause instanceof Error && depth < 5; depth += 1) {
+    if (cause instanceof AnswerTooLarge) return { kind: "too large" };
+    cause = cause.cause;
+  }
+  if (error instanceof APIConnectionError) {
+    return callFailure(`the model server could not be reached (${rootOf(error)})`, {
+      billed: "unknown",
+    });
+  }
+  if (error instanceof APIError) return refusedBy(error, now);
+  const what = error instanceof Error ? error.message : String(error);
+  return callFailure(`the model server's answer could not be read (${what})`, {
+    billed: "unknown",
+  });
+}
+
+const reported = z.union([
+  z
+    .string()
+    .min(1)
+    .transform((message) => ({ message, code: null, type: null })),
+  z.looseObject({
+    message: z.string().min(1),
+    code: z.union([z.string(), z.number()]).nullish(),
+    type: z.string().nullish(),
+  }),
+]);
+const inBody = z.object({ error: reported });
+const inChoice = z.object({ choices: z.tuple([inBody], z.unknown()) });
+
+const statusByWords: readonly (readonly [RegExp, number])[] = [
+  [/rate.?limit|too many requests|quota/i, 429],
+  [/invalid.api.key|authentication/i, 401],
+  [/model_not_found|unexpected endpoint/i, 404],
+  [/overloaded/i, 503],
+  [/invalid_(request|prompt|image)|content_filter|unsupported_|_policy/i, 400],
+];
+
+/**
+ * Gateways send status 200 before the model has answered, and a failure in the body after it.
+ * @returns the failure as with the status that it names or describes; null when there is none.
+ * One inside a choice broke off an answer, which may have cost money.
+ */
+export function failureIn(body: unknown, headers: Headers, now: Instant): Failure | null {
+  const midway = inChoice.safeParse(body).data?.choices[0].error;
+  const error = midway ?? inBody.safeParse(body).data?.error;
+  if (error === undefined) return null;
+  const message = `${error.code ?? ""} ${error.type ?? ""} ${error.message}`;
+  const status = /^[45]\d\d$/.test(String(error.code))
+    ? Number(error.code)
+    : (statusByWords.find(([pattern]) => pattern.test(message))?.[1] ?? 200);
+  const failure = refusedBy(new APIError(status, error, undefined, headers), now);
+  return midway && failure.kind === "faltered" ? { ...failure, billed: "unknown" } : failure;
+}
+
+export function callFailure(
+  because: string,
+  more: Partial<Omit<Retry, "kind" | "because">> = {},
+): Retry {
+  const standard = { retryAfterMs: null, lasting: false, billed: "no", everybody: false } as const;
+  return { kind: "faltered", because, ...standard, ...more };
+}
+
+const wrapped = z.tuple([inBody], z.unknown()).transform(([one]) => one.error);
+const upstream = z.object({ metadata: z.object({ raw: z.string() }) });
+const moderated = z.object({ metadata: z.object({ flagged_input: z.string() }) });
+/** Parts of an error that repeat the request, whose words say nothing about the cause. */
+const echoes = new Set(["input", "flagged_input", "failed_generation"]);
+/** A server's words are cut so that the advice after them fits into the message. */
+const saidCharsMax = 170;
+
+/** Gemini wraps its error in a list, and OpenRouter keeps the provider's in `metadata.raw`. */
+function textsOf({ status, error, message }: APIError): { said: string; message: string } {
+  const own = wrapped.safeParse(error).data?.message ?? message.replace(/^\d{3} /, "");
+  const raw = upstream.safeParse(error).data?.metadata.raw;
+  const all = JSON.stringify(error ?? own, (key, value: unknown) =>
+    echoes.has(key) ? null : value,
+  );
+  return {
+    said: clipped(redact(`${status ?? "no status"}: ${own}${raw ? `: ${raw}` : ""}`), saidCharsMax),
+    message: all.replaceAll("\\n", " "),
+  };
+}
+
+function refusedBy(error: APIError, now: Instant): Failure {
+  const status: number | undefined = error.status;
+  const { said, message } = textsOf(error);
+  const retryAfterMs = retryAfter(error.headers, message, now);
+  if (garbledWords.test(message)) return { kind: "garbled" };
+  // More tokens than a whole minute allows: waiting cannot help.
+  if (/request too large/i.test(message)) return tooLong(said);
+  const noQuota = lasting(`the model account's quota is used up (${said}); raise it or add credit`);
+  const busy = callFailure(`the model server answered ${said}`, { retryAfterMs, everybody: true });
+  if (status === 429 || (status === 403 && perMinuteWords.test(message)))
+    return isQuotaUsedUp(message, retryAfterMs) ? noQuota : busy;
+  // OpenRouter caps the cost of the calls in flight, and says when to come back.
+  if (status === 402 && (retryAfterMs !== null || /in.flight/i.test(message))) return busy;
+  if (status === 402) return lasting(`the model account has no credit (${said}); add credit`);
+  if (status === 413 || contextWords.test(message)) return tooLong(said);
+  const isRefused = status !== undefined && status >= 400 && status < 500;
+  if (isRefused && spentWords.test(message)) return noQuota;
+  if (isRefused && noResponsesWords.test(message) && fieldsIn(message).length === 0)
+    return { kind: "unsupported", fields: ["responses"], because: said };
+  if (status === 410 || (isRefused && goneWords.test(message)))
+    return lasting(`the server does not offer this model (${said}); name another in QUORUM_MODEL`);
+  const isFlagged = flaggedWords.test(message) || moderated.safeParse(error.error).success;
+  if (status === 403 && isFlagged) return { kind: "filtered" };
+  if (status === 401 || status === 403 || (status === 400 && badKeyWords.test(message)))
+    return lasting(`the model server refused the key (${said}); check OPENAI_API_KEY`);
+  switch (status) {
+    case 400:
+    case 416:
+    case 422:
+      return badRequest(message, said);
+    case 404:
+    case 405:
+      return { kind: "not found", because: said };
+    default:
+  }
+  if (status !== undefined && status >= 300 && status < 400) {
+    return lasting(`the model server redirects (${status}); set OPENAI_BASE_URL to where it is`);
+  }
+  // Gateways pass a provider's refusal on as their own error.
+  if (unsupportedWords.test(message) && fieldsIn(message).length > 0)
+    return badRequest(message, said);
+  if (status === 503 && /loading model/i.test(message)) {
+    const wait = { retryAfterMs: retryAfterMs ?? loadingMs, everybody: true };
+    return callFailure(`the model server is still loading its model (${said})`, wait);
+  }
+  const everybody = status === 503 || status === 529;
+  return callFailure(`the model server answered ${said}`, { retryAfterMs, everybody });
+}
+
+export const lasting = (because: string): Retry =>
+  callFailure(because, { lasting: true, everybody: true });
+
+/** llama.cpp's context is an option of the server, which its parallel calls divide or share. */
+const contextAdvice: readonly (readonly [RegExp, string])[] = [
+  [/exceeds the available context size/i, "raise llama-server's --ctx-size, or lower --parallel"],
+  [
+    /context size has been exceeded/i,
+    "parallel calls share it, so lower QUORUM_MODEL_CONCURRENCY or raise llama-server's --ctx-size",
+  ],
+];
+
+function tooLong(said: string): Retry {
+  const known = contextAdvice.find(([words]) => words.test(said));
+  const advice = known?.[1] ?? "choose a model with a larger context";
+  const because = `the prompt is too long for the model (${said}); ${advice}`;
+  return callFailure(because, { lasting: true, tooLong: true });
+}
+
+/** Servers word a refusal in many ways, so it is enough that the error names the field. */
+function badRequest(message: string, said: string): Failure {
+  if (flaggedWords.test(message)) return { kind: "filtered" };
+  if (/output limit was reached/i.test(message)) return { kind: "limit reached" };
+  if (tooLongWords.test(message)) return tooLong(said);
+  const fields = fieldsIn(message);
+  if (fields.includes("max_tokens") && !fields.includes("temperature") && sizeWords.test(message))
+    return { kind: "limit refused", because: said };
+  if (fields.length > 0) return { kind: "unsupported", fields, because: said };
+  return { kind: "unexplained", because: said };
+}
+
+const fieldsIn = (message: string): readonly Field[] =>
+  fieldNames.filter(([, name]) => name.test(message)).map(([field]) => field);
+
+/** The innermost message: "fetch failed" alone helps nobody. */
+function rootOf(error: Error): string {
+  let at = error;
+  for (let depth = 0; depth < 5 && at.cause instanceof Error; depth += 1) at = at.cause;
+  const code: unknown = Reflect.get(at, "code");
+  const coded = typeof code === "string" && !at.message.includes(code);
+  return coded ? `${code} ${at.message}` : at.message;
+}

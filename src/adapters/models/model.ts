@@ -1,0 +1,111 @@
+// The Model port over a server's API: one call per sample, never retried here, never rejecting.
+import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
+import type { Answered } from "../../core/prompts/reply.ts";
+import { assert } from "../../core/kernel.ts";
+import { Headroom } from "../../engine/budget/headroom.ts";
+import type { DayLedger } from "../../engine/budget/ledger.ts";
+import { localLimits } from "../../engine/limits/local.ts";
+import type { Clock, Model } from "../../engine/ports.ts";
+import { inSlot, withinDay } from "./admission.ts";
+import { anthropicWire } from "./anthropic.ts";
+import { call } from "./call.ts";
+import { chatWire } from "./chat.ts";
+import { usageMax } from "./cost.ts";
+import { disguise } from "./disguise.ts";
+import type { Api } from "./endpoint.ts";
+import { learned } from "./learned.ts";
+import { responsesWire } from "./responses.ts";
+import { apiOf, serverOf, type Server } from "./server.ts";
+import type { ModelSettings } from "./settings.ts";
+import type { Access, Wire } from "./wire.ts";
+
+const wires: Readonly<Record<Api, (access: Access) => Wire>> = {
+  responses: responsesWire,
+  anthropic: anthropicWire,
+  chat: chatWire,
+};
+
+const listingMsMax = 10_000;
+
+interface LimitedModel extends Model {
+  /**
+   * The same model, whose calls `remote` has other workers make. A call is sent only once it has
+   * a slot, which the worker that makes it takes over, so that no job waits for the limit.
+   */
+  sentTo(remote: Model): Model;
+  /** The day on which the server says that this model ends; null if it says none, or nothing. */
+  shutdownDate(index: number): Promise<string | null>;
+}
+
+/**
+ * Every outcome is a Sample: timeouts, resets, limits, refusals, cut, empty, huge and unreadable
+ * answers. A request field that a server refuses is left out from the next call on.
+ * @param ledger holds the day's money and tokens; null where only the run's own caps count.
+ */
+export function openModel(
+  settings: ModelSettings,
+  clock: Clock,
+  ledger: DayLedger | null,
+  limits = localLimits(clock),
+): LimitedModel {
+  const servers = settings.models.map((setting) => serverOf(setting, settings, clock, limits));
+  const day = { ledger, headroom: new Headroom(), clock };
+  const serverFor = (draw: Pick<Draw, "model">): Server => {
+    const server = servers[draw.model % servers.length];
+    assert(server !== undefined, `no model ${draw.model}`);
+    return server;
+  };
+  return {
+    costMax: (prompt, draw) => usageMax(capped(prompt, serverFor(draw)), serverFor(draw)).microUsd,
+    thinking: (draw) => serverFor(draw).thinking.estimate(),
+    windowTokens: (draw) => serverFor(draw).setting.windowTokens,
+    learned: (draw, other) => learned(serverFor(draw), other),
+    async sample(given, draw, ended) {
+      const server = serverFor(draw);
+      const { prompt, restore } = disguise(capped(given, server));
+      const asked = { server, prompt, draw, ended };
+      const sample = await inSlot(asked, (slot) =>
+        withinDay(asked, slot, day, () => call(asked, wireOf(server), settings, clock)),
+      );
+      if (sample.kind !== "faltered") return withSecretsRestored(sample, restore);
+      const because = sample.because.replace(
+        /\b[A-Z][A-Z_]+\b/g,
+        (name) => settings.calledAs[name] ?? name,
+      );
+      return { ...sample, because };
+    },
+    shutdownDate(model) {
+      const server = serverFor({ model });
+      const signal = AbortSignal.timeout(listingMsMax);
+      return wireOf(server)
+        .shutdownDate(server.setting.name, signal)
+        .catch(() => null);
+    },
+    sentTo: (remote) => ({
+      ...remote,
+      sample(prompt, draw, ended) {
+        const server = serverFor(draw);
+        const asked = { server, prompt: capped(prompt, server), draw, ended };
+        return inSlot(asked, ({ id }) => remote.sample(prompt, { ...draw, slot: id }, ended));
+      },
+    }),
+  };
+}
+
+function wireOf(server: Server): Wire {
+  const { access, unsupported } = server;
+  const baseUrl = unsupported.has("root") ? `${access.baseUrl}/v1` : access.baseUrl;
+  return wires[apiOf(server)]({ ...access, baseUrl });
+}
+
+function withSecretsRestored(sample: Answered, restore: (text: string) => string): Answered {
+  const text = restore(sample.text);
+  if (sample.kind === "refused" || !sample.calls) return { ...sample, text };
+  const calls = sample.calls.map((one) => ({ ...one, arguments: restore(one.arguments) }));
+  return { ...sample, text, calls };
+}
+
+const capped = (prompt: Prompt, server: Server): Prompt => ({
+  ...prompt,
+  outputTokensMax: Math.min(prompt.outputTokensMax, server.outputTokensMax),
+});

@@ -1,0 +1,119 @@
+// Asks each model for one trivial edit, to check that it works before a run uses it.
+import { readReply, thinkingUsedUp, type Answered } from "../../core/prompts/reply.ts";
+import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
+import { opening } from "../../core/prompts/question.ts";
+import { shortOpening } from "../../features/short-prompts/prompts.ts";
+import { no, ok, type Result } from "../../core/kernel.ts";
+import { editForm, readEdits } from "../../core/patch/format.ts";
+import { needsRaisedLimit, withRaisedLimit } from "../../engine/agents/output-limit.ts";
+import type { Model } from "../../engine/ports.ts";
+import { redacted } from "./redact.ts";
+
+const nonce = "q7m2x9k4t1zb";
+const outputTokensMax = 2000;
+/** A model may slip. */
+const answersMax = 4;
+/** A server may also refuse the address, the API and several fields in turn. */
+const triesMax = 14;
+/** A per-minute rate limit is waited for: the model's queue holds the next call back. */
+const waitedMsMax = 65_000;
+
+/**
+ * @param models how many are configured; they are asked in order.
+ * @param onShort is told of each model that can only answer short prompts, beside one that follows
+ * the format.
+ * @returns one sentence that says what was seen, or one that says what is wrong and what to do.
+ */
+export async function selfCheck(
+  model: Model,
+  models = 1,
+  stop?: AbortSignal,
+  onShort?: (index: number) => void,
+): Promise<Result<string, string>> {
+  const said: string[] = [];
+  let short = 0;
+  for (let index = 0; index < models; index += 1) {
+    const checked = await checkOne(model, index, stop);
+    const mayBeSmall = !checked.ok && checked.error.endsWith(advice) && short < models - 1;
+    if (mayBeSmall && (await answersShort(model, index, stop))) {
+      short += 1;
+      onShort?.(index);
+      said.push(`not model ${index + 1}, which can only write code with shortPrompts`);
+    } else if (checked.ok) said.push(checked.value);
+    else return no(models > 1 ? `model ${index + 1}: ${checked.error}` : checked.error);
+  }
+  return ok(`follows the answer format (${said.join("; ")})`);
+}
+
+async function answersShort(model: Model, index: number, stop?: AbortSignal): Promise<boolean> {
+  const code = "function add(a, b) {}";
+  const asked = shortOpening({ code, extension: "js", wanted: "Return the sum." }, 0);
+  const draw: Draw = { model: index, variant: 0, temperature: 0.2, seed: 1 };
+  const sample = await model.sample({ ...question(), ...asked }, draw, stop);
+  return sample.kind === "answered" && sample.finish === "stop" && /a ?\+ ?b/u.test(sample.text);
+}
+
+async function checkOne(
+  model: Model,
+  index: number,
+  stop?: AbortSignal,
+): Promise<Result<string, string>> {
+  const first = question();
+  let prompt = first;
+  const draw: Draw = { model: index, variant: 0, temperature: 0.2, seed: 1, effort: "low" };
+  let [input, output, microUsd, answers, waitedMs] = [0, 0, 0, 0, 0];
+  for (let tries = 1; ; tries += 1) {
+    const sample = await model.sample(prompt, { ...draw, seed: answers + 1 }, stop);
+    input += sample.usage?.inputTokens ?? 0;
+    output += sample.usage?.outputTokens ?? 0;
+    microUsd += sample.usage?.microUsd ?? 0;
+    const failed = sample.kind === "faltered";
+    const result = failed
+      ? no(`the model call failed: ${sample.because}`)
+      : verdictOn(sample, prompt);
+    if (result.ok) return ok(`${input} + ${output} tokens, $${(microUsd / 1e6).toFixed(6)}`);
+    if (failed) waitedMs += sample.lasting ? Infinity : (sample.retryAfterMs ?? Infinity);
+    else answers += 1;
+    if (tries === triesMax || answers === answersMax || waitedMs > waitedMsMax) return result;
+    if (needsRaisedLimit(first, sample)) prompt = withRaisedLimit(first);
+  }
+}
+
+function verdictOn(sample: Answered, prompt: Prompt): Result<null, string> {
+  if (sample.kind === "answered" && sample.thinkingCutAt !== undefined) {
+    return no(`${thinkingUsedUp(sample.thinkingCutAt)} on a small task. ${advice}`);
+  }
+  const shown = `it answered ${JSON.stringify(redacted(sample.text, "").slice(0, 160))}`;
+  const reply = readReply(sample, prompt.outputTokensMax);
+  if (reply.kind === "spoiled") {
+    return no(
+      `its answer to a small task is unusable (${redacted(reply.cause, "")}, ${shown}). ${advice}`,
+    );
+  }
+  const edits = reply.kind === "answer" ? readEdits(reply.body) : no("it gave no answer");
+  if (!edits.ok || edits.value.length === 0) {
+    const because = edits.ok ? "it wrote no edit" : redacted(edits.error, "");
+    return no(`it does not follow the answer format (${because}; ${shown}). ${advice}`);
+  }
+  if (!edits.value.some((edit) => "text" in edit && /\badd\b/u.test(edit.text))) {
+    return no(`it did not write the function that it was asked for (${shown}). ${advice}`);
+  }
+  return ok(null);
+}
+
+const advice = "Nearly every sample would be spoiled; choose another model with QUORUM_MODEL.";
+
+function question(): Prompt {
+  const issue =
+    "Create the file src/add.js with `export function add(a, b)`, which returns the sum.";
+  const asked = { task: "Write the code that the issue asks for.", form: editForm };
+  const task = { role: "code", round: 0, n: 0, refused: [], scripts: [] } as const;
+  return {
+    about: { task, unit: null, part: null, tree: new Map() },
+    ...opening(
+      { ...asked, sections: [["issue", issue]] },
+      { nonce, variant: 0, replies: 1, tools: [] },
+    ),
+    outputTokensMax,
+  };
+}

@@ -1,0 +1,74 @@
+// Sends spans to the collector in batches. No run waits for it, and its queue is bounded.
+import { causeOf, type Log } from "../../engine/log.ts";
+import { httpFetch } from "../http.ts";
+import { encoded, type Attributes, type Span } from "./traces-otlp.ts";
+import type { TraceSettings } from "./trace-settings.ts";
+
+interface Exporter {
+  readonly add: (span: Span) => void;
+  /** Tries once more to send what waits. Never rejects. */
+  readonly close: () => Promise<void>;
+}
+
+const batchMax = 512;
+const goodbyeMs = 2000;
+/** Source: OTLP specification, "Retryable Response Codes". */
+const retryable = [429, 502, 503, 504];
+
+export function openExporter(settings: TraceSettings, resource: Attributes, log: Log): Exporter {
+  const queue: Span[] = [];
+  const end = new AbortController();
+  let sending: Promise<void> | null = null;
+  let [isFailing, dropped] = [false, 0];
+
+  /** @returns why the batch was not accepted, and whether to send it again; null if it was. */
+  async function post(batch: readonly Span[]): Promise<readonly [string, boolean] | null> {
+    try {
+      const response = await httpFetch(settings.url, {
+        method: "POST",
+        headers: [...Object.entries(settings.headers), ["content-type", "application/json"]],
+        body: encoded(resource, batch),
+        redirect: "manual",
+        signal: AbortSignal.any([end.signal, AbortSignal.timeout(settings.timeoutMs)]),
+      });
+      await response.body?.cancel();
+      const { ok, status } = response;
+      return ok ? null : [`the collector answered ${status}`, retryable.includes(status)];
+    } catch (error) {
+      return [causeOf((error instanceof Error && error.cause) || error), true];
+    }
+  }
+
+  async function sendAll(): Promise<void> {
+    if (dropped > 0 && !isFailing) {
+      log.warn({ dropped }, "spans were dropped: their queue was full");
+      dropped = 0;
+    }
+    while (queue.length > 0) {
+      const batch = queue.slice(0, batchMax);
+      const [because, isRetryable] = (await post(batch)) ?? [null, false];
+      if (because !== null && !isFailing) log.warn({ because }, "traces cannot be exported");
+      isFailing = because !== null;
+      if (isRetryable) return;
+      queue.splice(0, batch.length);
+      if (batch.length < batchMax) return;
+    }
+  }
+
+  const send = (): Promise<void> => (sending ??= sendAll().finally(() => (sending = null)));
+  const timer = setInterval(() => void send(), settings.delayMs).unref();
+
+  return {
+    add(span) {
+      if (queue.length >= settings.spansMax) dropped += 1;
+      else if (queue.push(span) >= batchMax && !isFailing) void send();
+    },
+    async close() {
+      clearInterval(timer);
+      const late = setTimeout(() => end.abort(), goodbyeMs);
+      await sending;
+      await send();
+      clearTimeout(late);
+    },
+  };
+}

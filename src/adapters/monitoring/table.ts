@@ -1,0 +1,127 @@
+// Every Prometheus metric, with the values that its labels can take. No label holds an id.
+import { redFlags } from "../../core/red-flags/table.ts";
+import { actions } from "../../core/run/action-table.ts";
+
+export interface Row {
+  /** A `shared` gauge describes the database, so that every process reports the same value. */
+  readonly type: "counter" | "gauge" | "shared" | "histogram";
+  readonly help: string;
+  /** Null where the values come from the settings, from app.yml or from HTTP. */
+  readonly labels: Readonly<Record<string, readonly string[] | null>>;
+  /** Upper bounds, in seconds. */
+  readonly buckets?: readonly number[];
+}
+
+const row =
+  <T extends Row["type"]>(type: T, buckets: readonly number[] = []) =>
+  <const L extends Row["labels"]>(help: string, labels: L) => ({ type, help, labels, buckets });
+
+const [counter, gauge, shared] = [row("counter"), row("gauge"), row("shared")];
+const short = row("histogram", [0.005, 0.025, 0.1, 0.25, 0.5, 1, 2.5, 10, 30]);
+const long = row("histogram", [0.1, 0.5, 1, 2.5, 5, 10, 30, 60, 120, 300, 900, 3600]);
+
+const runPhase =
+  "briefing approval units closing review checking blocked stopped done failed".split(" ");
+const activePhase = ["child", "voting", "elected", "briefing", "blocked"];
+const role = "reading brief approval tests code script review repair amend".split(" ");
+const flag = [...redFlags.map(({ id }) => id), "check", "lint"];
+/** Prometheus keeps the label `job` for itself. */
+const kind = ["run", "prepare"];
+
+export const table = {
+  quorum_build_info: gauge("Always 1", { version: null, role: null }),
+
+  quorum_webhooks_total: counter("Stored webhooks", { event: null, outcome: ["new", "duplicate"] }),
+  quorum_webhook_lag_seconds: long(
+    "Time from a webhook's arrival to the start of its handling",
+    {},
+  ),
+  quorum_webhook_attempts_total: counter("Attempts to handle a webhook", {
+    outcome: ["done", "retried", "dead"],
+  }),
+  quorum_inbox_webhooks: shared("Webhooks that are waiting, or dead after their last retry", {
+    state: ["waiting", "dead"],
+  }),
+
+  quorum_runs: gauge("Runs that have not ended", { phase: runPhase }),
+  quorum_runs_started_total: counter("Started runs, including child runs", {}),
+  quorum_run_transitions_total: counter("Runs that entered a phase", { phase: runPhase }),
+  quorum_units: gauge("Units in progress", { phase: activePhase }),
+  quorum_unit_transitions_total: counter("Units that entered a phase", {
+    phase: [...activePhase, "waiting", "merged", "skipped"],
+  }),
+  quorum_elections_total: counter("Finished elections", { outcome: ["agreed", "no_agreement"] }),
+  quorum_samples_total: counter("Finished samples", { role, outcome: ["valid", "spoiled"] }),
+  quorum_red_flags_total: counter("Red flags on finished samples; `check` is a failed try", {
+    flag,
+    effect: ["spoil", "person", "warn"],
+  }),
+  quorum_verifications_total: counter("Verifications of elected units", {
+    verdict: ["passed", "failed", "inconclusive"],
+  }),
+  quorum_gate_decisions_total: counter("Conclusions of the gate on units' pull requests", {
+    conclusion: ["success", "failure", "action_required", "cancelled"],
+  }),
+  quorum_actions_total: counter("Steps of runs; `blocked` waits for a person or a budget", {
+    action: Object.keys(actions),
+    outcome: ["done", "retried", "blocked", "aborted", "bug"],
+  }),
+
+  quorum_model_calls_total: counter("Model calls", {
+    model: null,
+    outcome: ["answered", "refused", "failed"],
+  }),
+  quorum_model_call_seconds: long("Duration of calls, with the wait for a slot", { model: null }),
+  quorum_model_tokens_total: counter("Tokens", { model: null, direction: ["input", "output"] }),
+  quorum_model_cached_tokens_total: counter("Input tokens that the server had cached", {
+    model: null,
+  }),
+  quorum_model_cost_dollars_total: counter("Cost at the configured prices", { model: null }),
+
+  quorum_github_requests_total: counter("Requests to GitHub; status `none` got no response", {
+    method: null,
+    status: null,
+  }),
+  quorum_github_request_seconds: short("Time until GitHub responds", {}),
+  quorum_github_rate_limit_remaining: gauge(
+    "Requests left for the installation that has the fewest; absent until GitHub reports it",
+    { resource: null },
+  ),
+
+  quorum_sandbox_available: gauge("1 if the self-test passed at startup; absent in `web`", {}),
+  quorum_sandbox_jobs_total: counter("Commands (`run`) and installs (`prepare`) in the sandbox", {
+    kind,
+    outcome: ["passed", "failed", "limit", "unavailable", "aborted"],
+  }),
+  quorum_sandbox_job_seconds: long("Duration of jobs, with the wait for a slot", { kind }),
+
+  quorum_journal_flush_seconds: short("Time until appended events are durable", {}),
+  quorum_journal_errors_total: counter("Appends and flushes that failed", {}),
+  quorum_log_messages_total: counter("Logged warnings and errors, whatever `LOG_LEVEL` is", {
+    level: ["warn", "error"],
+  }),
+  quorum_disk_free_bytes: gauge("Free space on the disk of `QUORUM_DATA`", {}),
+  quorum_disk_size_bytes: gauge("Size of that disk", {}),
+  quorum_storage_low: gauge("1 while a disk limit refuses new runs", {}),
+
+  quorum_database_up: gauge("PostgreSQL: 1 if it answered this scrape", {}),
+  quorum_workers: shared("PostgreSQL: workers that hold a lease", {}),
+  quorum_shards_unowned: shared("PostgreSQL: shards of repositories that have no worker", {}),
+  quorum_leases_lost_total: counter("PostgreSQL: times that a worker lost its lease", {}),
+  quorum_jobs: shared("PostgreSQL: jobs in the queues", {
+    queue: ["model", "sandbox"],
+    state: ["waiting", "running"],
+  }),
+} satisfies Record<string, Row>;
+
+/** The table as the manual shows it. Long lists of values are left out. */
+export function metricTable(): string {
+  const rows = Object.entries<Row>(table).map(([name, { type, labels, help }]) => {
+    const shown = Object.entries(labels).map(([label, values]) =>
+      values && values.length <= 10 ? `\`${label}\`: ${values.join(", ")}` : `\`${label}\``,
+    );
+    const word = type === "shared" ? "shared gauge" : type;
+    return `| \`${name}\` | ${word} | ${shown.join("<br>")} | ${help} |`;
+  });
+  return ["| metric | type | labels | meaning |", "|---|---|---|---|", ...rows].join("\n");
+}

@@ -1,0 +1,69 @@
+// The Model port whose calls any worker makes, and the worker's side of it.
+import type { Draw, Prompt, Sample } from "../../../core/prompts/prompt.ts";
+import { inputTokensMax } from "../../../engine/budget/tokens.ts";
+import type { Learned } from "../../../engine/learned.ts";
+import type { Model } from "../../../engine/ports.ts";
+import type { Member } from "../member.ts";
+import type { Ask } from "./ask.ts";
+import type { Performer } from "./perform.ts";
+
+interface Request {
+  readonly prompt: Prompt;
+  readonly draw: Draw;
+  readonly learned: Learned | undefined;
+}
+
+interface Response {
+  readonly sample: Sample;
+  readonly learned: Learned | undefined;
+}
+
+const failed = (because: string) => ({ kind: "faltered", because, retryAfterMs: null }) as const;
+
+/** Prices and estimates are the local client's, which learns what the performers have learned. */
+export function queuedModel(member: Member, ask: Ask, local: Model): Model {
+  return {
+    ...local,
+    async sample(given, draw, ended) {
+      const prompt = { ...given, about: { ...given.about, tree: new Map() } };
+      const most = {
+        inputTokens: inputTokensMax(prompt),
+        outputTokens: prompt.outputTokensMax + (local.thinking?.(draw).reservedTokens ?? 0),
+        microUsd: local.costMax(prompt, draw),
+      };
+      const request: Request = { prompt, draw, learned: local.learned?.(draw) };
+      const answer = await ask<Response>({ queue: "model", repository: "" }, request, ended);
+      const again = !member.lost.aborted && ({ isWorkerLost: true } as const);
+      switch (answer.kind) {
+        case "withdrawn":
+          return failed("Quorum was stopped before the model was asked");
+        case "failed":
+          return { ...failed(`the model call failed: ${answer.because}`), usage: most };
+        case "lost":
+          return {
+            ...failed("the worker that made the model call is gone"),
+            usage: most,
+            ...again,
+          };
+        case "done": {
+          const { sample, learned } = answer.value;
+          if (learned) local.learned?.(draw, learned);
+          const isCutOff = answer.isInterrupted && sample.kind === "faltered";
+          return isCutOff ? { ...sample, ...again } : sample;
+        }
+      }
+    },
+  };
+}
+
+/** It takes every call: the model's limit has admitted each before it was sent. */
+export const modelPerformer = (local: Model): Performer<Request> => ({
+  queue: "model",
+  batch: 4,
+  capacity: () => Infinity,
+  async perform({ prompt, draw, learned }, signal): Promise<Response> {
+    if (learned) local.learned?.(draw, learned);
+    const sample = await local.sample(prompt, draw, signal);
+    return { sample, learned: local.learned?.(draw) };
+  },
+});

@@ -1,0 +1,87 @@
+// The stores of one worker, and the loop that keeps its share of the repositories in them.
+import type { Log } from "../../engine/log.ts";
+import type { Share } from "../../engine/share.ts";
+import type { Database } from "./database.ts";
+import { eraserOf, forgottenChannel } from "./forget.ts";
+import { openInbox, type WorkerInbox } from "./inbox.ts";
+import { inboxChannel } from "./intake.ts";
+import { openJournal } from "./journal.ts";
+import type { Member } from "./member.ts";
+import { openTakeovers, openWelcomes } from "./repositories.ts";
+import { balancing, Owned, type Owner } from "./shards.ts";
+import { openWriter } from "./writer.ts";
+
+interface Listener extends Owner {
+  /** New deliveries can be claimed. */
+  arrived(): void;
+  /** Another worker was told that the app was installed, removed, suspended or unsuspended. */
+  installation(id: number, gone: boolean): void;
+}
+
+const installationChannel = "quorum_installation";
+const roundMs = 500;
+
+/** Rejects with OutsideError once the lease is lost. */
+export async function openStores(db: Database, member: Member, log: Log) {
+  const [writer, owned] = [await openWriter(db, member, log), new Owned()];
+  const parts = { db, member, writer, owned };
+  let listener: Listener | undefined;
+  const inbox: WorkerInbox = openInbox(parts, () => listener?.arrived());
+  const stores = {
+    journal: openJournal(parts),
+    inbox,
+    takeovers: openTakeovers(parts),
+    welcomes: openWelcomes(parts),
+  };
+  const share: Share = {
+    async ifOwned(repository, job) {
+      if (!owned.has(repository)) return;
+      const release = owned.hold(repository);
+      await job().finally(release);
+    },
+    announce: (id, gone) =>
+      writer.write("select pg_notify($1, $2)", [installationChannel, `${member.id} ${id} ${gone}`]),
+  };
+
+  /** Resolves after the first round. @returns a function that ends the loop; the shards stay. */
+  async function keep(given: Listener): Promise<() => Promise<void>> {
+    listener = given;
+    const balance = balancing(parts, Object.values(stores), given, log);
+    const ends = [
+      db.listen(inboxChannel, (repository) => {
+        if (repository === null || owned.has(Number(repository))) void inbox.refresh();
+      }),
+      // A worker that misses this is stopped by its next write to a forgotten run.
+      db.listen(forgottenChannel, (repository) => {
+        if (repository === null || !owned.has(Number(repository))) return;
+        log.warn({ repository }, "`quorum forget` deleted data in use; loading the shards again");
+        void member.leave();
+      }),
+      db.listen(installationChannel, (payload) => {
+        const [sender, id, gone] = payload?.split(" ") ?? [member.id];
+        if (sender !== member.id) given.installation(Number(id), gone === "true");
+      }),
+    ];
+    let timer: NodeJS.Timeout | undefined;
+    let isOver = false;
+    const round = async (): Promise<void> => {
+      await balance();
+      await inbox.refresh();
+      if (!isOver && !member.lost.aborted) timer = setTimeout(() => (current = round()), roundMs);
+    };
+    let current = round();
+    await current;
+    return () => {
+      isOver = true;
+      clearTimeout(timer);
+      for (const end of ends) end();
+      return current;
+    };
+  }
+
+  const storedBytes = async (): Promise<number> => {
+    const sql = "select pg_database_size(current_database()) as bytes";
+    return (await db.query<{ bytes: number }>(sql))[0]?.bytes ?? 0;
+  };
+  return { ...stores, share, keep, eraser: eraserOf(db), storedBytes };
+}

@@ -1,0 +1,146 @@
+// Runs one install in a sandbox of its own, within limits of time and disk.
+import { statfs } from "node:fs/promises";
+import { setTimeout as sleep } from "node:timers/promises";
+import { withSubmodules } from "../../../core/checkout/files.ts";
+import { no, ok, type Result } from "../../../core/kernel.ts";
+import type { Install } from "../../../languages/tooling.ts";
+import type { Tree } from "../../../core/tree.ts";
+import type { PrepareFailure } from "../../../core/verify/sandbox-port.ts";
+import { insideHome, insideTree } from "../bubblewrap.ts";
+import { combined, type Provision, type Workbench } from "../provision.ts";
+import { layerIn } from "./cache.ts";
+import { bytesIn, makeWritable, removePaths } from "../disk.ts";
+import type { Downloads } from "./downloads.ts";
+import * as explain from "./explain.ts";
+import type { Route } from "./registries.ts";
+import { mebibyte, type InstallSettings } from "./settings.ts";
+
+export interface InstallTask {
+  readonly install: Install;
+  readonly tree: Tree;
+  readonly toolchains: Provision;
+  readonly routes: readonly Route[];
+  /** The recipe's variables. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** Names the repository. Installs with the same owner share their downloads. */
+  readonly owner?: readonly string[];
+}
+
+interface Attempt {
+  readonly draft: string;
+  readonly signal: AbortSignal;
+  readonly downloads: Downloads | undefined;
+}
+
+interface Installed {
+  readonly warnings: readonly string[];
+  /** False if a download failed and the package manager carried on without it. */
+  readonly isComplete: boolean;
+  /** A build failed or a download was refused, which the operator may be able to change. */
+  readonly hasGaps: boolean;
+}
+
+const mismatch = /integrity|checksum|hash mismatch|do not match the hashes/iu;
+const diskCheckMs = 3000;
+/** The journal may be on the same disk. */
+const freeBytesMin = 200 * mebibyte;
+
+/** What jobs need to use an install, apart from its files. */
+export const environmentOf = ({ programs, env }: Install) => ({
+  path: programs.map((one) =>
+    one.startsWith("~/") ? insideHome + one.slice(1) : `${insideTree}/${one}`,
+  ),
+  env,
+});
+
+/** A workflow's own proxy or certificates would keep the package manager from Quorum's proxy. */
+export const withoutProxySettings = (env: Readonly<Record<string, string>> = {}) =>
+  Object.fromEntries(
+    Object.entries(env).filter(
+      ([name]) => !/(?<!use_env_)proxy$|_(?:ca|cafile|cert|cert_dir)$/iu.test(name),
+    ),
+  );
+
+/** On success, the draft's layer holds what the install added, and none of the tree's own files. */
+export async function runInstall(
+  workshop: Workbench,
+  settings: InstallSettings,
+  { install, tree, toolchains, routes, env: stated }: InstallTask,
+  { draft, signal, downloads }: Attempt,
+): Promise<Result<Installed, PrepareFailure>> {
+  // Loaded on demand: most starts install nothing.
+  const { withRegistries } = await import("./proxy.ts");
+  const layer = layerIn(draft);
+  const stop = new AbortController();
+  const job = { tree, limitMs: settings.limitMs, signal: AbortSignal.any([signal, stop.signal]) };
+  const { path, env } = environmentOf(install);
+  const own = { path, env: withoutProxySettings(stated) };
+  const run = (command: string, more: Partial<Provision>) =>
+    workshop.run({ ...job, command }, combined(toolchains, own, more), layer);
+
+  /** A proxy without routes relays nothing, and tells which addresses the scripts wanted. */
+  async function build(): Promise<Result<readonly string[], PrepareFailure>> {
+    if (install.build === undefined) return ok([]);
+    const offline = { routes: [], outbound: settings.outbound };
+    // A script that hangs is ended and named before the limit would end the whole install.
+    const seconds = String(Math.ceil((settings.limitMs / 1000) * 0.8));
+    const variables = { ...env, QUORUM_BUILD_SECONDS: seconds };
+    const { outcome, problems } = await withRegistries(
+      workshop,
+      offline,
+      install.build,
+      (command, access) => run(command, combined({ env: variables }, access)),
+    );
+    const wishes = explain.describeWishes(outcome, problems, routes);
+    const failure = explain.buildFailureOf(install, outcome, wishes, settings);
+    return failure === null
+      ? ok([...explain.describeFailedBuilds(outcome), ...wishes])
+      : no(failure);
+  }
+
+  async function steps(): Promise<Result<Installed, PrepareFailure>> {
+    const network = { routes, outbound: settings.outbound, downloads };
+    const { outcome, problems } = await withRegistries(workshop, network, install.command, run);
+    const failure = explain.failureOf(install, outcome, problems, settings);
+    if (failure !== null) {
+      // A private registry may have replaced a file. The retry downloads it again.
+      const isStale = mismatch.test(failure.output ?? "") && (await downloads?.discardUsed());
+      return no(isStale ? { ...failure, lasting: false } : failure);
+    }
+    const built = await build();
+    if (!built.ok) return built;
+    if (install.precompile !== undefined) await run(install.precompile, { env });
+    await makeWritable(draft);
+    await removePaths(layer.tree, withSubmodules(tree).keys());
+    const failedBuilds = [...explain.describeFailedBuilds(outcome), ...built.value];
+    return ok({
+      warnings: [
+        ...explain.describeScripts(install, "output" in outcome ? outcome.output : ""),
+        ...failedBuilds,
+        ...explain
+          .describeProblems(install, problems, settings)
+          .map((text) => `${install.manager} finished without some downloads. ${text}`),
+      ],
+      isComplete: !explain.hasOutage(problems),
+      hasGaps:
+        failedBuilds.length > 0 || [...problems.values()].some(({ kind }) => kind !== "blocked"),
+    });
+  }
+
+  async function watchDisk(): Promise<PrepareFailure | null> {
+    for (;;) {
+      const isRunning = await sleep(diskCheckMs, true, { signal: stop.signal }).catch(() => false);
+      const bytes = await bytesIn(draft);
+      if (bytes > settings.installBytesMax) return explain.tooLarge(install, settings);
+      const disk = await statfs(draft).catch(() => null);
+      if (disk !== null && disk.bavail * disk.bsize < freeBytesMin) {
+        return explain.failure(install, "The disk is full. Free space or set QUORUM_CACHE.", false);
+      }
+      if (!isRunning) return null;
+    }
+  }
+
+  const end = (): void => stop.abort();
+  const [result, overflow] = await Promise.all([steps().finally(end), watchDisk().finally(end)]);
+  return overflow === null ? result : no(overflow);
+}

@@ -1,0 +1,123 @@
+// Provides the layer of an install: from the cache, or by installing it once.
+import { hash, randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { no, ok, type Result } from "../../../core/kernel.ts";
+import type { Entry } from "../../../core/tree.ts";
+import type { JobSignal, PrepareFailure } from "../../../core/verify/sandbox-port.ts";
+import type { Workbench } from "../provision.ts";
+import { makeCacheFolder } from "./cache-folder.ts";
+import { evict, hold, publish, readEntry, withDraft } from "./cache.ts";
+import { downloadsIn, openDownloads } from "./downloads.ts";
+import { failure } from "./explain.ts";
+import { runInstall, type InstallTask } from "./install.ts";
+import type { InstallSettings } from "./settings.ts";
+import { sharedWork } from "./shared-work.ts";
+
+type Obtained = Result<
+  {
+    readonly folder: string;
+    readonly warnings: readonly string[];
+    readonly isCached: boolean;
+    readonly isComplete: boolean;
+  },
+  PrepareFailure
+>;
+
+const setbacksMax = 1000;
+const digests = new WeakMap<Entry, string>();
+
+function digestOf(entry: Entry | undefined): string | null {
+  if (entry === undefined) return null;
+  const digest = digests.get(entry) ?? entry.mode + hash("sha256", entry.content);
+  digests.set(entry, digest);
+  return digest;
+}
+
+/**
+ * The registries count, so that a repository that loses one also loses its packages.
+ * @param scope the project's id and the versions of its toolchains.
+ */
+export function cacheKey(task: InstallTask, scope: readonly string[]): string {
+  const { install, tree, routes, env = {} } = task;
+  const parts = [
+    [process.arch, ...scope],
+    [install.command, install.build, install.precompile, install.programs],
+    Object.entries(env).toSorted(([a], [b]) => (a < b ? -1 : 1)),
+    install.inputs.toSorted().map((path) => [path, digestOf(tree.get(path))]),
+    routes.map(({ url, upstream, authorization }) => [url, upstream, authorization !== null]),
+  ];
+  return hash("sha256", JSON.stringify(parts)).slice(0, 32);
+}
+
+/** An install with gaps serves only until something changes that could close them. */
+function keyWithGaps(key: string, { routes }: InstallTask, settings: InstallSettings): string {
+  const parts = [
+    [key, settings.limitMs, process.env["NODE_EXTRA_CA_CERTS"]],
+    routes.map(({ authorization }) => authorization),
+    ["cc", "c++", "make", "python3-config"].map((name) => existsSync(`/usr/bin/${name}`)),
+  ];
+  return hash("sha256", JSON.stringify(parts)).slice(0, 32);
+}
+
+/** Touches no file until something is to be installed. */
+export function openInstaller(workshop: Workbench, settings: InstallSettings) {
+  const share = sharedWork<Obtained>();
+  /** Lasting failures and incomplete installs. Jobs reuse them; the next run tries again. */
+  const setbacks = new Map<string, Obtained>();
+
+  function remember(key: string, result: Obtained): Obtained {
+    if (setbacks.size >= setbacksMax) setbacks.clear();
+    setbacks.set(key, result);
+    return result;
+  }
+
+  async function find(key: string, task: InstallTask, signal: AbortSignal): Promise<Obtained> {
+    const cache = makeCacheFolder(settings.folder, workshop.owner);
+    const setback = setbacks.get(key);
+    if (setback?.ok === false) return setback;
+    const [whole, withGaps] = [join(cache, key), join(cache, keyWithGaps(key, task, settings))];
+    for (const folder of setback ? [setback.value.folder] : [whole, withGaps]) {
+      const release = hold(folder);
+      const entry = await readEntry(folder).finally(release);
+      if (entry === null) continue;
+      return ok({ folder, warnings: entry.warnings, isCached: true, isComplete: !setback });
+    }
+    setbacks.delete(key);
+    const kept = task.owner && downloadsIn(cache, task.owner);
+    // They count as just used, so that they are the last to go.
+    if (kept) hold(kept)();
+    await evict(cache, settings.cacheBytesMax);
+    const room = Math.min(settings.installBytesMax, settings.cacheBytesMax);
+    const downloads = kept === undefined ? undefined : openDownloads(kept, room);
+    return withDraft(cache, async (draft) => {
+      const result = await runInstall(workshop, settings, task, { draft, signal, downloads });
+      signal.throwIfAborted();
+      if (!result.ok) return result.error.lasting ? remember(key, result) : result;
+      const { warnings, isComplete, hasGaps } = result.value;
+      const lasting = hasGaps ? withGaps : whole;
+      const folder = isComplete ? lasting : join(cache, randomBytes(16).toString("hex"));
+      await publish(draft, folder, warnings);
+      const installed = ok({ folder, warnings, isCached: false, isComplete });
+      return isComplete ? installed : remember(key, installed);
+    });
+  }
+
+  return {
+    /** Lets the next `obtain` retry what failed. */
+    forget: (key: string): void => void setbacks.delete(key),
+    /** Never rejects. The caller must `hold` the folder while it uses it. */
+    async obtain(key: string, task: InstallTask, signal?: JobSignal): Promise<Obtained> {
+      try {
+        const result = await share(key, signal, (stop) => find(key, task, stop));
+        return result ?? no(failure(task.install, "The install was aborted.", false));
+      } catch (error) {
+        const cause = error instanceof Error ? error.message : String(error);
+        const isLasting = !/^(?:ENOSPC|EMFILE|ENFILE|ENOMEM|EAGAIN|EIO)\b/u.test(cause);
+        return no(
+          failure(task.install, `${cause}. Check QUORUM_CACHE and HTTPS_PROXY.`, isLasting),
+        );
+      }
+    },
+  };
+}

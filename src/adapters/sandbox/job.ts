@@ -1,0 +1,188 @@
+// Runs one job: writes its tree, builds its command, and reads its outcome.
+import { randomBytes } from "node:crypto";
+import { chmodSync, closeSync, mkdirSync, openSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { availableParallelism } from "node:os";
+import { join } from "node:path";
+import type { Tree } from "../../core/tree.ts";
+import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import {
+  agentShell,
+  insideGit,
+  insideHome,
+  insidePath,
+  insideTree,
+  isolated,
+  options,
+  type System,
+  type Tools,
+  type Storage,
+} from "./bubblewrap.ts";
+import { plainEnvironment, refusedVariable } from "./environment.ts";
+import { changeOwner, sizeMb } from "./folders.ts";
+import { processesMax } from "./identity.ts";
+import type { Limits } from "./limits.ts";
+import type { Kept, Layer, Outside, Provision } from "./provision.ts";
+import { aborted, awaitNamespaceEnd, type Ended, supervise } from "./supervise.ts";
+import { copied, kept, overlaid, persistent } from "./storage.ts";
+import { ageFiles, writeTree } from "./write-tree.ts";
+
+/** What all jobs of a sandbox share. */
+export interface Machine {
+  readonly tools: Tools;
+  readonly system: System;
+  /** The files of the filters for most jobs, and for those whose reads are recorded. */
+  readonly seccomp: { readonly usual: string; readonly recording: string };
+  readonly limits: Limits;
+  readonly generated: Tree;
+  readonly end: AbortSignal;
+}
+
+export interface Placement<Where = "copy" | "overlay" | Layer> {
+  readonly provision: Provision;
+  /** How /w and HOME are made, or the host folders that they are. */
+  readonly storage: Where;
+  readonly outside: Outside;
+  /** Empty, and the job's own. */
+  readonly folder: string;
+}
+
+export const unavailable = (because: string): SandboxOutcome => ({ kind: "unavailable", because });
+
+/** Throws when the job's files cannot be created. */
+export async function runJob(
+  machine: Machine,
+  job: SandboxJob,
+  placement: Placement,
+): Promise<SandboxOutcome> {
+  const { provision, storage, folder } = placement;
+  const refused = refusedVariable(job.env ?? {});
+  if (refused !== null) return unavailable(refused);
+  const tree = join(folder, "tree");
+  mkdirSync(tree);
+  chmodSync(tree, 0o755);
+  const generated = typeof storage === "string" ? machine.generated : [];
+  const files = new Map([...generated, ...job.tree]);
+  const unwritten = await writeTree(files, tree);
+  if (unwritten !== null) return { kind: "unavailable", ...unwritten };
+  if (provision.snapshot) await ageFiles(files, tree, provision.snapshot.ages);
+  const mounted = await storageOf(tree, placement, machine.limits);
+  if (job.signal?.aborted) return aborted;
+  if (machine.end.aborted) return unavailable("The sandbox is closed.");
+  const git = provision.mounts.some(({ at }) => at === insideGit) ? [`${insideGit}/checkout`] : [];
+  const own = [...(storage === "overlay" ? [] : ["/src"]), ...git];
+  const copies = [...mounted.copies, ...(own.length > 0 ? [{ from: own, at: insideTree }] : [])];
+  const mark = randomBytes(16).toString("hex");
+  const ended = await launch(machine, { ...job, mark }, placement, { ...mounted, copies });
+  if (typeof storage !== "string") {
+    await rm(join(storage.tree, ".git"), { recursive: true, force: true });
+  }
+  return job.signal?.aborted ? aborted : outcomeOf(ended, mark, provision);
+}
+
+/** Runs a command in a workspace's folder, and returns only when none of its processes is left. */
+export async function runInKept(
+  machine: Machine,
+  job: SandboxJob,
+  placement: Placement<Kept>,
+): Promise<SandboxOutcome> {
+  const { provision, storage, folder } = placement;
+  if (machine.end.aborted) return unavailable("The sandbox is closed.");
+  const mark = randomBytes(16).toString("hex");
+  const mounted = kept(folder, storage, provision);
+  const ended = await launch(machine, { ...job, mark }, placement, mounted, storage.stop);
+  if (!(await awaitNamespaceEnd(ended))) {
+    return unavailable("The command's processes did not end after they were killed.");
+  }
+  if (job.signal?.aborted) return aborted;
+  // Bubblewrap reports no exit code when it is killed itself.
+  return outcomeOf(
+    storage.stop?.aborted ? { ...ended, status: '"exit-code": 137' } : ended,
+    mark,
+    provision,
+  );
+}
+
+async function storageOf(tree: string, placement: Placement, limits: Limits): Promise<Storage> {
+  const { provision, storage, outside, folder } = placement;
+  const { layers } = provision;
+  const space = { treeMb: limits.spaceMaxMb, homeMb: limits.spaceMaxMb / 2 };
+  if (storage === "copy") {
+    return copied(tree, layers, {
+      treeMb: space.treeMb + (await sizeMb([tree, ...layers.map((layer) => layer.tree)])),
+      homeMb: space.homeMb + (await sizeMb(layers.map((layer) => layer.home))),
+    });
+  }
+  if (storage === "overlay") {
+    await changeOwner(tree, outside);
+    return overlaid(folder, layers, space);
+  }
+  for (const written of [storage.tree, storage.home]) await changeOwner(written, outside);
+  return persistent(tree, storage);
+}
+
+function launch(
+  { tools, system, seccomp, limits, end }: Machine,
+  job: SandboxJob & { readonly mark: string },
+  { provision, outside, folder }: Placement<unknown>,
+  mounted: Storage,
+  stop?: AbortSignal,
+): Promise<Ended> {
+  const plain = plainEnvironment(insidePath(provision.path), insideHome, "/tmp");
+  const env = { ...plain, ...provision.env, ...job.env };
+  const cores = availableParallelism();
+  const { servers } = provision;
+  const bounds = {
+    limitMs: job.limitMs + (servers?.startLimitMs ?? 0),
+    spaceMaxMb: limits.spaceMaxMb,
+    cores,
+    processesMax: processesMax(cores, outside, mounted.wrapper.length > 0),
+  };
+  const optionsAt = join(folder, "options");
+  const words = options(system, { mounts: provision.mounts, env }, mounted, bounds);
+  // A zero byte would end the value and start an option.
+  if (words.some((word) => word.includes("\0"))) throw new Error("a value has a zero byte");
+  writeFileSync(optionsAt, `${words.join("\0")}\0`, { mode: 0o600 });
+  const shell = job.workspace === undefined ? "/bin/sh" : agentShell;
+  const script = { mark: job.mark, setup: job.setup ?? "", command: job.command, shell };
+  // Only the servers of a workspace leave data that anybody reads again.
+  const around = { start: servers?.start, stop: stop && servers?.stop };
+  const [program = "", ...args] = isolated(tools, outside, bounds, mounted, {
+    ...script,
+    ...around,
+  });
+  const filter = provision.recordsReads ? seccomp.recording : seccomp.usual;
+  const files = [optionsAt, filter].map((path) => openSync(path, "r"));
+  const ending = supervise({
+    program,
+    args,
+    env: {},
+    folder: "/",
+    files,
+    reports: true,
+    limitMs: job.limitMs,
+    startLimitMs: servers?.startLimitMs,
+    memoryMaxBytes: limits.memoryMaxMb * 1024 * 1024,
+    ends: [end, job.signal, stop],
+  });
+  for (const file of files) closeSync(file);
+  return ending;
+}
+
+/** A limit counts first; then only a run that printed our mark and reported its exit code. */
+function outcomeOf(ended: Ended, mark: string, { servers }: Provision): SandboxOutcome {
+  const { limit, ms } = ended;
+  const started = ended.output.startsWith(`${mark}\n`);
+  const output = started ? ended.output.slice(mark.length + 1) : "";
+  if (limit !== null && !started && servers !== undefined) {
+    return unavailable(`The services reached the job's ${limit} limit while they started.`);
+  }
+  if (limit !== null) return { kind: "limit", which: limit, output, ms };
+  const said = (ended.complaint || ended.output).trim() || "it gave no reason";
+  if (!started) return unavailable(`The sandbox could not start: ${said}.`);
+  const code = /"exit-code": (\d+)/u.exec(ended.status)?.[1];
+  if (code === undefined) {
+    return unavailable("The sandbox was terminated before its command finished.");
+  }
+  return { kind: "finished", code: Number(code), output, ms };
+}

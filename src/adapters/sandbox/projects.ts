@@ -1,0 +1,194 @@
+// Gives each job what its project needs: the host's toolchains and the layers of its installs.
+import { no, ok } from "../../core/kernel.ts";
+import type { Install } from "../../languages/tooling.ts";
+import { installsOf } from "../../core/verify/dependencies.ts";
+import type {
+  PrepareFailure,
+  Project,
+  Sandbox,
+  SandboxJob,
+} from "../../core/verify/sandbox-port.ts";
+import { hold, layerIn } from "./install/cache.ts";
+import { environmentOf, withoutProxySettings } from "./install/install.ts";
+import { cacheKey, openInstaller } from "./install/installer.ts";
+import { runOnline } from "./install/online.ts";
+import { routesFor } from "./install/registries.ts";
+import type { InstallSettings } from "./install/settings.ts";
+import { unavailable } from "./job.ts";
+import { libraryInstall, libraryInstalls, withLibraryFiles, withoutLibrary } from "./library.ts";
+import { withPrograms } from "./programs.ts";
+import { combined, type HostingOptions, type Provision, type Workshop } from "./provision.ts";
+import { type Browser, openBrowser } from "./services/browser.ts";
+import { openServices } from "./services/services.ts";
+import type { RunFromSnapshot } from "./snapshots/snapshots.ts";
+import { aborted } from "./supervise.ts";
+
+function managerOf(install: Install): readonly Install[] {
+  const { managerOnly: command, manager, registries, programs, env } = install;
+  const source = "its registry";
+  return command ? [{ command, source, manager, registries, programs, env, inputs: [] }] : [];
+}
+
+/** A build may read the copies and add to their sources, so they are refreshed around it. */
+function refreshed(job: SandboxJob): SandboxJob {
+  const steps = job.project ? installsOf(job.project).flatMap(({ refresh }) => refresh ?? []) : [];
+  if (steps.length === 0) return job;
+  const all = job.setup ? [...steps, job.setup, ...steps] : steps;
+  return { ...job, setup: all.map((step) => `(${step}\n)`).join(" && ") };
+}
+
+const joinFailures = (all: readonly PrepareFailure[]): PrepareFailure => ({
+  because: all.map(({ because }) => because).join(" "),
+  output: all.flatMap(({ output }) => output ?? []).join("\n"),
+  lasting: all.every(({ lasting }) => lasting),
+});
+
+const routesOf = (settings: InstallSettings, project: Project, registries: readonly string[]) =>
+  routesFor(
+    settings.registries,
+    settings.isShared ? project.id : null,
+    settings.allowsPublic ? registries : [],
+  );
+
+async function planFor(
+  workshop: Workshop,
+  settings: InstallSettings,
+  checkout: string,
+  project: Project,
+  { browser, ...options }: HostingOptions & { readonly browser: Browser },
+) {
+  const host = await workshop.host(project, options);
+  const all = installsOf(project);
+  const missing = all.filter((install) => !host.covers(install));
+  const covered = all.filter((install) => !missing.includes(install));
+  const wanted = [...missing, ...covered.flatMap(managerOf)];
+  const scope = [checkout, project.id, ...host.identities, ...host.provision.path];
+  const taskOf = (install: Install, tree = install.tree ?? project.manifests) => {
+    const routes = routesOf(settings, project, install.registries);
+    const env = { ...browser.installEnv, ...project.recipe?.env };
+    const task = {
+      install,
+      routes,
+      tree,
+      toolchains: host.provision,
+      env,
+      owner: [checkout, project.id],
+    };
+    return { task, key: cacheKey(task, scope) };
+  };
+  const tasks = (project.install.enabled === false ? [] : wanted).map((one) => taskOf(one));
+  return { host, browser, missing, covered, tasks, taskOf, scope };
+}
+
+/**
+ * After a lasting failure, which `prepare` reports, jobs run without that install.
+ * @param checkout the path of a local run's checkout, whose id alone is not unique.
+ */
+export function openProjects(
+  workshop: Workshop,
+  runBuilt: RunFromSnapshot,
+  settings: InstallSettings,
+  checkout = "",
+): Required<Pick<Sandbox, "run" | "prepare">> {
+  const installer = openInstaller(workshop, settings);
+  const [serve, browserOf] = [openServices(workshop, settings), openBrowser(workshop.folder)];
+  const plan = (project: Project, options?: HostingOptions) =>
+    planFor(workshop, settings, checkout, project, { ...options, browser: browserOf(project) });
+
+  /** A library that cannot be installed stops no job: the repository may have its own copy. */
+  async function library(job: SandboxJob, project: Project, releases: (() => void)[]) {
+    const install = libraryInstall(job);
+    if (install === undefined) return {};
+    if (project.install.enabled === false) {
+      return withoutLibrary({ because: "This run installs nothing.", lasting: true });
+    }
+    const { key, task } = (await plan(project)).taskOf(install, new Map());
+    const result = await installer.obtain(key, task, job.signal);
+    if (!result.ok) return withoutLibrary(result.error);
+    releases.push(hold(result.value.folder));
+    return { layers: [layerIn(result.value.folder)] };
+  }
+
+  return {
+    async prepare(project, signal) {
+      const { host, browser, missing, tasks, taskOf } = await plan(project, {
+        signal,
+        isRetried: true,
+      });
+      if (host.failure !== null) return no(host.failure);
+      // Tests may run after a failed install, so it must not hide that a service is missing.
+      const served = await serve(project, { isRetried: true, signal });
+      if (served.failure !== null) return no(served.failure);
+      const [lines, warnings] = [
+        [...host.lines, ...browser.lines],
+        [...host.warnings, ...browser.warnings],
+      ];
+      if (missing.length > tasks.length) {
+        warnings.push("Dependencies are not installed, because `install.enabled` is false.");
+      }
+      const libraries = libraryInstalls.map((install) => taskOf(install, new Map()));
+      for (const { key } of [...tasks, ...libraries]) installer.forget(key);
+      const failures: PrepareFailure[] = [];
+      for (const { key, task } of tasks) {
+        const result = await installer.obtain(key, task, signal);
+        if (!result.ok) {
+          failures.push(result.error);
+          // Jobs go on without this install, so the tests may fail for the lack of a later one.
+          if (result.error.lasting) continue;
+          break;
+        }
+        const { manager, source } = task.install;
+        lines.push(
+          `install: ${manager}, from ${source}${result.value.isCached ? " (cached)" : ""}`,
+        );
+        warnings.push(...result.value.warnings);
+      }
+      // A toolchain that is missing, or has another version, is the likely cause.
+      if (failures.length > 0) return no(joinFailures([...host.lacks, ...failures]));
+      return ok({ lines: [...lines, ...served.lines], warnings });
+    },
+
+    async run(given) {
+      const job = withPrograms(withLibraryFiles(given));
+      if (job.project === undefined) return workshop.run(job, combined());
+      const { host, browser, covered, tasks, scope } = await plan(job.project, {
+        signal: job.signal,
+      });
+      const served = await serve(job.project, { isRetried: false, signal: job.signal });
+      if (job.signal?.aborted) return aborted;
+      if (host.failure?.lasting === false) return unavailable(host.failure.because);
+      if (served.failure?.lasting === false) return unavailable(served.failure.because);
+      const provisions: Partial<Provision>[] = [
+        host.provision,
+        served.provision,
+        { env: job.project.recipe?.env ?? {} },
+        // It comes later, because a workflow's paths to a browser are those of another machine.
+        browser.provision,
+        ...covered.map(environmentOf),
+      ];
+      const releases: (() => void)[] = [];
+      try {
+        for (const { key, task } of tasks) {
+          const result = await installer.obtain(key, task, job.signal);
+          if (job.signal?.aborted) return aborted;
+          if (!result.ok && result.error.lasting) continue;
+          if (!result.ok)
+            return { kind: "unavailable", because: result.error.because, lasting: false };
+          const { folder } = result.value;
+          releases.push(hold(folder));
+          provisions.push({ ...environmentOf(task.install), layers: [layerIn(folder)] });
+        }
+        provisions.push(await library(job, job.project, releases));
+        if (!job.registries) return await runBuilt(refreshed(job), combined(...provisions), scope);
+        const registries = [job, ...installsOf(job.project)].flatMap((one) => one.registries ?? []);
+        // The variables of installs would keep the package manager offline.
+        const env = { ...host.provision.env, ...withoutProxySettings(job.project.recipe?.env) };
+        const provision = { ...combined(...provisions), env };
+        const routes = routesOf(settings, job.project, registries);
+        return await runOnline(workshop, settings, { ...job, registries }, { provision, routes });
+      } finally {
+        for (const release of releases) release();
+      }
+    },
+  };
+}

@@ -1,0 +1,85 @@
+// Gives each job a slot, a folder and a uid, and uses overlays where this machine supports them.
+import { mkdirSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import { changeOwner } from "./folders.ts";
+import type { Identities } from "./identity.ts";
+import { type Machine, type Placement, runInKept, runJob, unavailable } from "./job.ts";
+import { combined, type Kept, type Provision, withSnapshot, type Workshop } from "./provision.ts";
+import type { openSlots } from "./slots.ts";
+import type { Stage } from "./stage.ts";
+import { aborted } from "./supervise.ts";
+import { openWorkspaces, type Workspaces } from "./workspaces/workspaces.ts";
+
+/** Replacing a folder needs extended attributes on tmpfs, which Linux has since 6.6. */
+const overlayTest = {
+  tree: new Map(),
+  command: "rm -r a && mkdir a && [ ! -e a/b ]",
+  limitMs: 30_000,
+};
+
+export function openRunner(
+  machine: Machine,
+  stage: Stage,
+  identities: Identities,
+  slots: ReturnType<typeof openSlots>,
+): { readonly run: Workshop["run"]; readonly workspaces: Workspaces } {
+  let overlays: Promise<boolean> | null = null;
+
+  async function inSlot(
+    job: SandboxJob,
+    provision: Provision,
+    storage: Placement["storage"] | Kept,
+  ): Promise<SandboxOutcome> {
+    const slot = await slots.take(job.project?.id);
+    let folder: string | null = null;
+    try {
+      if (job.signal?.aborted) return aborted;
+      folder = stage.newFolder();
+      const usesLayer = storage !== "copy" || provision.layers.length > 0;
+      // The socket of the registry proxy belongs to the owner too.
+      const outside = usesLayer || job.registries ? identities.owner : identities.outside(slot);
+      const placement = { provision, outside, folder };
+      return typeof storage === "object" && "top" in storage
+        ? await runInKept(machine, job, { ...placement, storage })
+        : await runJob(machine, job, { ...placement, storage });
+    } catch (error) {
+      const why = error instanceof Error ? error.message : "unknown";
+      return unavailable(`The sandbox could not be prepared: ${why}.`);
+    } finally {
+      if (folder !== null) await rm(folder, { recursive: true, force: true });
+      slots.give(slot);
+    }
+  }
+
+  async function supportsOverlays(): Promise<boolean> {
+    const layer = { tree: stage.newFolder(), home: stage.newFolder() };
+    mkdirSync(join(layer.tree, "a/b"), { recursive: true });
+    for (const folder of [layer.tree, layer.home]) await changeOwner(folder, identities.owner);
+    const outcome = await inSlot(overlayTest, combined({ layers: [layer] }), "overlay");
+    return outcome.kind === "finished" && outcome.code === 0;
+  }
+
+  const canOverlay = () => (overlays ??= supportsOverlays().catch(() => false));
+  const workspaces = openWorkspaces({
+    newFolder: () => stage.newFolder(),
+    launch: inSlot,
+    canOverlay,
+    owner: identities.owner,
+    generated: machine.generated,
+    spaceMaxMb: machine.limits.spaceMaxMb,
+  });
+
+  const run: Workshop["run"] = async (job, given, into) => {
+    if (job.workspace !== undefined) return workspaces.run(job, given);
+    const provision = withSnapshot(given, given.snapshot);
+    if (into !== undefined) return inSlot(job, provision, into);
+    if (provision.layers.length === 0) return inSlot(job, provision, "copy");
+    const outcome = (await canOverlay()) ? await inSlot(job, provision, "overlay") : null;
+    // A layer may lie on a file system that overlays do not support.
+    const isUnmounted = outcome?.kind === "unavailable" && outcome.because.includes("mount: ");
+    return outcome === null || isUnmounted ? inSlot(job, provision, "copy") : outcome;
+  };
+  return { run, workspaces };
+}

@@ -1,0 +1,272 @@
+// Starts jobs from a snapshot of their built base, which is cached like an install. A job on the
+// base gets all of it and skips `setup`. A job on a changed tree gets only the compilers' caches
+// that are valid for it, and runs `setup`. Without a snapshot, a job builds everything itself.
+import { hash } from "node:crypto";
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { z } from "zod";
+import { isTestPath } from "../../../core/red-flags/paths.ts";
+import type { Change, Tree } from "../../../core/tree.ts";
+import { cachesOf, isRenewedIn, isValidAfter, splitBuild } from "../../../core/verify/caches.ts";
+import type { Project, SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
+import { changesBetween, treeDigest } from "../../../engine/tree/trees.ts";
+import { makeCacheFolder } from "../install/cache-folder.ts";
+import { evict, hold, layerIn, publish, withDraft } from "../install/cache.ts";
+import type { InstallSettings } from "../install/settings.ts";
+import { sharedWork } from "../install/shared-work.ts";
+import { combined, type Provision } from "../provision.ts";
+import { aborted } from "../supervise.ts";
+import { buildBase, type Builder, type BuildTask, type Built, cacheLayerIn } from "./build.ts";
+import { openFingerprints } from "./fingerprints.ts";
+import {
+  listMount,
+  runAfter,
+  type Step,
+  stepsWriting,
+  traceSteps,
+  type Watched,
+} from "./on-demand.ts";
+
+type Snapshot = Built & { readonly folder: string };
+type Obtained = Snapshot | SandboxOutcome | null;
+
+/** A job, what it gets in any case, and how its tree differs from the base. */
+interface Request extends Omit<BuildTask, "tree"> {
+  readonly base: Tree;
+  readonly changes: readonly Change[];
+}
+
+const recordFile = "snapshot.json";
+const record = z.object({
+  sourcesAtMs: z.number(),
+  endedAtMs: z.number(),
+  output: z.string(),
+  ms: z.number(),
+  isWhole: z.boolean(),
+  rewritten: z.array(z.string()),
+  caches: z.array(z.number()),
+  isListed: z.boolean(),
+});
+const dayMs = 24 * 60 * 60_000;
+const rememberedMax = 1000;
+/** Running a command a second time would cost more than skipping a shorter build saves. */
+const slowBuildMs = 1000;
+
+/** Scripts and contracts bring files that no build reads. */
+const isQuorums = (path: string): boolean => /^\.quorum-|(?:^|\/)quorumscript\//u.test(path);
+
+/** Generators are run to see what they write, and online jobs change what is installed. */
+const mayUseSnapshot = ({ workspace, registries }: SandboxJob, project: Project): boolean =>
+  project.recipe !== undefined &&
+  workspace?.name !== null &&
+  registries === undefined &&
+  treeDigest(project.manifests) === treeDigest(project.base.tree);
+
+function remember<T>(known: Map<string, T>, key: string, value: T): void {
+  if (known.size >= rememberedMax) known.clear();
+  known.set(key, value);
+}
+
+/** @param scope what else decides a build: the project's id and the versions of its toolchains. */
+export type RunFromSnapshot = (
+  job: SandboxJob,
+  provision: Provision,
+  scope: readonly string[],
+) => Promise<SandboxOutcome>;
+
+export function openSnapshots(builder: Builder, settings: InstallSettings): RunFromSnapshot {
+  const store = openStore(builder, settings);
+  const runOnDemand = openOnDemand(builder);
+
+  async function runFrom(request: Request, snapshot: Snapshot): Promise<SandboxOutcome> {
+    const { job, changes } = request;
+    if (job.workspace !== undefined) {
+      // A workspace has its own copy of every file of the tree, which would hide the build's.
+      const isBuilt = changes.length === 0 && snapshot.isWhole && snapshot.rewritten.length === 0;
+      const own = isBuilt ? { ...job, setup: null } : job;
+      return builder.run(own, provisionFor(request, snapshot, isBuilt));
+    }
+    if (changes.length === 0 && snapshot.isWhole) {
+      const built = { ...job, tree: withoutRewritten(request, snapshot), setup: null };
+      const outcome = await builder.run(built, provisionFor(request, snapshot, true));
+      if (outcome.kind === "unavailable") return outcome;
+      const [output, ms] = [snapshot.output + outcome.output, snapshot.ms + outcome.ms];
+      return { ...outcome, output, ms, savedMs: snapshot.ms };
+    }
+    const unbuilt = job.buildsOnDemand && job.setup ? await runOnDemand(request, snapshot) : null;
+    return unbuilt ?? builder.run(job, provisionFor(request, snapshot, false));
+  }
+
+  return async (job, provision, scope) => {
+    const { project } = job;
+    if (!project || !mayUseSnapshot(job, project)) return builder.run(job, provision);
+    const base = project.base.tree;
+    const caches = cachesOf(project).filter((cache) => isRenewedIn(cache, job));
+    const isSkippable = Boolean(job.setup) && provision.servers === undefined;
+    const hasCaches = caches.some(({ fill }) => fill !== undefined || job.setup);
+    if (!isSkippable && !hasCaches) return builder.run(job, provision);
+    const changes = changesBetween(base, job.tree).filter(
+      ({ path }) => base.has(path) || !isQuorums(path),
+    );
+    const request = { job, provision, caches, base, changes };
+    const isWorthBuilding = changes.length === 0 || hasCaches || job.buildsOnDemand === true;
+    const found = await store(request, [project.base.head, ...scope], isWorthBuilding);
+    if (job.signal?.aborted) return aborted;
+    if (found === null || "kind" in found) {
+      // The job would only wait as long again.
+      const isFinal = found?.kind === "limit" && changes.length === 0 && !job.workspace;
+      return isFinal ? found : builder.run(job, provision);
+    }
+    const release = hold(found.folder);
+    const outcome = await runFrom(request, found).finally(release);
+    const isSpoiled = outcome.kind === "unavailable" && !job.signal?.aborted;
+    return isSpoiled ? builder.run(job, provision) : outcome;
+  };
+}
+
+/** @returns a function that runs a job without the whole build, or gives null if it cannot. */
+function openOnDemand(builder: Builder) {
+  /** The steps that a command needs, by the test files left out. Null: the whole build. */
+  const needs = new Map<string, readonly Step[] | null>();
+  const traces = new Map<string, Promise<readonly Step[]>>();
+
+  function stepsOf(watched: Watched, commands: readonly string[]) {
+    if (commands.length < 2) return [];
+    const steps = traces.get(watched.folder) ?? traceSteps(watched, commands);
+    remember(traces, watched.folder, steps);
+    return steps;
+  }
+
+  return async (request: Request, snapshot: Snapshot): Promise<SandboxOutcome | null> => {
+    const { job, base, changes, caches } = request;
+    const { folder, rewritten } = snapshot;
+    const deleted = changes.flatMap(({ path, entry }) => (entry === null ? path : []));
+    const isWatchable =
+      snapshot.isListed &&
+      !snapshot.caches.some((index) => caches[index]?.holdsOutput) &&
+      deleted.every((path) => isTestPath(path, base));
+    if (!isWatchable || snapshot.ms < slowBuildMs) return null;
+    const provision = combined(provisionFor(request, snapshot, true), {
+      mounts: [listMount(folder)],
+      recordsReads: true,
+    });
+    const watched = {
+      ...request,
+      job: { ...job, tree: withoutRewritten(request, snapshot) },
+      folder,
+      run: (one: SandboxJob) => builder.run(one, provision),
+    };
+    const setup = job.setup ?? "";
+    const [before, after] = [splitBuild(base, setup), splitBuild(job.tree, setup)];
+    // A step may read a committed file before it rewrites it, so that file cannot be removed.
+    const commands = rewritten.length === 0 && isDeepStrictEqual(before, after) ? before : [];
+    const key = hash("sha256", JSON.stringify([folder, job.command, deleted, commands]));
+    let chosen = needs.has(key) ? needs.get(key) : [];
+    while (chosen) {
+      const ran = await runAfter(chosen, watched);
+      if (ran?.used.length === 0) return ran.outcome;
+      const needed = ran && stepsWriting(ran.used, await stepsOf(watched, commands), chosen);
+      if (ran && needed?.length === chosen.length) return ran.outcome;
+      chosen = needed;
+      remember(needs, key, chosen);
+    }
+    return null;
+  };
+}
+
+/** The build's version of such a file, or its absence, shows where the job's tree has none. */
+function withoutRewritten({ job, changes }: Request, { rewritten }: Snapshot): Tree {
+  if (rewritten.length === 0) return job.tree;
+  const hidden = new Set(rewritten);
+  for (const { path } of changes) hidden.delete(path);
+  return new Map([...job.tree].filter(([path]) => !hidden.has(path)));
+}
+
+function provisionFor(request: Request, snapshot: Snapshot, hasOutput: boolean): Provision {
+  const { provision, base, changes } = request;
+  const { folder, sourcesAtMs, rewritten } = snapshot;
+  const all = [...request.caches.entries()].filter(([index]) => snapshot.caches.includes(index));
+  // Such a cache was made from the build's version of those files, which the job does not have.
+  const fitsTree = rewritten.length === 0 || (hasOutput && changes.length === 0);
+  const valid = all.filter(
+    ([, one]) => one.sources === undefined || (fitsTree && isValidAfter(one, base, changes)),
+  );
+  const fresh = [
+    ...changes.map(({ path }) => path),
+    ...valid.flatMap(([, one]) => one.volatile ?? []),
+  ];
+  return combined(provision, ...all.map(([, { env = {} }]) => ({ env })), {
+    snapshot: {
+      id: `${folder} ${sourcesAtMs}`,
+      layers: [
+        ...(hasOutput ? [layerIn(folder)] : []),
+        ...valid.map(([index]) => cacheLayerIn(folder, index)),
+      ],
+      ages: { atMs: sourcesAtMs, except: new Set(fresh) },
+    },
+  });
+}
+
+/** @returns a function that finds or builds the snapshot for a job. It never rejects. */
+function openStore(builder: Builder, settings: InstallSettings) {
+  const share = sharedWork<Obtained>();
+  const fingerprintOf = openFingerprints(builder.folder);
+  const failed = new Map<string, true>();
+
+  async function build(request: Request, folder: string, cache: string, signal: AbortSignal) {
+    const { job, base, caches } = request;
+    const { workspace: _, ...plain } = job;
+    const provision = combined(request.provision, ...caches.map(({ env = {} }) => ({ env })));
+    const tree = new Map([...builder.generated, ...base]);
+    const task = { job: { ...plain, tree, signal }, tree, provision, caches };
+    await evict(cache, settings.cacheBytesMax);
+    return withDraft(cache, async (draft) => {
+      const built = await buildBase(builder, task, draft);
+      if ("kind" in built) return built;
+      await writeFile(join(draft, recordFile), JSON.stringify(built));
+      await publish(draft, folder, []);
+      return readSnapshot(folder);
+    });
+  }
+
+  async function obtain(request: Request, scope: readonly string[], mayBuild: boolean) {
+    const { job, provision, base, caches } = request;
+    const cache = makeCacheFolder(settings.folder, builder.owner);
+    const key = JSON.stringify([
+      [process.arch, ...scope, treeDigest(base), treeDigest(builder.generated)],
+      [job.setup ?? "", job.env, provision.env, provision.path, provision.servers !== undefined],
+      provision.mounts.flatMap(({ entry }) => entry ?? []),
+      caches.map(({ paths, fill, env }) => [paths, fill, env]),
+      await Promise.all(provision.layers.map(fingerprintOf)),
+    ]);
+    // A build may depend on the date, as a certificate does, so it serves two days at most.
+    const today = Math.floor(Date.now() / dayMs);
+    const folderOn = (day: number) => join(cache, hash("sha256", `${day} ${key}`).slice(0, 32));
+    const folder = folderOn(today);
+    const found = (await readSnapshot(folderOn(today - 1))) ?? (await readSnapshot(folder));
+    if (found !== null || !mayBuild || failed.has(folder)) return found;
+    let isOwn = false;
+    const built = await share(folder, job.signal, async (signal) => {
+      isOwn = true;
+      const result = await build(request, folder, cache, signal).catch(() => null);
+      if (!signal.aborted && (result === null || "kind" in result)) remember(failed, folder, true);
+      return result;
+    });
+    // Another job's limit says nothing about this one.
+    return isOwn || (built !== null && !("kind" in built)) ? built : null;
+  }
+
+  return (request: Request, scope: readonly string[], mayBuild: boolean): Promise<Obtained> =>
+    obtain(request, scope, mayBuild).catch(() => null);
+}
+
+/** Null also if this machine's clock is behind it, because an edit would then look old. */
+async function readSnapshot(folder: string): Promise<Snapshot | null> {
+  const release = hold(folder);
+  const built = await readFile(join(folder, recordFile), "utf8")
+    .then((text) => record.parse(JSON.parse(text)))
+    .catch(() => null)
+    .finally(release);
+  return built !== null && built.endedAtMs <= Date.now() ? { ...built, folder } : null;
+}

@@ -1,0 +1,234 @@
+// Runs one program to its end or to a limit, keeps what it printed, and leaves no process behind.
+import { type ChildProcess, spawn } from "node:child_process";
+import { closeSync, openSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import type { Readable } from "node:stream";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { JobSignal, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import { inheritedDescriptors } from "./descriptors.ts";
+import { heldBytes } from "./memory.ts";
+
+interface Launch {
+  readonly program: string;
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly folder: string;
+  /** Open files that the program gets as descriptors 3, 4, … */
+  readonly files: readonly number[];
+  /** Whether bubblewrap reports on the next descriptor that it started and how it ended. */
+  readonly reports: boolean;
+  readonly limitMs: number;
+  /** If present, the limit until the first output; `limitMs` counts from then. */
+  readonly startLimitMs?: number | undefined;
+  readonly memoryMaxBytes: number;
+  /** Kills the program when one of them is aborted. */
+  readonly ends?: readonly (JobSignal | undefined)[];
+}
+
+/** The outcome of a job whose signal was aborted, whatever its exit code. */
+export const aborted: SandboxOutcome = { kind: "unavailable", because: "The job was aborted." };
+
+export interface Ended {
+  /** Exit code of the program itself; null when a signal ended it or it never started. */
+  readonly code: number | null;
+  readonly signal: NodeJS.Signals | null;
+  readonly limit: "wall" | "output" | "memory" | null;
+  readonly output: string;
+  /** What the program wrote to its standard error before the command took it over. */
+  readonly complaint: string;
+  readonly status: string;
+  readonly ms: number;
+}
+
+/** JSON reports of large suites take several MiB. */
+const outputMaxBytes = 32 * 1024 * 1024;
+const complaintKeptBytes = 4096;
+const statusKeptBytes = 4096;
+const memoryPollMs = 100;
+/** How long streams may stay open after the program is gone, held by what escaped its group. */
+const drainMs = 1000;
+const dyingMaxMs = 60_000;
+/** The longest time that a timer can wait: 24 days. */
+const timerMaxMs = 2 ** 31 - 1;
+/** The highest descriptor that can be replaced for a child; above it nothing is started. */
+const coverableMax = 1023;
+
+/** Keeps the first bytes of a stream and counts all of them. */
+function keep(stream: Readable | null, max: number, arrived?: (total: number) => void) {
+  const chunks: Buffer[] = [];
+  let kept = 0;
+  let total = 0;
+  stream?.on("error", () => undefined);
+  stream?.on("data", (chunk: Buffer) => {
+    if (kept < max) {
+      const part = chunk.subarray(0, max - kept);
+      chunks.push(part);
+      kept += part.length;
+    }
+    total += chunk.length;
+    arrived?.(total);
+  });
+  return { text: (): string => Buffer.concat(chunks).toString("utf8"), stream };
+}
+
+/** Kills a process or, when negative, a group; one that is already gone is fine. */
+function kill(pid: number | undefined): void {
+  if (pid === undefined || pid === 0) return;
+  try {
+    process.kill(pid, "SIGKILL");
+  } catch {
+    return;
+  }
+}
+
+/** The process inside the sandbox's own namespace, once bubblewrap has told it. */
+const childIn = (status: string): number | undefined => {
+  const pid = /"child-pid": (\d+)/u.exec(status)?.[1];
+  return pid === undefined ? undefined : Number(pid);
+};
+
+/**
+ * Bubblewrap's child leaves the group before it is set to die with its parent. Its id has been
+ * written by then, but may be read only after the kill, which is then repeated for it.
+ */
+function watchChild(child: ChildProcess, launch: Launch) {
+  let isKillOwed = false;
+  const killReported = (): void => {
+    const pid = childIn(status.text());
+    isKillOwed = pid === undefined;
+    kill(pid);
+  };
+  const status = keep(reportOf(child, launch), statusKeptBytes, () => {
+    if (isKillOwed) killReported();
+  });
+  const killAll = (): void => {
+    if (child.pid !== undefined) kill(-child.pid);
+    killReported();
+  };
+  return { status, killAll };
+}
+
+/** Never rejects: a program that cannot be started ends with a complaint. */
+export function supervise(launch: Launch): Promise<Ended> {
+  const began = performance.now();
+  const child = start(launch);
+  if (typeof child === "string") {
+    return Promise.resolve({ ...nothing, complaint: child });
+  }
+  return new Promise((resolve) => {
+    let limit: Ended["limit"] = null;
+    const stop = (which: Exclude<Ended["limit"], null>): void => {
+      limit ??= which;
+      killAll();
+    };
+    const output = keep(child.stdout, outputMaxBytes, (total) => {
+      if (total > outputMaxBytes) stop("output");
+    });
+    const complaint = keep(child.stderr, complaintKeptBytes);
+    const { status, killAll } = watchChild(child, launch);
+    const stopAfter = (ms: number) => setTimeout(() => stop("wall"), Math.min(ms, timerMaxMs));
+    let wall = stopAfter(launch.startLimitMs ?? launch.limitMs);
+    const restartClock = (): void => {
+      clearTimeout(wall);
+      wall = stopAfter(launch.limitMs);
+    };
+    if (launch.startLimitMs !== undefined) child.stdout?.once("data", restartClock);
+    const memory = setInterval(() => {
+      const root = childIn(status.text()) ?? child.pid;
+      if (root !== undefined && heldBytes(root) > launch.memoryMaxBytes) stop("memory");
+    }, memoryPollMs);
+    for (const end of launch.ends ?? []) end?.addEventListener("abort", killAll);
+    const stopWatching = (): void => {
+      for (const end of launch.ends ?? []) end?.removeEventListener("abort", killAll);
+      child.stdout?.off("data", restartClock);
+      clearTimeout(wall);
+      clearInterval(memory);
+    };
+    let failure = "";
+    const ended = (code: number | null, signal: NodeJS.Signals | null): void =>
+      resolve({
+        code,
+        signal,
+        limit,
+        output: output.text(),
+        complaint: failure + complaint.text(),
+        status: status.text(),
+        ms: Math.round(performance.now() - began),
+      });
+    child.on("error", (error) => {
+      stopWatching();
+      failure = `${error.message}\n`;
+      if (child.pid === undefined) ended(null, null);
+    });
+    child.on("exit", () => {
+      stopWatching();
+      if (child.pid !== undefined) kill(-child.pid);
+      const drained = setTimeout(() => {
+        for (const { stream } of [output, complaint, status]) stream?.destroy();
+      }, drainMs);
+      child.on("close", () => clearTimeout(drained));
+    });
+    child.on("close", ended);
+  });
+}
+
+/**
+ * Bubblewrap returns before the kernel has killed what the command left running. The first process
+ * of a namespace ends only after all the others.
+ * @returns whether it has ended.
+ */
+export async function awaitNamespaceEnd({ status }: Ended): Promise<boolean> {
+  const pid = childIn(status);
+  const deadline = performance.now() + dyingMaxMs;
+  if (pid === undefined) return true;
+  for (;;) {
+    const stat = await readFile(`/proc/${pid}/stat`, "utf8").catch((error: unknown) => {
+      if (/ENOENT|ESRCH/u.test(String(error))) return null;
+      throw error;
+    });
+    if (stat === null || /^[ZX]/u.test(stat.slice(stat.lastIndexOf(")") + 2))) break;
+    if (performance.now() > deadline) return false;
+    await sleep(2);
+  }
+  return true;
+}
+
+const nothing: Ended = {
+  code: null,
+  signal: null,
+  limit: null,
+  output: "",
+  complaint: "",
+  status: "",
+  ms: 0,
+};
+
+/**
+ * Terminals and editors leave open files behind that every child inherits; the child gets nothing
+ * in their place. No other code runs between looking and starting.
+ * @returns the child, or why none could be made.
+ */
+function start(launch: Launch): ChildProcess | string {
+  const stdio: ("ignore" | "pipe" | number)[] = ["ignore", "pipe", "pipe", ...launch.files];
+  if (launch.reports) stdio.push("pipe");
+  const nothing = openSync("/dev/null", "r");
+  try {
+    for (const inherited of inheritedDescriptors()) {
+      if (inherited > coverableMax) return `the open file ${inherited} would be inherited`;
+      while (stdio.length <= inherited) stdio.push("ignore");
+      if (inherited >= 3 + launch.files.length) stdio[inherited] = nothing;
+    }
+    const { program, args, folder: cwd } = launch;
+    return spawn(program, args, { cwd, env: { ...launch.env }, detached: true, stdio });
+  } catch (error) {
+    return error instanceof Error ? error.message : "unknown";
+  } finally {
+    closeSync(nothing);
+  }
+}
+
+/** The stream that bubblewrap reports on: the descriptor after the files. */
+function reportOf(child: ChildProcess, launch: Launch): Readable | null {
+  const stream = launch.reports ? child.stdio[3 + launch.files.length] : null;
+  return stream && "read" in stream ? stream : null;
+}

@@ -1,0 +1,247 @@
+// One workspace's folder: how it is made, and how a command runs in it.
+import { lchownSync, mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Tree } from "../../../core/tree.ts";
+import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
+import { insideGit } from "../bubblewrap.ts";
+import type { Kept, Outside, Provision } from "../provision.ts";
+import { ageFiles, explainUnwritten } from "../write-tree.ts";
+import { readChanges, topmostNew } from "./changes.ts";
+import { foldersOf, litter, scanFiles } from "./scan.ts";
+import { measureIdleSpace, watchSpace } from "./space.ts";
+import { type Files, isSameEntry, openUp, syncFiles } from "./sync.ts";
+
+/** What workspaces need from the sandbox around them. */
+export interface Site {
+  newFolder(): string;
+  /** Runs the job's command in the folder. Unless it is `unavailable`, no process outlives it. */
+  launch(job: SandboxJob, provision: Provision, kept: Kept): Promise<SandboxOutcome>;
+  canOverlay(): Promise<boolean>;
+  readonly owner: Outside;
+  /** Files that every job finds, unless its tree has one of that name. */
+  readonly generated: Tree;
+  readonly spaceMaxMb: number;
+}
+
+export interface Folder {
+  readonly top: string;
+  readonly files: Files;
+  /** New files and folders of `setup`. They are build output, whoever changes them later. */
+  readonly built: Set<string>;
+  layers: Kept["layers"];
+  /** The disk that it takes, and the most that it may take. */
+  bytes: number;
+  bytesMax: number;
+  /** False once it cannot serve another command. */
+  isUsable: boolean;
+  isNew: boolean;
+}
+
+type Ran = Exclude<SandboxOutcome, { kind: "unavailable" }>;
+
+const mebibyte = 1024 * 1024;
+const preparingLimitMs = 10 * 60_000;
+const setupOutputCharsMax = 4000;
+/** Linux takes no argument of 128 KiB. */
+const commandBytesMax = 127 * 1024;
+/** File times advance in steps of up to this length. */
+const clockTickMs = 10;
+const kept = ["tree", "home", "tmp"];
+
+/** As much as a test job's tree, HOME and /tmp hold together. */
+export const shareBytes = ({ spaceMaxMb }: Pick<Site, "spaceMaxMb">): number =>
+  2 * spaceMaxMb * mebibyte;
+
+export function makeFolder(site: Site): Folder {
+  const top = site.newFolder();
+  for (const name of [...kept, "tree-work", "home-work"]) {
+    mkdirSync(join(top, name), { mode: 0o700 });
+    if (site.owner) lchownSync(join(top, name), site.owner.uid, site.owner.gid);
+  }
+  const files = { root: join(top, "tree"), owner: site.owner, held: new Map(), stamps: new Map() };
+  const state = { layers: "none", bytes: 0, bytesMax: 0, isUsable: true, isNew: true } as const;
+  return { top, files, built: new Set(), ...state };
+}
+
+/** Thrown by a step after which the job has no verdict. */
+class Unavailable extends Error {
+  readonly outcome: Extract<SandboxOutcome, { kind: "unavailable" }>;
+  constructor(outcome: Unavailable["outcome"]) {
+    super(outcome.because);
+    this.outcome = outcome;
+  }
+}
+
+/** One job in one folder. */
+interface Visit {
+  readonly site: Site;
+  readonly folder: Folder;
+  readonly job: SandboxJob;
+  readonly provision: Provision;
+}
+
+/** After an `unavailable` outcome or an error, nobody knows what the folder holds. */
+export async function runInFolder(visit: Visit): Promise<SandboxOutcome> {
+  const { site, folder, job, provision } = visit;
+  const { isNew } = folder;
+  folder.isNew = false;
+  try {
+    if (isNew) await attachLayers(visit);
+    if (isNew) await startRepository(visit);
+    const tree = site.generated.size === 0 ? job.tree : new Map([...site.generated, ...job.tree]);
+    await sync(visit, tree);
+    if (isNew && provision.snapshot) {
+      await ageFiles(tree, folder.files.root, provision.snapshot.ages);
+      // This renews the stamps, which the new times changed.
+      await scan(visit);
+    }
+    const before = isNew ? await runSetup(visit) : "";
+    const outcome = refuseCommand(job.command) ?? (await runWatched(visit, withPython(job)));
+    const files = await readChanges(folder.files, job.tree, await scan(visit));
+    const after = await checkSpace(visit);
+    return { ...outcome, output: before + outcome.output + after, files: { ...files, isNew } };
+  } catch (error) {
+    if (error instanceof Unavailable) return error.outcome;
+    throw error;
+  }
+}
+
+const scan = ({ folder, provision }: Visit) =>
+  scanFiles(
+    folder.files,
+    provision.layers.map(({ tree }) => tree),
+    folder.built,
+  );
+
+async function sync({ folder }: Visit, tree: Tree): Promise<void> {
+  await syncFiles(folder.files, tree).catch((error: unknown) => {
+    throw new Unavailable({ kind: "unavailable", ...explainUnwritten(error) });
+  });
+}
+
+/** Runs a step of Quorum's own. */
+function launch({ site, folder, job, provision }: Visit, command: string, layers: Kept["layers"]) {
+  const step = { ...job, command, setup: null, limitMs: preparingLimitMs };
+  return site.launch(step, { ...provision, servers: undefined }, { top: folder.top, layers });
+}
+
+function requireSuccess(outcome: SandboxOutcome, step: string): void {
+  if (outcome.kind === "unavailable") throw new Unavailable(outcome);
+  if (outcome.kind === "finished" && outcome.code === 0) return;
+  const because = `The workspace did not get ${step}: ${outcome.output.trim().slice(-300)}.`;
+  throw new Unavailable({ kind: "unavailable", because });
+}
+
+/** Overlays need support by the kernel and by both file systems, which only a try shows. */
+async function attachLayers(visit: Visit): Promise<void> {
+  if (visit.provision.layers.length === 0) return;
+  const tried = (await visit.site.canOverlay()) ? await launch(visit, "true", "overlay") : null;
+  if (tried?.kind === "finished") visit.folder.layers = "overlay";
+  else requireSuccess(await launch(visit, "true", "copy"), "its dependencies");
+}
+
+/** Gives the folder a `.git` whose HEAD is the tree that the agent started from. */
+async function startRepository(visit: Visit): Promise<void> {
+  const { folder, job, provision } = visit;
+  if (!job.project || !provision.mounts.some(({ at }) => at === insideGit)) return;
+  const [base, start] = [job.project.base.tree, job.workspace?.start ?? job.tree];
+  await sync(visit, start);
+  const paths = [
+    ...[...base.keys()].filter((path) => !start.has(path)),
+    ...[...start].flatMap(([path, entry]) =>
+      entry.mode === "160000" || isSameEntry(entry, base.get(path)) ? [] : [path],
+    ),
+  ];
+  // No command has been in the folder yet, so this is no link.
+  const list = join(folder.top, "tmp/changed");
+  writeFileSync(list, paths.map((path) => `${path}\0`).join(""), { flag: "wx" });
+  if (visit.site.owner) lchownSync(list, visit.site.owner.uid, visit.site.owner.gid);
+  const settings = [
+    "[user]",
+    "name = Quorum",
+    "email = quorum@localhost",
+    "[core]",
+    "editor = true",
+  ];
+  const script = `
+    cp -a ${insideGit}/checkout/. . || exit
+    echo '${settings.join("\n")}' >> .git/config
+    echo '${litter.join("\n")}' >> .git/info/exclude
+    if [ -s /tmp/changed ]; then
+      git update-index --add --remove --replace -z --stdin < /tmp/changed &&
+        git commit --quiet --message 'Earlier work'
+    fi
+    rm /tmp/changed`;
+  requireSuccess(await launch(visit, script, "none"), "its .git");
+}
+
+/** @returns what the command's output must say about it. */
+async function runSetup(visit: Visit): Promise<string> {
+  const { site, folder, job } = visit;
+  folder.bytes = await measureIdleSpace(folder.top);
+  folder.bytesMax = folder.bytes + shareBytes(site);
+  if (!job.setup) return "";
+  // It runs as in a test job, so not in the agents' shell.
+  const { workspace: _, ...plain } = job;
+  const outcome = await runWatched(visit, { ...plain, command: job.setup });
+  const tracked = foldersOf(folder.files.held.keys());
+  for (const { path } of await scan(visit)) {
+    if (!folder.files.held.has(path)) folder.built.add(topmostNew(path, tracked));
+  }
+  if (outcome.kind === "finished" && outcome.code === 0) return "";
+  const how =
+    outcome.kind === "limit"
+      ? `reached its ${outcome.which} limit`
+      : `failed with exit code ${outcome.code}`;
+  const end = outcome.output.slice(-setupOutputCharsMax).trimEnd();
+  return `[The setup command ${how}. Its output ends with:]\n${end}\n[Your command's output:]\n`;
+}
+
+/** Many systems have only `python3`. A function reaches no script, which thus runs as in a test. */
+function withPython(job: SandboxJob): SandboxJob {
+  if (!/\bpython\s/u.test(job.command)) return job;
+  const alias = 'command -v python >/dev/null || python() { python3 "$@"; }';
+  return { ...job, command: `${alias}; ${job.command}` };
+}
+
+function refuseCommand(command: string): Ran | null {
+  if (!command.includes("\0") && Buffer.byteLength(command) <= commandBytesMax) return null;
+  const output = "[The command did not run: it has a zero byte, or is longer than 127 KiB.]\n";
+  return { kind: "finished", code: 126, output, ms: 0 };
+}
+
+async function runWatched({ site, folder, provision }: Visit, job: SandboxJob): Promise<Ran> {
+  const { top, layers, bytes, bytesMax } = folder;
+  const done = new AbortController();
+  // A write in the tick of a file's stamp would not change that stamp.
+  await sleep(clockTickMs);
+  const stop = await watchSpace(
+    top,
+    { bytes, bytesMax, shareBytes: shareBytes(site) },
+    done.signal,
+  );
+  const outcome = await site
+    .launch({ ...job, setup: null }, provision, { top, layers, stop })
+    .finally(() => done.abort());
+  if (outcome.kind === "unavailable") throw new Unavailable(outcome);
+  for (const name of kept) openUp(join(top, name));
+  if (!stop.aborted) return outcome;
+  folder.isUsable = false;
+  const why =
+    stop.reason === "machine"
+      ? "the machine's disk is nearly full"
+      : "it wrote too much to the disk";
+  return { ...outcome, output: `${outcome.output}\n[The command was killed, because ${why}.]` };
+}
+
+/** @returns what the command's output must say about it. */
+async function checkSpace({ site, folder }: Visit): Promise<string> {
+  folder.bytes = await measureIdleSpace(folder.top);
+  if (folder.bytes > folder.bytesMax) folder.isUsable = false;
+  if (folder.isUsable) return "";
+  return (
+    `\n[Commands may add ${shareBytes(site) / mebibyte} MiB to a workspace. To free space, its ` +
+    "ignored files, /tmp and HOME were deleted. The other changes are kept.]\n"
+  );
+}

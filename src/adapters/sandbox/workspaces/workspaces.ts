@@ -1,0 +1,105 @@
+// Keeps the folders of agents' workspaces between commands, and removes them. A folder is only a
+// cache: the job's tree has every edit, so any folder that is idle may go.
+import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
+import { makeTurns } from "../../../engine/limits/queues.ts";
+import { refusedVariable } from "../environment.ts";
+import { removeFolder } from "../disk.ts";
+import { type Provision, withSnapshot } from "../provision.ts";
+import { aborted } from "../supervise.ts";
+import { type Folder, makeFolder, runInFolder, shareBytes, type Site } from "./folder.ts";
+
+export interface Workspaces {
+  /** Rejects when the folder cannot be made or read. */
+  run(job: SandboxJob, provision: Provision): Promise<SandboxOutcome>;
+  release(name: string): Promise<void>;
+  /** Call it when no job runs. */
+  close(): Promise<void>;
+}
+
+interface Idle {
+  readonly folder: Folder;
+  /** A folder serves only jobs of the same project with the same dependencies. */
+  readonly key: string;
+  /** It keeps the layers that it started with, although later trees would get others. */
+  readonly snapshot: Provision["snapshot"];
+  readonly expiry: NodeJS.Timeout;
+}
+
+/** Bounds of the idle folders. A share is what the commands of one workspace may write. */
+const bounds = { foldersMax: 32, sharesMax: 2, idleMaxMs: 60 * 60_000 };
+
+export function openWorkspaces(
+  site: Site,
+  { foldersMax, sharesMax, idleMaxMs } = bounds,
+): Workspaces {
+  /** The one that has been idle longest comes first. */
+  const idle = new Map<string, Idle>();
+  const inTurn = makeTurns();
+
+  function take(name: string): Idle | undefined {
+    const found = idle.get(name);
+    idle.delete(name);
+    clearTimeout(found?.expiry);
+    return found;
+  }
+
+  const release = (name: string): Promise<void> =>
+    inTurn(name, async () => {
+      const found = take(name);
+      if (found) await removeFolder(found.folder.top);
+    });
+
+  async function keep(name: string, kept: Omit<Idle, "expiry">): Promise<void> {
+    const expiry = setTimeout(() => void release(name), idleMaxMs).unref();
+    idle.set(name, { ...kept, expiry });
+    const surplus: Folder[] = [];
+    let bytes = [...idle.values()].reduce((sum, one) => sum + one.folder.bytes, 0);
+    for (const [other, one] of idle) {
+      if (other === name || (idle.size <= foldersMax && bytes <= sharesMax * shareBytes(site)))
+        break;
+      take(other);
+      bytes -= one.folder.bytes;
+      surplus.push(one.folder);
+    }
+    for (const { top } of surplus) await removeFolder(top);
+  }
+
+  async function run(name: string | null, job: SandboxJob, given: Provision) {
+    if (job.signal?.aborted) return aborted;
+    const key = JSON.stringify([job.project?.id, job.project?.base.head, given.layers]);
+    const found = name === null ? undefined : take(name);
+    // An online job brings no snapshot.
+    const wanted = job.registries ? found?.snapshot : given.snapshot;
+    const fits = found?.key === key && [undefined, wanted?.id].includes(found.snapshot?.id);
+    if (found && !fits) await removeFolder(found.folder.top);
+    const { folder, snapshot } = fits ? found : { ...given, folder: makeFolder(site) };
+    const provision = withSnapshot(given, snapshot);
+    // `setup` never runs beside the proxy, so a folder that is made for an online job is not kept.
+    const isKept = name !== null && (fits || !job.registries);
+    const own = job.registries ? { ...job, setup: null } : job;
+    let outcome: SandboxOutcome | null = null;
+    try {
+      outcome = await runInFolder({ site, folder, job: own, provision });
+      return outcome;
+    } finally {
+      const isKnown = outcome !== null && outcome.kind !== "unavailable";
+      if (isKept && isKnown && folder.isUsable) await keep(name, { folder, key, snapshot });
+      else await removeFolder(folder.top);
+    }
+  }
+
+  return {
+    async run(job, provision) {
+      const because = refusedVariable(job.env ?? {});
+      if (because !== null) return { kind: "unavailable", because };
+      const name = job.workspace?.name ?? null;
+      return name === null
+        ? run(null, job, provision)
+        : inTurn(name, () => run(name, job, provision));
+    },
+    release,
+    async close() {
+      await Promise.all([...idle.keys()].map(release));
+    },
+  };
+}

@@ -1,0 +1,97 @@
+// Checks a tree out into an empty folder: files, directories, and links that stay inside.
+import { chmodSync, lutimesSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { setImmediate as breathe } from "node:timers/promises";
+import { checkedOut } from "../../core/checkout/files.ts";
+import { unreachable } from "../../core/kernel.ts";
+import type { Entry, Tree } from "../../core/tree.ts";
+
+/** Files written before other work gets its turn. */
+const filesAtOnce = 100;
+
+interface Unwritten {
+  readonly because: string;
+  /** The tree itself is what stands in the way: another try changes nothing. */
+  readonly lasting: boolean;
+}
+
+/** Names and targets that GitHub can hold and this machine cannot: no other try helps. */
+const unnameable = new Set(["ENAMETOOLONG", "ERR_INVALID_ARG_VALUE"]);
+
+/**
+ * Writes all files, then all links. Nothing is followed: the folder must be empty and private, and
+ * files come before links, so a path below a link is refused.
+ * @returns why the tree was not written, as a sentence; null when it was.
+ */
+export async function writeTree(tree: Tree, folder: string): Promise<Unwritten | null> {
+  const made = new Set<string>(["."]);
+  const links = new Map<string, Entry["content"]>();
+  try {
+    let written = 0;
+    for (const [path, { mode, content }] of checkedOut(tree)) {
+      switch (mode) {
+        case "100644":
+        case "100755":
+          makeFolder(folder, dirname(path), made);
+          makeFile(join(folder, path), content, mode === "100755" ? 0o755 : 0o644);
+          break;
+        case "120000":
+          links.set(path, content);
+          break;
+        case "160000":
+          makeFolder(folder, path, made);
+          break;
+        default:
+          unreachable(mode);
+      }
+      written += 1;
+      if (written % filesAtOnce === 0) await breathe();
+    }
+    for (const [path, target] of links) {
+      makeFolder(folder, dirname(path), made);
+      symlinkSync(Buffer.from(target), join(folder, path));
+    }
+  } catch (error) {
+    return explainUnwritten(error);
+  }
+  return null;
+}
+
+/** The modification time of a tree's files when it was built, and the files that are newer. */
+export interface Ages {
+  readonly atMs: number;
+  readonly except: ReadonlySet<string>;
+}
+
+/** Lets build tools see which files of a written tree changed. No command may have been there. */
+export async function ageFiles(tree: Tree, folder: string, { atMs, except }: Ages): Promise<void> {
+  let aged = 0;
+  for (const [path, { mode }] of checkedOut(tree)) {
+    if (mode === "160000" || except.has(path)) continue;
+    lutimesSync(join(folder, path), atMs / 1000, atMs / 1000);
+    aged += 1;
+    if (aged % filesAtOnce === 0) await breathe();
+  }
+}
+
+export function explainUnwritten(error: unknown): Unwritten {
+  const code: unknown = error instanceof Error ? Reflect.get(error, "code") : null;
+  const why = error instanceof Error ? error.message.slice(0, 300) : "unknown";
+  const because = `The tree could not be written: ${why}.`;
+  return { because, lasting: unnameable.has(String(code)) };
+}
+
+/** Creates missing folders one by one: a file or a link in the way is an error, never followed. */
+function makeFolder(root: string, path: string, made: Set<string>): void {
+  if (made.has(path)) return;
+  makeFolder(root, dirname(path), made);
+  mkdirSync(join(root, path));
+  chmodSync(join(root, path), 0o755);
+  made.add(path);
+}
+
+/** Sets the mode by itself, because the operator's umask may hide files from the dropped uid. */
+export function makeFile(path: string, content: string | Uint8Array, mode: number): void {
+  writeFileSync(path, content, { flag: "wx" });
+  chmodSync(path, mode);
+}

@@ -1,0 +1,316 @@
+// The journal on node:sqlite: one owning process, group commit, one row for each append.
+import { DatabaseSync } from "node:sqlite";
+import { no, ok } from "../../core/kernel.ts";
+import type { Event } from "../../core/run/event.ts";
+import { issuePrefix, parseRunId, type RunId } from "../../core/run/names.ts";
+import type { Archive } from "../../engine/journal/archive.ts";
+import { chained, chainStart } from "../../engine/journal/chain.ts";
+import { OutsideError, type Journal } from "../../engine/ports.ts";
+import { redactedEvent } from "../../engine/secrets.ts";
+import { archiveOf } from "./archive.ts";
+import { chainOlder, chainSchema, linksMax, openChains, type Link } from "./chain.ts";
+import { conversationSchema, openConversations } from "./conversations.ts";
+import { openDisk } from "./disk.ts";
+import { openSnapshots, snapshotSchema } from "./snapshots.ts";
+
+const schema = `
+  create table if not exists run (
+    id text primary key, number integer not null unique, version integer not null,
+    over integer not null
+  ) strict, without rowid;
+  create table if not exists event (
+    run integer not null, version integer not null, body text not null,
+    primary key (run, version)
+  ) strict, without rowid;
+`;
+
+/** Appends that may gather before they are committed anyway. */
+const commitRows = 4000;
+const commitMs = 20;
+const chunkRows = 1000;
+const headsMax = 1000;
+
+interface Head {
+  readonly number: number;
+  version: number;
+  hash: string;
+  /** The records whose hashes are not written yet. */
+  readonly links: Link[];
+}
+
+export interface SqliteJournal extends Journal {
+  readonly archive: Archive;
+  /** Commits, then lends the connection. What `work` leaves uncommitted by throwing is undone. */
+  maintain<T>(work: (db: DatabaseSync) => T): T;
+  close(): void;
+}
+
+/**
+ * Opens the file, or memory with ":memory:". The lock is exclusive: a second process is refused
+ * with a sentence that says so. Flushed means synced to disk; what nobody waits for is synced a
+ * moment later.
+ */
+export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
+  const db = lockJournal(file);
+  const disk = diskOf(file);
+  const insert = db.prepare("insert into event values (?, ?, ?)");
+  const bump = db.prepare("update run set version = ? where id = ?");
+  const create = db.prepare(
+    "insert into run values (?, (select coalesce(max(number), 0) + 1 from run), ?, ?)",
+  );
+  const close = db.prepare("update run set over = 1 where id = ?");
+  const find = db.prepare("select number, version from run where id = ?");
+  const page = db.prepare(
+    "select version, body from event where run = ? and version > ? order by version limit ?",
+  );
+  const under = db.prepare(
+    "select id, over from run where id >= ? and id < ? order by number desc",
+  );
+  const chains = openChains(db);
+  const conversations = openConversations(db, () => commitSoon());
+  const snapshots = openSnapshots(db, () => commitSoon());
+  const known = new Map<RunId, Head>();
+  let rows = 0;
+  let timer: NodeJS.Timeout | null = null;
+  let unseen: OutsideError | null = null;
+
+  function head(run: RunId) {
+    const cached = known.get(run);
+    if (cached) return cached;
+    const row = find.get(run);
+    if (!row) return null;
+    const [number, version] = [Number(row["number"]), Number(row["version"])];
+    const entry: Head = { number, version, hash: chains.end(run)?.hash ?? chainStart, links: [] };
+    known.set(run, entry);
+    return entry;
+  }
+
+  /** Commits what is open. Throws OutsideError, also for an earlier commit that failed unseen. */
+  function commit(): void {
+    if (timer) clearTimeout(timer);
+    timer = null;
+    if (unseen) throw forgotten(unseen);
+    try {
+      disk.check();
+      if (!db.isTransaction && snapshots.hasChanges()) db.exec("begin immediate");
+      if (db.isTransaction) {
+        for (const [run, entry] of known) if (entry.links.length > 0) writeHead(run, entry);
+        snapshots.write();
+        // Every head is in the file now, and keeping them would grow with the open runs.
+        if (known.size > headsMax) known.clear();
+        db.exec("commit");
+        rows = 0;
+      }
+      conversations.write();
+    } catch (error) {
+      throw giveUp(error);
+    }
+  }
+
+  function writeHead(run: RunId, entry: Head): void {
+    bump.run(entry.version, run);
+    chains.extend(run, entry.links.splice(0), entry);
+  }
+
+  function forgotten(fault: OutsideError): OutsideError {
+    unseen = null;
+    return fault;
+  }
+
+  /** Undoes what is not committed: the engine folds again from what is. */
+  function giveUp(error: unknown): OutsideError {
+    if (error instanceof OutsideError) return error;
+    if (timer) clearTimeout(timer);
+    timer = null;
+    rows = 0;
+    known.clear();
+    conversations.discard();
+    snapshots.discard();
+    if (db.isTransaction) db.exec("rollback");
+    const what = error instanceof Error ? error.message : String(error);
+    const room = isFull(error) ? ". Free up space: Quorum resumes automatically" : "";
+    return new OutsideError(`the journal ${file} cannot be written: ${what}${room}`, {
+      outcome: "none",
+      cause: error,
+    });
+  }
+
+  function write(run: RunId, seen: number, events: readonly Event[]) {
+    if (unseen) throw forgotten(unseen);
+    disk.check();
+    const entry = head(run);
+    // A forgotten run keeps its row, with version 0, so that its id is not used again.
+    if ((entry?.version ?? 0) !== seen || entry?.version === 0) return no("stale" as const);
+    if (!db.isTransaction) db.exec("begin immediate");
+    const version = seen + events.length;
+    if (!entry) create.run(run, version, 0);
+    const now = head(run);
+    if (!now) throw new Error("A bug in Quorum: the run was not created");
+    const body = JSON.stringify(events.map(redactedEvent));
+    insert.run(now.number, version, body);
+    now.version = version;
+    now.hash = chained(now.hash, run, version, body);
+    if (now.links.push({ version, hash: now.hash }) === linksMax) writeHead(run, now);
+    rows += 1;
+    if (rows >= commitRows) {
+      commit();
+      syncQuietly();
+    } else commitSoon();
+    return ok(version);
+  }
+
+  function commitSoon(): void {
+    // After a failure that nobody has seen, the events before a conversation are lost.
+    if (unseen) [conversations, snapshots].forEach((store) => store.discard());
+    else timer ??= setTimeout(commitQuietly, commitMs);
+  }
+
+  /** What fails here drops events that nobody waits for yet: the next caller is told. */
+  function commitQuietly(): void {
+    try {
+      commit();
+      syncQuietly();
+    } catch (error) {
+      unseen = giveUp(error);
+    }
+  }
+
+  /** Nobody waits for it: the next caller is told by check() what went wrong. */
+  const syncQuietly = (): void => void disk.sync().catch(() => {});
+
+  function* read(run: RunId): Generator<readonly Event[]> {
+    const entry = head(run);
+    if (!entry) return;
+    const { number } = entry;
+    const missing = (there: number): OutsideError =>
+      damaged(file, `of ${entry.version} events of the run ${run} only ${there} are there`);
+    let after = 0;
+    for (;;) {
+      const found = readable(() => page.all(number, after, chunkRows));
+      for (const row of found) {
+        const events = readable(() => JSON.parse(String(row["body"])) as readonly Event[]);
+        if (after + events.length !== Number(row["version"])) throw missing(after);
+        after += events.length;
+        yield events;
+      }
+      if (found.length < chunkRows) break;
+    }
+    if (after !== entry.version) throw missing(after);
+  }
+
+  function readable<T>(work: () => T): T {
+    try {
+      return work();
+    } catch (error) {
+      throw damaged(file, error instanceof Error ? error.message : String(error));
+    }
+  }
+
+  const ids = (sql: string): RunId[] =>
+    readable(() => db.prepare(sql).all()).flatMap((row) => parseRunId(String(row["id"])) ?? []);
+
+  return {
+    append(run, seen, events) {
+      try {
+        return write(run, seen, events);
+      } catch (error) {
+        throw giveUp(error);
+      }
+    },
+    async flush() {
+      commit();
+      try {
+        await disk.sync();
+      } catch (error) {
+        throw giveUp(error);
+      }
+    },
+    read,
+    conversations: conversations.store,
+    snapshots: snapshots.store,
+    archive: archiveOf(db),
+    live() {
+      commit();
+      return ids("select id from run where over = 0 order by number");
+    },
+    all({ repositoryId, countMax = -1 } = {}) {
+      commit();
+      const own = repositoryId === undefined ? "" : `and id glob '${repositoryId}/*'`;
+      return ids(
+        `select id from run where version > 0 ${own} order by number desc limit ${countMax}`,
+      );
+    },
+    ofIssue(repositoryId, issue) {
+      const prefix = issuePrefix(repositoryId, issue);
+      return under.all(prefix, after(prefix)).flatMap((row) => {
+        const run = parseRunId(String(row["id"]));
+        return run === null ? [] : [{ run, ended: row["over"] === 1 }];
+      });
+    },
+    end(run) {
+      commit();
+      conversations.removeAll(run);
+      close.run(run);
+      known.delete(run);
+    },
+    maintain(work) {
+      commit();
+      known.clear();
+      try {
+        return work(db);
+      } catch (error) {
+        throw giveUp(error);
+      }
+    },
+    lastHash: (run) => known.get(run)?.hash ?? chains.end(run)?.hash ?? null,
+    close() {
+      commit();
+      db.close();
+      disk.close();
+    },
+  };
+}
+
+/** The least text that is greater than every one with this beginning; the beginning is ASCII. */
+const after = (prefix: string): string =>
+  prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
+
+const damaged = (file: string, what: string): OutsideError =>
+  new OutsideError(`the journal ${file} is damaged: ${what}. Restore it from a backup`, {
+    outcome: "none",
+    lasting: true,
+  });
+
+/** The database, chained, for this process alone. Throws OutsideError when another one has it. */
+export function lockJournal(file: string): DatabaseSync {
+  let db: DatabaseSync | null = null;
+  try {
+    db = new DatabaseSync(file);
+    db.exec(
+      "pragma locking_mode = exclusive; pragma journal_mode = wal; pragma synchronous = normal",
+    );
+    db.exec("begin immediate; commit");
+    db.exec(schema + chainSchema + conversationSchema + snapshotSchema);
+    chainOlder(db, Date.now());
+    return db;
+  } catch (error) {
+    db?.close();
+    throw cannotOpen(file, error);
+  }
+}
+
+/** SQLITE_FULL, https://sqlite.org/rescode.html. */
+const isFull = (error: unknown): boolean =>
+  error instanceof Error && (Number(Reflect.get(error, "errcode")) & 0xff) === 13;
+
+function cannotOpen(file: string, error: unknown): OutsideError {
+  const what = error instanceof Error ? error.message : String(error);
+  if (/malformed/.test(what)) return damaged(file, what);
+  const because = /locked|busy/.test(what)
+    ? `another process has the journal ${file} open. Quorum changed nothing. Stop the other ` +
+      "process, or give this one a journal of its own (QUORUM_DATA)"
+    : isFull(error)
+      ? `the journal ${file} cannot be opened: the disk is full. Free up space, then restart Quorum`
+      : `the journal ${file} cannot be opened: ${what}. Check the folder and its permissions`;
+  return new OutsideError(because, { outcome: "none", lasting: true, cause: error });
+}

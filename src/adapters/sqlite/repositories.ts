@@ -1,0 +1,41 @@
+// The records of takeovers on node:sqlite: one row for each repository, durable at once.
+import { DatabaseSync } from "node:sqlite";
+import { causeOf } from "../../engine/log.ts";
+import { OutsideError } from "../../engine/ports.ts";
+import type { TakeoverStore } from "../../engine/takeover-store.ts";
+
+export interface SqliteTakeovers extends TakeoverStore {
+  /** Deletes the texts of a repository. Its row stays, so that its runs are not imported again. */
+  forget(repository: number): void;
+  close(): void;
+}
+
+const setUp = `
+  pragma busy_timeout = 2000; pragma synchronous = full; pragma secure_delete = on;
+  create table if not exists takeover (repository integer primary key, body text not null) strict;
+`;
+const blank =
+  "update takeover set body = json_set(body, '$.unsent', json('[]'), '$.owed', json('{}'), " +
+  "'$.step', 'done') where repository = ?";
+
+/** Opens the file, or memory with ":memory:". Throws OutsideError, as every call does. */
+export function openTakeovers(file: string): SqliteTakeovers {
+  const guarded = <T>(job: () => T): T => {
+    try {
+      return job();
+    } catch (cause) {
+      const what = `the record of takeovers, ${file}, cannot be used: ${causeOf(cause)}`;
+      throw new OutsideError(what, { outcome: "none", cause });
+    }
+  };
+  const db = guarded(() => new DatabaseSync(file));
+  guarded(() => db.exec(setUp));
+  const select = db.prepare("select body from takeover where repository = ?");
+  const upsert = db.prepare("insert or replace into takeover values (?, ?)");
+  return {
+    read: (repository) => guarded(() => select.get(repository)?.["body"]?.toString() ?? null),
+    write: (repository, json) => guarded(() => void upsert.run(repository, json)),
+    forget: (repository) => guarded(() => void db.prepare(blank).run(repository)),
+    close: () => db.close(),
+  };
+}

@@ -1,0 +1,134 @@
+// Answers the setup's requests. Only the one-time link leads to the form's secret address, and only
+// a state that the form gave out has a code converted. Cookies would reach other ports too.
+import { hash, randomBytes } from "node:crypto";
+import { ok, type Result } from "../../core/kernel.ts";
+import { causeOf } from "../../engine/log.ts";
+import { convertCode, manifestForm, type CreatedApp } from "../../adapters/github/conversion.ts";
+import type { Environment } from "../../service/settings.ts";
+import { savedPath, writeSaved } from "./saved.ts";
+import { firstFields, readForm, type Choices, type Fields } from "./form.ts";
+import { markup, type Html } from "../../adapters/dashboard/html.ts";
+import { formPage, messagePage, summaryPage } from "./pages.ts";
+
+export interface FlowParts {
+  readonly env: Environment;
+  readonly apiUrl: string;
+  /** The data folder, which exists. */
+  readonly data: string;
+  /** Prints a new one-time link's path. */
+  offer(path: string): void;
+  /** Starts the service with what was saved. @returns why it did not start. Never rejects. */
+  start(installUrl: string): Promise<readonly string[]>;
+}
+
+export type Answer = { readonly isLast?: true } & (
+  { readonly status: number; readonly page: Html } | { readonly location: string }
+);
+
+/** @param form the posted fields; null for GET. */
+export type Flow = (url: URL, form: Fields | null) => Promise<Answer>;
+
+const token = (): string => randomBytes(24).toString("hex");
+/** Secrets are compared by their hashes, so that the time taken reveals nothing. */
+const keyOf = (secret: string): string => hash("sha256", secret);
+
+const refusal = (status: number, title: string, ...text: readonly (string | Html)[]): Answer => ({
+  status,
+  page: messagePage(title, ...text),
+});
+
+export function makeFlow(parts: FlowParts): Flow {
+  const { env, apiUrl } = parts;
+  const home = `/form/${token()}`;
+  const links = new Map<string, "new" | "used">();
+  const states = new Map<string, Choices>();
+  const finish = makeFinish(parts);
+  let fields = firstFields(env);
+
+  const offer = (): void => {
+    const path = `/setup/${token()}`;
+    links.set(keyOf(path), "new");
+    parts.offer(path);
+  };
+
+  const submit = (origin: string): Answer => {
+    const choices = readForm(fields, env);
+    if (!choices.ok) return { status: 422, page: formPage(env, fields, choices.error) };
+    const back = { url: `${origin}/created`, state: token() };
+    states.set(keyOf(back.state), choices.value);
+    const form = manifestForm(apiUrl, choices.value, back);
+    const summary = { ...form, path: savedPath(parts.data), home };
+    return { status: 200, page: summaryPage(choices.value, summary) };
+  };
+
+  offer();
+  return async ({ origin, pathname, searchParams }, form) => {
+    const key = keyOf(pathname);
+    if (links.get(key) === "new") {
+      links.set(key, "used");
+      return { location: home };
+    }
+    if (links.has(key)) {
+      // A link preview or a browser's prefetch may have used it.
+      if (![...links.values()].includes("new")) offer();
+      return refusal(410, "This link was already used", "The terminal shows a new one.");
+    }
+    if (key === keyOf(home)) {
+      if (form === null) return { status: 200, page: formPage(env, fields) };
+      fields = form;
+      return submit(origin);
+    }
+    const choices = states.get(keyOf(searchParams.get("state") ?? ""));
+    const code = searchParams.get("code");
+    if (pathname === "/created" && choices && code) return await finish(choices, code, home);
+    return refusal(403, "This page needs its link", "Open the link that the terminal shows.");
+  };
+}
+
+/** A reload joins the attempt in progress, or repeats the step that failed. */
+function makeFinish(parts: FlowParts) {
+  const { apiUrl, data } = parts;
+  /** GitHub shows the key only once, so it stays here until it is saved. */
+  const created = new Map<Choices, CreatedApp>();
+  let attempt: Promise<Answer> | null = null;
+
+  const finish = async (choices: Choices, code: string, home: string): Promise<Answer> => {
+    const known = created.get(choices);
+    const app: Result<CreatedApp, string> = known ? ok(known) : await convertCode(apiUrl, code);
+    if (!app.ok) {
+      const next = markup`Reload this page to try again. If that fails, delete the app in GitHub's
+developer settings and <a href="${home}">start over</a>.`;
+      return refusal(502, "GitHub did not hand over the app's key", app.error, next);
+    }
+    created.set(choices, app.value);
+    const { appId, privateKey: PRIVATE_KEY, webhookSecret: WEBHOOK_SECRET, installUrl } = app.value;
+    const own = { APP_ID: String(appId), PRIVATE_KEY, WEBHOOK_SECRET, GITHUB_API_URL: apiUrl };
+    const { client } = app.value;
+    const dashboard = client && {
+      GITHUB_CLIENT_ID: client.id,
+      GITHUB_CLIENT_SECRET: client.secret,
+      QUORUM_DASHBOARD_URL: choices.dashboardUrl,
+    };
+    try {
+      writeSaved(data, {
+        app: { ...own, ...dashboard, ...choices.variables },
+        model: choices.model,
+      });
+    } catch (error) {
+      const next = "Leave Quorum running, fix the cause, and reload this page.";
+      return refusal(500, "The app's key could not be saved", causeOf(error), next);
+    }
+    const mistakes = await parts.start(installUrl);
+    if (mistakes.length === 0) return { location: installUrl, isLast: true };
+    const next = markup`Fix this, start Quorum again, and then
+<a href="${installUrl}">install the app</a>.`;
+    const title = "The app is saved, but Quorum did not start";
+    return { ...refusal(500, title, ...mistakes, next), isLast: true };
+  };
+
+  return async (choices: Choices, code: string, home: string): Promise<Answer> => {
+    const answer = await (attempt ??= finish(choices, code, home));
+    if (!answer.isLast) attempt = null;
+    return answer;
+  };
+}

@@ -1,0 +1,116 @@
+// The App's variables: the environment, then `.env` in the working folder, then the saved file.
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { resolve } from "node:path";
+import { no, ok, type Result } from "../../core/kernel.ts";
+import { readCommonSettings } from "../../adapters/github/settings.ts";
+import { dataFolder, type Environment } from "../../service/settings.ts";
+import { withSecretFiles } from "../secret-files.ts";
+import { environment } from "../secrets.ts";
+import { Refusal } from "../verb.ts";
+import { parseEnvFile } from "./env-file.ts";
+import { isSeenBySandbox, readSaved, savedPath, type Saved } from "./saved.ts";
+
+interface ServiceEnvironment {
+  readonly env: Environment;
+  /** No credential of an app is set or saved, not even in part. */
+  readonly isBlank: boolean;
+  /** What is ignored or unsafe, and what to do. */
+  readonly warnings: readonly string[];
+}
+
+/** Each names one thing in two ways, so a layer that sets one hides both in the layers below. */
+const keyNames = ["PRIVATE_KEY", "PRIVATE_KEY_PATH"];
+const serverNames = ["GITHUB_API_URL", "GHE_HOST"];
+const credentials = ["APP_ID", "WEBHOOK_SECRET", ...keyNames];
+
+/** Probot's variables that have no effect here. */
+const unsupported = {
+  SENTRY_DSN: "errors are only written to the log",
+  REDIS_URL: "Quorum keeps its rate limits in its own process",
+};
+
+/** Read from the process where they are needed. None of them changes which programs run. */
+const ofProcess = /^(?:https?_proxy|no_proxy|QUORUM_SANDBOX_\w+|LOG_LEVEL)$/i;
+
+/** That of this process and its working folder. Throws Refusal. */
+export function loadServiceEnvironment(): ServiceEnvironment {
+  const read = readServiceEnvironment(environment(), process.cwd());
+  if (!read.ok) throw new Refusal(`${read.error}.`);
+  for (const [name, value] of Object.entries(read.value.env)) {
+    if (ofProcess.test(name) && value !== undefined) process.env[name] = value;
+  }
+  for (const warning of read.value.warnings) console.error(`warning: ${warning}`);
+  return read.value;
+}
+
+export function readServiceEnvironment(
+  given: Environment,
+  folder: string,
+): Result<ServiceEnvironment, string> {
+  const warnings: string[] = [];
+  const written = withSecretFiles(readEnvFile(resolve(folder, ".env"), given, warnings));
+  const stated = layered(given, written);
+  for (const [name, instead] of Object.entries(unsupported)) {
+    if (stated[name]) warnings.push(`${name} is not supported and has no effect: ${instead}`);
+  }
+  const data = resolve(folder, dataFolder(stated));
+  const saved = readSaved(data);
+  if (!saved.ok) return saved;
+  if (saved.value) warnings.push(...exposure(savedPath(data)));
+  const env = saved.value ? withSaved(stated, saved.value, warnings) : stated;
+  const isBlank = saved.value === null && !setsAny(env, credentials);
+  if (!env["APP_ID"] || setsAny(env, keyNames)) return ok({ env, isBlank, warnings });
+  const [key, ...others] = readdirSync(folder).filter((name) => name.endsWith(".pem"));
+  if (others.length > 0) {
+    return no(`${folder} holds several .pem files: name the app's key in PRIVATE_KEY_PATH`);
+  }
+  const found = key && { PRIVATE_KEY_PATH: resolve(folder, key) };
+  return ok({ env: { ...env, ...found }, isBlank, warnings });
+}
+
+const setsAny = (env: Environment, names: readonly string[]): boolean =>
+  names.some((name) => env[name]?.trim());
+
+function layered(upper: Environment, lower: Environment): Environment {
+  const hidden = [keyNames, serverNames].filter((names) => setsAny(upper, names)).flat();
+  const shown = Object.entries(lower).filter(([name]) => !hidden.includes(name));
+  return { ...Object.fromEntries(shown), ...upper };
+}
+
+/** A service manager may have read the file already, with rights that the service lacks. */
+function readEnvFile(path: string, given: Environment, warnings: string[]): Environment {
+  try {
+    // Python's virtual environments are often folders of this name.
+    if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return {};
+    const env = parseEnvFile(readFileSync(path));
+    for (const name of Object.keys(env).filter((one) => /^NODE_(?!ENV$)/.test(one))) {
+      if (!given[name]) warnings.push(`${name} has no effect in .env: set it in the environment`);
+    }
+    if (setsAny(env, ["PRIVATE_KEY", "WEBHOOK_SECRET", "OPENAI_API_KEY", "ANTHROPIC_API_KEY"])) {
+      warnings.push(...exposure(path));
+    }
+    return env;
+  } catch {
+    warnings.push(`${path} cannot be read and is ignored`);
+    return {};
+  }
+}
+
+function exposure(path: string): readonly string[] {
+  if (isSeenBySandbox(path)) return [`sandbox jobs can see ${path}: move it out of /usr`];
+  return statSync(path).mode & 0o004 ? [`every user can read ${path}: chmod 600`] : [];
+}
+
+/** Saved credentials are never combined with another app or sent to another server. */
+function withSaved(stated: Environment, { app, model }: Saved, warnings: string[]): Environment {
+  const set = Object.fromEntries(Object.entries(stated).filter(([, value]) => value?.trim()));
+  const common = readCommonSettings(set);
+  const isSameServer =
+    !setsAny(set, serverNames) || (common.ok && common.value.apiUrl === app.GITHUB_API_URL);
+  const isSameApp = isSameServer && (set["APP_ID"] ?? app.APP_ID) === app.APP_ID;
+  if (!isSameApp) {
+    warnings.push(`the saved app ${app.APP_ID} is not used: another app or server is set`);
+  }
+  const isSameModelServer = [undefined, model?.OPENAI_BASE_URL].includes(set["OPENAI_BASE_URL"]);
+  return layered(set, { ...(isSameApp && app), ...(isSameModelServer && model) });
+}

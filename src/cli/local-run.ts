@@ -1,0 +1,170 @@
+// Runs one issue on this machine until the run ends or needs a person.
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import type { Event } from "../core/run/event.ts";
+import type { RunId } from "../core/run/names.ts";
+import type { Run } from "../core/run/state.ts";
+import { questionText } from "../core/report/blocked.ts";
+import { areChildrenIdle } from "../features/child-runs/report/child-view.ts";
+import { partsText } from "../features/child-runs/report/parts.ts";
+import { allQuestions } from "../core/run/question.ts";
+import { estimateLines } from "../features/cost-estimate/report.ts";
+import { materialLines } from "../features/linked-material/report.ts";
+import type { Review } from "../core/report/terminal/review.ts";
+import { openReviews } from "./reviews.ts";
+import { findingLines } from "../core/report/findings.ts";
+import { retiredNote } from "../core/report/headline.ts";
+import { setupCostText } from "../core/report/terminal/activity.ts";
+import { oneLine } from "../core/report/terminal/live.ts";
+import { openJournal } from "../adapters/sqlite/journal.ts";
+import type { Ports } from "../engine/ports.ts";
+import type { Runs } from "../adapters/github/runs.ts";
+import { openLocalEngine, type LocalSettings } from "./local-engine.ts";
+import { awaitIdle, isIdle, openQuestion, resume, type Person } from "./resume.ts";
+import { statusOf, type Progress, type Status } from "./progress.ts";
+import type { Question } from "../core/brief/brief.ts";
+
+export interface LocalWork extends LocalSettings, Person {
+  readonly issue: { readonly title: string; readonly body: string };
+  /** Aborted with the error that the command ends with. */
+  readonly stop: AbortSignal;
+  readonly hasShownFindings?: boolean;
+  /** Absent where nobody watches. */
+  readonly progress?: Progress;
+}
+
+/** Provides the repository of a local run. */
+export interface Host extends Pick<Ports, "repository"> {
+  /** The words for an event, where they differ from those for a run on GitHub. */
+  readonly lineOf?: typeof oneLine;
+  /** Creates the repository and starts the run. Throws Refusal if it cannot start. */
+  start(runs: Runs, issue: LocalWork["issue"]): Promise<void>;
+  /** Called instead of `start` when the journal already has a run. */
+  reopen?(): Promise<void>;
+  /** Stores an approving review. */
+  readonly approve?: (review: Review) => void;
+  /** Stops delivering events to the run. */
+  close?(): Promise<void>;
+}
+
+interface LocalResult {
+  readonly run: Run;
+  /** The open question of the run or of one of its child runs. */
+  readonly question: Question | null;
+  readonly reviews: readonly Review[];
+  close(): Promise<void>;
+}
+
+/** How long actions in progress may take to be recorded at shutdown. */
+export const graceMs = 10_000;
+
+/** Throws Refusal, the reason of `stop`, or the error of a journal that cannot be written. */
+export async function workLocally(work: LocalWork, host: Host): Promise<LocalResult> {
+  const { folder, stop, issue } = work;
+  mkdirSync(folder, { recursive: true });
+  // The journal's lock also keeps other processes away from the repository.
+  const journal = openJournal(join(folder, "journal.db"));
+  // Later runs are children of the oldest.
+  const known = journal.all().at(-1) ?? null;
+  const ended = awaitIdle();
+  const read = (id: RunId): Run | null => opened.engine.read(id);
+  const reviews = openReviews(read, host.approve);
+  const show = watching(
+    work,
+    host,
+    (run) => void (areChildrenIdle(run, read) && ended.onIdle(run)),
+  );
+  const opened = await openLocalEngine(work, (ref) => host.repository(ref), journal, {
+    watch(event, run) {
+      show(event, run);
+      reviews.watch(event, run);
+    },
+    broken: ended.fail,
+  });
+  const app = { ...opened, reviews };
+  const close = async (): Promise<void> => {
+    await Promise.all([app.engine.stop(), host.close?.()]);
+    journal.close();
+  };
+  const interrupt = (): void => ended.fail(stop.reason);
+  stop.addEventListener("abort", interrupt);
+  try {
+    stop.throwIfAborted();
+    if (known === null) {
+      await showing(
+        work,
+        () => starting,
+        () => host.start(app.runs, issue),
+      );
+    } else {
+      await host.reopen?.();
+      const idle = await resume(app, known, folder, work);
+      if (idle) ended.onIdle(idle);
+    }
+    const run = await showing(
+      work,
+      () => statusOf(app.engine),
+      () => ended.last(app, work),
+    );
+    const question = openQuestion(app, run)?.question ?? null;
+    return { run, question, reviews: app.reviews.waiting(run), close };
+  } catch (error) {
+    await within(graceMs, close());
+    throw stop.aborted ? stop.reason : error;
+  } finally {
+    stop.removeEventListener("abort", interrupt);
+  }
+}
+
+const starting = { activities: ["copying the repository and reading the issue"] };
+
+const showing = <T>({ progress }: LocalWork, status: () => Status, job: () => Promise<T>) =>
+  progress ? progress.during(status, job) : job();
+
+function watching(work: LocalWork, host: Host, onIdle: (run: Run) => void) {
+  const said = new Set<string>();
+  return (event: Event, run: Run): void => {
+    const isWhole = run.started.parent === undefined;
+    // The estimate was printed when the brief was elected.
+    if (event.kind === "resumed" && isWhole) said.add(estimateLines(run)[0] ?? "");
+    const found = event.kind === "rehearsed" && isWhole ? event.findings : undefined;
+    const hasProverLines = event.kind === "rehearsed" && event.provers !== undefined;
+    if (event.kind === "rehearsed" && run.setupSpend) {
+      work.say(`setup agent: ${setupCostText(run.setupSpend)}`);
+    }
+    if ((found || hasProverLines) && work.hasShownFindings) return;
+    const lines = found ? findingLines(found) : [lineOf(event, run, host), ...overview(event, run)];
+    for (const line of [...lines, ...materialLines(run), ...(isWhole ? estimateLines(run) : [])]) {
+      if (line === null || said.has(line)) continue;
+      said.add(line);
+      work.say(line);
+    }
+    work.costs?.add(run);
+    if (event.kind === "started" && !event.parent) {
+      for (const note of [...(event.notes ?? []), ...retiredNote(run)]) work.say(`note: ${note}`);
+    }
+    if (event.kind !== "resumed" && isWhole && isIdle(run)) onIdle(run);
+  };
+}
+
+/** Parts work at the same time, so their lines start with their issue. */
+function lineOf(event: Event, run: Run, host: Host): string | null {
+  const line = (host.lineOf ?? oneLine)(event, run);
+  return line !== null && run.started.parent ? `#${run.started.issue.number} ${line}` : line;
+}
+
+/** The tree after a merge into the top run's branch, and the questions of parts as they arise. */
+function overview({ kind }: Event, run: Run): readonly string[] {
+  if (run.started.parent) return [];
+  if (kind === "merged" || kind === "lineOpened") return partsText(run);
+  if (kind !== "childSeen") return [];
+  return allQuestions(run).map(({ id, question }) => `${id} ${questionText(question)}`);
+}
+
+/** Waits no longer than this; errors during shutdown are ignored. */
+export async function within(ms: number, job: Promise<unknown>): Promise<void> {
+  const late = Promise.withResolvers<void>();
+  const timer = setTimeout(late.resolve, ms);
+  await Promise.race([job.catch(() => undefined), late.promise]);
+  clearTimeout(timer);
+}

@@ -1,0 +1,85 @@
+// Answering a run's question on this machine: with `--choose`, or on the terminal.
+import { createInterface } from "node:readline";
+import { answerTo, type Question } from "../core/brief/brief.ts";
+import { answerProblem } from "../core/command/arguments.ts";
+import { noSuchOption, questionText } from "../core/report/blocked.ts";
+import { visible } from "../core/report/markdown.ts";
+import { packageText, type Package } from "../languages/packages.ts";
+import { contractAnswerProblem } from "../features/contracts/run/edits.ts";
+
+/** Why a text does not answer a question; null where it does. */
+export const unanswered = (question: Question, text: string): string | null =>
+  answerProblem(text) ??
+  contractAnswerProblem(question, text) ??
+  (answerTo(question, text) === null ? noSuchOption(question) : null);
+
+/** Asks until the answer fits. Null after an empty line, at the end of input, and once stopped. */
+export function askOnTerminal(
+  question: Question,
+  stop: AbortSignal,
+  input: NodeJS.ReadableStream = process.stdin,
+  output: NodeJS.WritableStream = process.stderr,
+): Promise<string | null> {
+  const how = question.options.length > 0 ? "A letter or your own words" : "Your answer";
+  const prompt = `${how} (Enter alone to answer later): `;
+  const problemOf = (line: string) => unanswered(question, line);
+  return readAnswer({ text: questionText(question), prompt, problemOf }, stop, input, output);
+}
+
+/** Whether a person approves a new package by typing its name. Null as for `askOnTerminal`. */
+export async function confirmOnTerminal(
+  wanted: Package,
+  stop: AbortSignal,
+  input: NodeJS.ReadableStream = process.stdin,
+  output: NodeJS.WritableStream = process.stderr,
+): Promise<boolean | null> {
+  const asked: Asked = {
+    text: `New package: ${visible(packageText(wanted))}\nA model chose it: check the registry.`,
+    prompt: "Type its name to approve, or no to reject (Enter alone to answer later): ",
+    problemOf: (line) => ([wanted.name, "no"].includes(line.trim()) ? null : "it is not the name"),
+  };
+  const answer = await readAnswer(asked, stop, input, output);
+  return answer === null ? null : answer !== "no";
+}
+
+/** Whether a person approves what the text shows by typing the name; otherwise it stays open. */
+export async function approveOnTerminal(
+  text: string,
+  name: string,
+  stop: AbortSignal,
+  input: NodeJS.ReadableStream = process.stdin,
+  output: NodeJS.WritableStream = process.stderr,
+): Promise<boolean> {
+  const prompt = `Type ${name} to approve (Enter alone to decide later): `;
+  const problemOf = (line: string) =>
+    [name, "no"].includes(line.trim()) ? null : `it is not ${name}`;
+  return (await readAnswer({ text, prompt, problemOf }, stop, input, output)) === name;
+}
+
+interface Asked {
+  readonly text: string;
+  readonly prompt: string;
+  readonly problemOf: (line: string) => string | null;
+}
+
+async function readAnswer(
+  { text, prompt, problemOf }: Asked,
+  stop: AbortSignal,
+  input: NodeJS.ReadableStream,
+  output: NodeJS.WritableStream,
+): Promise<string | null> {
+  // Without raw mode Ctrl-C stays a signal, which ends the run in order.
+  const lines = createInterface({ input, terminal: false, signal: stop });
+  output.write(`\n${text}\n${prompt}`);
+  try {
+    for await (const line of lines) {
+      if (line.trim() === "") break;
+      const problem = problemOf(line);
+      if (problem === null) return line.trim();
+      output.write(`That was not used: ${problem}.\n${prompt}`);
+    }
+    return null;
+  } finally {
+    lines.close();
+  }
+}

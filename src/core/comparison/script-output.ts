@@ -1,0 +1,101 @@
+// What a script showed, read from the marked lines of its output.
+import { z } from "zod";
+import { digest } from "../digest.ts";
+import { crashed, mark, rowsMax, timedOut } from "../../languages/scripts.ts";
+
+export interface Row {
+  readonly input: string;
+  /** As it was written, where `input` is shortened or put on one line. */
+  readonly call?: string;
+  readonly result: string;
+  /** How long it took, without time spent waiting for a processor. */
+  readonly ms?: number;
+}
+
+const inputLengthMax = 300;
+const resultLengthMax = 2000;
+const noiseLengthMax = 1200;
+const marked = new RegExp(`^${mark}(input|ms|result|end) (".*")$`, "su");
+
+/**
+ * Reads the output of a harness's job, even one that the sandbox stopped.
+ * @returns at most 60 rows with unique inputs (a repeat ends in ` #2`), whether the script ran to
+ * its end, and the last 1,200 characters of other output.
+ */
+export function readRows(output: string): { rows: readonly Row[]; ended: boolean; noise: string } {
+  const results = new Map<string, string>();
+  const times = new Map<string, { ms: number }>();
+  const calls = new Map<string, { call: string }>();
+  const other: string[] = [];
+  let open: string | null = null;
+  let ended = false;
+  for (const line of output.split(/\r?\n/u)) {
+    const [, kind, json] = marked.exec(line) ?? [];
+    const text = json === undefined ? null : parseString(json);
+    if (text === null) {
+      if (isUseful(line)) other.push(line);
+    } else if (kind === "end") {
+      ended = true;
+    } else if (kind === "input") {
+      if (open !== null) results.set(open, crashed);
+      open = results.size < rowsMax ? unique(text.trim().replace(/\n\s*/gu, " "), results) : null;
+      if (open !== null) results.set(open, timedOut);
+      if (open?.startsWith(text.trim()) === false) calls.set(open, { call: text.trim() });
+    } else if (kind === "ms") {
+      if (open !== null && Number(text) >= 0) times.set(open, { ms: Number(text) });
+    } else if (open !== null) {
+      const oneLine = text.replaceAll("\n", "\\n").replaceAll("\r", "\\r");
+      results.set(open, shorten(oneLine, resultLengthMax));
+      open = null;
+    }
+  }
+  const rows = [...results].map(([input, result]) => ({
+    input,
+    result,
+    ...times.get(input),
+    ...calls.get(input),
+  }));
+  return { rows, ended, noise: other.join("\n").slice(-noiseLengthMax).toWellFormed() };
+}
+
+const isUseful = (line: string): boolean =>
+  line.trim() !== "" && !line.startsWith(mark) && !/^\s+at .*(?:node:|\.quorum-)/u.test(line);
+
+function parseString(json: string): string | null {
+  try {
+    return z.string().parse(JSON.parse(json));
+  } catch {
+    return null;
+  }
+}
+
+function unique(input: string, taken: ReadonlyMap<string, string>): string {
+  for (let count = 1; ; count += 1) {
+    const name = shorten(count === 1 ? input : `${input} #${count}`, inputLengthMax);
+    if (!taken.has(name)) return name;
+  }
+}
+
+function shorten(text: string, max: number): string {
+  if (text.length <= max) return text;
+  const ending = `… (digest ${digest(text).slice(0, 12)})`;
+  return text.slice(0, max - ending.length).toWellFormed() + ending;
+}
+
+/**
+ * What two runs of one call have in common: the result, without object ids and timestamps where
+ * only those differ, or the type of an error. Null where they have nothing.
+ */
+export function steadyPart(first: string, second: string): string | null {
+  const views: readonly ((text: string) => string | undefined)[] = [
+    withoutIds,
+    (text) => /^(?:throws [\w.]+|panics)/u.exec(text)?.[0],
+  ];
+  if (first === second) return first;
+  const same = views.find(
+    (view) => view(first) === view(second) && /\p{L}/u.test(view(first) ?? ""),
+  );
+  return same?.(first) ?? null;
+}
+
+export const withoutIds = (text: string): string => text.replace(/0x[\da-f]{4,}|\d{9,}/giu, "…");

@@ -1,0 +1,73 @@
+// The election of a brief: proposals, then approval ballots. Equally good briefs never tie.
+import type { Brief } from "../brief/brief.ts";
+import { collect, majorityOf, panelOf, poll } from "./samples.ts";
+import type { AnswerOf, Election } from "./election.ts";
+import { blocked, open, type Blocked, type Open } from "./task.ts";
+
+type Briefed = Open | Blocked | { readonly kind: "elected"; readonly brief: Brief };
+
+const rounds = 2;
+
+/**
+ * A brief needs more than half of the panel, or the first ballot where that may decide alone; among
+ * those wins the one that covers most demands, then the first proposed. Where none has it, the
+ * faults go into one more round. One ballot may err, so it never refuses a brief alone.
+ */
+export function decideBrief(
+  election: Election,
+  vote: { readonly proposals: number; readonly ballots: number | null },
+): Briefed {
+  const panel = panelOf(vote.ballots);
+  const majority = majorityOf(panel);
+  let faults: readonly string[] = [];
+  for (let round = 0; round < rounds; round += 1) {
+    const proposed = collect(election, "brief", { role: "brief", faults }, round, vote.proposals);
+    if (proposed.tasks.length > 0) return open(proposed.tasks);
+    const briefs = proposed.answers.map(({ brief }) => brief);
+    if (briefs.length === 0) return blocked(`no agent wrote a usable brief: ${proposed.cause}`);
+    const ballots = poll(election, { role: "approval", briefs }, round, {
+      // An issue that was misread once is not left to one ballot.
+      ballots: round === 0 ? vote.ballots : panel,
+      suffices: (ballot) => ballot.briefs.some(({ approved }) => approved),
+      settles(cast) {
+        const most = Math.max(...scores(briefs, cast).map(({ approvals }) => approvals));
+        return most >= majority || most + panel - cast.length < majority;
+      },
+    });
+    const { needed } = ballots;
+    if (ballots.tasks.length > 0) return open(ballots.tasks);
+    if (ballots.answers.length < needed) {
+      return blocked(`too few usable ballots on the briefs: ${ballots.cause}`);
+    }
+    const [winner] = scores(briefs, ballots.answers)
+      .filter(({ approvals }) => approvals >= needed)
+      .toSorted((a, b) => b.covered - a.covered);
+    if (winner) return { kind: "elected", brief: winner.brief };
+    faults = faultsNamed(ballots.answers);
+  }
+  const fault = faults[0] ?? "the ballots named no fault";
+  const text = `What should hold after the change? The last brief was refused because: ${fault}`;
+  return blocked("no brief was approved in two rounds", null, { text, options: [] });
+}
+
+function faultsNamed(ballots: readonly AnswerOf<"approval">[]): readonly string[] {
+  const named = ballots.flatMap((ballot) => ballot.briefs.map(({ fault }) => fault));
+  return [...new Set(named)].filter((fault) => fault !== "");
+}
+
+/** The faults for which the first round's briefs were refused; none where one was elected. */
+export function faultsOfRefusedBriefs({ samples }: Election): readonly string[] {
+  const refused = samples.some(({ round }) => round > 0) ? samples : [];
+  return faultsNamed(
+    refused.flatMap(({ round, answer }) =>
+      round === 0 && answer.kind === "approval" ? answer : [],
+    ),
+  );
+}
+
+const scores = (briefs: readonly Brief[], ballots: readonly AnswerOf<"approval">[]) =>
+  briefs.map((brief, i) => ({
+    brief,
+    approvals: ballots.filter((ballot) => ballot.briefs[i]?.approved).length,
+    covered: ballots.reduce((sum, ballot) => sum + (ballot.briefs[i]?.covered ?? 0), 0),
+  }));

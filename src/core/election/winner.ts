@@ -1,0 +1,134 @@
+// The winner of a unit as it is kept: its edits, how it won, and what it changes for callers.
+import type { Edit } from "../patch/edit.ts";
+import { setupFor } from "../comparison/pasteable-calls.ts";
+import { resultsIn, type Candidate } from "./classes.ts";
+import type { Departure } from "./departures.ts";
+import type { Docs, Patch } from "./election.ts";
+import { notReached, unsteady, type ResultFinding } from "./findings.ts";
+import { findingLine } from "./question.ts";
+import { isRefused, type Ruled } from "./rulings.ts";
+
+/** An input whose result the winner changes. */
+export interface ChangedRow {
+  readonly input: string;
+  readonly today: string;
+  readonly after: string;
+  /**
+   * `asked` by the issue; `also`: not asked for, and accepted by all ballots; `doubted`: accepted
+   * by most; `refused` by most, and the repair failed.
+   */
+  readonly kind: "asked" | "also" | "doubted" | "refused";
+  /** The objection, for `doubted` and `refused`. */
+  readonly why: string;
+  /** The statements of its script that the call relies on; absent where it needs none. */
+  readonly setup?: readonly string[];
+}
+
+/** A call on which versions differ and the ballots accept each: the issue leaves it open. */
+interface OpenResult {
+  readonly input: string;
+  readonly chosen: string;
+  readonly others: readonly string[];
+  readonly setup?: readonly string[];
+}
+
+export interface Behaviour {
+  readonly changed: readonly ChangedRow[];
+  /** Inputs that were tried and give the same as today. */
+  readonly unchanged: number;
+  /** What was refused in other versions and is right in this one; a line for each reason. */
+  readonly caught: readonly string[];
+  /** Objections to the winner that are about no changed row; a line each. */
+  readonly objections: readonly string[];
+  readonly open?: readonly OpenResult[];
+}
+
+export interface Won extends Behaviour, Pick<Patch, "summary" | "choices"> {
+  readonly key: string;
+  readonly code: readonly Edit[];
+  readonly diff: string;
+  /** As in `Patch`. */
+  readonly withheld?: string;
+  readonly generation?: NonNullable<Patch["generation"]>;
+  readonly tests: readonly Edit[];
+  /** Names of the new tests, which every verification demands. */
+  readonly cases: readonly string[];
+  /** Present if it answers remarks of reviewers. */
+  readonly notes?: { readonly code: Patch["notes"]; readonly tests: Patch["notes"] };
+  /** Changed lines of code. */
+  readonly lines: number;
+  readonly votes: number;
+  readonly runnerUp: number;
+  /** Samples of code that were drawn, and how many texts were among them. */
+  readonly samples: number;
+  readonly versions: number;
+  /** By the index of their model: samples that voted for its class, and those that did not. */
+  readonly agreed: readonly number[];
+  readonly disagreed: readonly number[];
+  readonly repaired: boolean;
+  /** An example of the brief gives another result than the brief says. */
+  readonly departs: boolean;
+  readonly departures?: readonly Departure[];
+  /** As in `Observation`. */
+  readonly unreached?: readonly string[];
+  /** No test fails without it, or, where it has no tests, no script shows it: read, not run. */
+  readonly read: boolean;
+  /** Flags that ask for a person at the gate, and those that are only shown. */
+  readonly flags: readonly string[];
+  readonly warned: readonly string[];
+  readonly flagged?: NonNullable<Patch["flagged"]>;
+  readonly docs?: Docs;
+}
+
+/** The flag of a winner with a refused result that could not be repaired. */
+export const regression = "regression";
+
+/**
+ * What a version changes for callers.
+ * @param ruled the findings on all versions.
+ * @param scripts by the numbers in findings, so the first is the set-up of the brief's examples.
+ */
+export function behaviourOf(
+  { findings }: Candidate,
+  ruled: readonly Ruled[],
+  scripts: readonly string[],
+): Behaviour {
+  const results = resultsIn(findings);
+  const changed = results.filter(({ result, today }) => result !== today);
+  const shown = new Set<Ruled>(changed);
+  const caught = ruled.filter((one) => isRefused(one) && !findings.includes(one));
+  const reasons = Map.groupBy(caught, (one) => one.why || one.id);
+  const callOf = ({ input, script }: ResultFinding) => {
+    const setup = setupFor(input, scripts[script] ?? "");
+    return { input, ...(setup.length > 0 && { setup }) };
+  };
+  const accepted = resultsIn(ruled).filter((one) => one.objections === 0 && !one.unread);
+  const open = results.flatMap((own): OpenResult[] => {
+    const others = accepted.filter((one) => one.row === own.row && isOtherChoice(one, own));
+    // Keeping today's result is no decision that a maintainer has to check.
+    if (others.length === 0 || own.objections > 0 || own.result === own.today) return [];
+    return [{ ...callOf(own), chosen: own.result, others: others.map(({ result }) => result) }];
+  });
+  return {
+    changed: changed.map((one) => {
+      const why = one.objections > 0 ? one.why : "";
+      return { ...callOf(one), today: one.today, after: one.result, kind: kindOf(one), why };
+    }),
+    unchanged: results.length - changed.length,
+    caught: [...reasons.values()].flatMap((same) => same.slice(0, 1)).map(findingLine),
+    objections: findings.filter((one) => one.objections > 0 && !shown.has(one)).map(findingLine),
+    ...(open.length > 0 && { open }),
+  };
+}
+
+/** Any two authors word an error differently, which is no choice that callers notice. */
+function isOtherChoice({ result }: ResultFinding, own: ResultFinding): boolean {
+  const gist = (text: string): string => /^throws [\w.]+|^panics/u.exec(text)?.[0] ?? text;
+  return ![unsteady, notReached].includes(result) && gist(result) !== gist(own.result);
+}
+
+function kindOf(one: Ruled): ChangedRow["kind"] {
+  if (isRefused(one)) return "refused";
+  if (one.objections > 0) return "doubted";
+  return one.verdict === "asked" ? "asked" : "also";
+}

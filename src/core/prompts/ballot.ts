@@ -1,0 +1,212 @@
+// The ballot on what versions do: it judges numbered results, failing cases and whole versions.
+import { reviewForm } from "../../features/modules/prompts.ts";
+import { letterOf } from "../brief/brief.ts";
+import { readFields } from "../brief/fields.ts";
+import { around, clipped } from "../text/clip.ts";
+import { verdicts, type Mark } from "../election/election.ts";
+import { absent, works, type Finding } from "../election/findings.ts";
+import type { TaskOf } from "../election/task.ts";
+import { no, ok, type Result } from "../kernel.ts";
+import { scriptsText } from "./code.ts";
+import type { Asked, Section } from "./question.ts";
+import { callKey } from "../comparison/pasteable-calls.ts";
+import { escaped } from "../comparison/escape.ts";
+
+const task =
+  "You are an experienced maintainer. One or more versions of a change were written for the " +
+  "unit, and run beside today's code where that is possible. Judge the numbered findings by the " +
+  "issue's words, and where they are silent by what this repository does in similar places. The " +
+  "issue decides, also against the unit; how many versions agree does not matter. What belongs " +
+  "to other units, and tests, are not missing from a version. The repository that you can look " +
+  "at is today's code.";
+
+const form = `asked: 1-3 6
+fine: 4 8
+misses: 5 - the issue wants -3 here
+breaks: 7 - round(null) gave 0 and now throws
+
+asked: a change of the kind that the issue asks for, also for inputs that it does not name.
+fine: a result as today; a change for input that fails today, or that is too contrived for any \
+real caller; or a side effect that no solution could avoid. Where versions give different results \
+for one call and each would do, all of them are fine and none is asked.
+misses: the issue asks for something else, also where the result is as today. A fault that \
+today's code has anyway and that the issue does not name is fine.
+breaks: a call that callers may make works today, and its result changes although the issue could \
+be met without that, even if only its format changes. A version that meets the issue and keeps \
+the result proves that it could.
+open: the choice matters to callers, and neither issue nor repository decides it; a person is \
+shown the call and its results.
+A failing test is misses or breaks if the test is right, and fine (with a reason) if it is wrong \
+or demands what the issue does not. Object to a version as a whole only for a fault that no call \
+shows, and name its input; never for style.
+Every number under "findings" needs a verdict; name those under "unchanged" only to object. Give \
+a reason after misses, breaks and open, for a reader who sees no numbers and no letters.`;
+
+/** The same for findings that differ only in how their call is spelled. */
+const twinKey = (one: Finding): string =>
+  one.kind === "result"
+    ? JSON.stringify([callKey(one.input), one.today, one.result, one.versions])
+    : one.id;
+
+/** The findings in the order in which they are numbered from 1: required first, no call twice. */
+export function numbered(findings: readonly Finding[]): readonly Finding[] {
+  const sorted = findings.toSorted((a, b) => Number(b.required) - Number(a.required));
+  return [...Map.groupBy(sorted, twinKey).values()].flatMap((twins) => twins.slice(0, 1));
+}
+
+/** The marks on numbered findings, and the same for those that `numbered` left out as repeats. */
+export function markRepeats(marks: readonly Mark[], all: readonly Finding[]): readonly Mark[] {
+  const groups = [...Map.groupBy(all, twinKey).values()];
+  const twins = new Map(groups.flatMap((group) => group.map(({ id }) => [id, group] as const)));
+  return marks.flatMap((mark) =>
+    (twins.get(mark.finding) ?? []).map(({ id }) => ({ ...mark, finding: id })),
+  );
+}
+
+/**
+ * @param sections end with the versions.
+ * @param given with its findings in numbered order.
+ * @param isNew whether all of the code is new, so that its absence today says nothing.
+ */
+export function askReview(
+  sections: readonly Section[],
+  given: TaskOf<"review">,
+  isNew = false,
+): Asked {
+  const findings = given.findings.map((one) =>
+    isNew && one.kind === "result" && absent.test(one.today) ? { ...one, today: "" } : one,
+  );
+  const review = { ...given, findings };
+  const failing = review.suites.filter(({ key }) =>
+    findings.some((one) => one.kind === "case" && one.suite === key),
+  );
+  const hasCalls = findings.some(({ kind }) => kind === "result");
+  const listed = (required: boolean): string => {
+    const some = findings.filter((one) => one.required === required);
+    const rows = Map.groupBy(some, (one) => (one.kind === "result" ? one.row : one.id));
+    return [...rows.values()]
+      .map((row) =>
+        byCall(row)
+          .map((call) => escaped(rowText(call, review)))
+          .join("\n(a different call, in a later script) "),
+      )
+      .join("\n");
+  };
+  return {
+    task,
+    form: isNew ? reviewForm : form,
+    sections: [
+      ...sections,
+      ["refused earlier, whatever the unit says", review.refusals?.join("\n") ?? ""],
+      ...failing.map(({ diff }): Section => ["new tests", diff]),
+      [
+        "what the calls rely on",
+        hasCalls ? scriptsText(withoutRepeatedImports(given.scripts)) : "",
+      ],
+      ["findings", listed(true)],
+      ["unchanged", listed(false)],
+    ],
+  };
+}
+
+const withoutRepeatedImports = (scripts: readonly string[]): readonly string[] =>
+  scripts.map((script, i) =>
+    script.replace(/^(?:import|from|require|use) .*(?<![({])$\n?/gmu, (line) =>
+      scripts.slice(0, i).some((one) => one.split("\n").includes(line.trimEnd())) ? "" : line,
+    ),
+  );
+
+/** A version has two results in a row only where two scripts use one label for different calls. */
+function byCall(row: readonly Finding[]): readonly (readonly Finding[])[] {
+  const keys = row.flatMap((one) => one.versions);
+  if (new Set(keys).size === keys.length) return [row];
+  return [...Map.groupBy(row, (one) => one.kind === "result" && one.script).values()];
+}
+
+function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review">): string {
+  const results = row
+    .flatMap((one) => (one.kind === "result" ? [one.today, one.result] : []))
+    .filter((text) => text !== "");
+  // Many findings get less room each; a row without today's result has more.
+  const scale = row.some((one) => one.kind === "result" && one.today === "") ? 1.5 : 1;
+  const chars = Math.floor(scale * Math.max(100, Math.min(400, 20_000 / findings.length)));
+  const lines = row.map((one, i) => {
+    const number = `[${findings.indexOf(one) + 1}]`;
+    const letters = versions.flatMap(({ key }, j) =>
+      one.versions.includes(key) ? letterOf(j) : [],
+    );
+    const who = letters.join(" ");
+    const question = one.required ? ": does its text do what is asked?" : "";
+    if (one.kind === "version") return `${number} version ${who} as a whole${question}`;
+    const where = who || "an earlier version, so judge only whether the test is right";
+    if (one.kind === "case") {
+      const error = clipped(one.error, 4 * chars);
+      return `${number} the test "${one.name}" fails on ${where}:\n${error}`;
+    }
+    if (!one.required || (row.length === 1 && one.result === one.today))
+      return `${number} ${one.input} still gives ${around(one.result, [`${one.result}.`], 200)}`;
+    const today = one.today && `  today: ${around(one.today, results, Math.min(240, chars))}\n`;
+    const head = i === 0 ? `${one.input}\n${today}` : "";
+    const result = one.result === one.today ? "as today" : around(one.result, results, chars);
+    return `${head}  ${number} ${who}: ${result}`;
+  });
+  return lines.join("\n");
+}
+
+const nextEntry = /\n *(?=(?:[-*] )?[[#]?\d)|; (?=\d+ [-–—] \D|\d+: )/u;
+const numbers = /^(?:[-*] )?(?:[[#]?\d+\]?(?:[-–]\[?\d+\]?)?[, ]*(?:and )?)+/u;
+const nothing = /^\W*(?:$|none\b|nothing\b|n\/a\b)/iu;
+
+function markOf(finding: Finding, verdict: Mark["verdict"], why: string): Mark {
+  const mark = { finding: finding.id, verdict, why };
+  if (finding.kind !== "result") return mark;
+  // Only a change can be asked for; otherwise the choice of a word would divide the vote.
+  if (finding.result === finding.today)
+    return verdict === "asked" ? { ...mark, verdict: "fine" } : mark;
+  return verdict === "fine" && works(finding.today) ? { ...mark, isSideEffect: true } : mark;
+}
+
+/** The marks of a ballot. Fails where a required finding has none, or a number does not exist. */
+export function readReview(
+  text: string,
+  findings: readonly Finding[],
+): Result<readonly Mark[], string> {
+  const marks = new Map<string, Mark>();
+  const fields = readFields(text, verdicts);
+  if (fields.length === 0) return no("There is no line with a verdict, such as `fine: 1 2`.");
+  // Objections come last, so that they prevail over a range that takes their number in.
+  for (const verdict of verdicts) {
+    const values = fields.flatMap(({ key, value }) => (key === verdict ? [value] : []));
+    for (const line of values.flatMap((value) => value.split(nextEntry))) {
+      const list = numbers.exec(line)?.[0] ?? "";
+      if (list === "" && verdict !== "asked" && verdict !== "fine" && !nothing.test(line)) {
+        return no(`The line \`${verdict}:\` has to begin with the numbers of findings.`);
+      }
+      const why = clipped(line.slice(list.length).replace(/^(?:[–—:. ]|-(?!\d))+/u, ""), 400);
+      for (const [, from, to = from] of list.matchAll(/(\d+)\]?(?:[-–]\[?(\d+))?/gu)) {
+        if (Number(from) < 1 || Number(to) > findings.length) {
+          return no(
+            `The findings are numbered 1 to ${findings.length}; "${list}" goes beyond that.`,
+          );
+        }
+        for (const one of findings.slice(Number(from) - 1, Number(to))) {
+          marks.set(one.id, markOf(one, verdict, why));
+        }
+      }
+    }
+  }
+  // Any acceptance takes a case out of the tests, and `asked` may mean that the test is right.
+  const unclear = findings.findIndex(
+    ({ id, kind }) => kind === "case" && marks.get(id)?.verdict === "asked",
+  );
+  if (unclear >= 0) {
+    return no(
+      `Finding ${unclear + 1} is a failing test. Say \`misses\` or \`breaks\` if the test is ` +
+        "right, and `fine` with a reason if it is wrong.",
+    );
+  }
+  const left = findings.flatMap(({ id, required }, i) => (required && !marks.has(id) ? i + 1 : []));
+  return left.length > 0
+    ? no(`No verdict was given on ${left.join(" ")}.`)
+    : ok([...marks.values()]);
+}

@@ -1,0 +1,109 @@
+// The question for a brief.
+import { modulesRule } from "../../features/modules/prompts.ts";
+import type { Bounds } from "../brief/mistakes.ts";
+import type { Asked, Section } from "./question.ts";
+import { packageForm } from "../../languages/packages.ts";
+import { sectionsRule } from "../../features/specification/model/brief.ts";
+import { contractRule } from "../../features/contracts/prompts.ts";
+
+const task =
+  "You are an experienced maintainer. Write the brief for this issue, from which several agents " +
+  "each build and test the change. They read the issue and the code too, so repeat neither, and " +
+  "leave the how to them. Demand nothing that the issue does not ask for: results that it does " +
+  "not speak of stay as today. Where it leaves a choice, follow the code's habits and say so. " +
+  "State only what you saw in the code.";
+
+const unit = `unit: Round halves away from zero
+does: Two or three sentences, and any new names, signatures and errors that the issue leaves open.
+lines: 5
+files: src/round.js#round
+context: src/money.js#toCents
+tests: test/round.test.js
+outdated: rounds -2.5 to -2`;
+
+const requirements = `must: Negative halves are rounded away from zero.
+quote: round(-2.5) should be -3
+call: round(-2.5)
+gives: -3
+stays: Positive halves are rounded up.
+call: round(2.5)`;
+
+const question =
+  "Only if readings of the issue differ so much that a guess would waste the work: " +
+  "`kind: question`, `question: …`, and a line `option: …` for each reading.";
+
+const keysRule =
+  "files: the path#symbol or path of all that changes besides tests, new files and documents " +
+  "too, with commas; none where only tests change. Its authors are shown these. Manifests and " +
+  "CI cannot change. " +
+  "tests: where its tests belong, and snapshots that change, or `none`.\n" +
+  "Optional: context: what else its authors must see. facts: what you had to search or try and " +
+  "they need too. outdated (one a line): an existing test that asserts what the issue calls " +
+  "wrong; all others must keep passing. `mechanical: 30` for one small change in 30 files, of " +
+  "which you name only the main ones.";
+
+const generateRule =
+  "`generate: npm run codegen` for a command that writes committed files which must change.";
+
+const languageRule = (language: string): string =>
+  `Write all that people read in ${language}, whatever the issue's language: unit, does, must, ` +
+  "stays, question, option and reply. Keys, kind, check, code and paths stay as shown, and " +
+  "quotes as they are in the issue.";
+
+const packagesRule = (manifests: readonly string[], parts: boolean): string =>
+  "Only if a unit cannot reasonably do without a new package, give it a line " +
+  `\`package: ${packageForm}\` (${manifests.slice(0, 3).join(", ")}) for each; it then waits ` +
+  `for a person.${parts ? " A part gets its packages from a unit before it." : ""}`;
+
+/** @param setup an example of an import; null where no example can be run. */
+export function askBrief(
+  sections: readonly Section[],
+  bounds: Bounds,
+  setup: string | null,
+): Asked {
+  const { given, unitsMax, linesMax, filesMax, parts, metrics, packages } = bounds;
+  const settled = given.length > 0;
+  const stated = setup === null ? requirements.replace(/\n(?:call|gives):.*/gu, "") : requirements;
+  const examples =
+    "call (optional) is a single call that a reader can paste, not a list of calls; it is run on " +
+    "today's code after setup. gives is its literal result afterwards, or `throws SomeError`.";
+  const own = [
+    "Write one must for each demand, with a quote copied from the issue, and up to 2 stays for " +
+      "nearby behaviour that could break. Add `check: read` to a must that no test can show.",
+    ...(setup === null ? [] : [examples]),
+    ...(metrics.length > 0
+      ? [`A must may set a bar for ${metrics.join(", ")}: \`measure: ${metrics[0]} <= 200\`.`]
+      : []),
+    "If the issue asks for no change, write only `kind: answer` and `reply:` with a helpful " +
+      "answer in its author's language; if all that it asks for is true today, `kind: holds`, " +
+      "`command:` with a short shell command whose output shows it, and `reply:`.",
+  ];
+  const form = [
+    "kind: change",
+    ...(settled || setup === null ? [] : [`setup: ${setup}`]),
+    unit,
+    settled ? `covers: ${given[0]?.id}` : stated,
+    "",
+    bounds.runsCommands ? `${keysRule} ${generateRule}` : keysRule,
+    ...(packages ? [packagesRule(packages.manifests, parts)] : []),
+    ...(settled ? ["The requirements are settled. covers: those that hold after the unit."] : own),
+    ...(bounds.spec ? [sectionsRule(bounds.spec)] : []),
+    unitsMax === 1
+      ? "Write exactly one unit."
+      : bounds.modules
+        ? modulesRule(bounds, bounds.modules)
+        : bounds.splits
+          ? "Write at least two units: repeat from `unit:`, with `after: 1` where one needs unit 1."
+          : "Each unit costs several agents, so one fix or feature is one unit. Split only " +
+            `independent features, or what exceeds ${linesMax} lines or ${filesMax} files of ` +
+            `code, into as few units as possible: repeat from \`unit:\`, with \`after: 1\` where ` +
+            "one needs unit 1.",
+    ...(parts && !bounds.modules
+      ? [`Beyond ${unitsMax} units, write \`part:\` for \`unit:\`; it is split later.`]
+      : []),
+    question,
+    ...(bounds.language ? [languageRule(bounds.language)] : []),
+    ...(bounds.contracts && !settled ? [contractRule] : []),
+  ];
+  return { task, sections, form: form.join("\n") };
+}

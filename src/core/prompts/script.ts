@@ -1,0 +1,62 @@
+// The question for a script that shows what versions of a change alter for callers.
+import { scriptAngles, scriptTask } from "../../features/modules/prompts.ts";
+import { letterOf } from "../brief/brief.ts";
+import type { TaskOf } from "../election/task.ts";
+import type { Asked, Section } from "./question.ts";
+
+const task =
+  "Each version shown makes the same change. Write one script that reveals what they alter for " +
+  "people who call this code today. It runs on today's code and on each version; others judge " +
+  "the results. Choose up to 15 inputs that callers may well use and on which a version could go " +
+  "wrong: every branch of the changed lines, and what else passes through them. Use the public " +
+  "interface, short results, and nothing random or dependent on the clock. Do not repeat the " +
+  "unit's examples, which are run anyway.";
+
+const differences =
+  "First of all, where the versions differ, find an input of real use on which they give " +
+  "different results. Contrive none that no caller would send.";
+
+/** People read the rows in the pull request, where there is no script. */
+export const rowsRule =
+  "Each row is one call that a reader can paste: literal arguments, no helper function of " +
+  "yours, no loop, and no label in words.";
+
+/** What an author is told after the problem with a script. */
+export const nextScript = {
+  corrected: "Send the corrected script, whole.",
+  wider:
+    "Send the whole script again, with as many more rows as run these lines. If no caller can " +
+    "reach them, answer `none`.",
+} as const;
+
+const angles = [
+  "each demand of the issue at its limits, and every other path through the changed " +
+    "lines, also from other functions.",
+  "what works today, with empty and missing values, other accepted types, options " +
+    "together, reuse and mutation of objects, order, and errors.",
+] as const;
+
+const choices = (versions: TaskOf<"script">["versions"]): string =>
+  versions.flatMap((one, i) => (one.choices ?? []).map((c) => `${letterOf(i)}: ${c}`)).join("\n");
+
+/** Authors take turns in the angles, and one who is alone takes them all. */
+const angleOf = (all: readonly string[], n: number, isAlone: boolean): string =>
+  isAlone ? `Cover ${all.join(" Also cover ")}` : `Your part: ${all[n % all.length]}`;
+
+/**
+ * @param sections end with the versions.
+ * @param instructions how a script is written in the repository's language.
+ */
+export const askScript = (
+  sections: readonly Section[],
+  { n, versions, isAlone = false }: TaskOf<"script">,
+  instructions: string,
+  isNew = false,
+): Asked => ({
+  task: [isNew ? scriptTask : task, ...(versions.length > 1 ? [differences] : []), rowsRule].join(
+    " ",
+  ),
+  angle: angleOf(isNew ? scriptAngles : angles, n, isAlone),
+  form: `the script in one fenced block. ${instructions}`,
+  sections: [...sections, ["choices of their authors", choices(versions)]],
+});

@@ -1,0 +1,137 @@
+// What is new in a change: the views on a reading that several rules share.
+import type { SyntaxNode } from "../../languages/syntax.ts";
+import { rulesOf } from "../../languages/table.ts";
+import type { ParsedText } from "../patch/syntax.ts";
+import type { Reading } from "./flag.ts";
+import { isProse } from "./paths.ts";
+
+/** Lines that the file did not have before, trimmed. */
+export function newLines({ oldText, newText }: Reading): readonly string[] {
+  const old = new Set(oldText.split("\n").map((line) => line.trim()));
+  return newText
+    .split("\n")
+    .map((line) => line.trim())
+    .filter((line) => !old.has(line));
+}
+
+/** What `find` finds more often in the file than before, however it is spaced. */
+export function added(
+  { oldParsed, newParsed }: Reading,
+  find: (parsed: ParsedText) => readonly string[],
+): readonly string[] {
+  const now = newParsed === null ? [] : find(newParsed);
+  if (oldParsed === null || now.length === 0) return now;
+  const had = find(oldParsed).map(bare);
+  return now.filter((one) => {
+    const at = had.indexOf(bare(one));
+    if (at >= 0) had.splice(at, 1);
+    return at < 0;
+  });
+}
+
+/** The first of added(), where there are more findings in all: an edited one is not new. */
+export function oneMore(
+  reading: Reading,
+  find: (parsed: ParsedText) => readonly string[],
+): string | null {
+  const count = (parsed: ParsedText | null): number => (parsed === null ? 0 : find(parsed).length);
+  const [first] = added(reading, find);
+  if (first === undefined || count(reading.newParsed) <= count(reading.oldParsed)) return null;
+  return first.replace(/\s+/g, " ").slice(0, 120);
+}
+
+const bare = (text: string): string => text.replace(/\s+/g, "");
+
+/** Comments that the change adds; empty where no grammar fits. */
+export const newComments = (reading: Reading): readonly string[] =>
+  added(reading, (parsed) =>
+    commentsIn(parsed).map(({ start, end }) => parsed.text.slice(start, end)),
+  );
+
+/** As newComments(), with comments on lines that follow each other taken together. */
+export const newCommentBlocks = (reading: Reading): readonly string[] => added(reading, blocksIn);
+
+function commentsIn(parsed: ParsedText): readonly SyntaxNode[] {
+  const { comments } = rulesOf(parsed.language);
+  return nodesOf(parsed, parsed.root, (node) => comments.has(node.type));
+}
+
+function blocksIn(parsed: ParsedText): readonly string[] {
+  const { text } = parsed;
+  const blocks: { start: number; end: number }[] = [];
+  for (const { start, end } of commentsIn(parsed)) {
+    const last = blocks.at(-1);
+    if (last && /^[ \t]*(?:\r?\n)?[ \t]*$/.test(text.slice(last.end, start))) last.end = end;
+    else blocks.push({ start, end });
+  }
+  return blocks.map(({ start, end }) => text.slice(start, end).trimEnd());
+}
+
+/** Nodes inside a span for which something holds, in order; what holds is not opened. */
+export function nodesOf(
+  parsed: ParsedText,
+  span: { readonly start: number; readonly end: number },
+  holds: (node: SyntaxNode) => boolean,
+): readonly SyntaxNode[] {
+  const found: SyntaxNode[] = [];
+  const walk = (node: SyntaxNode): void => {
+    if (node.end <= span.start || node.start >= span.end) return;
+    if (node.start >= span.start && node.end <= span.end && holds(node)) found.push(node);
+    else node.children.forEach(walk);
+  };
+  walk(parsed.root);
+  return found;
+}
+
+/** The node types whose text counts as silent, by what is to be left out. */
+type Silent = (node: SyntaxNode) => boolean;
+
+/**
+ * The code of a text without its comments and the contents of its strings, which are blanked;
+ * the text itself where no grammar fits or the parser could not read it.
+ */
+export function codeOnly(parsed: ParsedText | null, text: string, start: number): string {
+  if (parsed === null) return text;
+  const { comments, verbatim } = rulesOf(parsed.language);
+  return blanked(parsed, text, start, (node) => comments.has(node.type) || verbatim.has(node.type));
+}
+
+/** As codeOnly(), with the strings as they are. */
+export function commentFree(parsed: ParsedText | null, text: string, start: number): string {
+  if (parsed === null) return text;
+  const { comments } = rulesOf(parsed.language);
+  return blanked(parsed, text, start, (node) => comments.has(node.type));
+}
+
+function blanked(parsed: ParsedText, text: string, start: number, silent: Silent): string {
+  const span = { start, end: start + text.length };
+  const closed: Silent = (node) => silent(node) || node.type === "ERROR";
+  const hidden = nodesOf(parsed, span, closed).filter(silent);
+  let code = "";
+  let at = start;
+  for (const node of hidden) {
+    code += `${parsed.text.slice(at, node.start)}""`;
+    at = node.end;
+  }
+  return code + parsed.text.slice(at, span.end);
+}
+
+/** The code of the file before and after. */
+export const codeBefore = (r: Reading): string => codeOnly(r.oldParsed, r.oldText, 0);
+export const codeAfter = (r: Reading): string => codeOnly(r.newParsed, r.newText, 0);
+
+/** The first of some words that the code uses now more often than before; null when none. */
+export const moreOften = (reading: Reading, words: RegExp): string | null =>
+  isProse(reading.path) ? null : moreOftenIn(codeBefore(reading), codeAfter(reading), words);
+
+/** The first of some words that one text holds more often, however spaced; null when none. */
+export function moreOftenIn(before: string, after: string, words: RegExp): string | null {
+  const had = new Map<string, number>();
+  for (const [word] of before.matchAll(words)) had.set(bare(word), (had.get(bare(word)) ?? 0) + 1);
+  for (const [word] of after.matchAll(words)) {
+    const left = had.get(bare(word)) ?? 0;
+    if (left === 0) return word;
+    had.set(bare(word), left - 1);
+  }
+  return null;
+}

@@ -1,0 +1,80 @@
+// Every red flag that a change raises.
+import { parsedAt } from "../patch/place.ts";
+import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
+import { switchesForGenerated } from "./generated.ts";
+import { isTestPath } from "./paths.ts";
+import type { Flagged, Proposed, Reading } from "./flag.ts";
+import { flaggedLine } from "./flagged-line.ts";
+import { redFlags } from "./table.ts";
+
+const detailCharsMax = 300;
+/** From here on, valid files can exceed the parser's time limit on a busy machine. */
+const longCharsMin = 50_000;
+
+/**
+ * Each flag that any changed file raises, once, in the order of the table, with the severity that
+ * the settings give it. A detail names the files and, where the flag spoils, says what to fix.
+ */
+export function flagChange(input: Proposed): readonly Flagged[] {
+  const { before, changes, switches } = input;
+  const after = withChanges(before, changes);
+  const readings = changes.map(({ path }) => readingOf(input, after, path));
+  return redFlags.flatMap(({ id, severity: standard, raised, fix }) => {
+    if (switches[id] === "off" || !raised) return [];
+    const all = readings.flatMap((reading) => {
+      const one = raised(reading);
+      if (one === null) return [];
+      const { said, isHabit = false } = typeof one === "string" ? { said: one } : one;
+      return [{ reading, said, isHabit, line: flaggedLine(id, one, reading) }];
+    });
+    if (all.length === 0) return [];
+    const unusual = all.filter(({ isHabit }) => !isHabit);
+    const severity = switches[id] ?? (unusual.length === 0 ? "warn" : standard);
+    const named = switches[id] === undefined && unusual.length > 0 ? unusual : all;
+    const found = named.map(({ said, reading: { path } }) =>
+      said.startsWith(path) ? said : `${path}: ${said}`,
+    );
+    const advice =
+      severity === "spoil" ? `. ${fix ?? "This repository forbids that; avoid it."}` : "";
+    const detail = found.join("; ").slice(0, detailCharsMax - advice.length) + advice;
+    return [{ id, severity, detail, lines: named.flatMap(({ line }) => line ?? []) }];
+  });
+}
+
+/** The same for a change that comes with files which a generator wrote. */
+export function flagWithGenerated(own: Proposed, made: readonly Change[]): readonly Flagged[] {
+  if (made.length === 0) return flagChange(own);
+  const switches = switchesForGenerated(redFlags, own.switches);
+  const flagMade = (role: Proposed["role"]) =>
+    flagChange({
+      ...own,
+      role,
+      switches,
+      isRegenerated: true,
+      before: withChanges(own.before, own.changes),
+      changes: made.filter(({ path }) => isTestPath(path, own.before) === (role === "tests")),
+    });
+  const all = [
+    ...flagChange({ ...own, before: withChanges(own.before, made) }),
+    ...flagMade("code"),
+    ...flagMade("tests"),
+  ];
+  return [...Map.groupBy(all, ({ id, severity }) => `${id} ${severity}`).values()].flatMap((same) =>
+    same.slice(0, 1).map((one) => ({ ...one, lines: same.flatMap(({ lines }) => lines) })),
+  );
+}
+
+function readingOf(input: Proposed, after: Tree, path: Path): Reading {
+  const { before, syntax } = input;
+  const from = input.moves?.get(path) ?? path;
+  // Text that becomes code by its new name is new code.
+  const was = syntax.languageOf(from) === syntax.languageOf(path) ? from : path;
+  const [oldText, newText] = [textAt(before, was) ?? "", textAt(after, path) ?? ""];
+  const [old, now] = [parsedAt(before, was, syntax), parsedAt(after, path, syntax)];
+  const unparsed =
+    syntax.languageOf(path) !== null &&
+    oldText !== "" &&
+    (old === null || (now === null && after.has(path) && oldText.length >= longCharsMin));
+  const [oldParsed, newParsed] = unparsed ? [null, null] : [old, now];
+  return { ...input, after, path, oldText, newText, oldParsed, newParsed, unparsed };
+}

@@ -1,0 +1,195 @@
+// Which paths are tests, and which ones Quorum never writes.
+import { anyOf, wordSet } from "../../languages/red-flags.ts";
+import { patternsOf, supported } from "../../languages/table.ts";
+import { memoizeByText } from "../memo.ts";
+import { selectPaths, parseStoredPath, textAt, type Tree } from "../tree.ts";
+
+const testFolders = new Set([
+  "__mocks__",
+  "__snapshots__",
+  "__tests__",
+  "cypress",
+  "e2e",
+  "spec",
+  "specs",
+  "test",
+  "testdata",
+  "tests",
+]);
+
+const testNames: readonly RegExp[] = [
+  /[._-](?:test|tests|spec|specs|e2e|cy|test-d|bench)\.[a-z]+$/i,
+  /\.snap$/i,
+  // Languages without a folder. A word that merely ends in "test", as in Latest.kt, is no test.
+  /(?:Test|Tests|TestCase|[a-z0-9_]IT)\.(?:kt|cs|scala)$/,
+  ...supported.flatMap((one) => one.testing.fileNames ?? []),
+];
+
+/** Names that source has too, such as `ab-test.js`, `api_spec.py` and `SpeedTest.java`. */
+const ambiguous = anyOf([
+  /^[^.]*\.(?:kt|cs)$/,
+  ...supported.flatMap((one) => one.testing.ambiguousNames ?? []),
+]);
+/** Words of test runners and assertion libraries. */
+const testing = anyOf([
+  /(?<![\w.$])(?:test|it|describe|suite|context|expect\w*|bench)(?:\.\w+)*\s*[("'`<]/,
+  /\b[aA]ssert|\.should\b|\b(?:def|void|fun) test|\bfunc Test|[@[](?:[tT]est|Fact)\b|TestCase\b/,
+  ...patternsOf("testLibraries"),
+]);
+
+/**
+ * True for tests, their fixtures and snapshots, by folder or file name.
+ * @param tree where given, an existing file or `spec` folder that is only
+ * named like a test and holds none is source.
+ */
+export function isTestPath(path: string, tree?: Tree): boolean {
+  const { isNamedSo, mayBeSource } = readName(path);
+  return tree && mayBeSource ? isTestIn(path, tree) : isNamedSo;
+}
+
+/** Most paths are decided by their name, and are asked about for every change to their tree. */
+const readName = memoizeByText((path) => {
+  const isNamedSo = isTestIn(path);
+  const name = path.slice(path.lastIndexOf("/") + 1);
+  const isDoubtful = /\.v$|(?:^|\/)specs?\//iu.test(path) || ambiguous.test(name);
+  return { isNamedSo, mayBeSource: isNamedSo && isDoubtful };
+});
+
+/** All tests, and the source that only its content tells from them. */
+export const namedLikeTests = selectPaths((path) => readName(path).isNamedSo);
+
+/** Those of them that may be source. */
+export const doubtfulTests = selectPaths((path) => readName(path).mayBeSource);
+
+function isTestIn(path: string, tree?: Tree): boolean {
+  const parts = path.split("/");
+  const name = parts.pop() ?? "";
+  if (tree && isCoqSpecification(path, tree)) return false;
+  const inFolder = parts.some((part, n) => {
+    if (!testFolders.has(part.toLowerCase())) return false;
+    return !tree || !/^specs?$/i.test(part) || holdsTests(tree, parts.slice(0, n + 1).join("/"));
+  });
+  if (inFolder) return true;
+  if (!testNames.some((shape) => shape.test(name))) return false;
+  const parsed = parseStoredPath(path);
+  const text = tree && parsed && ambiguous.test(name) ? textAt(tree, parsed) : null;
+  return text === null || text.trim() === "" || testing.test(text);
+}
+
+/** True for a result that tests have recorded, and compare with. */
+export const isSnapshot = (path: string): boolean =>
+  /\.(?:snap|golden|approved\.\w+)$|(?:^|\/)__snapshots__\//.test(path);
+
+/** In Coq, `spec` names what is proved, and `assert` is a tactic. */
+function isCoqSpecification(path: string, tree: Tree): boolean {
+  const parsed = path.endsWith(".v") && !/test/iu.test(path) ? parseStoredPath(path) : null;
+  return parsed !== null && /\b(?:Qed|Admitted)\./u.test(textAt(tree, parsed) ?? "");
+}
+
+const knownFolders = new WeakMap<Tree, Map<string, boolean>>();
+
+/** Whether a folder is new or any file in it is a test. */
+function holdsTests(tree: Tree, folder: string): boolean {
+  const known = knownFolders.get(tree) ?? new Map<string, boolean>();
+  knownFolders.set(tree, known);
+  if (!known.has(folder)) {
+    const inside = [...tree.keys()].filter((path) => path.startsWith(`${folder}/`));
+    const tests = inside.some(
+      (path) =>
+        testNames.some((shape) => shape.test(path)) || testing.test(textAt(tree, path) ?? ""),
+    );
+    known.set(folder, tests || inside.length === 0);
+  }
+  return known.get(folder) === true;
+}
+
+const folders = new Set([
+  ".aider",
+  ".buildkite",
+  ".cargo",
+  ".ci",
+  ".circleci",
+  ".claude",
+  ".codex",
+  ".continue",
+  ".cursor",
+  ".devcontainer",
+  ".forgejo",
+  ".gemini",
+  ".git",
+  ".gitea",
+  ".githooks",
+  ".github",
+  ".gitlab",
+  ".husky",
+  ".idea",
+  ".lefthook",
+  ".mvn",
+  ".quorum",
+  ".roo",
+  ".vscode",
+  ".windsurf",
+  ".woodpecker",
+  ".yarn",
+  ".zed",
+]);
+
+/** Whole names in lowercase: CI, builds, owners, bots and tools of no supported language. */
+const files = wordSet([
+  ".appveyor.yml .cirrus.yml .drone.yml .gitlab-ci.yml .travis.yml appveyor.yml",
+  "azure-pipelines.yml bitbucket-pipelines.yml buildspec.yml cloudbuild.yaml jenkinsfile",
+  "dockerfile containerfile makefile gnumakefile justfile taskfile.yml procfile vagrantfile",
+  "flake.nix shell.nix default.nix netlify.toml vercel.json codeowners dependabot.yml",
+  "dependabot.yaml renovate.json renovate.json5 .renovaterc owners owners_aliases",
+  ".mergify.yml .kodiak.toml .bulldozer.yml .policy.yml .pullapprove.yml .palantir.yml",
+  "bors.toml .bors.toml .reviewdog.yml .reviewdog.yaml .coderabbit.yaml agents.md claude.md",
+  "gemini.md .cursorrules .windsurfrules .clinerules .mcp.json mcp.json",
+  "mix.exs mix.lock .gitattributes .gitmodules .gitconfig .gitignore .envrc",
+  ".tool-versions mise.toml .editorconfig lefthook.yml lefthook.yaml .lefthook.yml",
+  ".pre-commit-config.yaml .overcommit.yml codecov.yml .codecov.yml",
+]);
+
+const shapes: readonly RegExp[] = [
+  /^\.env(?:\..*)?$/,
+  /^(?:docker-)?compose(?:\..*)?\.ya?ml$/,
+  /^(?:dockerfile|containerfile)\..*$|\.dockerfile$/,
+  /^\.aider/,
+  /\.(?:pem|p12|pfx|keystore|jks)$/,
+  ...patternsOf("protectedNames"),
+];
+
+/** True for what controls CI, dependencies, tools, ownership or agents; case does not matter. */
+export function protectedPath(path: string): boolean {
+  const parts = path.toLowerCase().split("/");
+  const name = parts.pop() ?? "";
+  if (parts.some((part) => folders.has(part))) return true;
+  if (supported.some(({ redFlags }) => redFlags.protectedFiles?.has(name))) return true;
+  return files.has(name) || shapes.some((shape) => shape.test(name));
+}
+
+/** True for recipes of a build. Unlike a manifest, none decides what is installed. */
+export function isBuildFile(path: string): boolean {
+  const parts = path.toLowerCase().split("/");
+  const name = parts.pop() ?? "";
+  if (parts.some((part) => folders.has(part))) return false;
+  return /^(?:(?:gnu)?makefile|justfile|rakefile|taskfile\.ya?ml|.+\.mk)$/.test(name);
+}
+
+/** True for what no agent may write. @param planned the files that the unit's brief names. */
+export const isOffLimits = (path: string, planned: readonly string[] = []): boolean =>
+  protectedPath(path) && !(isBuildFile(path) && planned.includes(path));
+
+const commandFolders = new Set(
+  "benches benchmark benchmarks bin cli cmd example examples scripts tools".split(" "),
+);
+
+/** True where a program may well print and end by itself: commands, scripts, examples. */
+export function commandLine(path: string): boolean {
+  const parts = path.toLowerCase().split("/");
+  const name = parts.pop() ?? "";
+  if (parts.some((part) => commandFolders.has(part))) return true;
+  return /^(?:main|__main__|cli|cmd)\.[a-z]+$|(?:_|-|\.)cli\.[a-z]+$|\.rake$/.test(name);
+}
+
+/** True for documentation, in which code is only quoted. */
+export const isProse = (path: string): boolean => /\.(?:md|mdx|markdown|rst|adoc|txt)$/i.test(path);

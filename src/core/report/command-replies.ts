@@ -1,0 +1,156 @@
+// Replies to commands that do not apply to the run's current state.
+import { liveChildren } from "../../features/child-runs/run/commands.ts";
+import { unreachable, type Sha } from "../kernel.ts";
+import type { Order } from "../run/control.ts";
+import { shortName } from "../run/names.ts";
+import { awaitsWaiver } from "../../features/measurements/run/run-branch.ts";
+import { isOver, type Run } from "../run/state.ts";
+import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
+import { projectAsk } from "../../features/new-project/report.ts";
+import { answerTo } from "../brief/brief.ts";
+import { addressed, allQuestions } from "../run/question.ts";
+import { noSuchOption, questionMarkdown } from "./blocked.ts";
+import { raiseProblem } from "./budget.ts";
+import type { CommandEvent, EventOf } from "../run/event.ts";
+import { unitAt } from "../run/unit/approval.ts";
+import { awaitsApproval } from "../run/unit/buttons.ts";
+import { rejectedName } from "../../features/new-packages/run.ts";
+import { approvalProblem, unnamedPackages } from "../../features/new-packages/report.ts";
+import { planEdited } from "../../features/plan-edits/run/edits.ts";
+import { fixProblem } from "../../features/review-comments/report.ts";
+import { unseenProblem } from "../../features/plan-edits/report.ts";
+import { contractAnswerProblem, contractEdited } from "../../features/contracts/run/edits.ts";
+import { prose } from "./prose.ts";
+
+/** The reply to a command that does not apply to the run; null if it applies. */
+export function refusalOf(run: Run, event: CommandEvent): string | null {
+  if (event.kind === "commandRefused") return event.reply;
+  if (run.started.check) {
+    const applies = !isOver(run) && ["stopped", "retried", "budgetRaised"].includes(event.kind);
+    if (!applies) return onlyChecked;
+  }
+  const unseen = unseenProblem(run, event);
+  if (unseen !== null) return unseen;
+  if (event.kind === "planEdited") return editProblem(run, event);
+  if (event.kind === "contractEdited") {
+    const edited = contractEdited(run, event);
+    if (isOver(run)) return whyInapplicable(run, "retried");
+    return edited.ok ? null : `Nothing was done: ${edited.error}.`;
+  }
+  if (event.kind === "stopped" && event.closesPulls && !isOver(run)) return null;
+  if (event.kind === "fixRequested") return fixProblem(run, event.pull);
+  if (event.kind === "chosen") return choiceProblem(run, event.text);
+  if (event.kind === "rejected" && rejectedName(run, event.because)) return null;
+  if (event.kind === "approved" && event.head && !isOver(run)) return headProblem(run, event.head);
+  if (event.kind === "approved" && awaitsProjectApproval(run)) {
+    if (approvesProject(run, event.packages)) return null;
+    return `Nothing was done: a new project is approved by name. ${projectAsk(run)}`;
+  }
+  if (event.kind === "approved" && event.packages && !isOver(run)) {
+    const problem = approvalProblem(run, event.packages);
+    return problem && `Nothing was done: ${problem}`;
+  }
+  if (event.kind !== "budgetRaised") return whyInapplicable(run, event.kind);
+  const problem = isOver(run) ? "the run is over" : raiseProblem(run, event);
+  return problem === null ? null : `Nothing was done: ${problem}.`;
+}
+
+const onlyChecked =
+  "Nothing was done: Quorum only checks this pull request. `/quorum check` checks it again, and " +
+  "`/quorum fix`, alone or with a number, fixes what was found.";
+
+function editProblem(run: Run, event: EventOf<"planEdited">): string | null {
+  if (run.phase.kind !== "approval") {
+    const why = whyInapplicable(run, "rejected");
+    return `${why} A plan can be edited only while it waits for approval.`;
+  }
+  const edited = planEdited(run, event);
+  return edited.ok ? null : `Nothing was done: ${edited.error}.`;
+}
+
+function headProblem(run: Run, head: Sha): string | null {
+  const [unit, commit] = [unitAt(run, head), head.slice(0, 12)];
+  if (unit === undefined) {
+    return `Nothing was done: ${commit} is no longer the head of an open unit.`;
+  }
+  return awaitsApproval(run, unit) ? null : `Nothing was done: ${commit} needs no approval.`;
+}
+
+/** @returns null when the command applies, and so changes the run. */
+export function whyInapplicable(run: Run, order: Order): string | null {
+  const { phase } = run;
+  const name = `run \`${shortName(run.started.run)}\``;
+  if (isOver(run)) {
+    return `Nothing was done: ${name} is over (${phase.kind}). \`/quorum run\` starts a new one.`;
+  }
+  const because = objection(run, order);
+  return because === null ? null : `Nothing was done: ${name} ${because}`;
+}
+
+/** Why the text of `/quorum choose` answers nothing; null where it answers the open question. */
+export function choiceProblem(run: Run, reply: string): string | null {
+  if (isOver(run)) return whyInapplicable(run, "retried");
+  const open = allQuestions(run);
+  if (open.length === 0) {
+    const next =
+      run.phase.kind === "approval"
+        ? "`/quorum approve` accepts its brief."
+        : "`/quorum why` shows what it is waiting for.";
+    return `Nothing was done: run \`${shortName(run.started.run)}\` has no open question. ${next}`;
+  }
+  const { id, asked, text } = addressed(open, reply);
+  const refused = (problem: string): string =>
+    [`Nothing was done: ${problem}.`, ...questionMarkdown(run)].join("\n\n");
+  if (!asked) return refused(`${id} is not an open question`);
+  // Parts ask at any time, so the first question may not be the one that the person read.
+  if (!id && open.length > 1 && open.some(({ issue }) => issue !== run.started.issue.number)) {
+    return refused(`several questions are open; name one, as in \`/quorum choose ${asked.id} A\``);
+  }
+  if (id && text === "") return refused(`the answer to ${id} is missing`);
+  const mistake = contractAnswerProblem(asked.question, text);
+  if (mistake !== null) return refused(prose(mistake, 600));
+  return answerTo(asked.question, text) === null ? refused(noSuchOption(asked.question)) : null;
+}
+
+function objection(run: Run, order: Order): string | null {
+  switch (order) {
+    case "approved":
+      return awaitsWaiver(run) ? null : unasked(run);
+    case "rejected":
+      return unasked(run);
+    case "stopped":
+      return run.phase.kind === "stopped"
+        ? "is already stopped. `/quorum retry` resumes it."
+        : null;
+    case "retried":
+      return canRetry(run) || run.planning?.takesRetry
+        ? null
+        : "is neither blocked nor stopped. `/quorum status` says what it is doing.";
+    default:
+      return unreachable(order);
+  }
+}
+
+/** Why no brief waits for a person; null when one does. */
+function unasked(run: Run): string | null {
+  switch (run.phase.kind) {
+    case "approval":
+      return null;
+    case "briefing":
+      return "has no brief yet. The status comment shows it as soon as the agents agree on one.";
+    case "blocked":
+      return "is blocked, and no brief waits for approval. `/quorum why` shows the cause.";
+    case "stopped":
+      return "is stopped. `/quorum retry` resumes it.";
+    default:
+      return unnamedPackages(run) ?? "is already implementing its brief. `/quorum stop` stops it.";
+  }
+}
+
+/** A retry would resume the run, one of its units or descendants, or a failed action. */
+export function canRetry(run: Run): boolean {
+  if (liveChildren(run).some(([, { view }]) => view?.needs?.retry)) return true;
+  const { kind } = run.phase;
+  const stands = kind === "blocked" || kind === "stopped" || run.retries.size > 0;
+  return stands || run.units.some((state) => state.phase.kind === "blocked");
+}

@@ -1,0 +1,330 @@
+// Titles and bodies of pull requests: a unit's evidence, and the final one that people review.
+import { voteLines } from "./vote-lines.ts";
+import { proofsMarkdown } from "../../features/proofs/report.ts";
+import { assert } from "../kernel.ts";
+import { conditionNames } from "../gate/gate.ts";
+import type { Unit } from "../brief/plan.ts";
+import { childIssues } from "../../features/child-runs/run/parent.ts";
+import { completes } from "../run/unit/completing.ts";
+import { verdictOf } from "../run/unit/verdict.ts";
+import type { Run } from "../run/state.ts";
+import { flagMeanings } from "./gate.ts";
+import { fenced, fit, folded, neutral, plain } from "./markdown.ts";
+import { workflowOffer } from "../../features/new-project/report.ts";
+import { costMarkdown } from "../../features/cost-estimate/report.ts";
+import { many, short, usage, winnerOf } from "./numbers.ts";
+import { withheldPatches } from "./withheld.ts";
+import { generatedFiles } from "../../features/generated-files/report.ts";
+import { wholeMarkdown } from "../../features/whole-program/report.ts";
+import { inputsDigest } from "./status-comment.ts";
+import { reviewTable } from "./unit-table.ts";
+import { templateAbove } from "../../features/conventions/report.ts";
+import { staysOpen } from "./target.ts";
+import { traceTable } from "./trace.ts";
+import { overviewOf } from "./behaviour.ts";
+import { decisionList, requirementLists, unitLines } from "./brief.ts";
+import { changesMarkdown } from "./behaviour-changes.ts";
+import { documentationLines } from "../../features/conventions/report/documentation.ts";
+import { code, sentence } from "./prose.ts";
+import { isOwnBranch } from "../run/names.ts";
+import { formedTitle } from "../../features/conventions/run.ts";
+import { requirementsOf } from "../run/unit/plan.ts";
+import { amendmentList } from "../../features/final-pull-request/report.ts";
+import { manualList } from "../../features/manual-commits/report.ts";
+import { riskMarkdown } from "../../features/risk/report.ts";
+import { summaryMarkdown } from "../../features/summary/report.ts";
+import { packageList } from "../../features/new-packages/report.ts";
+import { coverageMarkdown } from "../../features/specification/report.ts";
+import { isPartial } from "../../features/plan-edits/run/edits.ts";
+import { shown as shownCommand } from "../verify/trial.ts";
+import { evidenceLines, partLines } from "./evidence.ts";
+import { contractsMarkdown } from "../../features/contracts/report.ts";
+
+interface PullText {
+  readonly title: string;
+  readonly body: string;
+}
+
+/**
+ * The pull request of one unit, with its evidence; at most 60,000 characters of body. Refers to the
+ * issue as `Part of`; only the one that completes the work on the base branch closes it.
+ * @param i index of a unit of the plan.
+ */
+export function unitPull(run: Run, i: number): PullText {
+  const unit = run.plan.units[i];
+  assert(unit !== undefined, `unit ${i} is not in the plan`);
+  const { issue, base } = run.started;
+  const requirements = requirementsOf(run, i);
+  const opening = run.single
+    ? `${purpose(run)} Quorum does not merge this pull request into ` +
+      `${code(base.branch, 120)}. Review it, and merge it once \`quorum/gate\` has passed.`
+    : `${completes(run, i) ? purpose(run) : `Part of #${issue.number}.`} ` +
+      `${neutral(unit.title, 120)}: ${position(run, unit)}`;
+  // How the unit was to be built is either the opening, or superseded by its author's summary.
+  const planned = unitLines({ ...unit, does: "" }).join("\n");
+  const brief = [planned, ...requirementLists(run, requirements, 6000)];
+  const risk = run.single ? riskMarkdown(run) : null;
+  const details = [
+    ...(risk?.folded ?? []),
+    ...traced(run, unit.requirements),
+    ...earlier(run, i),
+    `**The gate**\n${conditionLine(run, i)}`,
+    `**How to undo**\nRevert this pull request${run.single ? "" : ", and the units that need it"}.`,
+  ];
+  const parts = [
+    opening,
+    ...amendmentList(run),
+    ...manualList(run, i),
+    ...packageList(run, i),
+    ...withheldPatches(run, i),
+    ...generatedFiles(run, i),
+    ...proofsMarkdown(run, run.single && run.review ? undefined : i),
+    ...changesMarkdown(overviewOf(run, run.single ? undefined : i)),
+    ...flagged(run, i),
+    ...(unit.duty?.kind === "conformance" ? wholeMarkdown(run) : []),
+    ...decisionList(run),
+    ...(risk?.shown ?? []),
+    "### How it was checked",
+    [
+      ...voteLines(run, i),
+      ...evidenceLines(run),
+      ...testLines(run, i),
+      ...documentationLines(run, i),
+    ].join("\n"),
+    ...contractsMarkdown(run, run.single ? undefined : i),
+    ...(run.single ? [costMarkdown(run)] : []),
+    folded("Brief", brief.join("\n\n")),
+    folded("Requirements, gate, how to undo", details.join("\n\n")),
+    folded("Machine-readable summary", record(run, i)),
+    `Run ${run.started.run}. Comment \`/quorum why\` on #${issue.number} for its status.`,
+  ];
+  const prefix = run.single ? "" : `${plain(unit.id, 12)}: `;
+  const subject = plain(unit.title, 100);
+  const title =
+    formedTitle(run, subject || unit.id, i, run.single ? "" : ` (${plain(unit.id, 12)})`) ??
+    (`${prefix}${subject}` || `Issue ${issue.number}`);
+  const shown = parts.filter((part) => part !== "");
+  const top = isOwnBranch(run.branch.name) ? "" : templateAbove(run, shown, i);
+  const head = withSummary(top, summaryMarkdown(run, run.single ? undefined : i));
+  return { title, body: run.single ? withCoverage(run, shown, head) : head + shown.join("\n\n") };
+}
+
+/** What stands above the evidence. A filled-in template may hold the summary already. */
+function withSummary(template: string, summary: readonly string[]): string {
+  return template + summary.flatMap((one) => (template.includes(one) ? [] : `${one}\n\n`)).join("");
+}
+
+/** Where the unit stands in the DAG. */
+function position(run: Run, unit: Unit): string {
+  if (run.plan.units.length === 1) return "the only unit.";
+  const place = `unit ${neutral(unit.id, 12)} of ${run.plan.units.length}`;
+  const before = unit.needs.slice(0, 12).map((id) => named(run, id));
+  const after = run.plan.units.filter((u) => u.needs.includes(unit.id)).slice(0, 12);
+  const needs =
+    before.length > 0 ? ` It depends on ${before.join(", ")}.` : " It has no dependencies.";
+  const serves = after.map((u) => named(run, u.id)).join(", ");
+  return `${place}.${needs}${serves ? ` Needed by ${serves}.` : ""}`;
+}
+
+/** `u1 (#12)`, or the id alone while it has no pull request. */
+function named(run: Run, id: string): string {
+  const pull = run.units[run.plan.units.findIndex((u) => u.id === id)]?.pull ?? null;
+  return pull === null ? neutral(id, 12) : `${neutral(id, 12)} (#${pull})`;
+}
+
+function traced(run: Run, ids: readonly string[]): string[] {
+  if (run.requirements.length === 0) return [];
+  return [`**Results by requirement**\n\n${traceTable(run, ids, 4000)}`];
+}
+
+function flagged(run: Run, i: number): readonly string[] {
+  const state = run.units[i];
+  const raised = (kind: "flags" | "warned"): readonly string[] => [
+    ...new Set([winnerOf(state), state?.manual].flatMap((one) => one?.[kind] ?? [])),
+  ];
+  const list = (title: string, ids: readonly string[]): readonly string[] => {
+    const lines = ids.map((id) => flagMeanings([id], state)[0] ?? `- ${code(id, 40)}`);
+    const shown = fit(lines, 3000, (left) => `- … and ${left} more`);
+    return ids.length === 0 ? [] : [[`**${title}**`, ...shown].join("\n")];
+  };
+  return [
+    ...list("Red flags that need your approval", raised("flags")),
+    ...list("Red flags for your information", raised("warned")),
+  ];
+}
+
+function testLines(run: Run, i: number): readonly string[] {
+  const phase = run.units[i]?.phase;
+  if (phase?.kind !== "elected" && phase?.kind !== "merged") return [];
+  const sha = phase.kind === "elected" ? phase.verifiedOnto : phase.proof && phase.head;
+  if (sha === null) return [];
+  const where = `${phase.kind === "elected" ? "on top of" : "at"} ${short(sha)}`;
+  const { tests = 0, own = [], runs = 1, red = [] } = phase.proof ?? {};
+  const outcome = red.length > 0 ? "ran with no new failure" : "passed";
+  const passed = tests > 0 ? `${many(tests, "named test")} ${outcome}` : outcome;
+  const test = run.findings?.test;
+  if (test?.isBuildOnly)
+    return shownCommand(test) === ""
+      ? []
+      : [`- Sandbox: ${code(shownCommand(test), 120)} passed ${where}.`];
+  if (test?.byExitCode) return [exitCodeLine(run, i, where)];
+  const steady =
+    own.length > 0 ? `, its ${many(own.length, "new one")} in ${many(runs, "run")}` : "";
+  return [
+    `- Sandbox: ${passed}${steady}, ${where}.`,
+    ...fit(
+      own.map((name) => `  - ${code(name, 120)}`),
+      800,
+      (left) => `  - … and ${left} more`,
+    ),
+    ...partLines(phase.proof ?? {}),
+    ...(red.length > 0 ? ["- These tests fail with and without this change:"] : []),
+    ...fit(
+      red.map((name) => `  - ${code(name, 120)}`),
+      800,
+      () => "  - … and more",
+    ),
+  ];
+}
+
+function exitCodeLine(run: Run, i: number, where: string): string {
+  const won = winnerOf(run.units[i]);
+  const before =
+    won && won.tests.length > 0 && !won.read
+      ? "With the new tests it fails on the old code."
+      : "No new test makes it fail on the old code.";
+  return (
+    `- Sandbox: the test command names no tests, so its exit code is the evidence. ` +
+    `It passed ${where}. ${before}`
+  );
+}
+
+/** Why earlier attempts failed, such as a test that was elected and found wrong. */
+function earlier(run: Run, i: number): string[] {
+  const lines = (run.units[i]?.evidence ?? []).map((one) => `- ${sentence(one, 500)}`);
+  return lines.length === 0 ? [] : [`**Previous attempts**\n${lines.join("\n")}`];
+}
+
+/** Without their states: the body is not rewritten when they change. */
+function conditionLine(run: Run, i: number): string {
+  const names = verdictOf(run, i).conditions.map((c) => conditionNames[c.kind]);
+  return `The check \`quorum/gate\` shows the current state of: ${names.join("; ")}.`;
+}
+
+/** Escaped so that nothing inside can be read as a mention, a reference or HTML. */
+function record(run: Run, i: number): string {
+  const unit = run.plan.units[i];
+  const state = run.units[i];
+  const won = winnerOf(state);
+  const value = {
+    run: run.started.run,
+    unit: unit?.id,
+    attempt: state?.attempt,
+    requirements: unit?.requirements.slice(0, 50),
+    needs: unit?.needs.slice(0, 50),
+    margins: { unanimous: run.rule.unanimous, lead: run.rule.lead },
+    winner: won && {
+      key: won.key.slice(0, 80),
+      votes: won.votes,
+      runnerUp: won.runnerUp,
+      samples: won.samples,
+      changed: won.changed.length,
+      unchanged: won.unchanged,
+      flags: won.flags.slice(0, 10),
+    },
+    inputs: inputsDigest(run),
+  };
+  const json = JSON.stringify(value, null, 1).replace(
+    /[<>&@#]/g,
+    (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+  return fenced(json, 20_000, "json");
+}
+
+/**
+ * The pull request that merges the run branch into the base branch: `Fixes` is here, and not in
+ * the early draft that runs CI for the run branch.
+ */
+export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false): PullText {
+  const { issue, base, parent } = run.started;
+  const early = run.started.workflowToken
+    ? "Every unit is merged. Quorum asks for your review when CI has passed on the whole change."
+    : "A draft that lets CI run on this branch while units are merged; " +
+      "Quorum marks it ready for review when every unit is merged.";
+  const opening = draft
+    ? `Part of #${issue.number}. ${early}`
+    : `${purpose(run)} Every unit was elected, verified and merged by the gate; ` +
+      `this brings them to ${neutral(base.branch, 120)} and is ` +
+      (parent ? `merged by the gate of #${parent.issue}.` : "ready for your review.");
+  const risk = draft ? null : riskMarkdown(run);
+  const details = [
+    ...(risk?.folded ?? []),
+    ...traced(
+      run,
+      run.requirements.map((r) => r.id),
+    ),
+    `**Usage**\n${usage(run.spend)}; elections without agreement: ${run.spend.noAgreement}.`,
+    "**How to undo**\nRevert the merge commit of this pull request; " +
+      "to undo one unit, revert that unit's pull request.",
+  ];
+  const summary = draft ? [] : summaryMarkdown(run);
+  const parts = [
+    opening,
+    ...amendmentList(run),
+    ...manualList(run),
+    ...packageList(run),
+    ...withheldPatches(run),
+    ...generatedFiles(run),
+    ...workflowOffer(run),
+    ...proofsMarkdown(run),
+    ...changesMarkdown(draft ? null : overviewOf(run)),
+    ...wholeMarkdown(run),
+    ...decisionList(run),
+    ...(risk?.shown ?? []),
+    "### How it was checked",
+    ...evidenceLines(run),
+    ...documentationLines(run),
+    ...contractsMarkdown(run),
+    reviewTable(run, 14_000),
+    ...(draft ? [] : [costMarkdown(run)]),
+    folded("Brief", requirementLists(run, run.requirements, 10_000).join("\n\n")),
+    folded("Requirements, usage, how to undo", details.join("\n\n")),
+    folded("Machine-readable summary", finalRecord(run)),
+  ];
+  const subject = plain(issue.title, 120) || `Issue ${issue.number}`;
+  return {
+    title: formedTitle(run, subject) ?? subject,
+    body: withCoverage(run, parts, withSummary(templateAbove(run, parts), summary)),
+  };
+}
+
+/** The body, with as much of the coverage table after its opening as 60,000 characters allow. */
+function withCoverage(run: Run, parts: readonly string[], top: string): string {
+  const room = 60_000 - top.length - parts.join("\n\n").length;
+  return top + parts.toSpliced(1, 0, ...coverageMarkdown(run, room)).join("\n\n");
+}
+
+/** Closes the run's issue and those of its child runs; a child's is closed with its parent's. */
+function purpose(run: Run): string {
+  const { issue, parent } = run.started;
+  if (parent) return `Part of #${parent.issue}, all of #${issue.number}.`;
+  const closed = [...(isPartial(run) ? [] : [issue.number]), ...childIssues(run)];
+  const fixes = `Fixes ${closed.map((number) => `#${number}`).join(", fixes ")}.`;
+  if (!isPartial(run)) return fixes + staysOpen(run);
+  const part = `Part of #${issue.number}, which stays open for what was dropped.`;
+  return closed.length > 0 ? `${part} ${fixes}` : part;
+}
+
+function finalRecord(run: Run): string {
+  const { merged, spend, started } = run;
+  const { samples, elections, noAgreement } = spend;
+  const value = {
+    run: started.run,
+    merged,
+    units: run.plan.units.length,
+    samples,
+    elections,
+    noAgreement,
+  };
+  return fenced(JSON.stringify({ ...value, inputs: inputsDigest(run) }, null, 1), 2000, "json");
+}

@@ -1,0 +1,177 @@
+// The one comment that follows a run, and the short answer to `/quorum status`.
+import { hasParts, partsMarkdown } from "../../features/child-runs/report/parts.ts";
+import { actualSpend } from "../run/spend.ts";
+import { digest } from "../digest.ts";
+import { statusMarker } from "../run/names.ts";
+import type { Run } from "../run/state.ts";
+import { estimateMarkdown } from "../../features/cost-estimate/report.ts";
+import { asks, headlineSentence, fileNotes, retiredNote, statusLine } from "./headline.ts";
+import { workflowOffer } from "../../features/new-project/report.ts";
+import { findingsMarkdown } from "./findings.ts";
+import { flagLine } from "./flags.ts";
+import { folded, neutral } from "./markdown.ts";
+import { dollars, interruptedCost, usage } from "./numbers.ts";
+import { unitGraph, unitTable } from "./unit-table.ts";
+import { setupCostText } from "./terminal/activity.ts";
+import { traceTable } from "./trace.ts";
+import { draftFolds, questionMarkdown } from "./blocked.ts";
+import { briefMarkdown, decisionList } from "./brief.ts";
+import { paragraphs, sentence } from "./prose.ts";
+import { manualList } from "../../features/manual-commits/report.ts";
+import { remarkList } from "../../features/review-comments/report.ts";
+import { ciNotes } from "../../features/red-ci/report.ts";
+import { rulesMarkdown } from "./repository.ts";
+import { coverageMarkdown } from "../../features/specification/report.ts";
+import { targetMarkdown } from "./target.ts";
+import { tokenNotes } from "./workflow-token.ts";
+import { editHint, modelNotes, planningNotes } from "../../features/plan-edits/report.ts";
+import { contractHint } from "../../features/contracts/report.ts";
+import { materialNotes } from "../../features/linked-material/report.ts";
+
+const asksMax = 3;
+
+/** The whole comment in markdown, at most 60,000 characters whatever the run holds. */
+export function statusComment(run: Run): string {
+  return [
+    statusMarker(run.started.run),
+    ...opening(run),
+    ...targetMarkdown(run),
+    ...rulesMarkdown(run),
+    ...tokenNotes(run),
+    ...fileNotes(run),
+    ...findingsMarkdown(run),
+    ...work(run),
+    ...ciNotes(run),
+    ...remarkList(run),
+    ...manualList(run),
+    ...decisionList(run),
+    ...workflowOffer(run),
+    ...retiredNote(run),
+    ...modelNotes(run),
+    folded("Usage and run details", details(run)),
+  ].join("\n\n");
+}
+
+/** The same comment from a job of the Action that is cancelled. */
+export const pausedComment = (run: Run): string =>
+  statusComment(run).replace(
+    /^\*\*Quorum:\*\* working( · .*)$/m,
+    "**Quorum:** paused$1\n\nIts job was cancelled. The next job continues; to start one now, " +
+      "comment `/quorum status`. To stop the run, comment `/quorum stop`.",
+  );
+
+const opening = (run: Run): readonly string[] => [
+  summary(run),
+  ...(run.noChange ? [paragraphs(run.noChange.reply, 30_000), "---", otherwise] : []),
+  ...questionMarkdown(run),
+  ...needsYou(run),
+  ...planningNotes(run),
+  ...materialNotes(run),
+  ...draftFolds(run, 6000),
+  ...(run.phase.kind === "approval" ? [] : partsMarkdown(run)),
+];
+
+const otherwise =
+  "If something should change after all, say what in the issue and comment `/quorum run`.";
+
+/** The brief is expanded while it waits for approval; afterwards progress comes first. */
+function work(run: Run): readonly string[] {
+  if (run.plan.units.length === 0) return [];
+  const estimate = estimateMarkdown(run);
+  const graph = run.plan.units.some(({ needs }) => needs.length > 0)
+    ? [folded("Graph", unitGraph(run))]
+    : [];
+  if (run.phase.kind === "approval") {
+    return [
+      briefMarkdown(run, 40_000),
+      ...editHint(run),
+      ...contractHint(run),
+      ...estimate,
+      ...graph,
+    ];
+  }
+  const trace = run.requirements.length > 0 ? [traceFold(run)] : [];
+  const brief = folded("Brief", briefMarkdown(run, hasParts(run) ? 6000 : 14_000));
+  return [
+    ...estimate,
+    unitTable(run, 8000),
+    ...graph,
+    brief,
+    ...trace,
+    ...coverageMarkdown(run, 3000),
+  ];
+}
+
+/** The answer to `/quorum status`: the line, what is asked of people, and the table. */
+export function status(run: Run): string {
+  const table = run.plan.units.length > 0 ? [unitTable(run, 16_000)] : [];
+  return [...opening(run), ...table].join("\n\n");
+}
+
+function summary(run: Run): string {
+  const { parent } = run.started;
+  const of = parent ? `child run of #${parent.issue}, its ${neutral(parent.unit, 12)} · ` : "";
+  const by = `${of}asked by ${neutral(run.started.by.login, 40)}`;
+  const doing = headlineSentence(run, 1200);
+  return `**Quorum:** ${statusLine(run)} · ${by}\n\n${doing}`;
+}
+
+/** At most three bullets, each with the exact command. */
+function needsYou(run: Run): string[] {
+  const list = asks(run);
+  if (list.length === 0) return [];
+  const bullets = list
+    .slice(0, asksMax)
+    .map((a) => (a.because ? `- ${sentence(a.because, 600)} ${a.ask}` : `- ${a.ask}`));
+  const left = list.length - asksMax;
+  if (left > 0) bullets.push(`- … and ${left} more: comment \`/quorum why\`.`);
+  // Who stops a run or closes its pull request is not asked to undo that.
+  const heading = run.phase.kind === "stopped" ? "To continue" : "Needs you";
+  return [`**${heading}:**\n${bullets.join("\n")}`];
+}
+
+const traceFold = (run: Run): string =>
+  folded(
+    "Results by requirement",
+    traceTable(
+      run,
+      run.requirements.map((r) => r.id),
+      4000,
+    ),
+  );
+
+function details(run: Run): string {
+  const spend = actualSpend(run.spend);
+  const { started, rule, branch } = run;
+  const flags = Object.entries(spend.spoiled).toSorted(([, a], [, b]) => b - a);
+  const spoiled = flags.slice(0, 20).map(([flag, times]) => `${neutral(flag, 40)} ×${times}`);
+  const judged = flagLine(run);
+  return [
+    `- ${usage(spend)}`,
+    `- samples: ${spend.samples}; spoiled: ${spoiled.join(", ") || "none"}`,
+    ...(judged === null ? [] : [`- ${judged}`]),
+    `- elections: ${spend.elections}, without agreement: ${spend.noAgreement}`,
+    `- votes needed: ${rule.unanimous} unanimous, or a lead of ${rule.lead} after dissent`,
+    `- spent: ${dollars(spend.spent)} for ${spend.tokens} tokens` +
+      interruptedCost(run.spend) +
+      childSpend(run),
+    ...(run.setupSpend ? [`- of that for the setup agent: ${setupCostText(run.setupSpend)}`] : []),
+    `- target branch: ${neutral(branch.name, 120)}${branch.head ? ` at ${branch.head}` : ""}`,
+    `- base: ${neutral(started.base.branch, 120)} at ${started.base.head}`,
+    `- inputs digest: ${inputsDigest(run)}`,
+    `- run: ${started.run}`,
+  ].join("\n");
+}
+
+function childSpend({ spend }: Run): string {
+  const { granted, children } = actualSpend(spend);
+  if (granted.microUsd === 0 && children.tokens === 0) return "";
+  const so = `${dollars(children.microUsd)} for ${children.tokens} tokens`;
+  return `; child runs: ${so}, of ${dollars(granted.microUsd)} set aside for them`;
+}
+
+/** SHA-256 over the frozen issue, base commit and settings: what the run works from. */
+export function inputsDigest(run: Run): string {
+  const { issue, base, config } = run.started;
+  return digest(JSON.stringify([issue.number, issue.title, issue.body, base.head, config]));
+}

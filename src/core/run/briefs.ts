@@ -1,0 +1,186 @@
+// How an elected brief enters the run: the run's own, or a new one for a unit that failed.
+import { addDesign } from "../../features/modules/run/design.ts";
+import { withRevisions } from "../../features/modules/run.ts";
+import type { Brief } from "../brief/brief.ts";
+import { isChild, lastNumber, type Unit } from "../brief/plan.ts";
+import { splitInPlace } from "../brief/split.ts";
+import { decideBrief } from "../election/briefs.ts";
+import { emptyElection, recorded, type Sampled } from "../election/election.ts";
+import { environmentCause } from "../election/environment.ts";
+import type { Blocked } from "../election/task.ts";
+import { mayStartProject } from "../../features/new-project/run.ts";
+import { untestable } from "./test-commands.ts";
+import { verifiesWhole } from "../../features/whole-program/run/scope.ts";
+import { forecastOf } from "../../features/cost-estimate/run/forecast.ts";
+import { runBranch } from "./names.ts";
+import type { Run } from "./state.ts";
+import type { UnitState } from "./unit/state.ts";
+import { restarted } from "./unit/transitions.ts";
+import { withUnitRevised, closed, revised, openUnits, planned, withUnit } from "./unit/plan.ts";
+import { divided } from "../../features/plan-edits/model.ts";
+import { replaced, withPlanning } from "../../features/plan-edits/run/wishes.ts";
+
+/** The run with a fresh election of its brief. @param note what its agents are told. */
+export function briefingAgain(run: Run, note?: string): Run {
+  const { attempt, notes } = run.briefing;
+  const told = note === undefined ? notes : [...notes, note];
+  return { ...run, briefing: { attempt: attempt + 1, election: emptyElection, notes: told } };
+}
+
+/** Moves on where the run's election of a brief has come to something. */
+export function briefed(run: Run): Run {
+  if (run.phase.kind !== "briefing") return run;
+  const result = decideBrief(run.briefing.election, run.started.config.vote);
+  if (result.kind === "open") return run;
+  const brief = result.kind === "elected" ? result.brief : result;
+  const elections = run.spend.elections + 1;
+  const noAgreement = run.spend.noAgreement + (brief.kind === "blocked" ? 1 : 0);
+  const after = revised({ ...run, spend: { ...run.spend, elections, noAgreement } });
+  const split = run.planning?.split;
+  if (split && brief.kind !== "question") {
+    return afterSplit(after, split.unit, brief.kind === "change" ? brief.units : []);
+  }
+  switch (brief.kind) {
+    case "change": {
+      const spec = run.spec && { ...run.spec, unassigned: brief.unassigned ?? [] };
+      const cause =
+        mayStartProject(run) && !brief.units[0]?.starter ? run.withoutCode : run.answersOnly;
+      const tested = cause === undefined ? after : untestable(after, cause);
+      if (tested.phase.kind === "failed") return tested;
+      return adopted({ ...tested, ...(spec && { spec }) }, brief);
+    }
+    case "answer":
+    case "holds":
+      if (run.merged > 0) return closed(withUnits(after, [], []));
+      return { ...withUnits(after, [], []), phase: { kind: "done" }, noChange: brief };
+    case "question":
+    case "blocked": {
+      const complaint = complaintOf(brief);
+      const cause = brief.kind === "blocked" ? brief.cause : undecided;
+      const phase = {
+        kind: "blocked",
+        cause,
+        question: brief.question,
+        resume: run.phase,
+      } as const;
+      return { ...briefingAgain(after), phase: { ...phase, ...complaint } };
+    }
+  }
+}
+
+/** What takes the place of the question, for a brief that calls the environment wrong. */
+const complaintOf = (brief: Brief | Blocked | null) =>
+  brief?.kind === "question" && brief.blamesEnvironment
+    ? { cause: environmentCause([brief.question.text]), question: null }
+    : null;
+
+const undecided = "the issue leaves a decision open";
+
+function adopted(
+  run: Run,
+  { units, requirements, entry, design }: Extract<Brief, { kind: "change" }>,
+): Run {
+  // The notes of a rejected brief go with it, unless merged code follows them.
+  const { design: _rejected, ...bare } = run.plan;
+  const plan = { ...addDesign(run.merged > 0 ? run.plan : bare, design), ...(entry && { entry }) };
+  const after = withUnits({ ...run, plan }, units, requirements);
+  const waits = isGated(run) || units[0]?.starter;
+  const next = settled(run.planning ? replaced(after, null) : after);
+  return openUnits({ ...next, phase: { kind: waits ? "approval" : "units" } });
+}
+
+/** Whether the run's next brief waits for approval, whatever it plans. */
+export const isGated = ({ started, planning }: Run): boolean =>
+  started.mode === "plan" || started.config.approval === "always" || planning?.isGated === true;
+
+/** Works out what follows from the plan: one pull request or several, and the estimate. */
+export function settled(run: Run): Run {
+  const { config, base, parent } = run.started;
+  const { units } = run.plan;
+  const ownBranch = config.merge.into === "line" && run.branch.head === null;
+  const single =
+    ownBranch && !parent && !verifiesWhole(run) && units.length === 1 && !units.some(isChild);
+  const name = single ? base.branch : ownBranch ? runBranch(run.started.run) : run.branch.name;
+  return { ...run, single, branch: { ...run.branch, name }, forecast: forecastOf(run) };
+}
+
+/** The run without a plan on which no work has begun. */
+export const withoutBrief = (run: Run): Run =>
+  run.branch.head === null
+    ? { ...withUnits({ ...run, plan: { units: [] } }, [], []), forecast: null, single: false }
+    : run;
+
+/** The plan waits for approval again, with the elected units in the place of unit `i`. */
+function afterSplit(run: Run, i: number, inner: readonly Unit[]): Run {
+  const id = run.plan.units[i]?.id ?? "";
+  const units = inner.length > 1 ? divided(run.plan.units, i, inner) : run.plan.units;
+  const ids = units.slice(i, i + inner.length).map((one) => one.id);
+  const note =
+    inner.length > 1
+      ? `${id} was split into ${ids.join(", ")}`
+      : `the agents agreed on no way to split ${id}, so it stays as it was`;
+  const after = withPlanning(planned(run, { ...run.plan, units }), { split: null, note });
+  return { ...settled(replaced(after, null)), phase: { kind: "approval" } };
+}
+
+/** Merged units and their requirements stay; the brief's are numbered behind all that had begun. */
+function withUnits(run: Run, units: readonly Unit[], proposed: Run["requirements"]): Run {
+  const isMerged = (state: UnitState | undefined): boolean => state?.phase.kind === "merged";
+  const merged = run.plan.units.filter((_, i) => isMerged(run.units[i]));
+  const served = ({ id }: { readonly id: string }): boolean =>
+    merged.some((unit) => unit.requirements.includes(id));
+  const kept = run.started.parent ? run.requirements : run.requirements.filter(served);
+  const behind = (last: number) => (id: string) => `${id[0]}${Number(id.slice(1)) + last}`;
+  const unitId = behind(run.branch.head === null ? 0 : lastNumber(run.plan.units));
+  const requirementId = behind(proposed.length === 0 ? 0 : lastNumber(kept));
+  const fresh = units.map((unit) => ({
+    ...unit,
+    id: unitId(unit.id),
+    needs: unit.needs.map(unitId),
+    ...(unit.follows && { follows: unit.follows.map(unitId) }),
+    requirements: unit.requirements.map(requirementId),
+  }));
+  const requirements = [...kept, ...proposed.map((r) => ({ ...r, id: requirementId(r.id) }))];
+  const states = run.units.filter(isMerged);
+  const plan = withRevisions({ ...run.plan, units: [...merged, ...fresh] }, states);
+  return planned({ ...run, requirements, active: [] }, plan, states);
+}
+
+/** Records a sample of one unit's new brief; elected units take the old one's place. */
+export function rebriefed(run: Run, i: number, sample: Sampled): Run {
+  const state = run.units[i];
+  if (state?.phase.kind !== "briefing") return run;
+  const { phase } = state;
+  const election = recorded(phase.election, sample);
+  const result = decideBrief(election, run.started.config.vote);
+  if (result.kind === "open")
+    return withUnit(run, i, (s) => ({ ...s, phase: { ...phase, election } }));
+  const brief = result.kind === "elected" ? result.brief : null;
+  if (brief?.kind !== "change") {
+    const { otherwise } = phase;
+    const asks = brief?.kind === "question" && otherwise.kind === "blocked";
+    const next = asks
+      ? { ...otherwise, question: brief.question, ...complaintOf(brief) }
+      : otherwise;
+    return withUnitRevised(run, i, (s) => ({ ...s, phase: next }));
+  }
+  // A branch that exists is named by the unit's title.
+  const title = state.branch === null ? undefined : run.plan.units[i]?.title;
+  const isApproved = (name: string) => run.plan.units[i]?.outdated.includes(name);
+  const units = brief.units.map((unit, j): Unit => ({
+    ...unit,
+    ...(unit.outdated.every(isApproved) && !run.plan.units[i]?.revised ? {} : { revised: true }),
+    title: j === 0 && title ? title : unit.title,
+    requirements: unit.requirements.filter((id) => run.plan.units[i]?.requirements.includes(id)),
+  }));
+  const plan = addDesign(splitInPlace(run.plan, i, units), brief.design);
+  const split = planned(run, withRevisions(plan, run.units), run.units);
+  // The units that share the old one's work inherit what ballots found.
+  const { faults } = state;
+  const heirs = split.units.map((one, j) => (faults && !run.units[j] ? { ...one, faults } : one));
+  const after = { ...split, units: heirs };
+  const branch = { ...run.branch, name: runBranch(run.started.run), lost: true };
+  const isSplit = run.single && !run.review && units.length > 1;
+  const grown = isSplit ? { ...after, single: false, branch } : after;
+  return openUnits(withUnitRevised(grown, i, restarted));
+}

@@ -1,0 +1,54 @@
+// A run's models: which one does a kind of work, and which take over when they are gone.
+import type { Config } from "../config/config.ts";
+import type { Task } from "../election/task.ts";
+import type { EventOf } from "./event.ts";
+import type { Started } from "./started.ts";
+import type { Run } from "./state.ts";
+import { revised } from "./unit/plan.ts";
+
+const settingOf: Record<Task["role"], keyof NonNullable<Config["roles"]>> = {
+  reading: "brief",
+  brief: "brief",
+  approval: "review",
+  code: "code",
+  repair: "code",
+  tests: "tests",
+  amend: "tests",
+  script: "tests",
+  review: "review",
+};
+
+/** Its index among the run's models; null where they all take turns. */
+export function modelForRole({ config, models }: Started, role: Task["role"]): number | null {
+  const index = models.findIndex(({ name }) => name === config.roles?.[settingOf[role]]);
+  return index < 0 ? null : index;
+}
+
+/** The keys under `roles` whose model the run does not have. */
+export const unmetRoles = ({ config, models }: Started): readonly string[] =>
+  Object.entries(config.roles ?? {}).flatMap(([key, wanted]) =>
+    models.some(({ name }) => name === wanted) ? [] : key,
+  );
+
+/** Those of the configured models that the repository selects, or all if it selects none. */
+export function selectModels(config: Config, configured: readonly string[]): readonly string[] {
+  const selected = configured.filter((name) => config.models.includes(name));
+  return selected.length > 0 ? selected : configured;
+}
+
+/** The models to go on with; null while one of the run's own is still configured. */
+export const replacementsFor = (
+  { started }: Run,
+  configured: readonly string[],
+): readonly string[] | null =>
+  started.models.some(({ name }) => configured.includes(name))
+    ? null
+    : selectModels(started.config, configured);
+
+/** The run keeps its rules and its votes so far. The new models have no record, so weigh alike. */
+export function replaceModels(run: Run, { names }: EventOf<"modelsReplaced">): Run {
+  const own = run.started.models.map(({ name }) => name);
+  if (names.length === 0) return run;
+  const started = { ...run.started, models: names.map((name) => ({ name, weight: 1 })) };
+  return revised({ ...run, started, modelsDown: [], formerModels: run.formerModels ?? own });
+}

@@ -1,0 +1,94 @@
+// How events about the run branch change the run. Stored events call that branch `line`.
+import { awaitsCi, awaitsStart, readingOf } from "../gate/confirm.ts";
+import { missedOnBranch } from "../../features/measurements/run/run-branch.ts";
+import { movedBy, movedTo } from "./branch-state.ts";
+import { blocked, ungated } from "./control.ts";
+import type { EventOf } from "./event.ts";
+import { withSilentCi } from "./schedule.ts";
+import { ciFailed, mayAmend } from "../../features/final-pull-request/run/amendments.ts";
+import { ready, rewatched } from "../../features/final-pull-request/run/begin.ts";
+import { pushedByPerson } from "../../features/final-pull-request/run/transitions.ts";
+import type { Run } from "./state.ts";
+import { openUnits, revised, withUnit } from "./unit/plan.ts";
+import { mergedUnit } from "./unit/pull-request.ts";
+
+export function branchOpened(run: Run, { at: openedAt, head }: EventOf<"lineOpened">): Run {
+  const isElsewhere = run.branch.head !== null && run.branch.head !== head;
+  const branch = (isElsewhere ? movedBy : movedTo)(run.branch, head);
+  return openUnits(revised({ ...run, branch: { ...branch, openedAt } }));
+}
+
+/** GitHub retargets the open pull requests itself. */
+export function baseRenamed(run: Run, { at, to }: EventOf<"baseRenamed">): Run {
+  const { started, branch } = run;
+  const name = branch.name === started.base.branch ? to : branch.name;
+  const base = { ...started.base, branch: to };
+  const renamed = { ...run, started: { ...started, base }, branch: { ...branch, name } };
+  return revised(rewatched(renamed, at));
+}
+
+export function branchMoved(run: Run, { at, head, own }: EventOf<"lineMoved">): Run {
+  if (own && head !== null) return revised({ ...run, branch: movedTo(run.branch, head) });
+  if (head !== null && (run.review || run.amendments)) return pushedByPerson(run, head, at);
+  if (head === null) {
+    const lost = { ...run, branch: { ...run.branch, lost: true } };
+    return blocked(withoutPulls(lost), `the branch ${run.branch.name} is gone; ${remedy(run)}`);
+  }
+  if (head === run.branch.head) return run;
+  // A fast-forward whose response was lost, or that another action saw first.
+  const unit = run.active.find((i) => {
+    const phase = run.units[i]?.phase;
+    return phase?.kind === "elected" && phase.push?.head === head;
+  });
+  return unit === undefined
+    ? revised({ ...run, branch: movedBy(run.branch, head) })
+    : mergedUnit(run, { unit, head, commit: head, line: head });
+}
+
+const remedy = ({ started, single }: Run): string =>
+  single || started.config.merge.into === "base"
+    ? "create it again, then `/quorum retry`"
+    : "`/quorum retry` creates it again";
+
+/** With its base, a pull request is closed: it is looked for and reopened once the base is back. */
+const withoutPulls = (run: Run): Run =>
+  run.active.reduce((after, i) => withUnit(after, i, (s) => ({ ...s, pull: null })), run);
+
+/** If CI on the run branch failed or did not report in time, the run is amended or blocked. */
+export function branchPolled(run: Run, event: EventOf<"lineLooked">): Run {
+  const { at, head, ci, because } = event;
+  const before = run.branchCi?.head === head ? run.branchCi : null;
+  const since = before && !awaitsStart(before) ? before.since : at;
+  const branchCi = { at, since, head, ...readingOf(event) };
+  // The gate is posted again when it has to ask for an approval, or to stop asking.
+  const isOutdated = Boolean(before?.unapproved) !== Boolean(event.unapproved);
+  const final = isOutdated ? ungated(run) : run.final;
+  const seen = { ...withSilentCi(run, event), branchCi, final };
+  const place = `the run branch at ${head.slice(0, 12)}`;
+  if (run.started.follows && (head !== run.branch.head || run.phase.kind === "units")) return run;
+  if (ci === "red" && mayAmend(run)) return ciFailed(seen, because, event.failed ?? []);
+  if (ci === "red") return blocked(seen, `CI is red on ${place}: ${because}`);
+  if (awaitsCi(event) && at - since > run.started.config.limits.ciMinutes * 60_000) {
+    return blocked(seen, `CI did not report on ${place} in time: ${because}`);
+  }
+  return before?.ci === ci && before.because === because ? seen : revised(seen);
+}
+
+/**
+ * Blocks the run if the finished branch misses a threshold. An older or repeated measurement is
+ * ignored, so that a waiver stays valid.
+ */
+export function branchMeasured(run: Run, { head, found }: EventOf<"lineMeasured">): Run {
+  if (head !== run.branch.head || head === run.branchMeasured?.head) return run;
+  const after = revised({ ...run, branchMeasured: { head, found, passedBy: null } });
+  const missed = missedOnBranch(after);
+  if (missed.length === 0 || run.phase.kind !== "closing") return after;
+  const place = `the run branch at ${head.slice(0, 12)}`;
+  return blocked(after, `a threshold is missed on ${place}: ${missed.join("; ")}`);
+}
+
+export function finalOpened(run: Run, { pull, draft, gated }: EventOf<"finalOpened">): Run {
+  if (run.final?.merged) return run;
+  const after = revised({ ...run, final: { pull, draft, ...(gated && { gated }) } });
+  return draft ? after : ready(after);
+}

@@ -1,0 +1,102 @@
+// Model calls and finished samples as they enter the run.
+import { addInterrupted } from "./spend.ts";
+import { recorded } from "../election/election.ts";
+import { briefed, rebriefed } from "./briefs.ts";
+import { advanced } from "../../features/whole-program/run/rounds.ts";
+import { blocked } from "./control.ts";
+import type { EventOf } from "./event.ts";
+import { isSettingUp, type Run } from "./state.ts";
+import { charged, halted, counted } from "./unit/transitions.ts";
+import { revised, withUnit } from "./unit/plan.ts";
+import { batchRead } from "../../features/specification/run.ts";
+import { breachesOf } from "../../features/contracts/model/breaches.ts";
+import { withBreaches } from "../../features/contracts/run/record.ts";
+import type { UnseenImages } from "../../features/linked-material/model/material.ts";
+
+/** A model call is paid for, whatever becomes of its sample. */
+export function called(run: Run, event: EventOf<"called">): Run {
+  const { unit, microUsd, inputTokens, cachedInputTokens: cached, outputTokens } = event;
+  const tokens = inputTokens + outputTokens;
+  const spend = {
+    ...run.spend,
+    spent: run.spend.spent + microUsd,
+    tokens: run.spend.tokens + tokens,
+    inputTokens: run.spend.inputTokens + inputTokens,
+    ...(cached && { cachedInputTokens: (run.spend.cachedInputTokens ?? 0) + cached }),
+    calls: run.spend.calls + 1,
+    ...(event.interrupted && {
+      interrupted: addInterrupted(run.spend.interrupted, {
+        microUsd,
+        tokens,
+        inputTokens,
+        calls: 1,
+      }),
+    }),
+  };
+  const paid = { ...run, spend };
+  // The status says that the setup agent works.
+  if (isSettingUp(paid) && !isSettingUp(run)) return revised(paid);
+  return unit === null ? paid : withUnit(paid, unit, (s) => charged(s, { microUsd, tokens }));
+}
+
+/** A sample enters its election; one of another attempt is only counted as drawn. */
+export function answered(before: Run, event: EventOf<"answered">): Run {
+  const { unit, attempt, sample, unseenImages } = event;
+  const { answer, role } = sample;
+  const { spoiled, samples } = before.spend;
+  const more = answer.kind === "spoiled" ? { [answer.flag]: (spoiled[answer.flag] ?? 0) + 1 } : {};
+  const spend = { ...before.spend, samples: samples + 1, spoiled: { ...spoiled, ...more } };
+  const run = withUnseenImages({ ...before, spend }, unseenImages);
+  if (role === "reading") return batchRead(run, sample);
+  if (unit === null) {
+    if (attempt !== run.briefing.attempt) return run;
+    const election = recorded(run.briefing.election, sample);
+    return briefed({ ...run, briefing: { ...run.briefing, election } });
+  }
+  if (run.units[unit]?.attempt !== attempt) return run;
+  // The brief of a conformance unit is the review of the program's structure.
+  const isReview = run.plan.units[unit]?.duty?.kind === "conformance";
+  const enter = (role === "brief" && !isReview) || role === "approval" ? rebriefed : entered;
+  const noted = withUnit(run, unit, (state) => withBreaches(state, breachesOf(answer)));
+  return evenIfPaused(noted, unit, (open) => enter(open, unit, sample));
+}
+
+/** People are told once of each model that takes no images, and of each image that is gone. */
+export function withUnseenImages(run: Run, more: UnseenImages | undefined): Run {
+  if (more === undefined) return run;
+  const known = run.unseenImages ?? { models: [], lost: [] };
+  const models = [...new Set([...known.models, ...more.models])];
+  const lost = [...new Set([...known.lost, ...more.lost])];
+  const isNews = models.length > known.models.length || lost.length > known.lost.length;
+  return isNews ? revised({ ...run, unseenImages: { models, lost } }) : run;
+}
+
+/** An observation enters the election of its unit's attempt. */
+export const observed = (run: Run, { unit, attempt, observation }: EventOf<"observed">): Run =>
+  run.units[unit]?.attempt === attempt
+    ? evenIfPaused(run, unit, (open) => entered(open, unit, observation))
+    : run;
+
+/** What finishes after a unit's budget blocked it is paid for, so it still enters the election. */
+function evenIfPaused(run: Run, unit: number, enter: (run: Run) => Run): Run {
+  const phase = run.units[unit]?.phase;
+  if (phase?.kind !== "blocked" || !phase.paused) return enter(run);
+  const { cause, paused } = phase;
+  const after = enter(withUnit(run, unit, (state) => ({ ...state, phase: paused.phase })));
+  return withUnit(after, unit, (state) => halted(state, cause, paused.budget));
+}
+
+/** People are told when an election ends, not of each sample. */
+function entered(run: Run, unit: number, entry: Parameters<typeof counted>[1]): Run {
+  const tallied = withUnit(run, unit, (state, context) => counted(state, entry, context));
+  const after = tallied === run ? run : advanced(tallied, unit);
+  if (after !== tallied) return after;
+  const phase = after.units[unit]?.phase;
+  if (after === run || phase?.kind === "voting") return after;
+  if (phase && "blamesEnvironment" in phase && phase.kind === "blocked")
+    return blocked(after, phase.cause);
+  const won = (phase?.kind === "briefing" ? phase.otherwise : phase)?.kind === "elected";
+  const elections = run.spend.elections + 1;
+  const noAgreement = run.spend.noAgreement + (won ? 0 : 1);
+  return revised({ ...after, spend: { ...run.spend, elections, noAgreement } });
+}

@@ -1,0 +1,69 @@
+// The commands that test a run's changes, whether configured or detected.
+import { hasProvers } from "../../features/proofs/run.ts";
+import { withJunitFiles } from "../test-output/junit-file.ts";
+import { setupWith } from "../verify/candidates.ts";
+import { actualSpend } from "./spend.ts";
+import type { Run } from "./state.ts";
+import type { EventOf } from "./event.ts";
+import type { Started } from "./started.ts";
+import { revised } from "./unit/plan.ts";
+
+/** Use this in place of `config.test` and `config.setup`. `test` is null while none is known. */
+export function commandsOf({ started: { config }, findings }: Run) {
+  const test = findings?.test.command ?? config.test;
+  return {
+    test: test && withJunitFiles(test),
+    setup: setupWith(config.setup, findings?.test.build ?? null),
+  };
+}
+
+/** The test command as people and agents read it; empty while none is known. */
+export const shownTestCommand = (run: Run): string =>
+  run.findings?.test.shown ?? run.findings?.test.command ?? run.started.config.test ?? "";
+
+/** Whether a run may continue with CI alone if it detects no usable test command. */
+export function mayUseCiAlone(started: Started): boolean {
+  const { config, inheritedTest, pushUnverified } = started;
+  const isUntested = config.test === null && !inheritedTest && !hasProvers(started);
+  return isUntested && hasCiOnUnits(started) && pushUnverified !== false;
+}
+
+/** Whether some CI is expected on every unit. Only a workflow says so for certain. */
+export const hasCiOnUnits = ({ ciRoute, otherCi }: Started): boolean =>
+  ciRoute === "units" || otherCi !== undefined;
+
+export const ciNotAllowed =
+  ". CI alone verifies only if the operator sets QUORUM_PUSH_UNVERIFIED=1, " +
+  "once CI holds no secret that generated code could reach";
+
+/** Continues a sentence about a variable: a workflow has no operator to ask. */
+export const whereToSet = ({ workflowToken }: Started): string =>
+  workflowToken ? ". For the Action, set it under `env:` in the workflow file" : "";
+
+/** The run after its tests were tried on the base. */
+export function baseTested(before: Run, event: EventOf<"rehearsed">): Run {
+  const { findings, provers, setup } = event;
+  // No other agent works before the base is tested.
+  const { spent: microUsd, tokens, calls } = actualSpend(before.spend);
+  const paid = calls > 0 && { setupSpend: { microUsd, tokens, calls } };
+  const run = setup ? { ...before, setup, ...paid } : before;
+  if (provers) return revised({ ...run, baseTests: "passed", proverLines: provers });
+  if (event.because === null)
+    return revised({ ...run, baseTests: "passed", ...(findings && { findings }) });
+  if (event.withoutCode)
+    return revised({ ...run, baseTests: "passed", withoutCode: event.because });
+  const after = untestable(run, event.because);
+  if (!event.mayAnswer || after.phase.kind !== "failed") return after;
+  return revised({ ...run, baseTests: "passed", answersOnly: event.because });
+}
+
+/** Without a test command, the run continues with CI alone or fails. */
+export function untestable(run: Run, cause: string): Run {
+  const { started } = run;
+  if (started.detectsTests && mayUseCiAlone(started)) {
+    return revised({ ...run, baseTests: "passed", ciOnly: cause });
+  }
+  const needsOperator = started.detectsTests && mayUseCiAlone({ ...started, pushUnverified: true });
+  const because = cause + (needsOperator ? ciNotAllowed + whereToSet(started) : "");
+  return revised({ ...run, baseTests: "unusable", phase: { kind: "failed", because } });
+}

@@ -1,0 +1,138 @@
+// The Sandbox port: jobs that run a command on a tree, and their outcomes.
+import type { Result, Sha } from "../kernel.ts";
+import type { Library } from "../../languages/properties.ts";
+import type { InstallOptions } from "../../languages/tooling.ts";
+import type { Recipe, Service } from "../recipe/recipe.ts";
+import type { Change, Tree } from "../tree.ts";
+
+/** One verification: a tree, the command that judges it, and what it may use. */
+export interface SandboxJob {
+  readonly tree: Tree;
+  /** Absent: the job gets no dependencies and no `.git`. */
+  readonly project?: Project;
+  /** Run by `/bin/sh -c` in a private copy of the tree. */
+  readonly command: string;
+  /** Run the same way before the command; the command runs only when it exits with 0. */
+  readonly setup?: string | null;
+  /**
+   * `setup` may be skipped if the command reads nothing that it writes. The job then does not show
+   * whether `setup` works on this tree, so it must not be the only evidence for a change.
+   */
+  readonly buildsOnDemand?: boolean;
+  /** Wall time for setup and command together, in milliseconds. */
+  readonly limitMs: number;
+  /** Additional CI-like variables; never secrets. Names that could hold one are refused. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** If present, the job reaches these URL prefixes and the registries of its project. */
+  readonly registries?: readonly string[];
+  /** Supplied besides the project's dependencies, or QUORUM_LIBRARY_PROBLEM says why not. */
+  readonly library?: Library;
+  /** Languages whose `programs` folders are supplied in `.quorum-programs/`. */
+  readonly programs?: readonly string[];
+  /**
+   * The command is an agent's, and its outcome says what it did to the files. Jobs that name the
+   * same workspace run one after the other in one folder, where ignored files, build output and
+   * /tmp stay; all other files are first made equal to `tree`. `setup` runs only when the folder
+   * is made, with a `limitMs` of its own, and the command runs even if it fails. With a null name,
+   * the folder serves this job alone.
+   */
+  readonly workspace?: {
+    readonly name: string | null;
+    /** Git's HEAD in a new folder: the tree before the agent's first edit. By default `tree`. */
+    readonly start?: Tree | undefined;
+  };
+  /** Once it is aborted, the job is killed or never started, and is `unavailable`. */
+  readonly signal?: JobSignal | undefined;
+}
+
+/** The repository that a job belongs to, which decides its toolchains and dependencies. */
+export interface Project {
+  /** Installed dependencies are never shared between different ids. */
+  readonly id: string;
+  readonly base: { readonly head: Sha; readonly tree: Tree };
+  /** The tree to install from: the base, or one whose manifests a person approved. */
+  readonly manifests: Tree;
+  /** The folder of a monorepo's project, whose dependencies alone are installed. */
+  readonly folder?: string;
+  /** Absent in the runs of earlier releases, whose jobs keep the environment that they had. */
+  readonly recipe?: Recipe;
+  /** Jobs get Quorum's own Node, whichever version the repository or the host has. */
+  readonly usesOwnNode?: true;
+  /** With `enabled: false`, nothing is installed. */
+  readonly install: InstallOptions & { readonly enabled?: boolean };
+}
+
+/** What a project's jobs get, in sentences for people. */
+export interface Prepared {
+  readonly lines: readonly string[];
+  /** What may make tests fail, such as a missing version or skipped install scripts. */
+  readonly warnings: readonly string[];
+}
+
+export interface PrepareFailure {
+  /** The cause and what to do about it. */
+  readonly because: string;
+  /** A retry cannot help. */
+  readonly lasting: boolean;
+  /** The end of what the failed command printed. */
+  readonly output?: string;
+  /** Those of the recipe's services that cannot be had, if they are the cause. */
+  readonly unserved?: readonly Service[];
+  /** conda-forge is not used on this machine, which only its operator can change. */
+  readonly lacksConda?: true;
+}
+
+/** What a sandbox needs of an AbortSignal, a type that core does not have. */
+export interface JobSignal {
+  readonly aborted: boolean;
+  addEventListener(type: "abort", listener: () => void): void;
+  removeEventListener(type: "abort", listener: () => void): void;
+}
+
+/** What a command did to the files of its workspace, as seen from outside the sandbox. */
+export interface FilesAfter {
+  /** Against the job's tree, without new files that are ignored and without the work of `setup`. */
+  readonly changes: readonly Change[];
+  /** Changes that cannot be part of a solution, such as a link that points outside, and why. */
+  readonly leftOut: readonly { readonly path: string; readonly cause: string }[];
+  /** The folder was made for this job, so it has no ignored files of earlier commands. */
+  readonly isNew: boolean;
+}
+
+export type SandboxOutcome =
+  | {
+      readonly kind: "finished";
+      /** Exit code of the command, or 128 + the signal that ended it. */
+      readonly code: number;
+      /** Standard output and error in the order written; at most 32 MiB. */
+      readonly output: string;
+      readonly ms: number;
+      /** The part of `ms` that did not pass, because the build came from a snapshot. */
+      readonly savedMs?: number;
+      /** Present for a job with a `workspace`. */
+      readonly files?: FilesAfter;
+    }
+  | {
+      readonly kind: "limit";
+      readonly which: "wall" | "output" | "memory";
+      readonly output: string;
+      readonly ms: number;
+      readonly savedMs?: number;
+      readonly files?: FilesAfter;
+    }
+  /**
+   * No verdict: the sandbox could not start, or was ended from outside. Says why in a sentence.
+   * Lasting: this tree can never be put into it.
+   */
+  | { readonly kind: "unavailable"; readonly because: string; readonly lasting?: boolean };
+
+/** The port: runs one job and says what became of it. Never rejects for what a job does. */
+export interface Sandbox {
+  run(job: SandboxJob): Promise<SandboxOutcome>;
+  /** Finds toolchains and installs dependencies ahead of the first job, which would do the same. */
+  prepare?(project: Project, signal?: JobSignal): Promise<Result<Prepared, PrepareFailure>>;
+  /** Removes a workspace's folder, if there is one. */
+  release?(workspace: string): Promise<void>;
+  /** False while it is known that no job can run. */
+  readonly isAvailable?: () => boolean;
+}

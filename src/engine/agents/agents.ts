@@ -1,0 +1,55 @@
+// What the engine asks of agents: samples and observations. A simulation puts its own in place.
+import type { Image, Prompt } from "../../core/prompts/prompt.ts";
+import type { Answered } from "../../core/prompts/reply.ts";
+import type { Answer, Observation } from "../../core/election/election.ts";
+import type { Flagged } from "../../core/red-flags/flag.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import type { Run } from "../../core/run/state.ts";
+import type { Change, Path, Tree } from "../../core/tree.ts";
+import type { SavedConversation } from "../loop/conversations.ts";
+import type { RunSandbox } from "../verification/sandbox.ts";
+import type { Contract } from "../../features/contracts/model/contract.ts";
+import type { Strength } from "../../features/contracts/model/result.ts";
+
+export interface Workplace {
+  readonly run: Run;
+  /** The tree that the action is about. */
+  readonly tree: Tree;
+  /** The tree that the run started from; for a unit with a duty, or in answer to a review. */
+  readonly base?: Tree;
+  /** Those that the issue shows. */
+  readonly images?: readonly Image[];
+  /** Null where nothing may be run. */
+  readonly sandbox: RunSandbox | null;
+  /** The context window of the model that is asked, where it is known. */
+  readonly windowTokens?: number | null;
+  /** Absent where a sample that is interrupted starts again. */
+  readonly saved?: SavedConversation;
+  /** Hears what the agent does next, in a few words that may quote a model: "runs npm test". */
+  readonly onStep?: (step: string) => void;
+}
+
+/**
+ * One paid model call. Throws OutsideError, with the cause `tooLong` where the prompt did not fit.
+ */
+export type Call = (prompt: Prompt) => Promise<Answered>;
+
+export const tooLong = "the prompt exceeds the model's context";
+
+export interface Agents {
+  /** Names of the configured models, at least one, in the order of their indices. */
+  readonly models: readonly string[];
+  /** Whatever a model says becomes an answer, if a spoiled one. Lets errors of `call` through. */
+  sample(action: ActionOf<"sample">, place: Workplace, call: Call): Promise<Answer>;
+  observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation>;
+  /** The test files that the change from `base` to `tree` can touch; null for all. */
+  affected?(base: Tree, tree: Tree): Promise<readonly Path[] | null>;
+  /** How many mutants of its function in the tree a contract detects. */
+  strength?(sandbox: RunSandbox, tree: Tree, contract: Contract): Promise<Strength>;
+  /** The red flags on changes that people made to a unit's tree. */
+  flag(
+    unit: number,
+    changes: readonly Change[],
+    on: Omit<Workplace, "sandbox">,
+  ): readonly Flagged[];
+}

@@ -1,0 +1,231 @@
+// One agent's job: what it works with, and how its answers are checked.
+import { designSection } from "../../features/modules/run/design.ts";
+import { interfaceSections } from "../../features/modules/run.ts";
+import type { Asked, Section } from "../../core/prompts/question.ts";
+import { spoiled, type Handed } from "../../core/prompts/reply.ts";
+import { setupHeading } from "../../core/brief/brief.ts";
+import { isNewCode } from "../../features/modules/model/brief.ts";
+import { isDocument } from "../../core/context/places.ts";
+import { issueText } from "../../core/brief/issue.ts";
+import type { Unit } from "../../core/brief/plan.ts";
+import { requirementsText, unitText } from "../../core/brief/text.ts";
+import { excerpts } from "../../core/context/excerpts.ts";
+import type { Sources } from "../../core/context/look.ts";
+import type { Answer, Spoiled } from "../../core/election/election.ts";
+import type { Task } from "../../core/election/task.ts";
+import type { Syntax } from "../../core/patch/syntax.ts";
+import { recipeForAgents } from "../../core/recipe/describe.ts";
+import type { Run } from "../../core/run/state.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
+import type { Tree } from "../../core/tree.ts";
+import type { Workplace } from "./agents.ts";
+import type { Draft } from "./draft.ts";
+import { specSection, unitSpecText } from "../../features/specification/run/shown.ts";
+import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
+import { droppedText, reasonsText } from "../../features/plan-edits/run/planning-wishes.ts";
+import { guideCharsMax, guidesText } from "../../core/context/guides.ts";
+import { parseRef } from "../../core/context/refs.ts";
+import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
+
+export interface Context extends Workplace {
+  /** The unit's index in the plan; null for the run's brief. */
+  readonly index: number | null;
+  readonly unit: Unit | null;
+  readonly syntax: Syntax;
+  /** Characters that the whole conversation may hold. */
+  readonly room: number;
+  /** What is made of a tree; other work has its turn meanwhile. */
+  read<Made>(tree: Tree, make: (sources: Sources) => Made): Promise<Made>;
+}
+
+export type UnitContext = Context & { readonly index: number; readonly unit: Unit };
+
+export interface Checked<Result = Answer> {
+  /** What the sample comes to if nothing better follows. */
+  readonly answer: Result | Spoiled;
+  /** What failed, and what the agent can do about it; absent where the answer is final. */
+  readonly feedback?: { readonly problem: string; readonly next: string };
+  /** The reply could not be read at all. */
+  readonly malformed?: true;
+}
+
+export interface Job {
+  /** With briefs, versions and findings in the order in which they are shown. */
+  readonly task: Task;
+  readonly asked: Asked;
+  /** Replaces the first two messages, which are otherwise made from `asked`. */
+  readonly opening?: (variant: number) => { readonly system: string; readonly user: string };
+  /** The share that it gets of the answers that an agent may hand in, and of `repliesMax`. */
+  readonly effort: number;
+  /** What the agent sees, where that is not the context's tree. */
+  readonly tree?: () => Tree;
+  /** An author's edits so far, which its tools change and its answer hands in. */
+  readonly draft?: Draft;
+  /** The agent gets no shell, which could show it more than `tree`. */
+  readonly readsOnly?: true;
+  /**
+   * All that `check` remembers between replies, as named objects of plain data. They are saved with
+   * the conversation, and restored in place.
+   */
+  readonly memory?: Readonly<Record<string, object>>;
+  check(reply: Handed): Checked | Promise<Checked>;
+  /** Adds what the whole conversation showed to the answer that stands. */
+  readonly finish?: (answer: Answer) => Answer;
+}
+
+/** A reply that is not in the form. */
+export const malformed = (problem: string, flag = "format"): Checked<never> => ({
+  answer: spoiled(flag, problem),
+  feedback: {
+    problem,
+    next: "Nothing of that reply was used. Send it again, whole and in the form.",
+  },
+  malformed: true,
+});
+
+/** The issue, and what people decided about it since. */
+export const issueOf = (run: Run): string =>
+  [
+    issueText(run.started.issue),
+    ...reasonsText(run),
+    ...droppedText(run.planning),
+    ...run.decisions.map(({ question, setup, answer }) =>
+      [
+        `A maintainer was asked: ${question}`,
+        ...(setup ? [setupHeading, ...setup] : []),
+        `Their decision: ${answer}`,
+      ].join("\n"),
+    ),
+  ].join("\n\n");
+
+/** The issue and the texts that it refers to, which count as its words. */
+export const issueWithMaterial = (run: Run): string =>
+  [issueOf(run), quotableText(run.started.material)].filter((text) => text !== "").join("\n\n");
+
+/** What the issue refers to has a section of its own, which can be cut for a small model. */
+export const issueSections = (run: Run): readonly Section[] => [
+  ["issue", issueOf(run)],
+  [
+    "what the issue refers to, and part of it",
+    materialText(run.started.material, run.unseenImages?.lost),
+  ],
+];
+
+export const recipeSection = ({ findings }: Run): Section => [
+  "environment",
+  recipeForAgents(findings?.recipe),
+];
+
+export const projectSection = ({ started: { project } }: Run): Section => [
+  "project",
+  project
+    ? `The issue is about the project ${project.name} in ${project.path}/. Only its tests are ` +
+      "run. Change files outside that folder only if you must. Paths start at the repository's top."
+    : "",
+];
+
+/** Those who judge get no guides: they hold a change against the issue alone. */
+const guidedRoles: readonly Task["role"][] = ["brief", "code", "repair", "tests", "amend"];
+
+/** The repository's instructions for the unit's files, or for the project. */
+export function guideSection({ role }: Task, { run, unit, tree, room }: Context): Section {
+  const name =
+    "the repository's instructions; the one nearest to a file wins, and the issue over all";
+  if (!guidedRoles.includes(role)) return [name, ""];
+  const refs = unit ? [...unit.files, ...unit.tests] : [];
+  const paths = refs.flatMap((ref) => parseRef(ref, tree)?.path ?? []);
+  // The room is below the limit only for a small window, or after two prompts were too long.
+  const charsMax = Math.min(guideCharsMax(run.started.config), Math.floor(room));
+  return [name, guidesText(tree, [...paths, run.started.project?.path ?? ""], charsMax)];
+}
+
+/** An amendment lists its pull request's tests as outdated only so that they may be changed. */
+const unitWords = ({ run, unit, index }: UnitContext): string =>
+  isAmendment(run, index) && unit.outdated.length > 0
+    ? `${unitText({ ...unit, outdated: [] })}\n` +
+      "The tests that this pull request added stay, except where what is asked for outdates them."
+    : unitText(unit);
+
+/** A unit with its requirements. */
+export const wordsOf = (context: UnitContext): string =>
+  `${unitWords(context)}\n${requirementsText(requirementsOf(context.run, context.index))}`;
+
+/**
+ * Those who come after the solutions follow what the unit prescribes, even against the issue. So
+ * they read how it is to be built only where that tells them which part of the work is this unit's.
+ */
+export function unitWithoutMeans(context: UnitContext): string {
+  const { run, unit, index } = context;
+  const isWhole = run.plan.units.length === 1 && requirementsOf(run, index).length > 0;
+  return unitWords(
+    isWhole && !isNewCode(unit) ? { ...context, unit: { ...unit, does: "" } } : context,
+  );
+}
+
+/** The same with its requirements. */
+export const goalsOf = (context: UnitContext): string =>
+  `${unitWithoutMeans(context)}\n${requirementsText(requirementsOf(context.run, context.index))}`;
+
+/** What every agent of a unit reads first. */
+export function unitSections(context: UnitContext, words = wordsOf(context)): readonly Section[] {
+  const { run, index } = context;
+  const others = run.plan.units.filter((_, i) => i !== index).slice(0, 40);
+  return [
+    ...issueSections(run),
+    projectSection(run),
+    recipeSection(run),
+    ["unit", words],
+    ["what the brief's author found out", context.unit.facts ?? ""],
+    designSection(run),
+    ...interfaceSections(run, context.unit),
+    specSection(run, context.unit),
+    ["other units, done by others", others.map(({ title }) => title).join("\n")],
+  ];
+}
+
+/** What ballots refused in the unit's earlier elections, also under an earlier brief. */
+export const faultsSection = ({ run, index }: Context): Section => [
+  "refused in earlier solutions, unless a maintainer has asked for it since",
+  (index === null ? undefined : run.units[index]?.faults?.join("\n")) ?? "",
+];
+
+/** Why earlier attempts at the unit failed. */
+export const evidenceSections = (context: UnitContext): readonly Section[] => [
+  faultsSection(context),
+  ["why earlier attempts failed", context.run.units[context.index]?.evidence.join("\n") ?? ""],
+  ["log of the failed CI jobs", context.run.units[context.index]?.ciLog ?? ""],
+];
+
+/** Whether a unit's agents get more code to read, and more replies. */
+export const isLarge = ({ lines }: Unit): boolean => lines > 40;
+
+/**
+ * Whether agents find code with a shell, which costs less than sending them guesses. Short prompts
+ * are for models that cannot.
+ */
+export const searchesItself = ({ sandbox, run: { started } }: Context): boolean =>
+  sandbox !== null && !started.config.shortPrompts && started.config.limits.repliesMax !== 1;
+
+/** Characters of code for a first prompt: what is wanted, as far as room stays for the rest. */
+export const share = ({ room, run, unit }: Context, wanted: number): number =>
+  Math.min(wanted, Math.floor(Math.max(room / 4, room * 0.72 - unitSpecText(run, unit).length)));
+
+/** What an agent that writes no code is shown first: the code that changes, without documents. */
+export function toRead({ files }: Pick<Unit, "files">): Pick<Unit, "files" | "context"> {
+  const code = files.filter((ref) => !isDocument(parseRef(ref)?.path ?? ""));
+  return { files: code.length > 0 ? code : files, context: [] };
+}
+
+/** The code that changes and then, in the room that it leaves, the code around it. */
+export function codeOf(
+  { files, context }: Pick<Unit, "files" | "context">,
+  sources: Sources,
+  words: string,
+  charsMax: number,
+): string {
+  const own = excerpts(files, sources, words, charsMax);
+  if (own.length < charsMax / 2) return excerpts([...files, ...context], sources, words, charsMax);
+  const left = charsMax - own.length;
+  const rest = context.filter((ref) => !files.includes(ref));
+  return left < 1000 ? own : `${own}\n${excerpts(rest, sources, words, left)}`;
+}

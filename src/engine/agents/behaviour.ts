@@ -1,0 +1,237 @@
+// What changes for callers: the jobs of writing scripts and judging results, and the runs between.
+import { provedSection } from "../../features/proofs/engine.ts";
+import { comparable } from "../../features/modules/engine.ts";
+import { isNewCode } from "../../features/modules/model/brief.ts";
+import { fencedIn, spoiled } from "../../core/prompts/reply.ts";
+import { askReview, markRepeats, numbered, readReview } from "../../core/prompts/ballot.ts";
+import { askScript, nextScript, rowsRule } from "../../core/prompts/script.ts";
+import { requirementsText } from "../../core/brief/text.ts";
+import { today, type Answer, type Observation, type Patch } from "../../core/election/election.ts";
+import type { TaskOf } from "../../core/election/task.ts";
+import { assert } from "../../core/kernel.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
+import type { Section } from "../../core/prompts/question.ts";
+import { letterOf } from "../../core/brief/brief.ts";
+import { diffOf } from "../../core/patch/diff.ts";
+import { isDirectCall } from "../../core/comparison/pasteable-calls.ts";
+import { textAt, type Tree } from "../../core/tree.ts";
+import { clipped } from "../../core/text/clip.ts";
+import { unreachedText } from "../../core/comparison/coverage.ts";
+import type { Harness } from "../../languages/scripts.ts";
+import { linesOf } from "../../core/patch/lines.ts";
+import type { Syntax } from "../../core/patch/syntax.ts";
+import type { RunSandbox } from "../verification/sandbox.ts";
+import { changesBetween } from "../tree/trees.ts";
+import type { Workplace } from "./agents.ts";
+import {
+  codeOf,
+  goalsOf,
+  malformed,
+  share,
+  toRead,
+  unitSections,
+  unitWithoutMeans,
+  wordsOf,
+  type Checked,
+  type Job,
+  type UnitContext,
+} from "./assignment.ts";
+import { variedSection } from "./varied.ts";
+import { runProbe } from "./probes.ts";
+import { cellsOf, examplesScript, harnessOf, isSlip, unreachedBy } from "./scripts.ts";
+import { edited, failuresIn, leavesIn, tryTests } from "./suites.ts";
+import { checkedSection } from "../../features/whole-program/engine/duty.ts";
+import { withContract } from "../../features/contracts/model/brief.ts";
+
+/** @returns null where no script can call the unit's code. */
+export async function scriptJob(task: TaskOf<"script">, context: UnitContext): Promise<Job | null> {
+  const { sandbox, tree, unit, read } = context;
+  const harness = harnessOf(tree, unit);
+  if (sandbox === null || harness === null) return null;
+  if (task.versions.every(({ typesOnly }) => typesOnly)) return null;
+  // Long diffs show enough of today's code themselves.
+  const long = task.versions.reduce((sum, { diff }) => sum + diff.length, 0) > 20_000;
+  const code = long
+    ? ""
+    : await read(tree, (sources) =>
+        codeOf(toRead(unit), sources, wordsOf(context), share(context, 5000)),
+      );
+  const versions = task.versions.map(({ edits }) => edited(tree, edits));
+  const latest: LatestScript = { usable: null, linesMax: null };
+  return {
+    task,
+    memory: { latest },
+    asked: askScript(
+      [
+        ...unitSections(context, goalsOf(context)),
+        ["today's code", code],
+        ...versionSections(task.versions, tree),
+        await variedSection(versions, context),
+      ],
+      task,
+      harness.instructions,
+      isNewCode(unit),
+    ),
+    effort: 1 / 2,
+    check({ body }) {
+      // Only the first author's part is every path through the change.
+      const covered = task.n === 0 ? versions : [];
+      const trying = { ...context, sandbox, harness, version: versions[0] ?? tree, covered };
+      return checkScript(fencedIn(body), latest, trying);
+    },
+  };
+}
+
+/** A script that works, while its author is asked once for a better one. */
+interface LatestScript {
+  usable: Answer | null;
+  /** If it was asked only for more coverage, the unreached lines that a better one may leave. */
+  linesMax: number | null;
+}
+
+interface Trying extends UnitContext {
+  readonly sandbox: RunSandbox;
+  readonly harness: Harness;
+  readonly version: Tree;
+  /** The versions whose changed lines the script should run. */
+  readonly covered: readonly Tree[];
+}
+
+async function checkScript(
+  text: string | null,
+  latest: LatestScript,
+  trying: Trying,
+): Promise<Checked<Answer>> {
+  const { usable, linesMax } = latest;
+  if (text === null) {
+    return usable ? { answer: usable } : malformed("The reply holds no complete fenced block.");
+  }
+  const { harness, sandbox, version, tree } = trying;
+  const runOn = (one: Tree) => runProbe({ harness, script: text }, { tree: one, sandbox });
+  const works = ({ rows, ended }: Awaited<ReturnType<typeof runOn>>): boolean =>
+    ended && rows.filter(({ result }) => !isSlip(result)).length * 2 > rows.length;
+  const after = await runOn(version);
+  // A script that works today and fails on a version has found something.
+  if (!works(after) && !works(await runOn(tree))) {
+    if (usable) return { answer: usable };
+    const slip = after.rows.find(({ result }) => isSlip(result));
+    const problem = `The script fails on version A:\n${slip?.result ?? ""}\n${after.noise}`;
+    return { answer: spoiled("check", problem), feedback: { problem, next: nextScript.corrected } };
+  }
+
+  const answer = { kind: "script", text } as const;
+  const unreached = await findUnreachedIn(text, trying);
+  const lines = unreached.flatMap((one) => one.lines).length;
+  if (usable) return { answer: lines <= (linesMax ?? lines) ? answer : usable };
+  const hidden = after.rows.map(({ input }) => input).filter((one) => !isDirectCall(one, text));
+  // A few such rows are shown with their set-up, which costs less than another reply.
+  const isReadable = 3 * hidden.length <= after.rows.length;
+  if (isReadable && lines === 0) return { answer };
+  latest.usable = answer;
+  latest.linesMax = isReadable ? lines - 1 : null;
+  const problems = [
+    ...(isReadable ? [] : [`${rowsRule} These are not:`, ...hidden.slice(0, 3)]),
+    ...(lines === 0 ? [] : ["No row runs these changed lines:", quoteUnreached(unreached)]),
+  ];
+  const next = isReadable ? nextScript.wider : nextScript.corrected;
+  return { answer, feedback: { problem: problems.join("\n"), next } };
+}
+
+/** The changed lines that neither a script nor the brief's examples run, with their text. */
+async function findUnreachedIn(script: string, trying: Trying) {
+  const { harness, covered, run, index } = trying;
+  const scripts = [script, examplesScript(harness, requirementsOf(run, index))];
+  const all = covered.map(async (version, i) =>
+    (await unreachedBy(trying, harness, version, scripts)).map(({ path, lines }) => {
+      const texts = linesOf(textAt(version, path) ?? "");
+      const place = `version ${letterOf(i)}, ${path}`;
+      return { place, lines: lines.map((line) => `${line}: ${texts[line - 1]?.trim()}`) };
+    }),
+  );
+  return (await Promise.all(all)).flat();
+}
+
+const quoteUnreached = (all: Awaited<ReturnType<typeof findUnreachedIn>>): string =>
+  clipped(all.flatMap(({ place, lines }) => [place, ...lines]).join("\n"), 4000);
+
+/**
+ * Every version under its letter. Solutions of one unit are often nearly equal, so one is shown as
+ * what it changes in an earlier one wherever that is shorter than its own diff.
+ */
+function versionSections(versions: readonly Patch[], base: Tree): readonly Section[] {
+  const whole: { readonly letter: string; readonly tree: Tree }[] = [];
+  return versions.map(({ edits, diff }, i): Section => {
+    const [letter, tree] = [letterOf(i), edited(base, edits)];
+    const [nearest] = whole
+      .map((one) => ({ ...one, diff: diffOf(one.tree, changesBetween(one.tree, tree)) }))
+      .toSorted((a, b) => a.diff.length - b.diff.length);
+    if (nearest && nearest.diff !== "" && nearest.diff.length < diff.length) {
+      return [`version ${letter}, as a diff from version ${nearest.letter}`, nearest.diff];
+    }
+    whole.push({ letter, tree });
+    return [`version ${letter}`, diff];
+  });
+}
+
+const documented = "The repository expects documentation with a change; its wording is free.";
+
+/** A ballot on results. Every other one sees the versions in reverse, so no place is favoured. */
+export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
+  const versions = given.n % 2 === 0 ? given.versions : given.versions.toReversed();
+  const task = { ...given, versions, findings: numbered(given.findings) };
+  // Without the results that the brief expects: where one is wrong, ballots must not inherit it.
+  const requirements = requirementsOf(context.run, context.index);
+  const sentences = requirementsText(
+    requirements.map((one) => withContract({ ...one, example: null }, null, "")),
+  );
+  const setup = requirements.find(({ example }) => example)?.example?.setup ?? "";
+  const sections = [
+    ...unitSections(context, `${unitWithoutMeans(context)}\n${sentences}`),
+    checkedSection(context),
+    provedSection(context),
+    ["documentation", versions.some(({ docs }) => docs?.brought.length) ? documented : ""] as const,
+    ...versionSections(versions, context.tree),
+  ];
+  const shown = { ...task, scripts: [setup, ...task.scripts] };
+  return {
+    task,
+    asked: askReview(sections, shown, isNewCode(context.unit)),
+    effort: 1 / 2,
+    check({ body }) {
+      const marks = readReview(body, task.findings);
+      if (!marks.ok) return malformed(marks.error);
+      return { answer: { kind: "review", marks: markRepeats(marks.value, given.findings) } };
+    },
+  };
+}
+
+/** Runs the brief's examples, all scripts and each author's tests on one version. */
+export async function observe(
+  action: ActionOf<"observe">,
+  place: Workplace & { readonly syntax: Syntax },
+): Promise<Observation> {
+  const { run, tree, sandbox } = place;
+  const { version, scripts, suites, isKnown } = action.observing;
+  const unit = run.plan.units[action.unit];
+  assert(unit !== undefined && sandbox !== null, "only a planned unit is observed, in a sandbox");
+  const code = version?.edits ?? [];
+  const harness = isKnown ? null : harnessOf(tree, unit);
+  const examples = harness ? examplesScript(harness, requirementsOf(run, action.unit)) : "";
+  const [base, after] = [{ ...place, sandbox }, edited(tree, code)];
+  const shown = harness && cellsOf(base, harness, after, [examples, ...scripts]);
+  const runs = suites.map(async ({ key, edits }) => {
+    const tried = await tryTests({ ...place, sandbox }, unit, code, edits);
+    const passed = tried.fresh.filter((name) => !tried.failed.some((one) => one.name === name));
+    const failed = failuresIn({ ...tried, failed: leavesIn(tried.failed) });
+    return { suite: key, passed, failed };
+  });
+  const [cells, tried] = await Promise.all([shown, Promise.all(runs)]);
+  const unreached = harness ? await unreachedBy(base, harness, after, [...scripts, examples]) : [];
+  return {
+    of: version?.key ?? today,
+    cells: cells ? comparable(cells, run, unit) : [],
+    suites: tried,
+    ...(unreached.length > 0 && { unreached: unreached.map(unreachedText) }),
+  };
+}

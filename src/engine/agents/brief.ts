@@ -1,0 +1,306 @@
+// The jobs of proposing a brief and of approving briefs: for a run, a part, or a unit that failed.
+import {
+  briefProofSection,
+  proofMistakes,
+  shownRefs,
+  withProofs,
+} from "../../features/proofs/engine.ts";
+import { moduleBounds } from "../../features/modules/engine.ts";
+import { withModules } from "../../features/modules/model/brief.ts";
+import { designSection } from "../../features/modules/run/design.ts";
+import { interfaceSections } from "../../features/modules/run.ts";
+import { isOthers } from "../../features/child-runs/run/ownership.ts";
+import { askApproval, readApproval } from "../../core/prompts/approval.ts";
+import { askBrief } from "../../core/prompts/brief.ts";
+import { faultsOfRefusedBriefs } from "../../core/election/briefs.ts";
+import type { Section } from "../../core/prompts/question.ts";
+import { spoiled } from "../../core/prompts/reply.ts";
+import { briefMistakes, type Bounds } from "../../core/brief/mistakes.ts";
+import { manifestsIn, packageMistake } from "../../features/new-packages/model.ts";
+import { commandIn, contractMistakes, readBrief, withTestUnits } from "../../core/brief/read.ts";
+import { requirementsText, unitText } from "../../core/brief/text.ts";
+import { installSettings, unitLinesMax } from "../../core/config/config.ts";
+import { verifiesWhole } from "../../features/whole-program/run/scope.ts";
+import { wholeNote } from "../../features/whole-program/prompts.ts";
+import { overview } from "../../core/context/overview.ts";
+import type { Answer } from "../../core/election/election.ts";
+import type { TaskOf } from "../../core/election/task.ts";
+import { isOffLimits, isTestPath } from "../../core/red-flags/paths.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { harnessFor } from "../../core/comparison/harness.ts";
+import { resolvePath } from "../../core/tree.ts";
+import { mentionsWorkflows } from "../../core/patch/special-files.ts";
+import { isInFolder } from "../../languages/folder.ts";
+import { homeOf } from "../../core/verify/dependencies.ts";
+import { isDocumentation } from "../../features/conventions/model/documentation.ts";
+import { clipped } from "../../core/text/clip.ts";
+import { ran, type RunSandbox } from "../verification/sandbox.ts";
+import { tryBrief } from "./examples.ts";
+import {
+  faultsSection,
+  codeOf,
+  issueOf,
+  issueSections,
+  issueWithMaterial,
+  malformed,
+  projectSection,
+  recipeSection,
+  searchesItself,
+  share,
+  toRead,
+  type Checked,
+  type Context,
+  type Job,
+} from "./assignment.ts";
+import type { Brief } from "../../core/brief/brief.ts";
+import type { Run } from "../../core/run/state.ts";
+import { checksOf } from "./suites.ts";
+import { shownTestCommand } from "../../core/run/test-commands.ts";
+import { outlineSections, scopeOf } from "../../features/specification/run/shown.ts";
+import { withWishes } from "../../features/plan-edits/run/planning-wishes.ts";
+import type { Unit } from "../../core/brief/plan.ts";
+import { offersContracts } from "../../features/contracts/engine/contracts.ts";
+
+/** A requirement for it could only be read, and would make the unit wait for a person. */
+const docsSection = ({ run }: Context): Section => [
+  "done without a requirement or a unit of its own",
+  run.started.conventions?.changelog ? "Each unit's authors add its changelog entry." : "",
+];
+
+/** The job of a brief's author. */
+export async function briefJob(task: TaskOf<"brief">, context: Context): Promise<Job> {
+  const { tree, sandbox, unit, read } = context;
+  const bounds = { ...boundsOf(context), ...moduleBounds(context) };
+  const words = unit ? `${unitText(unit)} ${unit.files.join(" ")}` : bounds.issue;
+  const { text, paths } = await read(tree, (sources) =>
+    overview(sources, words, share(context, 10_000), {
+      folder: context.run.started.project?.path,
+      onlyNamed: searchesItself(context),
+    }),
+  );
+  const harness = sandbox && harnessFor(tree, paths);
+  const contracts = bounds.given.length === 0 && offersContracts(bounds.issue, paths, context);
+  const faults: Section = ["faults of earlier briefs", task.faults.join("\n")];
+  const sections = [
+    ...situation(context),
+    docsSection(context),
+    faults,
+    ["repository", text] as const,
+  ];
+  const latest = { tried: null as Answer | null, examples: [] as readonly string[] };
+  return {
+    task,
+    memory: { latest },
+    asked: withWishes(
+      askBrief(sections, { ...bounds, contracts }, harness?.setupExample ?? null),
+      wishesOf(context),
+    ),
+    effort: 5 / 6,
+    async check({ body, mode }) {
+      if (mode === "as it is" && latest.tried !== null) return { answer: latest.tried };
+      const parsed = readBrief(body, bounds.given, bounds.spec);
+      if (!parsed.ok) return malformed(parsed.error);
+      const again = "Send the corrected brief, whole.";
+      const proposed = withModules(
+        withProofs(
+          withRunnableTests(withTestUnits(parsed.value, bounds.isTest), context.run),
+          context.run,
+        ),
+        bounds.modules,
+        bounds.issue,
+      );
+      const problem = [
+        ...briefMistakes(proposed, bounds),
+        ...proofMistakes(proposed, context),
+      ].join("\n");
+      if (problem !== "")
+        return { answer: spoiled("format", problem), feedback: { problem, next: again } };
+      if (proposed.kind === "holds" && sandbox) {
+        const checked = await tryHolds(
+          proposed.reply,
+          { command: commandIn(body), examples: latest.examples },
+          { ...context, sandbox },
+        );
+        latest.tried = checked.answer;
+        return checked;
+      }
+      if (proposed.kind !== "change") return { answer: { kind: "brief", brief: proposed } };
+      const { brief, doubts: found } = await tryBrief(proposed, context);
+      const doubts = [...(contracts ? contractMistakes(body) : []), ...found];
+      latest.tried = { kind: "brief", brief };
+      latest.examples = brief.requirements.flatMap(({ example: e }) =>
+        e ? `${e.call} gives ${e.today}` : [],
+      );
+      if (doubts.length === 0) return { answer: latest.tried };
+      const next = `${again} Or reply \`ANSWER as it is\`: ${leftOut(contracts)} left out.`;
+      return { answer: latest.tried, feedback: { problem: doubts.join("\n"), next } };
+    },
+  };
+}
+
+/** No agent is asked for tests that nothing can run. */
+function withRunnableTests(brief: Brief, { findings }: Run): Brief {
+  if (brief.kind !== "change" || !findings?.test.isBuildOnly) return brief;
+  return { ...brief, units: brief.units.map((unit) => ({ ...unit, tests: [], outdated: [] })) };
+}
+
+const leftOut = (contracts: boolean): string =>
+  contracts
+    ? "examples and contracts that did not run, and contracts of a stays that fail today, are"
+    : "examples that did not run are";
+
+/** They are not about the new brief of a unit that failed. */
+const wishesOf = ({ run }: Context) => (run.phase.kind === "briefing" ? run.planning : undefined);
+
+/**
+ * What a workspace showed is no evidence, so the author's command is run again on a fresh copy.
+ * Without a command, the examples that Quorum ran for its earlier brief will do.
+ */
+async function tryHolds(
+  reply: string,
+  { command, examples }: { readonly command: string; readonly examples: readonly string[] },
+  { tree, sandbox }: Context & { readonly sandbox: RunSandbox },
+): Promise<Checked> {
+  const withEvidence = (evidence: string): Answer => ({
+    kind: "brief",
+    brief: { kind: "holds", reply: `${reply}\n\n${evidence}` },
+  });
+  const withRun = (text: string): Checked => ({
+    answer: withEvidence(`Run on today's code:\n\n${text.replace(/^/gmu, "    ")}`),
+  });
+  if (command === "" && examples.length > 0) return withRun(examples.slice(0, 10).join("\n"));
+  const outcome = command === "" ? null : ran(await sandbox.command({ tree, command }, 1));
+  const output = clipped(outcome?.output.trim() ?? "", 1500);
+  if (outcome?.kind === "finished" && outcome.code === 0) return withRun(`$ ${command}\n${output}`);
+  const problem = outcome ? `The command fails:\n${output}` : "No command shows that it holds.";
+  const next =
+    "Send the brief again with a `command:` before `reply:`, or reply `ANSWER as it is` if it " +
+    "can only be read.";
+  return { answer: withEvidence("This was read, not run."), feedback: { problem, next } };
+}
+
+/** A ballot on briefs. Every other one sees them in reverse, so that no place is favoured. */
+export async function approvalJob(task: TaskOf<"approval">, context: Context): Promise<Job> {
+  const { tree, read, run } = context;
+  const turned = <T>(list: readonly T[]) => (task.n % 2 === 0 ? list : list.toReversed());
+  const briefs = turned(task.briefs);
+  const units = briefs.flatMap((brief) => (brief.kind === "change" ? brief.units : []));
+  const refs = toRead({ files: units.flatMap((unit) => unit.files) });
+  const [words, chars] = [issueOf(run), share(context, 5000)];
+  const code = await read(tree, (sources) =>
+    refs.files.length > 0
+      ? codeOf(shownRefs(refs, context), sources, words, chars)
+      : overview(sources, words, chars, { folder: run.started.project?.path }).text,
+  );
+  return {
+    task: { ...task, briefs },
+    asked: withWishes(
+      askApproval([...situation(context), ["today's code", code]], briefs),
+      wishesOf(context),
+    ),
+    effort: 1 / 2,
+    check({ body }) {
+      const ballot = readApproval(body, briefs.length);
+      return ballot.ok
+        ? { answer: { kind: "approval", briefs: turned(ballot.value) } }
+        : malformed(ballot.error);
+    },
+  };
+}
+
+function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
+  const { config, parent, conventions } = run.started;
+  const { unitsMax, filesPerUnitMax, runDepthMax } = config.limits;
+  // A pull request to the base branch cannot become one of several into the run branch.
+  const published = run.single && run.units[0]?.branch !== null;
+  const free = published ? 1 : Math.max(1, unitsMax - run.plan.units.length + 1);
+  // Child runs work side by side, and their lockfiles could not be merged.
+  const installs = sandbox !== null && !parent && installSettings(config).enabled;
+  const { path: folder = "" } = run.started.project ?? {};
+  const scope = { manifests: tree, install: installSettings(config), folder };
+  const manifests = (installs ? manifestsIn(tree) : [])
+    .filter((path) => !isTestPath(path, tree))
+    .sort((a, b) => Number(isInFolder(folder, b)) - Number(isInFolder(folder, a)));
+  return {
+    issue: issueWithMaterial(run),
+    language: config.language,
+    splits: Boolean(run.planning?.split),
+    given: index === null ? (parent?.requirements ?? []) : requirementsOf(run, index),
+    unitsMax: index === null ? unitsMax : free,
+    ...scopeOf(run, index === null ? null : (run.plan.units[index] ?? null)),
+    filesMax: filesPerUnitMax,
+    isDocumentation: (path) => conventions !== undefined && isDocumentation(conventions, path),
+    linesMax: unitLinesMax(config),
+    parts: index === null && (parent?.depth ?? 0) < runDepthMax,
+    metrics: Object.keys(config.measures),
+    ...(manifests.length > 0 && {
+      packages: {
+        manifests,
+        mistake: (wanted) => packageMistake(tree, wanted, homeOf(scope, wanted.manifest)),
+      },
+    }),
+    runsCommands: sandbox !== null,
+    isTest: (path) => isTestPath(path, tree),
+    mayWrite: (path) =>
+      resolvePath(tree, path) !== null &&
+      !isOffLimits(path, [path]) &&
+      !run.spec?.paths.includes(path) &&
+      !isOthers(run, path),
+  };
+}
+
+const workflowNote =
+  "Quorum cannot change workflow files, so leave them out of `files:`. Say in `does:` what must " +
+  "change there: a maintainer gets that as a patch. If nothing else is asked for, write " +
+  "`kind: answer`, with the change as a diff in the reply.";
+
+const imageNote =
+  "For a demand that only an image shows, quote the words of the issue that point to the image, " +
+  "or its title, and put what the image shows into the `must:`.";
+
+const partLimits =
+  "A part cannot add packages or change the files of other parts. Do without, for example with " +
+  "an adapter in its own files. If that is impossible, ask a question that names the package or " +
+  "the change, and says that it needs a new run on the top issue.";
+
+const toSplit = (unit: Unit): string =>
+  `${unitText(unit)}\nFiles: ${unit.files.join(", ")}. Tests: ${unit.tests.join(", ")}.`;
+
+/** The issue, and what is known beyond it. */
+function situation(context: Context): readonly Section[] {
+  const { run, unit, index } = context;
+  const phase = index === null ? undefined : run.units[index]?.phase;
+  const failure =
+    unit && phase?.kind === "briefing" ? `${unitText(unit)}\nIt failed: ${phase.cause}` : "";
+  const merged = run.plan.units.filter((_, i) => run.units[i]?.phase.kind === "merged");
+  return [
+    ...issueSections(run),
+    ["quotes", run.started.material?.images.length ? imageNote : ""],
+    projectSection(run),
+    recipeSection(run),
+    ...outlineSections(run, unit),
+    ["test command", run.findings?.test.isBuildOnly ? "" : shownTestCommand(run)],
+    checksOf(run),
+    briefProofSection(context),
+    ["what Quorum adds", index === null && verifiesWhole(run) ? wholeNote : ""],
+    designSection(run),
+    ...interfaceSections(run, unit),
+    ["limits of this part", run.started.parent ? partLimits : ""],
+    ["workflows", mentionsWorkflows(issueOf(run)) ? workflowNote : ""],
+    ["merged already, and no part of the brief", merged.map(({ title }) => title).join("\n")],
+    ["settled requirements, all that the brief is for", requirementsText(boundsOf(context).given)],
+    ["the unit to split", unit && run.planning?.split ? toSplit(unit) : ""],
+    ["the unit that the brief replaces, and whose failure it has to avoid", failure],
+    faultsSection(context),
+    [
+      "faults of refused briefs",
+      failure && faultsOfRefusedBriefs(run.briefing.election).join("\n"),
+    ],
+    [
+      "its best draft",
+      phase?.kind === "briefing" && phase.otherwise.kind === "blocked"
+        ? (phase.otherwise.draft ?? "")
+        : "",
+    ],
+  ];
+}

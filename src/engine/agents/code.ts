@@ -1,0 +1,274 @@
+// The job of writing or repairing code. A try runs types, tests, refused inputs and contracts.
+import { proofSection, shownRefs, tryProofs } from "../../features/proofs/engine.ts";
+import { onlyProves } from "../../features/proofs/run.ts";
+import { moveForm } from "../../core/patch/move.ts";
+import { mentionsWorkflows } from "../../core/patch/special-files.ts";
+import { missingExports } from "../../features/modules/model/exports.ts";
+import {
+  asModuleJob,
+  comparable,
+  mayRebrief,
+  typesControl,
+} from "../../features/modules/engine.ts";
+import { askCode, refusedText } from "../../core/prompts/code.ts";
+import { spoiled } from "../../core/prompts/reply.ts";
+import { isDocument } from "../../core/context/places.ts";
+import type { Patch } from "../../core/election/election.ts";
+import type { Lessons, TaskOf } from "../../core/election/task.ts";
+import { isTestPath } from "../../core/red-flags/paths.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
+import type { Tree } from "../../core/tree.ts";
+import { dutySections, joinPatches, tryDuty } from "../../features/whole-program/engine/duty.ts";
+import { affectedTests } from "../../core/verify/affected-tests.ts";
+import { changesBetween } from "../tree/trees.ts";
+import { isOutdated } from "../../core/verify/cases.ts";
+import { newTypeErrors, typeCommand } from "../../core/verify/type-check.ts";
+import { listed } from "../../core/verify/verdict.ts";
+import { ran, type RunSandbox } from "../verification/sandbox.ts";
+import {
+  codeOf,
+  evidenceSections,
+  isLarge,
+  issueOf,
+  searchesItself,
+  share,
+  unitSections,
+  wordsOf,
+} from "./assignment.ts";
+import type { Checked, Job, UnitContext } from "./assignment.ts";
+import {
+  tryDocumentation,
+  withDocumentation,
+  withNamedDocuments,
+} from "../../features/conventions/engine.ts";
+import { filesMaxOf } from "../../core/brief/plan.ts";
+import { onlyTestsJob } from "./only-tests.ts";
+import { failed, patching } from "./patching.ts";
+import { reviewedEdits } from "../../features/review-comments/engine/revision.ts";
+import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
+import { withSummary } from "../../features/summary/engine.ts";
+import { checksOf, edited, failuresIn, failuresText, leavesIn, tryTests } from "./suites.ts";
+import { importSection, settingsSection } from "../../features/new-project/prompts.ts";
+import { testDuties } from "../../features/specification/run/shown.ts";
+import { testSections, trySuite } from "./tests.ts";
+import { contractTries } from "../../features/contracts/engine/contracts.ts";
+
+const workflowNote =
+  "If the unit needs a change to a workflow file, send that edit with the others. It will be " +
+  "refused, and handed to a maintainer as a patch.";
+
+const notApplied =
+  " The change that CI ran on is not in the code: write all of it again, with the failure fixed.";
+
+const missedNote =
+  " The change that failed passed the tests near it, but not the whole suite. It is not in the " +
+  "code: write all of it again, with the failure fixed.";
+
+/** The job of an author of code; a repair starts from the version that it repairs. */
+export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitContext): Promise<Job> {
+  const { unit, read } = context;
+  if (unit.onlyTests) return onlyTestsJob(task, context);
+  const withTests = task.role === "code" && task.withTests === true;
+  const reviewed = (["code", "tests"] as const)
+    .slice(0, withTests ? 2 : 1)
+    .flatMap((role) => reviewedEdits(context, role));
+  const start = task.role === "repair" ? task.version.edits : reviewed;
+  const { check: tryContracts, finish, found } = contractTries(context);
+  const refactors = unit.duty?.kind === "refactoring";
+  const writes = withTests || refactors ? "both" : "code";
+  const patches = patching(context, writes, start, async (own, added) => {
+    const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
+    const tried = await tryContracts(await tryCode(patch, task, context, tests));
+    const whole = await tryDuty(await tryProofs(tried, context), context);
+    return trySuite(await tryDocumentation(whole, context), tests, context);
+  });
+  const chars = share(context, !isLarge(unit) ? 20_000 : searchesItself(context) ? 32_000 : 62_000);
+  const refs = shownRefs(withNamedDocuments(unit, context.tree), context);
+  const code = await read(patches.tree(), (sources) =>
+    codeOf(refs, sources, wordsOf(context), chars),
+  );
+  const state = context.run.units[context.index];
+  const red = state?.ciLog ? (state.pushedWon?.diff ?? "") : "";
+  const { attempt, diff = "" } = (task.role === "code" && state?.missed) || {};
+  const missed = attempt === state?.attempt ? diff : "";
+  const sections = [
+    ...unitSections(context),
+    importSection(context.run.plan),
+    settingsSection(context.run.plan, context.tree),
+    ...evidenceSections(context),
+    ["the change that CI ran on", red],
+    ["the change that failed", missed],
+    ...(await dutySections(context)),
+    ["workflows", mentionsWorkflows(issueOf(context.run)) ? workflowNote : ""],
+    proofSection(context),
+    checksOf(context.run),
+    ["code", code],
+    ...(withTests ? await testSections(context, patches.tree()) : []),
+  ] as const;
+  const filesPerUnitMax = filesMaxOf(unit, context.run.started.config.limits.filesPerUnitMax);
+  const duties = withTests ? testDuties(context.run, unit) : null;
+  const asked = withDocumentation(
+    askCode(sections, task, filesPerUnitMax, duties, refactors),
+    context,
+  );
+  const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
+  const note = missed === "" ? (red === "" ? "" : notApplied) : missedNote;
+  const told = asked.task + (start.length === 0 ? note : "");
+  const effort = isLarge(unit) || withTests ? 1 : 2 / 3;
+  const memory = { ...patches.memory, found };
+  return asModuleJob(
+    withSummary(
+      { task, asked: { ...asked, task: told, form }, effort, ...patches, memory, finish },
+      context,
+    ),
+    context,
+  );
+}
+
+const failedTry = ({ diff }: Patch, cause: string) => ({ ...spoiled("check", cause), draft: diff });
+
+async function tryCode(
+  patch: Patch,
+  lessons: Lessons,
+  context: UnitContext,
+  tests: Patch | undefined,
+): Promise<Checked> {
+  const { sandbox, tree, unit } = context;
+  const answer = { kind: "code", ...patch } as const;
+  const out = (cause: string) => failedTry(patch, cause);
+  const after = edited(tree, patch.edits);
+  const missing = listed(missingExports(unit.interface, after, context.syntax));
+  if (missing !== "") {
+    return failed(out(`exports are missing: ${missing}`), `Declared, but not exported: ${missing}`);
+  }
+  if (sandbox === null || onlyProves(context.run)) return { answer };
+  const types = await typeErrors(sandbox, tree, after, patch);
+  if (types.length > 0) {
+    const cause = `the type check fails: ${types[0]?.replace(/\(\d+,\d+\)/u, "")}`;
+    return failed(out(cause), `New type errors:\n${types.slice(0, 10).join("\n")}`);
+  }
+  const existing = await tryExisting(patch, after, { ...context, sandbox }, tests);
+  if (existing) return existing;
+  const repeated = await repeatedIn(after, lessons, { ...context, sandbox });
+  if (repeated.length === 0)
+    return { answer: { ...answer, ...(await typed(patch, after, context)) } };
+  const problem = `Your code gives results that were refused:\n${refusedText(repeated)}`;
+  return failed(answer, problem, "If that cannot be avoided");
+}
+
+/**
+ * The existing tests run as they are, so that no edit of a test can hide what the code breaks.
+ * @param tests those of the same author, whose own try settles what fails for lack of new ones.
+ * @returns null where they find nothing.
+ */
+async function tryExisting(
+  patch: Patch,
+  after: Tree,
+  context: UnitContext & { readonly sandbox: RunSandbox },
+  tests: Patch | undefined,
+): Promise<Checked | null> {
+  const { unit } = context;
+  const answer = { kind: "code", ...patch } as const;
+  const wanted = await wantedFor(after, tests, context);
+  const rewritten = tests?.edits.map(({ path }) => path);
+  const tried = await tryTests(context, unit, patch.edits, [], wanted, rewritten);
+  if (context.run.findings?.test.isBuildOnly && failuresIn(tried).length > 0) {
+    const problem = `The repository's checks fail with your edits:\n${tried.tail}`;
+    return failed(failedTry(patch, "the build, type check or linter fails"), problem);
+  }
+  if (
+    unit.tests.length > 0 &&
+    (unit.mechanical !== undefined || patch.edits.some(({ kind }) => kind === "copy")) &&
+    failuresIn(tried).length > 0
+  ) {
+    const problem = `Existing tests fail with your edits:\n${failuresText(failuresIn(tried))}`;
+    return tests
+      ? { answer }
+      : failed(answer, problem, "If that is only because tests use the old path or name");
+  }
+  if (tried.broken !== null && unit.outdated.length > 0) {
+    // The authors' rewritten tests decide when the version is observed.
+    const problem = `With your edits, ${tried.broken}:\n${tried.tail}`;
+    return tests ? { answer } : failed(answer, problem, "If an outdated test alone is the cause");
+  }
+  const counts = (name: string): boolean => !isOutdated(name, unit.outdated);
+  const failures = failuresIn({
+    ...tried,
+    failed: leavesIn(tried.failed).filter(({ name }) => counts(name)),
+    // A failure may end the run before later tests.
+    lost: tried.failed.length > 0 ? [] : tried.lost.filter(counts),
+  });
+  if (failures.length > 0) {
+    const cause =
+      tried.broken ?? `existing tests fail: ${listed(failures.map(({ name }) => name))}`;
+    const offer = "If they assert just what the issue calls wrong, so that they are outdated";
+    const rewrites = tests !== undefined && /^-(?!--)/mu.test(tests.diff);
+    const edits = rewrites ? "your code (only those named outdated may change)" : "your edits";
+    const problem = `Existing tests fail with ${edits}:\n${failuresText(failures)}`;
+    const objects = rewrites && mayRebrief(context);
+    return failed({ ...failedTry(patch, cause), ...(objects && { objects }) }, problem, offer);
+  }
+  if (tried.objects && !tests) {
+    const problem = `No test fails, but the test command does:\n${tried.tail}`;
+    return failed(answer, problem, "If that is only because the new tests are missing");
+  }
+  return null;
+}
+
+/**
+ * The test files of a try. None, which means all, once an attempt at the unit has failed, and where
+ * its author edits other existing tests: later runs see those only as they are edited.
+ */
+async function wantedFor(after: Tree, tests: Patch | undefined, context: UnitContext) {
+  const { run, index, tree, read } = context;
+  const canRunAll = !run.findings?.test.part;
+  if (canRunAll && run.units[index]?.evidence.length) return [];
+  const changed = changesBetween(tree, after).map(({ path }) => path);
+  const affected =
+    (await read(tree, (sources) => affectedTests(sources.index, after, changed))) ?? [];
+  const editsOthers = tests?.edits.some(({ path }) => tree.has(path) && !affected.includes(path));
+  return canRunAll && editsOthers ? [] : affected;
+}
+
+async function typed(
+  patch: Patch,
+  after: Tree,
+  context: UnitContext,
+): Promise<Pick<Patch, "typesOnly">> {
+  const control = typesControl(patch, after, context);
+  if (control === null || context.sandbox === null) return {};
+  const errors = await typeErrors(context.sandbox, after, control, patch);
+  const areRead = patch.edits.every(
+    ({ path }) => isDocument(path) || errors.some((line) => line.startsWith(path)),
+  );
+  return areRead ? { typesOnly: true } : {};
+}
+
+async function typeErrors(sandbox: RunSandbox, before: Tree, after: Tree, { edits }: Patch) {
+  const command = typeCommand(
+    before,
+    edits.map(({ path }) => path),
+  );
+  if (command === null) return [];
+  const outputOf = async (tree: Tree) => ran(await sandbox.command({ tree, command }, 1)).output;
+  const output = await outputOf(after);
+  if (newTypeErrors(output, "").length === 0) return [];
+  // Test files are not the author's to fix.
+  const errors = newTypeErrors(output, await outputOf(before));
+  return errors.filter((line) => !isTestPath(line.split("(", 1)[0] ?? "", before));
+}
+
+async function repeatedIn(
+  after: Tree,
+  { refused, scripts }: Lessons,
+  { sandbox, tree, unit, run, index }: UnitContext & { readonly sandbox: RunSandbox },
+) {
+  const results = refused.filter((one) => one.kind === "result");
+  const harness = results.length > 0 ? harnessOf(tree, unit) : null;
+  if (harness === null) return [];
+  const all = [examplesScript(harness, requirementsOf(run, index)), ...scripts];
+  const cells = comparable(await cellsOf({ tree, sandbox }, harness, after, all), run, unit);
+  return results.filter((one) =>
+    cells.some((c) => c.script === one.script && c.input === one.input && c.result === one.result),
+  );
+}

@@ -1,0 +1,368 @@
+// One agent's conversation: it uses its tools until an answer passes its check. Money and the
+// model's window bound it, and it is saved at each step, so that no reply is bought twice.
+import type { About, Image, Turn } from "../../core/prompts/prompt.ts";
+import { opening, quoted, within, type Section, type Terms } from "../../core/prompts/question.ts";
+import { spoiled, type Answered, type Handed } from "../../core/prompts/reply.ts";
+import { readUses, toolsOffered, type ToolName, type Use } from "../../core/prompts/tools.ts";
+import { withinWindow } from "../../core/prompts/window.ts";
+import { clipped } from "../../core/text/clip.ts";
+import { lookUp } from "../../core/context/requests.ts";
+import { digest } from "../../core/digest.ts";
+import type { Config } from "../../core/config/config.ts";
+import type { Answer, Spoiled } from "../../core/election/election.ts";
+import { allSections } from "../../features/specification/run/shown.ts";
+import { isSectionRequest, lookUpSections } from "../../features/specification/model/outline.ts";
+import type { Tree } from "../../core/tree.ts";
+import { commandLimitMs } from "../../core/verify/time-limits.ts";
+import { messagesOf } from "../budget/tokens.ts";
+import { OutsideError } from "../ports.ts";
+import { publicFingerprint } from "../tree/digest.ts";
+import { tooLong, type Call, type Workplace } from "./agents.ts";
+import { guideSection, malformed, type Checked, type Context, type Job } from "./assignment.ts";
+import { openDraft, type Draft } from "./draft.ts";
+import { runCommand, type Shell, type Workspace } from "./workspace.ts";
+
+/** Answers that the author of a large unit may hand in; each costs a run of the tests. */
+const answersMax = 6;
+/** Replies out of form after which one last question is asked; they use up no other reply. */
+const malformedMax = 2;
+/** How often an agent may use the same tools on the same files before it has to answer. */
+const repeatsMax = 3;
+/** Ends a conversation with a model that is free, and that never answers or repeats itself. */
+const repliesMaxEver = 250;
+const charsPerRequest = 5000;
+const outputCharsMax = 16_000;
+const charsPerToken = 3.6;
+/** No question fits into fewer characters. */
+const roomMin = 5000;
+
+/** Any result of a conversation. */
+interface Kinded {
+  readonly kind: string;
+}
+
+/** A job, whether or not it belongs to an election. */
+export interface Dialogue<Result = Kinded> extends Omit<Job, "task" | "check" | "finish"> {
+  check(reply: Handed): Checked<Result> | Promise<Checked<Result>>;
+  /** The tool `try`, which the agent gets in place of `edit`. */
+  tryRecipe?(text: string): Promise<{ readonly text: string; readonly hasFailed: boolean }>;
+  /** Whether the next reply is the last, after so many with tools. */
+  mustAnswer?(replies: number): boolean;
+}
+
+/** What a conversation knows besides its job. */
+interface Surroundings extends Pick<Workplace, "saved" | "onStep"> {
+  readonly about: About;
+  readonly limits: Config["limits"];
+  /** Characters that the whole conversation may hold. */
+  readonly room: number;
+  readonly sandbox: Shell | null;
+  readonly guides?: Section;
+  readonly images?: readonly Image[];
+  lookUp(lines: readonly string[], files: Tree, charsMax: number): Promise<string>;
+}
+
+type OwnTerms = Pick<Terms, "nonce" | "variant"> & { readonly workspace: string };
+
+/** All that is saved of a conversation. */
+interface Progress {
+  /** The digest of what it is about. It is continued only with the same. */
+  readonly subject: string;
+  turns: readonly Turn[];
+  /** A reply that is paid for, and not yet carried out. */
+  pending: Answered | null;
+  /** The last answer that was read, and the last one that counts. */
+  last: Kinded | null;
+  usable: Kinded | null;
+  repliesLeft: number;
+  answersLeft: number;
+  malformed: number;
+  /** A digest of each reply's tools and the files that it used them on. */
+  used: readonly string[];
+  hasRun: boolean;
+  readonly memory: NonNullable<Job["memory"]>;
+}
+
+interface Conversation {
+  readonly job: Dialogue;
+  readonly context: Surroundings;
+  readonly nonce: string;
+  readonly tools: readonly ToolName[];
+  readonly draft: Draft;
+  /** Null where the agent can only read. */
+  readonly workspace: Workspace | null;
+  /** Characters that the turns may hold. */
+  readonly free: number;
+  readonly progress: Progress;
+}
+
+/**
+ * Calls `work` with the characters that its conversation may hold. Where the model's window is not
+ * known, what exceeds it goes on in less room.
+ */
+export async function inShrinkingRoom<T>(
+  tokens: number,
+  call: Call,
+  work: (room: number, call: Call) => Promise<T>,
+): Promise<T> {
+  let sentChars = Infinity;
+  const measured: Call = (prompt) => {
+    sentChars = messagesOf(prompt).reduce((sum, { content }) => sum + content.length, 0);
+    return call(prompt);
+  };
+  for (let room = tokens * charsPerToken; ; room = Math.min(room / 2, sentChars * 0.75)) {
+    room = Math.max(room, roomMin);
+    try {
+      return await work(room, measured);
+    } catch (error) {
+      if (!(error instanceof OutsideError) || error.cause !== tooLong || room <= roomMin)
+        throw error;
+    }
+  }
+}
+
+/** The conversation of a sample in an election. */
+export function converse(job: Job, context: Context, terms: OwnTerms, call: Call): Promise<Answer> {
+  const { run, unit, tree, images = [] } = context;
+  const surroundings: Surroundings = {
+    ...context,
+    about: { task: job.task, unit, part: run.started.parent?.title ?? null, tree },
+    limits: run.started.config.limits,
+    ...(!job.opening && { guides: guideSection(job.task, context) }),
+    // Short prompts do not have the issue, and readers of a specification have only its start.
+    images: job.opening || job.task.role === "reading" ? [] : images,
+    lookUp: (lines, files, charsMax) => serveRequests(lines, files, context, charsMax),
+  };
+  return converseIn<Answer>(job, surroundings, terms, call);
+}
+
+/** Talks until an answer passes its check or no reply is left; the last usable one stands. */
+export async function converseIn<Result extends Kinded>(
+  job: Dialogue<Result>,
+  context: Surroundings,
+  terms: OwnTerms,
+  call: Call,
+): Promise<Result | Spoiled> {
+  const { prompt, ...talk } = await begin(job, context, terms);
+  const { progress, workspace } = talk;
+  const save = () => context.saved?.save(JSON.stringify(progress));
+  try {
+    for (;;) {
+      if (progress.pending === null) {
+        context.onStep?.("thinks");
+        progress.turns = withinWindow(progress.turns, talk.free);
+        progress.pending = await call({ ...prompt, turns: progress.turns });
+        await save();
+      }
+      const end = await takeTurn(progress.pending, talk);
+      if (end) return end as Result | Spoiled;
+      progress.pending = null;
+      await save();
+    }
+  } finally {
+    if (progress.hasRun) await workspace?.sandbox.release(workspace.name);
+  }
+}
+
+/** The first messages, the tools, and the progress that was saved, if any. */
+async function begin(job: Dialogue, context: Surroundings, terms: OwnTerms) {
+  const { about, limits, room, sandbox, images = [] } = context;
+  const { repliesMax, outputTokensMax } = limits;
+  const replies = repliesMax === undefined ? null : Math.ceil(repliesMax * job.effort);
+  const draft = job.draft ?? openDraft(job.tree?.() ?? about.tree);
+  const mayRun = sandbox !== null && !job.opening && !job.readsOnly && replies !== 1;
+  const workspace = mayRun
+    ? { name: terms.workspace, draft, sandbox, limitSeconds: commandLimitMs(limits) / 1000 }
+    : null;
+  const own: ToolName[] = job.tryRecipe ? ["try"] : job.draft ? ["edit"] : [];
+  const tools: ToolName[] = mayRun ? ["shell", ...own, "answer"] : [];
+  // The guides have room of their own, so that neither they nor the code are cut for the other.
+  const guides = context.guides ?? ["", ""];
+  const asked = within(job.asked, room * 0.9);
+  const first =
+    job.opening?.(terms.variant ?? 0) ??
+    opening({ ...asked, sections: [guides, ...asked.sections] }, { ...terms, replies, tools });
+  const prompt = {
+    about,
+    ...first,
+    ...(images.length > 0 && { images }),
+    ...(mayRun && { tools: toolsOffered(tools) }),
+    outputTokensMax,
+  };
+  // An author's work holds however much of the code is shown. Others refer to what they were shown.
+  const question = job.draft ? job.asked.task + job.asked.form : first.system + first.user;
+  const fresh: Progress = {
+    subject: digest(publicFingerprint(draft.first) + question),
+    turns: [],
+    pending: null,
+    last: null,
+    usable: null,
+    repliesLeft: replies ?? repliesMaxEver,
+    answersLeft: replies ?? Math.ceil(answersMax * job.effort),
+    malformed: 0,
+    used: [],
+    hasRun: false,
+    memory: { draft: draft.memory, ...job.memory },
+  };
+  const progress = restore(fresh, (await context.saved?.load()) ?? null);
+  const free = room + guides[1].length - first.system.length - first.user.length;
+  return { prompt, job, context, nonce: terms.nonce, tools, draft, workspace, free, progress };
+}
+
+/** Continues from what was saved, if that is about the same. */
+function restore(fresh: Progress, json: string | null): Progress {
+  const saved = JSON.parse(json ?? "null") as Progress | null;
+  if (saved?.subject !== fresh.subject) return fresh;
+  for (const [name, part] of Object.entries(fresh.memory)) Object.assign(part, saved.memory[name]);
+  return { ...saved, memory: fresh.memory };
+}
+
+/** Carries out one reply and adds its turn. @returns the answer, where the conversation ends. */
+async function takeTurn(sample: Answered, talk: Conversation): Promise<Kinded | null> {
+  const { progress, job, nonce, context } = talk;
+  const uses = readUses(sample, talk.tools, context.limits.outputTokensMax);
+  const { results, checked } =
+    "kind" in uses ? { results: [], checked: unusable(uses, talk) } : await useTools(uses, talk);
+  const isRepeated = checked ? countAnswer(checked, progress) : false;
+  const isSpent = progress.repliesLeft <= 0 || progress.answersLeft <= 0;
+  if (checked && (!checked.feedback || isRepeated || isSpent || progress.malformed > malformedMax))
+    return progress.usable ?? progress.last ?? checked.answer;
+
+  const told = results.map((text) => quoted(["results", text], nonce));
+  if (checked?.feedback) {
+    const { problem, next } = checked.feedback;
+    told.push(`${quoted(["problem", problem], nonce)}\n${next}`);
+  }
+  const isLastChance = checked?.malformed === true && progress.malformed === malformedMax;
+  if (isLastChance || job.mustAnswer?.(progress.used.length)) progress.repliesLeft = 1;
+  const notes = [
+    !checked && isLooping(progress) ? "You are repeating yourself." : "",
+    repliesNote(progress, context),
+    isLastChance ? `Write a line ANSWER, then:\n${job.asked.form}` : "",
+  ].filter((note) => note !== "");
+  // An author sends the same work again, so it must still see all of it.
+  const isLost = checked?.malformed && (!job.draft || "kind" in uses);
+  const reply = isLost ? clipped(sample.text, 2000) : sample.text;
+  progress.turns = [...progress.turns, turnOf(sample, reply, told, notes)];
+  return null;
+}
+
+/** Each tool call gets its result. In a reply of text, all results are the feedback. */
+function turnOf(sample: Answered, reply: string, told: string[], notes: string[]): Turn {
+  if (sample.kind !== "answered" || !sample.calls?.length) {
+    return { reply, feedback: [...told, ...notes].join("\n") };
+  }
+  const calls = sample.calls.map((one, i) => ({ ...one, result: told[i] ?? "Not carried out." }));
+  const feedback = [...told.slice(calls.length), ...notes].join("\n");
+  return { reply, calls, ...(sample.native && { native: sample.native }), feedback };
+}
+
+function repliesNote({ repliesLeft }: Progress, { limits }: Surroundings): string {
+  if (repliesLeft === 1) return "One reply is left, and it must be the answer.";
+  const isLimited = limits.repliesMax !== undefined;
+  return isLimited ? `${repliesLeft} replies are left.` : "";
+}
+
+/** Records a checked answer. @returns whether it is the same draft with the same failure again. */
+function countAnswer(
+  { answer, malformed: isUnread }: Checked<Kinded>,
+  progress: Progress,
+): boolean {
+  if (isUnread) {
+    progress.malformed += 1;
+    return false;
+  }
+  const isRepeated = "draft" in answer && JSON.stringify(answer) === JSON.stringify(progress.last);
+  progress.repliesLeft -= 1;
+  progress.answersLeft -= 1;
+  progress.last = answer;
+  if (answer.kind !== "spoiled") progress.usable = answer;
+  return isRepeated;
+}
+
+function unusable({ flag, cause }: Spoiled, { tools }: Conversation): Checked<never> {
+  if (flag === "refusal" || flag === "filter") return { answer: spoiled(flag, cause) };
+  const checked = malformed(cause, flag);
+  if (flag !== "truncation" || !tools.includes("edit")) return checked;
+  const next = "Nothing of that reply was used. Send your edits in parts, one in each reply.";
+  return { ...checked, feedback: { problem: cause, next } };
+}
+
+const timesUsed = ({ used }: Progress): number => used.filter((one) => one === used.at(-1)).length;
+
+const isLooping = (progress: Progress): boolean => timesUsed(progress) > 1;
+
+/** Uses the tools in order, up to the first answer. That is not checked after a tool has failed. */
+async function useTools(uses: readonly Use[], talk: Conversation) {
+  const { progress, draft, job, context } = talk;
+  const answer = uses.find((use): use is Handed => use.kind === "answer");
+  const others = uses.slice(0, answer ? uses.indexOf(answer) : undefined);
+  const isLast = progress.repliesLeft === 1;
+  if (!answer && isLast) return { results: [], checked: await withoutAnswer(talk) };
+  const used = digest(JSON.stringify([others, draft.edits()]));
+  const charsMax = Math.max(1000, Math.floor((talk.free * 0.7) / Math.max(1, others.length)));
+  const results: string[] = [];
+  let hasFailed = false;
+  for (const use of others) {
+    const result = await useTool(use, talk, charsMax);
+    results.push(result.text);
+    hasFailed ||= result.hasFailed;
+  }
+  if (answer && (!hasFailed || isLast)) {
+    context.onStep?.("is checked");
+    return { results, checked: await job.check(answer) };
+  }
+  if (answer) results.push("The answer was not taken, because a step before it failed.");
+  progress.used = [...progress.used, used];
+  progress.repliesLeft = timesUsed(progress) >= repeatsMax ? 1 : progress.repliesLeft - 1;
+  progress.malformed = 0;
+  return { results, checked: null };
+}
+
+/** An author who will not stop working is asked again, and then its workspace is its answer. */
+async function withoutAnswer({ progress, job, draft }: Conversation): Promise<Checked<Kinded>> {
+  const hasWork = job.draft !== undefined && draft.toolUses() > 0;
+  return hasWork && progress.malformed > 0
+    ? job.check({ kind: "answer", body: "", mode: "as it is" })
+    : malformed("No more tools can be used.");
+}
+
+async function useTool(use: Use, talk: Conversation, charsMax: number) {
+  const { job, context, draft, workspace, progress } = talk;
+  if (use.kind === "shell" && workspace) {
+    context.onStep?.(`runs ${clipped(use.command.trim().replace(/\s+/gu, " "), 80)}`);
+    const { hasRun } = progress;
+    progress.hasRun = true;
+    const bounds = { charsMax: Math.min(outputCharsMax, charsMax), hasRun };
+    return runCommand(workspace, use.command, bounds);
+  }
+  if (use.kind === "edit") {
+    context.onStep?.("edits");
+    const problem = draft.applyText(use.text);
+    return { text: problem ?? "Applied.", hasFailed: problem !== null };
+  }
+  if (use.kind === "try" && job.tryRecipe) return job.tryRecipe(use.text);
+  if (use.kind === "requests") {
+    context.onStep?.("reads");
+    const files = workspace ? draft.tree() : (job.tree?.() ?? context.about.tree);
+    return { text: await context.lookUp(use.lines, files, charsMax), hasFailed: false };
+  }
+  return { text: use.kind === "invalid" ? use.problem : "There is no such tool.", hasFailed: true };
+}
+
+/** Look-ups, which need no sandbox: in the files, and in the sections of a specification. */
+async function serveRequests(
+  lines: readonly string[],
+  files: Tree,
+  context: Context,
+  charsMax: number,
+) {
+  const { read, tree, run } = context;
+  const asked = run.spec ? lines.filter(isSectionRequest) : [];
+  const others = lines.filter((line) => !asked.includes(line));
+  const share = (Math.min(charsMax, 60_000) * asked.length) / lines.length;
+  const sections =
+    asked.length > 0 ? `${lookUpSections(asked, allSections(run, tree), share)}\n\n` : "";
+  const chars = Math.min(charsMax - sections.length, charsPerRequest * (lines.length + 2));
+  return sections + (await read(files, (sources) => lookUp(others, sources, chars)));
+}

@@ -1,0 +1,362 @@
+// Answers that are edits: read, applied and checked for red flags before they are tried.
+import { proversOf } from "../../features/proofs/model/provers.ts";
+import { movesIn, movesText, withMoves } from "../../core/patch/move.ts";
+import { redFlags as allFlags } from "../../core/red-flags/table.ts";
+import { isModular } from "../../features/modules/run.ts";
+import { allowances } from "../../features/modules/engine.ts";
+import { stemOf } from "../../features/modules/model/brief.ts";
+import { isOthers } from "../../features/child-runs/run/ownership.ts";
+import { exemptFiles, filesMaxOf, pathsOf } from "../../core/brief/plan.ts";
+import { spoiled } from "../../core/prompts/reply.ts";
+import { unitText } from "../../core/brief/text.ts";
+import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
+import { clipped } from "../../core/text/clip.ts";
+import { isDocumentation } from "../../features/conventions/model/documentation.ts";
+import { digest } from "../../core/digest.ts";
+import { lint, type Answer, type Patch } from "../../core/election/election.ts";
+import { applyEdits } from "../../core/patch/apply.ts";
+import { changedLines, diffOf } from "../../core/patch/diff.ts";
+import type { Edit } from "../../core/patch/edit.ts";
+import { readEdits } from "../../core/patch/format.ts";
+import { regeneratedIn } from "../../features/generated-files/model.ts";
+import { verifiesWhole } from "../../features/whole-program/run/scope.ts";
+import { voteKey } from "../../core/patch/vote-key.ts";
+import type { Proposed } from "../../core/red-flags/flag.ts";
+import { flaggedField, linesText } from "../../core/red-flags/flagged-line.ts";
+import { flagWithGenerated } from "../../core/red-flags/judge.ts";
+import { isOffLimits, isSnapshot, isTestPath } from "../../core/red-flags/paths.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { commandsOf } from "../../core/run/test-commands.ts";
+import { applyStyle } from "../../features/formatting/model.ts";
+import { withChanges, type Path } from "../../core/tree.ts";
+import { isReadme } from "../../features/whole-program/model/readme.ts";
+import { ran } from "../verification/sandbox.ts";
+import {
+  issueWithMaterial,
+  malformed,
+  wordsOf,
+  type Checked,
+  type Job,
+  type UnitContext,
+} from "./assignment.ts";
+import { openDraft, unappliedText, type Draft } from "./draft.ts";
+import { regenerateEdits, showGenerated } from "../../features/generated-files/engine.ts";
+import { isRevision } from "../../features/review-comments/engine/revision.ts";
+import { edited } from "./suites.ts";
+import { unitSpecText } from "../../features/specification/run/shown.ts";
+
+/** Room for twice the lines that a unit is planned to have. */
+const diffCharsMax = 120_000;
+
+const unchanged =
+  "the edits leave every file as it is (to make one executable, write `@@ path mode 755`)";
+
+const further =
+  "Reply with ANSWER and only further edits, to the files as they are with yours applied; or " +
+  "with `ANSWER anew` and all your edits, to the files as you first saw them.";
+
+/** An answer that failed its try. @param offer when the agent may let it stand as it is. */
+export const failed = (answer: Answer, problem: string, offer?: string): Checked => ({
+  answer,
+  feedback: { problem, next: offer ? `${further} ${offer}, reply \`ANSWER as it is\`.` : further },
+});
+
+/**
+ * @param start edits that are applied before the agent's own.
+ * @param attempt tries a patch that applies and carries no spoiling red flag.
+ */
+export function patching(
+  context: UnitContext,
+  role: Writes,
+  start: readonly Edit[],
+  attempt: Attempt,
+): Required<Pick<Job, "tree" | "check" | "draft" | "memory">> {
+  const { tree, run } = context;
+  const flagOn = (path: Path): string | null => {
+    // A README that is the specification gets its examples appended, which `tryDuty` checks.
+    const isAppended = context.unit.duty?.kind === "readme" && isReadme(path);
+    if (run.spec?.paths.includes(path) && !isAppended) return "protected";
+    if (isOffLimits(path, pathsOf(context.unit)) || isOthers(run, path, context.index))
+      return "protected";
+    // Conformance tests and their helpers are merged last, and their paths must stay free.
+    const waiting = context.unit.duty?.kind === "conformance" ? [] : (run.whole?.last.suites ?? []);
+    if (waiting.some((suite) => suite?.edits.some((edit) => edit.path === path)))
+      return "protected";
+    return role === "both" || isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
+  };
+  const forbidden = (path: Path) => flagOn(path) && `${path} is not yours to change.`;
+  const draft = openDraft(edited(tree, start), forbidden);
+  const attemptWith: Attempt = (patch, tests) => {
+    const withheld = draft.withheld();
+    return attempt({ ...patch, ...(withheld && { withheld }) }, tests);
+  };
+  const latest = { tried: null as Answer | null, toolUses: 0 };
+  return {
+    draft,
+    memory: { draft: draft.memory, latest },
+    tree: () => draft.tree(),
+    async check({ body, mode }) {
+      const hasNewWork = draft.toolUses() > latest.toolUses;
+      const hasEdits = draft.edits().length + start.length > 0;
+      const stands = mode === "as it is" && (hasEdits || isRevision(context));
+      if (stands && latest.tried !== null && !hasNewWork) return { answer: latest.tried };
+      const read = readEdits(body, draft.tree());
+      if (!read.ok) return malformed(read.error);
+      if (read.value.length === 0 && !stands && !hasNewWork)
+        return malformed("The reply holds no edit.");
+      if (mode === "anew" && read.value.length > 0) draft.clear();
+      [latest.tried, latest.toolUses] = [null, draft.toolUses()];
+      const errors = draft.apply(read.value);
+      if (errors.length > 0) {
+        const flag = read.value.map(({ path }) => flagOn(path)).find((one) => one !== null);
+        return refuseUnapplied(errors, flag, draft);
+      }
+      const own = draft.solution(issueWithMaterial(run), pathsOf(context.unit));
+      const checked = await tryEdits(context, role, [...start, ...own], attemptWith);
+      latest.tried = checked.answer;
+      return isModular(run) && !stands ? withFlagsTold(checked) : checked;
+    },
+  };
+}
+
+/** @param flag the red flag of a path that is not the agent's, if that is a cause. */
+function refuseUnapplied(errors: readonly string[], flag: string | undefined, draft: Draft) {
+  const [withheld, hasEdits] = [draft.withheld(), draft.edits().length > 0];
+  const answer = spoiled(flag ?? "format", errors[0]?.split("\n", 1)[0] ?? "");
+  return failed(
+    { ...answer, ...(withheld && { draft: withheld }) },
+    unappliedText(errors, hasEdits),
+    flag && hasEdits ? "If the rest is complete" : undefined,
+  );
+}
+
+/** What an author may edit. */
+type Writes = "code" | "tests" | "both";
+
+/** @param tests the other half of an answer that has both; `patch` is then its code. */
+type Attempt = (patch: Patch, tests?: Patch) => Promise<Checked>;
+
+/** `ownTests` come with the code that is judged, which must not special-case them. */
+type Judging = UnitContext & { readonly ownTests?: readonly Edit[] };
+
+/** A snapshot that a generator writes belongs to the code, whoever else has edited it. */
+const withoutGenerated = (tests: readonly Edit[], generated: readonly string[]) =>
+  tests.filter(({ path }) => !generated.includes(path));
+
+/** Code and tests of one answer are flagged and formatted apart, as if each had its own author. */
+async function tryEdits(
+  context: UnitContext,
+  role: Writes,
+  edits: readonly Edit[],
+  attempt: Attempt,
+): Promise<Checked> {
+  const isTest = (path: Path): boolean => role === "both" && isTestPath(path, context.tree);
+  const moved = edits.find((one) => one.kind === "copy" && isTest(one.from) !== isTest(one.path));
+  if (moved) {
+    const cause = `${moved.path} cannot be moved between code and tests; write it as a new file`;
+    return failed(spoiled("test-touched", cause), cause);
+  }
+  const { main = [], tests = [] } = Object.groupBy(edits, ({ path }) =>
+    isTest(path) ? "tests" : "main",
+  );
+  if (main.length === 0 && tests.length > 0 && !isRevision(context) && !context.unit.generate) {
+    const cause = "the edits change only tests, and the unit needs its code too";
+    return failed(spoiled("format", cause), cause);
+  }
+  const mainRole = role === "tests" ? role : "code";
+  const coding = { ...context, ownTests: tests };
+  const patch = await patchOf(coding, mainRole, main);
+  if ("answer" in patch) return patch;
+  const written = withoutGenerated(tests, regeneratedIn(patch.generation));
+  if (written.length === 0) return tryStyled(coding, mainRole, patch, (styled) => attempt(styled));
+  const suite = await patchOf(context, "tests", written);
+  if ("answer" in suite) return suite;
+  return tryStyled(coding, "code", patch, (code) =>
+    tryStyled(context, "tests", suite, (styled) => attempt(code, styled)),
+  );
+}
+
+/** One more reply costs less than a new brief, or than other units waiting for a person. */
+function withFlagsTold(checked: Checked): Checked {
+  const { answer, feedback } = checked;
+  if (feedback || !("flags" in answer)) return checked;
+  // Size was decided in the plan, so nobody pays for a shorter version.
+  const raised = [
+    answer,
+    ...(answer.kind === "code" && answer.suite ? [answer.suite] : []),
+  ].flatMap(({ flags, flagged }) =>
+    allFlags
+      .filter(({ id }) => id !== "large" && flags.includes(id))
+      .map(({ id, rule }) => `${id}: ${rule}${linesText(id, flagged)}`),
+  );
+  if (raised.length === 0) return checked;
+  return failed(
+    answer,
+    `These red flags would delay the merge:\n${raised.join("\n")}`,
+    "If they cannot be avoided",
+  );
+}
+
+/** The formatted text is what is flagged, tried and recorded. Complaints never spoil an answer. */
+async function tryStyled(
+  context: Judging,
+  role: "code" | "tests",
+  written: Patch,
+  attempt: (patch: Patch) => Promise<Checked>,
+): Promise<Checked> {
+  const { sandbox, tree: base, run } = context;
+  const tools = run.findings?.style;
+  if (!sandbox || !tools) return attempt(written);
+  const made = regeneratedIn(written.generation);
+  const own = written.edits.filter(({ path }) => !made.includes(path));
+  const paths = own.map(({ path }) => path);
+  const draft = { base, tree: edited(base, written.edits), paths, isAhead: role === "tests" };
+  const styled = (isUnbuilt: boolean) =>
+    applyStyle(
+      tools,
+      draft,
+      async (tree, command) => ran(await sandbox.command({ tree, command, isUnbuilt }, 1)).output,
+    );
+  // The tools were probed without the build, which is often slow. It may settle a complaint.
+  const quick = await styled(true);
+  const needsBuild = quick.complaints.length > 0 && Boolean(run.findings?.test.build);
+  const { edits, complaints, lines } = needsBuild ? await styled(false) : quick;
+  const all = [...own, ...edits];
+  const patch =
+    edits.length === 0
+      ? written
+      : {
+          ...(await patchOf(context, role, all)),
+          written: Math.min(own.length, written.written ?? own.length),
+        };
+  if ("answer" in patch) return patch;
+  if (complaints.length === 0) return attempt(patch);
+  const flagged = flaggedField(
+    patch.flagged,
+    lines?.map((one) => ({ id: lint, ...one })),
+  );
+  const { answer, feedback } = await attempt({
+    ...patch,
+    warned: [...patch.warned, lint],
+    ...flagged,
+  });
+  const listed = clipped(complaints.slice(0, 12).join("\n"), 4000);
+  const problem = `New complaints of the linter (lines are quoted after formatting):\n${listed}`;
+  if (!feedback) return failed(answer, problem, "If they cannot be avoided");
+  return { answer, feedback: { ...feedback, problem: `${feedback.problem}\n${problem}` } };
+}
+
+/** The edits with what generators add to them, unless a limit or a red flag spoils them. */
+async function patchOf(
+  context: Judging,
+  role: "code" | "tests",
+  written: readonly Edit[],
+): Promise<Patch | Checked> {
+  const applies = applyEdits(context.tree, written);
+  if (!applies.ok) return failed(spoiled("format", applies.error), applies.error);
+  if (role === "tests" && !context.unit.onlyTests)
+    return judgeEdits(context, role, { edits: written });
+  const made = await regenerateEdits(context, written);
+  return made.ok
+    ? judgeEdits(context, role, made.value)
+    : failed(made.error.answer, made.error.problem);
+}
+
+function judgeEdits(
+  context: Judging,
+  role: "code" | "tests",
+  given: Pick<Patch, "edits" | "written" | "generation">,
+): Patch | Checked {
+  const { edits, generation } = given;
+  const { tree, syntax, unit, run } = context;
+  const { limits } = run.started.config;
+  const applied = applyEdits(tree, edits);
+  if (!applied.ok) return failed(spoiled("format", applied.error), applied.error);
+  const regenerated = new Set(regeneratedIn(generation));
+  const { changes = [], made = [] } = Object.groupBy(applied.value, ({ path }) =>
+    regenerated.has(path) ? "made" : "changes",
+  );
+  const moves = movesIn(edits, tree, withChanges(tree, changes));
+  const { conventions } = run.started;
+  const code = changes.filter(({ path }) => !conventions || !isDocumentation(conventions, path));
+  const docs = exemptFiles(changes.length, changes.length - code.length);
+  if (applied.value.length === 0 && !(edits.length === 0 && isRevision(context))) {
+    return failed(spoiled("format", unchanged), unchanged);
+  }
+  const files = changes.filter(({ path }) => !isSnapshot(path)).length - moves.size;
+  const filesMax = filesMaxOf(unit, limits.filesPerUnitMax);
+  if (files - docs > filesMax) {
+    const cause = `the edits change ${files} files, not 1 to ${filesMax}`;
+    return failed(spoiled("format", cause), cause);
+  }
+  const ownDiff = movesText(moves) + diffOf(withMoves(tree, moves), changes);
+  const diff = clipped(ownDiff, diffCharsMax) + showGenerated(tree, made, generation);
+  const lines = changedLines(withMoves(tree, moves), changes);
+  const stale = generation?.stale ?? [];
+  const tested = edited(tree, withoutGenerated(context.ownTests ?? [], [...regenerated]));
+  const isCut = ownDiff.length > diffCharsMax;
+  const flags = flagWithGenerated(
+    proposedIn({ ...context, tree: tested }, { role, changes, moves, stale, isCut }),
+    made,
+  );
+  const spoiling = flags.filter(({ severity }) => severity === "spoil");
+  if (spoiling[0]) {
+    const { id, detail } = spoiling[0];
+    const answer = { ...spoiled(id, `the red flag ${id} was raised: ${detail}`), draft: diff };
+    return failed(
+      answer,
+      spoiling.map((one) => `${one.id}: ${one.detail}${linesText(one.id, one.lines)}`).join("\n"),
+    );
+  }
+  const ids = (shown: boolean) =>
+    flags.filter((f) => (f.severity === "warn") === shown).map((f) => f.id);
+  // The vote key leaves comments out; where they are what is asked for, each text counts for
+  // itself.
+  const read =
+    unit.tests.length === 0 ||
+    isRevision(context) ||
+    requirementsOf(run, context.index).some((one) => one.read);
+  const key = read
+    ? digest(JSON.stringify(changes))
+    : voteKey(tree, docs > 0 ? code : changes, syntax);
+  return {
+    key,
+    ...given,
+    diff,
+    lines,
+    flags: ids(false),
+    warned: ids(true),
+    ...flaggedField(...flags.map((one) => one.lines)),
+  };
+}
+
+/** A change as the red flags see it. */
+function proposedIn(
+  context: UnitContext,
+  change: Pick<Proposed, "role" | "changes" | "moves" | "stale" | "isCut">,
+): Proposed {
+  const { tree, syntax, unit, run } = context;
+  const { role } = change;
+  // Code must not special-case conformance tests either, which are not merged yet.
+  const suites = role === "code" ? (run.whole?.last.suites ?? []) : [];
+  const pending = suites.flatMap((one) => one?.edits ?? []).filter(({ path }) => !tree.has(path));
+  // Tests may import the files that the unit has yet to create.
+  const paths = run.spec || verifiesWhole(run) ? unit.files : (unit.creates ?? []);
+  const switches = switchesOf(run.started.config);
+  const planned = [...paths, ...paths.map(stemOf), unit.interface ?? ""].join(" ");
+  return {
+    ...change,
+    before: edited(tree, pending),
+    syntax,
+    task: unitText(unit),
+    words: `${issueWithMaterial(run)}\n${wordsOf(context)}\n${planned}\n${unitSpecText(run, unit)}`,
+    outdated: unit.outdated,
+    patchLinesMax: unitLinesMax(run.started.config),
+    folder: run.started.project?.path,
+    provers: proversOf(run.started.config),
+    switches: change.isCut ? { ...switches, large: switches["large"] ?? "person" } : switches,
+    planned: pathsOf(unit),
+    testCommand: commandsOf(run).test,
+    ...allowances(context, role),
+  };
+}

@@ -1,0 +1,75 @@
+// Scripts in the sandbox: those that agents write, and the one made of a brief's examples.
+import { pathsOf, type Unit } from "../../core/brief/plan.ts";
+import type { Requirement } from "../../core/brief/requirement.ts";
+import type { Unreached } from "../../core/comparison/coverage.ts";
+import { compareTrees } from "../../core/comparison/hunks.ts";
+import type { Cell } from "../../core/election/election.ts";
+import type { Harness } from "../../languages/scripts.ts";
+import type { Syntax } from "../../core/patch/syntax.ts";
+import { isTestPath } from "../../core/red-flags/paths.ts";
+import { harnessOrShellFor } from "../../core/comparison/harness.ts";
+import { shellHarness } from "../../core/comparison/shell.ts";
+import type { Path, Tree } from "../../core/tree.ts";
+import { findUnreached, observeSteadily } from "./probes.ts";
+import { changesBetween } from "../tree/trees.ts";
+import type { RunSandbox } from "../verification/sandbox.ts";
+
+/** The harness for the code that a unit changes; null where that is no code that can be called. */
+export const harnessOf = (tree: Tree, unit: Unit): Harness | null =>
+  harnessOrShellFor(tree, pathsOf({ ...unit, tests: [] }));
+
+/** A script with one row for each example, in order; empty where there is none. */
+export function examplesScript(harness: Harness, requirements: readonly Requirement[]): string {
+  // A brief's examples are expressions, which a shell cannot run.
+  if (harness === shellHarness) return "";
+  const examples = requirements.flatMap(({ example }) => example ?? []);
+  const calls = examples.map(({ call }) => call);
+  return examples[0] ? harness.scriptOf(examples[0].setup, calls) : "";
+}
+
+/** Whether a result says that the call itself is wrong, or names what does not exist. */
+export const isSlip = (result: string): boolean =>
+  /^throws (?:Reference|Name|Import|ModuleNotFound)Error/u.test(result) ||
+  /^does not compile|^exits with code 12[67]\b|Cannot find (?:module|package)/u.test(result);
+
+/** Today's code, and where scripts run. */
+interface Today {
+  readonly tree: Tree;
+  readonly sandbox: RunSandbox;
+}
+
+/** Runs each script twice on a version; what differs between the two does not count. */
+export async function cellsOf(
+  today: Today,
+  harness: Harness,
+  version: Tree,
+  scripts: readonly string[],
+): Promise<readonly Cell[]> {
+  const cells = scripts.map(async (text, script) => {
+    if (text === "") return [];
+    const rows = await observeSteadily(
+      { harness, script: text },
+      { ...today, tree: version },
+      today,
+    );
+    return rows.map((row) => ({ script, ...row }));
+  });
+  return (await Promise.all(cells)).flat();
+}
+
+/** The files that a version changes, without tests. */
+export const changedSources = (base: Tree, version: Tree): readonly Path[] =>
+  changesBetween(base, version).flatMap(({ path }) => (isTestPath(path, base) ? [] : path));
+
+/** The lines of a version's change that no script runs. */
+export async function unreachedBy(
+  { tree, sandbox, syntax }: Today & { readonly syntax: Syntax },
+  harness: Harness,
+  version: Tree,
+  scripts: readonly string[],
+): Promise<readonly Unreached[]> {
+  const probes = scripts.filter(Boolean).map((script) => ({ harness, script }));
+  if (probes.length === 0) return [];
+  const change = compareTrees(tree, version, changedSources(tree, version));
+  return findUnreached(probes, change, sandbox, syntax);
+}

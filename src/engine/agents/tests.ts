@@ -1,0 +1,210 @@
+// The job of writing or amending tests, and the try of those that come with a solution. A try on
+// today's code tells new cases from keeping ones.
+import { moveForm } from "../../core/patch/move.ts";
+import { findPath } from "../../core/tree.ts";
+import { stemOf } from "../../features/modules/model/brief.ts";
+import { testsRule } from "../../features/modules/prompts.ts";
+import { spoiled } from "../../core/prompts/reply.ts";
+import { askTests } from "../../core/prompts/tests.ts";
+import { pathsOf } from "../../core/brief/plan.ts";
+import type { Section } from "../../core/prompts/question.ts";
+import type { Tree } from "../../core/tree.ts";
+import { signatures, testExcerpts } from "../../core/context/excerpts.ts";
+import type { Patch, Suite } from "../../core/election/election.ts";
+import type { TaskOf } from "../../core/election/task.ts";
+import { isTestPath } from "../../core/red-flags/paths.ts";
+import { listed } from "../../core/verify/verdict.ts";
+import type { RunSandbox } from "../verification/sandbox.ts";
+import { evidenceSections, goalsOf, isLarge, share, unitSections, wordsOf } from "./assignment.ts";
+import type { Checked, Job, UnitContext } from "./assignment.ts";
+import { failed, patching } from "./patching.ts";
+import { isRevision, reviewedEdits } from "../../features/review-comments/engine/revision.ts";
+import { checksOf, failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
+import { shownTestCommand } from "../../core/run/test-commands.ts";
+import { testDuties, untested } from "../../features/specification/run/shown.ts";
+import { importSection } from "../../features/new-project/prompts.ts";
+
+type Running = UnitContext & { readonly sandbox: RunSandbox };
+
+/** The job of an author of tests, who sees today's signatures and never the new code. */
+export async function testsJob(
+  task: TaskOf<"tests" | "amend">,
+  context: UnitContext,
+): Promise<Job> {
+  const { unit, sandbox, run } = context;
+  const start = task.role === "amend" ? task.suite.edits : reviewedEdits(context, "tests");
+  const patches = patching(context, "tests", start, async (patch) => {
+    if (sandbox === null) return { answer: untried(patch) };
+    const running = { ...context, sandbox };
+    const amends = task.role === "amend";
+    const checked = await (amends ? tryAmended(patch, task, running) : tryNew(patch, running));
+    const owed = amends || checked.feedback ? null : untested(run, unit, patch);
+    return owed ? failed(checked.answer, owed, "If this unit cannot show them") : checked;
+  });
+  const chars = task.role === "amend" ? share(context, 3000) : testChars(context);
+  const signed = await context.read(patches.tree(), (sources) =>
+    signatures(unit.files, sources, chars / 4),
+  );
+  const asked = askTests(
+    [
+      ...unitSections(context, task.role === "amend" ? goalsOf(context) : wordsOf(context)),
+      importSection(context.run.plan),
+      ...evidenceSections(context),
+      checksOf(run),
+      ["today's interface", signed],
+      ...(await testSections(context, patches.tree(), chars)),
+    ],
+    task,
+    testDuties(run, unit),
+  );
+  const told = unit.interface ? { ...asked, task: `${asked.task} ${testsRule}` } : asked;
+  const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
+  return { task, asked: { ...told, form }, effort: isLarge(unit) ? 1 : 2 / 3, ...patches };
+}
+
+const testChars = (context: UnitContext): number =>
+  share(context, isLarge(context.unit) || context.unit.outdated.length > 0 ? 10_000 : 6000);
+
+/** What an author of tests is shown of the existing ones. */
+export async function testSections(
+  context: UnitContext,
+  tree: Tree,
+  chars = testChars(context),
+): Promise<readonly Section[]> {
+  const { run, unit, read } = context;
+  const files = await read(tree, (sources) =>
+    testExcerpts(unit.tests, sources, wordsOf(context), chars, unit),
+  );
+  return [
+    ["test command", shownTestCommand(run)],
+    ["test files", files],
+  ];
+}
+
+const untried = (patch: Patch): Suite => ({ kind: "tests", ...patch, red: false, cases: [] });
+
+/**
+ * Continues the try of code with its author's tests, which must pass on it and fail without it.
+ * Code outlives tests that cannot be used, and a case that keeps failing is left to the ballots.
+ */
+export async function trySuite(
+  usual: Checked,
+  tests: Patch | undefined,
+  context: UnitContext,
+): Promise<Checked> {
+  const { answer: code, feedback } = usual;
+  const { sandbox, run, unit } = context;
+  if (!tests || code.kind !== "code") return usual;
+  if (sandbox === null) return { ...usual, answer: { ...code, suite: untried(tests) } };
+  const running = { ...context, sandbox };
+  const [own, today] = await Promise.all([
+    tryTests(running, unit, code.edits, tests.edits),
+    tryNew(tests, running),
+  ]);
+  const suite = today.answer.kind === "tests" ? today.answer : null;
+  const answer = suite ? { ...code, suite } : code;
+  const after = (problem: string, offer?: string) =>
+    failed(answer, feedback ? `${feedback.problem}\n${problem}` : problem, offer);
+  const failures = failuresIn(own);
+  if (failures.length > 0) {
+    return after(`Your tests fail with your code:\n${failuresText(failures)}`);
+  }
+  if (own.objects) return after(`No test fails, but the test command does:\n${own.tail}`);
+  // Tests that pass with the code fail today for lack of it, whatever their error says.
+  if (today.feedback && !suite?.red) {
+    return after(today.feedback.problem, suite ? unseenChange : undefined);
+  }
+  const owed = untested(run, unit, tests);
+  return owed ? after(owed, "If this unit cannot show them") : { ...usual, answer };
+}
+
+const unseenChange = "If the unit changes nothing that a test can see";
+
+async function tryNew(patch: Patch, context: Running): Promise<Checked> {
+  const tried = await tryTests(context, context.unit, [], patch.edits);
+  const { broken, fresh, lost, tail } = tried;
+  const red = broken !== null || tried.failed.length > 0;
+  const cases = broken === null ? fresh : [];
+  const redCases = tried.failed.filter(({ name }) => cases.includes(name)).length;
+  const answer = { kind: "tests", ...patch, red, cases, redCases } as const;
+  if (broken !== null) {
+    if (lacksNewName(tail, context) || needsNewFile(patch, context)) return { answer };
+    const offer = "If that is only because the unit is not built yet";
+    return failed(answer, `On today's code, ${broken}:\n${tail}`, offer);
+  }
+  // A failing case may end the run before later tests; on the versions they all have to run.
+  if (!red && lost.length > 0) {
+    const cause = `existing tests no longer run: ${listed(lost)}`;
+    return failed(spoiled("check", cause), `With your edits, ${cause}`);
+  }
+  // Reviewers may ask for a change that shows no new behaviour, or for none to the tests.
+  if (!red && isRevision(context)) return { answer };
+  if (!red && fresh.length === 0) {
+    const cause = "the test command runs no new case, and no changed one fails on today's code";
+    return failed(spoiled("check", cause), `With your edits, ${cause}. ${await filesRun(context)}`);
+  }
+  if (!red) {
+    const problem = "All your cases pass on today's code, so none shows new behaviour.";
+    return failed(answer, problem, unseenChange);
+  }
+  const slip = /^(?:Reference|Name)Error/u;
+  const slips = tried.failed.filter(
+    ({ error }) => slip.test(error) && !lacksNewName(error, context),
+  );
+  if (slips.length === 0) return { answer };
+  const problem = `These cases may fail for a mistake of their own:\n${failuresText(slips)}`;
+  return failed(answer, problem, "If they fail only because the unit is not built yet");
+}
+
+/** Tests of a module that does not exist cannot load, however the runner words that. */
+const needsNewFile = ({ diff }: Patch, { unit, tree }: UnitContext): boolean =>
+  (unit.creates ?? []).some((path) => findPath(tree, path) === null && diff.includes(stemOf(path)));
+
+/** Whether an error is about a name or a file that the unit mentions and has yet to add. */
+function lacksNewName(error: string, { unit, tree }: UnitContext): boolean {
+  const paths = pathsOf({ ...unit, tests: [] });
+  const today = [...tree].flatMap(([path, { content }]) =>
+    paths.includes(path) && typeof content === "string" ? [path, content] : [],
+  );
+  const names = (text: string) => new Set(text.match(/[\p{L}_]\w{2,}/gu));
+  const [known, spoken] = [
+    names(today.join(" ")),
+    names([unit.does, unit.interface, ...unit.files].join(" ")),
+  ];
+  const missing = /(?:named|import name|find module|undefined:) +\S+|(?<!\S)\S+ undefined \(/gu;
+  const named = (error.match(missing) ?? [])
+    .join(" ")
+    .replace(/named|import name|find module|undefined/gu, "");
+  return [...names(named)].some((name) => spoken.has(name) && !known.has(name));
+}
+
+/** The test files that the command names in its output, or whose titles it prints. */
+async function filesRun({ sandbox, tree }: Running): Promise<string> {
+  const { output, tests } = await reportOf(sandbox, tree);
+  const titles = [...tests.keys()].slice(0, 200).map((name) => name.split(" > ").at(-1) ?? name);
+  const files = [...tree].flatMap(([path, { content }]) => {
+    if (!isTestPath(path, tree) || typeof content !== "string") return [];
+    return output.includes(path) || titles.some((title) => content.includes(title)) ? [path] : [];
+  });
+  return files.length === 0 ? "" : `It runs these files: ${listed(files)}.`;
+}
+
+async function tryAmended(
+  patch: Patch,
+  { winner }: TaskOf<"amend">,
+  context: Running,
+): Promise<Checked> {
+  const tried = await tryTests(context, context.unit, winner.edits, patch.edits);
+  const failures = failuresIn(tried);
+  if (failures.length > 0) {
+    const cause = `they fail on the elected code: ${listed(failures.map(({ name }) => name))}`;
+    return failed(
+      spoiled("check", cause),
+      `These fail on the accepted code:\n${failuresText(failures)}`,
+    );
+  }
+  const today = await tryTests(context, context.unit, [], patch.edits);
+  return {
+    answer: { kind: "tests", ...patch, red: failuresIn(today).length > 0, cases: tried.fresh },
+  };
+}

@@ -1,0 +1,233 @@
+// Finds a repository's recipe and tests, by the cheapest way that works: the recipe that an agent
+// found earlier, detection, and at last a setup agent.
+import type { Proposal } from "../../features/setup-agent/prompts.ts";
+import { clipped } from "../../core/text/clip.ts";
+import { subtree } from "../../languages/folder.ts";
+import { statedRecipe } from "../../core/recipe/stated.ts";
+import { passedShareOf, setupInputsOf, setupSource } from "../../features/setup-agent/model.ts";
+import {
+  isImprovement,
+  shortfallIn,
+  type Accepted,
+  type Setup,
+} from "../../features/setup-agent/model.ts";
+import { workflowInputsOf } from "../../features/setup-agent/model.ts";
+import { shown } from "../../core/verify/trial.ts";
+import { hasTestFiles } from "../../core/verify/untested.ts";
+import { shortfallOf as shortfallToCi } from "../../core/verify/workflow.ts";
+import type { KnownSetups } from "../ports.ts";
+import { redact } from "../secrets.ts";
+import { inspect, type Inspection, type Progress } from "./inspect-base.ts";
+import {
+  findRecipe,
+  type Assignment,
+  type Budget,
+  type SetupAgent,
+} from "../../features/setup-agent/engine/agent.ts";
+import {
+  benchFor,
+  chosenTestOf,
+  inspectWith,
+  recipeWith,
+  withNotes,
+  type Bench,
+  type Tried,
+} from "../../features/setup-agent/engine/check.ts";
+import { inspectStated } from "./stated.ts";
+
+export interface SetupMeans {
+  readonly known: KnownSetups;
+  /** Absent where no model may be called. */
+  readonly agent?:
+    { readonly budget: Budget; readonly open: () => Promise<SetupAgent> } | undefined;
+  /** Makes others wait who would pay for the same. */
+  readonly inTurn?: <T>(work: () => Promise<T>) => Promise<T>;
+}
+
+export interface SetupProgress extends Progress {
+  settingUp?(shortfall: string): void;
+}
+
+export interface AboutSetup {
+  /** The agent's result that applies, for the journal. */
+  readonly setup?: Setup;
+  /** Why an agent would try, where there was none to ask. */
+  readonly shortfall?: string;
+}
+
+/** How much the share or number of passing tests may fall before a recipe counts as outdated. */
+const lossMax = 0.1;
+
+/**
+ * Throws OutsideError where the model or the sandbox fails while the agent works.
+ * @param means without them, only detection is tried.
+ */
+export async function findTests(
+  bench: Bench,
+  progress: SetupProgress,
+  means?: SetupMeans,
+): Promise<Inspection & AboutSetup> {
+  const { project, settings, sandbox } = bench;
+  // A child run has its parent's environment, and so no recipe if the parent has none.
+  if (settings.inheritedTest) {
+    if (!project.recipe) return inspect(project, settings, sandbox, progress);
+    return (await inspectWith(project.recipe, bench, progress)).result;
+  }
+  const isDecided = settings.recipe !== undefined || project.install.enabled === false;
+  if (!means || isDecided) return (await inspectStated(bench, progress)).result;
+
+  const { paid, inVain, accepted, fresh } = await recall(bench, means);
+  const earlier = accepted && (await tryEarlier(accepted, paid, bench, progress));
+  if (earlier?.result.kind === "unavailable") return earlier.result;
+  if (accepted && earlier?.result.kind === "found") {
+    const { test, counts } = earlier.result.findings;
+    // A sample of a long suite, or a command that a person chose, may well run fewer tests.
+    const hasShrunk =
+      !test.part && !chosenTestOf(bench) && counts.passed < (1 - lossMax) * accepted.passed;
+    const isAsGood = !hasShrunk && passedShareOf(counts) >= accepted.share - lossMax;
+    const isComplete = !accepted.isChosen || shortfallOf(earlier, bench) === null;
+    const holds = (paid && !paid.failure) || (isComplete && isAsGood);
+    const setup = paid ?? { ...fresh, accepted: { ...accepted, test, passed: counts.passed } };
+    if (holds && !paid) means.known.keep(setup);
+    if (holds) return { ...withFailure(earlier.result, setup), setup };
+  }
+
+  const detected = await inspectStated(bench, progress);
+  const tried = earlier && isBetter(earlier, detected) ? earlier : detected;
+  const shortfall = shortfallOf(tried, bench) ?? (tried === earlier ? outdated : null);
+  if (shortfall === null || detected.result.kind === "unavailable") return detected.result;
+  const known = paid ?? (isUsable(tried.result) ? inVain : undefined);
+  if (known) return { ...withFailure(tried.result, known), setup: known };
+  if (isBeyondRecipes(tried) || (earlier && isBeyondRecipes(earlier))) return tried.result;
+  // Where not even an empty job runs on this tree, the agent would have no shell.
+  const job = { tree: project.base.tree, command: "true", limitMs: 60_000 };
+  if ((await (sandbox.probe?.(job) ?? sandbox.run(job))).kind !== "finished") return tried.result;
+  const { agent, inTurn = (work) => work() } = means;
+  if (!agent) return { ...tried.result, shortfall };
+
+  const result = await inTurn(async () => {
+    if ((await recall(bench, means)).paid) return null;
+    // The notes are in the report of what was run.
+    const [cause = shortfall] = shortfall.split(". Note: ");
+    progress.settingUp?.(cause);
+    const toBeat = tried.result.kind === "found" ? tried.result.findings : null;
+    const outworn = accepted && tried === earlier ? proposalOf(accepted) : null;
+    const recipe = statedRecipe(project.base.tree, settings);
+    const assignment = { shortfall: cause, recipe, tried, toBeat, earlier: outworn };
+    const own = await setUp(agent, bench, assignment, { ...fresh, ...(accepted && { accepted }) });
+    means.known.keep(own.setup);
+    return own;
+  });
+  return result ?? findTests(bench, progress, means);
+}
+
+const outdated = "the recipe that an agent found earlier runs fewer of the tests than it did";
+
+/** No recipe makes tests faster, or gives them a server that the machine cannot provide. */
+const isBeyondRecipes = ({ result, lacksServices }: Tried): boolean =>
+  lacksServices || (result.kind === "unusable" && result.isSlow === true);
+
+const isUsable = (result: Inspection): boolean =>
+  result.kind === "found" && result.findings.counts.passed > 0 && !result.findings.test.isBuildOnly;
+
+const budgetText = ({ runUsd, runTokens }: Budget): string => `${runUsd} ${runTokens}`;
+
+/**
+ * @returns what was paid for with these very inputs, the last agent's failure to improve usable
+ * tests under these workflows, and the recipe to try first.
+ */
+async function recall({ project, settings }: Bench, { known, agent }: SetupMeans) {
+  const fresh = { folder: project.folder ?? "", inputs: setupInputsOf(project, settings) };
+  const all = (await known.read()).filter(({ folder }) => folder === fresh.folder);
+  const valid = all.filter(
+    ({ budget }) => !budget || (agent && budget === budgetText(agent.budget)),
+  );
+  const paid = valid.find(({ inputs }) => inputs === fresh.inputs);
+  const inVain = valid[0]?.workflows === workflowInputsOf(project, settings) ? valid[0] : undefined;
+  return { fresh, paid, inVain, accepted: (paid ?? all.find((one) => one.accepted))?.accepted };
+}
+
+/** The agent's own part of a result. Commands that were detected are detected anew. */
+function proposalOf({ recipe, test }: Accepted): Proposal {
+  const own = (found: typeof test.build) => (found?.source === setupSource ? found.command : null);
+  return { recipe, build: own(test.build), test: own(test) };
+}
+
+/** With the same inputs, the command that was chosen then is the only one to run. */
+async function tryEarlier(
+  accepted: Accepted,
+  paid: Setup | undefined,
+  bench: Bench,
+  progress: Progress,
+): Promise<Tried> {
+  const { recipe, test, notes } = accepted;
+  const settings = { ...bench.settings, inheritedTest: test };
+  const on = paid && !paid.failure ? { ...bench, settings } : benchFor(proposalOf(accepted), bench);
+  const tried = await inspectWith(recipeWith(recipe, bench), on, progress);
+  return { ...tried, result: withNotes(tried.result, notes) };
+}
+
+/** Where neither works, the recipe's problem is the real one: detection never worked here. */
+function isBetter({ result: earlier }: Tried, { result: detected }: Tried): boolean {
+  if (detected.kind !== "found") return true;
+  return earlier.kind === "found" && isImprovement(earlier.findings, detected.findings);
+}
+
+/** Why a result is not enough; null if it is, or if no agent could improve it. */
+function shortfallOf({ result, hasInstallFailed, larger }: Tried, bench: Bench): string | null {
+  const { base, folder = "" } = bench.project;
+  if (result.kind !== "found") return result.kind === "unusable" ? result.because : null;
+  // Tests that run without their install do so only while a registry is down.
+  if (chosenTestOf(bench) || result.findings.withoutInstall) return null;
+  const { test, counts } = result.findings;
+  // No recipe could be worth more.
+  if (test.part && passedShareOf(counts) === 1) return null;
+  if (counts.passed === 0 && hasTestFiles(subtree(base.tree, folder))) {
+    return "no test ran, although there are test files";
+  }
+  if (hasInstallFailed && counts.skipped > 0) return "the install failed, and tests are skipped";
+  if (larger) return `\`${shown(larger.test)}\` runs more of the tests: ${larger.problem}`;
+  return shortfallToCi(base.tree, bench.settings, result.findings) ?? shortfallIn(counts);
+}
+
+/** Pays for the agent. @param before what is recorded besides a failure. */
+async function setUp(
+  { budget: limits, open }: NonNullable<SetupMeans["agent"]>,
+  bench: Bench,
+  assignment: Assignment,
+  before: Setup,
+): Promise<Inspection & { readonly setup: Setup }> {
+  const agent = await open();
+  const solved = await findRecipe(agent, bench, assignment);
+  if (!solved.ok) {
+    const budget = agent.isShortOfMoney() && { budget: budgetText(limits) };
+    const workflows = isUsable(assignment.tried.result) && {
+      workflows: workflowInputsOf(bench.project, bench.settings),
+    };
+    const setup = { ...before, failure: redact(solved.error), ...budget, ...workflows };
+    return { ...withFailure(assignment.tried.result, setup), setup };
+  }
+  const { found, recipe, notes } = solved.value;
+  const { test, counts } = found.findings;
+  const [share, isChosen] = [passedShareOf(counts), chosenTestOf(bench) !== null];
+  const setup = {
+    ...before,
+    accepted: { recipe, test, share, passed: counts.passed, isChosen, notes },
+  };
+  return { ...withNotes(found, notes), setup };
+}
+
+/** Adds what the agent found out, and when one will try again. */
+function withFailure(result: Inspection, { failure, budget, workflows }: Setup): Inspection {
+  if (failure === undefined) return result;
+  const again = budget
+    ? "It used up half of the budget, and tries again with a higher one"
+    : `It tries again once ${workflows ? "" : "a manifest, "}a workflow or the settings change`;
+  if (result.kind === "found") {
+    return withNotes(result, [`A setup agent found no better recipe. ${failure}. ${again}.`]);
+  }
+  // Reports show only the start of a long cause.
+  const cause = clipped(result.because, 500).replace(/\.$/u, "");
+  const because = `${cause}. A setup agent found no recipe either. ${failure}. ${again}`;
+  return { ...result, because };
+}

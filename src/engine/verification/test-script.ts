@@ -1,0 +1,52 @@
+// Enforces the parts of a test script and of a build that the detected commands leave out.
+import type { Found, TestScript } from "../../languages/tooling.ts";
+import type { Tree } from "../../core/tree.ts";
+import { tailOf } from "../../core/verify/cases.ts";
+import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import { shown } from "../../core/verify/trial.ts";
+import { changesBetween } from "../tree/trees.ts";
+import { ran } from "./sandbox.ts";
+
+export interface ScriptCheck extends TestScript {
+  /** Runs a command on a tree, for the first time (1) or again; see `RunSandbox.tests`. */
+  readonly run: (command: string, tree: Tree, time: number, base?: Tree) => Promise<SandboxOutcome>;
+}
+
+const succeeded = (outcome: SandboxOutcome): boolean =>
+  outcome.kind === "finished" && outcome.code === 0;
+
+/**
+ * Throws OutsideError if the sandbox cannot run them.
+ * @returns what passes on the base and fails with the change, or null.
+ */
+export async function brokenStep(
+  script: ScriptCheck,
+  base: Tree,
+  tree: Tree,
+): Promise<string | null> {
+  const { builds, run } = script;
+  const broken = await firstBroken(script, base, tree);
+  if (broken !== null || builds === undefined) return broken;
+  const changes = changesBetween(base, tree);
+  // The folders start at the project, which may lie below the top of the tree.
+  const steps = builds.steps.filter(({ folder }) =>
+    changes.some(({ path }) => `/${path}`.includes(`/${folder}`)),
+  );
+  return firstBroken({ whole: builds.whole, steps, run }, base, tree);
+}
+
+/** The whole decides if it passes on either tree; otherwise each step does. */
+async function firstBroken({ whole, steps, run }: ScriptCheck, base: Tree, tree: Tree) {
+  for (const step of whole ? [whole, ...steps] : steps) {
+    let after = ran(await run(step.command, tree, 1));
+    if (!succeeded(after) && !succeeded(ran(await run(step.command, base, 1)))) continue;
+    // The script includes the tests, of which one may be flaky.
+    if (!succeeded(after)) after = ran(await run(step.command, tree, 2, base));
+    if (!succeeded(after)) return refusal(step, after.output);
+    if (step === whole) break;
+  }
+  return null;
+}
+
+const refusal = (step: Found, output: string): string =>
+  `\`${shown(step)}\` passes on the base and fails with the change\n${tailOf(output, 1200)}`;

@@ -1,0 +1,169 @@
+// The two actions of a pull request's check: comparing its head, and showing the result on GitHub.
+import { assert } from "../../../core/kernel.ts";
+import { quotableText } from "../../linked-material/model/material.ts";
+import { budgetAsk } from "../../../core/report/budget.ts";
+import { capital } from "../../../core/report/numbers.ts";
+import { sentence } from "../../../core/report/prose.ts";
+import { spentText } from "../../../core/report/terminal/activity.ts";
+import type { ActionOf } from "../../../core/run/action.ts";
+import { budgetOf } from "../../child-runs/run/limits.ts";
+import { checkName, gateCheckId, isOwnBranch } from "../../../core/run/names.ts";
+import { leavesNoModel } from "../../../core/run/retries.ts";
+import type { Run } from "../../../core/run/state.ts";
+import { sanitize } from "../../../core/text/sanitize.ts";
+import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
+import type { Setup } from "../../setup-agent/model.ts";
+import { openCalls, replacesModels } from "../../../engine/actions/calls.ts";
+import type { ActionContext, Outcome } from "../../../engine/actions/context.ts";
+import { setupMeansOf } from "../../../engine/actions/setup.ts";
+import { OutsideError, type CheckDraft } from "../../../engine/ports.ts";
+import { hasSpentShare } from "../../setup-agent/engine/agent.ts";
+import { baseProject } from "../../../engine/verification/project.ts";
+import { noSandbox, runJob } from "../../../engine/verification/sandbox.ts";
+import { needsAttention, type CheckResult } from "../model.ts";
+import { annotationsOf, checkMarkdown, checkTitle } from "../report.ts";
+
+export async function checkPull(
+  action: ActionOf<"checkPull">,
+  context: ActionContext,
+): Outcome<"checkPull"> {
+  const { run, loaded, agents, trees, signal, now } = context;
+  const { check, repository, base, config, project, issue, material } = run.started;
+  assert(!!check && !!repository && !!agents.check, "checkPull needs a pull request and agents");
+  if (replacesModels(context)) return [];
+  const sandbox = abortableSandbox(context);
+  const tree = await trees.at(run, base.head);
+  const change = {
+    project: baseProject(repository, { head: base.head, tree }, config, project?.path),
+    settings: { ...config, project },
+    head: await trees.at(run, check.head),
+    description: [issue.title, sanitize(issue.body).text, quotableText(material)].join("\n\n"),
+    trustsManifests: check.branch !== null,
+    probes: check.probes ?? [],
+  };
+  const { windowTokens, onStep } = openCalls(action, context);
+  const agent = {
+    call: (name: string) => openCalls(action, context, name).call,
+    saved: (name: string) => openCalls(action, context, name).saved,
+    seed: `${run.started.seed} ${run.started.run}`,
+    windowTokens,
+    isShortOfMoney() {
+      const { spent: microUsd, tokens } = loaded.run.spend;
+      return hasSpentShare({ microUsd, tokens }, budgetOf(loaded.run));
+    },
+    isLasting: (error: Error) =>
+      error instanceof OutsideError && leavesNoModel(loaded.run, action.kind, error),
+  };
+  const setup = recordedSetup(action, context);
+  const result = await agents.check(change, {
+    sandbox,
+    onStep,
+    ...(setup && { setup }),
+    // An answer book can neither set a repository up nor probe a change.
+    agent: run.started.hasSetupAgent ? agent : null,
+  });
+  // Only the newest runs are searched for a recipe, so a check carries the last one on.
+  const [known] = loaded.run.setup ? [] : ((await setup?.known.read()) ?? []);
+  signal.throwIfAborted();
+  return [...(known ? [setupEvent(known, context)] : []), { kind: "checked", at: now(), result }];
+}
+
+function abortableSandbox({ ports: { sandbox }, signal }: ActionContext): Sandbox {
+  if (sandbox === null) throw noSandbox();
+  const prepare = sandbox.prepare?.bind(sandbox);
+  return {
+    ...sandbox,
+    run: (job) => runJob(sandbox, { ...job, signal }),
+    ...(prepare && { prepare: (project) => prepare(project, signal) }),
+  };
+}
+
+/** Records a setup agent's result at once, since a new commit may end the check at any time. */
+function recordedSetup(action: ActionOf<"checkPull">, context: ActionContext) {
+  const means = setupMeansOf(action, context);
+  const keep = (setup: Setup): void => {
+    means?.known.keep(setup);
+    context.spending.charge(context.loaded, setupEvent(setup, context));
+  };
+  return means && { ...means, known: { ...means.known, keep } };
+}
+
+const setupEvent = (setup: Setup, { now }: ActionContext) =>
+  ({ kind: "rehearsed", at: now(), because: null, tests: 0, setup }) as const;
+
+/** All checks of a pull request share one comment. */
+const marker = "<!-- quorum:check -->";
+
+/** Throws OutsideError. @returns the id of the comment; 0 if there is none. */
+export async function publishCheck({ run, github, ports }: ActionContext): Promise<number> {
+  const { check, repository, issue, run: id } = run.started;
+  assert(!!check && !!repository, "a check is published on its pull request");
+  const { head } = check;
+  const shown = describeCheck(run);
+  const status = shown.conclusion === null ? "in_progress" : "completed";
+  const externalId = gateCheckId(id, "check", head);
+  await github.check({ head, name: checkName, externalId, status, ...shown });
+
+  const [newest, earlier] = ports.journal.ofIssue(repository.id, issue.number);
+  // A stranger can ask for a break in the description, and remove those words afterwards.
+  const isExcused =
+    check.branch === null && run.checked?.findings.some(({ kind }) => kind === "asked");
+  const hasFinding = isExcused || (!!run.checked && hasOpenFinding(run.checked));
+  if (newest?.run !== id || (!hasFinding && !earlier)) return 0;
+  const body = `**Quorum:** ${shown.title} · ${head}\n\n${shown.summary}`;
+  return await github.comment(issue.number, marker, body, { onlyRewrites: !hasFinding });
+}
+
+const hasOpenFinding = ({ findings, brokenTests }: CheckResult): boolean =>
+  brokenTests.length > 0 || findings.some(needsAttention);
+
+type Shown = Pick<CheckDraft, "conclusion" | "title" | "summary" | "annotations">;
+
+/** None is `neutral`, which GitHub counts as a pass of a required check. */
+const conclusions = {
+  passed: "success",
+  regression: "failure",
+  unjudged: "action_required",
+} as const;
+
+const again = "Someone with write access can comment `/quorum check` to check this commit.";
+
+const fixHint =
+  "`/quorum fix` opens a pull request with a fix and a test; `/quorum fix 1` does so for one " +
+  "finding. If a change is intended, say so in the description and comment `/quorum check`.";
+
+function describeCheck(run: Run): Shown {
+  const { phase, checked, started } = run;
+  if (checked) {
+    const next = hasOpenFinding(checked) ? [fixHint] : checked.verdict === "passed" ? [] : [again];
+    return {
+      conclusion: conclusions[checked.verdict],
+      title: checkTitle(checked),
+      summary: [checkMarkdown(checked), ...next, `<sub>${spentText(run)}</sub>`].join("\n\n"),
+      annotations: annotationsOf(checked),
+    };
+  }
+  if (phase.kind === "checking") {
+    const failure = run.retries.get("checkPull");
+    const waiting = failure ? ` It will try again: ${sentence(failure.because, 1200)}` : "";
+    const summary = `Quorum is comparing this commit with its merge base.${waiting}`;
+    return { conclusion: null, title: "Checking", summary };
+  }
+  if (phase.kind === "failed") return notJudged(phase.because, again);
+  if (phase.kind === "blocked") {
+    // On Quorum's own pull request, `/quorum budget` reaches the run that opened it.
+    const limit = isOwnBranch(started.check?.branch ?? "") ? undefined : phase.budget;
+    return notJudged(phase.cause, limit ? budgetAsk(run, limit) : again);
+  }
+  const summary =
+    phase.kind === "stopped"
+      ? `The check was stopped. ${again}`
+      : "The pull request was changed or closed, or another check took the place of this one.";
+  return { conclusion: "cancelled", title: "Cancelled", summary };
+}
+
+const notJudged = (cause: string, next: string): Shown => ({
+  conclusion: conclusions.unjudged,
+  title: "Not checked",
+  summary: `${sentence(capital(cause), 1200)}\n\n${next}`,
+});

@@ -1,0 +1,133 @@
+// A parent's actions on its child runs. A child's id is derived from its unit and attempt, so
+// repeating an action is harmless.
+import { unreachable } from "../../core/kernel.ts";
+import { childView } from "./report/child-view.ts";
+import { childClosing, childIssue } from "./report.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import { budgetOf, childBudget } from "./run/limits.ts";
+import { budgetLimits } from "../../core/run/spend.ts";
+import type { Child, ChildView } from "./model.ts";
+import { childRunId } from "./run/parent.ts";
+import { childStart } from "./run/start.ts";
+import type { Event } from "../../core/run/event.ts";
+import type { Run } from "../../core/run/state.ts";
+import type { ActionContext, Outcome } from "../../engine/actions/context.ts";
+import { issuesBefore } from "./run/ownership.ts";
+
+export async function openChild(
+  { unit, attempt }: ActionOf<"openChild">,
+  { run, loaded, github, now }: ActionContext,
+): Outcome<"openChild"> {
+  if (run.units[unit]?.attempt !== attempt) return [];
+  const { title, body, marker } = childIssue(run, unit);
+  const { at: since, issue: parent } = run.started;
+  const links = { parent: parent.number, blockedBy: issuesBefore(run, unit) };
+  const issue = await github.openIssue({ title, body, marker, since, ...links });
+  const { promised } = loaded;
+  return [{ kind: "childNamed", at: now(), unit, attempt, issue, promised, concurrent: true }];
+}
+
+export async function startChild(
+  { unit, attempt }: ActionOf<"startChild">,
+  { run, runs, now }: ActionContext,
+): Outcome<"startChild"> {
+  const state = run.units[unit];
+  if (state?.attempt !== attempt || state.child === null) return [];
+  const { title, text: body } = childIssue(run, unit);
+  const started = childStart(run, unit, { number: state.child.issue, title, body }, now());
+  await runs.start(started);
+  // It may have started before, on an earlier head of the run branch.
+  const { base } = runs.read(started.run)?.started ?? started;
+  return [{ kind: "childStarted", at: now(), unit, attempt, run: started.run, base: base.head }];
+}
+
+export async function pollChild(
+  { unit, attempt }: ActionOf<"pollChild">,
+  context: ActionContext,
+): Outcome<"pollChild"> {
+  const state = context.run.units[unit];
+  if (state?.attempt !== attempt || !state.child?.run) return [];
+  await passBudget(state.child, context);
+  const { outbox = [] } = state.child;
+  for (const command of outbox) await context.runs.tell(state.child.run, command);
+  const child = context.runs.read(state.child.run);
+  const view = child ? childView(child) : unknown;
+  const more = {
+    ...(view.shortfall && { promised: context.loaded.promised }),
+    ...(outbox.length > 0 && { delivered: outbox.map(({ key }) => key) }),
+  };
+  return [{ kind: "childSeen", at: context.now(), unit, attempt, view, ...more }];
+}
+
+export async function tellChild(
+  { unit, attempt, order }: ActionOf<"tellChild">,
+  { run, runs, now }: ActionContext,
+): Outcome<"tellChild"> {
+  if (run.units[unit]?.attempt !== attempt) return [];
+  await runs.tell(childRunId(run, unit, attempt), orderOf(run, order, now()));
+  return [{ kind: "childTold", at: now(), unit, attempt, order }];
+}
+
+/** The pull request may belong to an earlier attempt of the unit. */
+export async function closeChild(
+  { unit, attempt, pull }: ActionOf<"closeChild">,
+  { run, github, now }: ActionContext,
+): Outcome<"closeChild"> {
+  const dropped = run.units[unit]?.dropped.find((one) => one.pull === pull);
+  if (dropped === undefined) return [];
+  // If a person merged or closed it, the comment would be wrong.
+  if ((await github.pull(pull)).state === "open") {
+    const { marker, body } = childClosing(run, unit, dropped);
+    await github.comment(pull, marker, body);
+    await github.close(pull);
+  }
+  return [{ kind: "childClosed", at: now(), unit, attempt, pull }];
+}
+
+/** Raises each limit of a child that is below what its parent grants it now. */
+async function passBudget({ run: id, grant }: Child, { run, runs, now }: ActionContext) {
+  const child = id && runs.read(id);
+  if (!child) return;
+  for (const limit of budgetLimits) {
+    const [before, amount] = [budgetOf(child)[limit], childBudget(run, grant)[limit]];
+    if (before === null || amount === null || amount <= before) continue;
+    const from = { at: now(), by: run.started.by };
+    await runs.tell(child.started.run, { kind: "budgetRaised", ...from, limit, amount });
+  }
+}
+
+const unknown: ChildView = {
+  standing: "failed",
+  because: "it is not in the journal",
+  merged: 0,
+  units: 0,
+  pull: null,
+  head: null,
+  touched: false,
+  microUsd: 0,
+  tokens: 0,
+  issues: [],
+};
+
+function orderOf(
+  { started, phase }: Run,
+  order: ActionOf<"tellChild">["order"],
+  now: number,
+): Event {
+  const { by, issue } = started;
+  switch (order) {
+    case "stopped": {
+      const who = phase.kind === "stopped" ? `, by ${phase.by}` : "";
+      const because = `the run of #${issue.number}, which it is a part of, was stopped${who}`;
+      return { kind: "stopped", at: now, by, because };
+    }
+    case "retried":
+      return { kind: "retried", at: now, by };
+    case "failed": {
+      const because = `the run of #${issue.number}, which it is a part of, is over`;
+      return { kind: "failed", at: now, because };
+    }
+    default:
+      return unreachable(order);
+  }
+}

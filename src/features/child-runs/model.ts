@@ -1,0 +1,221 @@
+// What a run and its child runs know of each other: facts in the journals of both.
+import type { DesignNote } from "../modules/model/design.ts";
+import type { Question } from "../../core/brief/brief.ts";
+import type { Instant, Sha } from "../../core/kernel.ts";
+import type { Requirement } from "../../core/brief/requirement.ts";
+import type { RunId } from "../../core/run/names.ts";
+import type { BudgetLimit, Interrupted, Sum } from "../../core/run/spend.ts";
+import type { ManualCommit } from "../manual-commits/model.ts";
+import type { Specification } from "../specification/model/section.ts";
+import type { Coverage } from "../specification/model/citations.ts";
+
+/** What a child run was given by the run that started it, frozen like all of its inputs. */
+export interface Parent {
+  readonly run: RunId;
+  /** The parent's issue, and the part in its plan. */
+  readonly issue: number;
+  readonly unit: string;
+  readonly title: string;
+  /** 1 for a child of a run that a person started, 2 for its child, … */
+  readonly depth: number;
+  /** The issue of the run that a person started, where that is not the parent's. */
+  readonly root?: number;
+  /** What the part serves, as the parent elected it; ids are the parent's. */
+  readonly requirements: readonly Requirement[];
+  /** The part's sections of the specification. */
+  readonly spec?: Specification;
+  /** Files that units beside the part write: the child leaves them alone. */
+  readonly taken: readonly string[];
+  /** In a plan of modules: what the part exports and imports, and which of those paths are new. */
+  readonly interfaces?: {
+    readonly provides: string;
+    readonly uses: string;
+    readonly created: readonly string[];
+  };
+  readonly design?: readonly DesignNote[];
+  /** The only files and folders that it may write; absent where no other part works beside it. */
+  readonly owns?: readonly string[];
+  /** How many of its own parts may work at the same time. */
+  readonly width?: number;
+  /** The run that a person started, its issue, and what people decided in the runs above. */
+  readonly top?: {
+    readonly run: RunId;
+    readonly issue: string;
+    readonly decided: readonly string[];
+  };
+}
+
+/** Money in millionths of a dollar, and tokens; null where the parent has no limit of them. */
+export interface Grant {
+  readonly microUsd: number;
+  readonly tokens: number | null;
+}
+
+/** A child run as its parent saw it last. */
+export interface ChildView {
+  /**
+   * `working`; `waiting`: a person must act on the child's own issue; `done`: its pull request is
+   * open; `failed`: it is over without one.
+   */
+  readonly standing: "working" | "waiting" | "done" | "failed";
+  /** Unescaped text: what it does, or why it is blocked. */
+  readonly because: string;
+  /** The limit that blocks it or a part of it. */
+  readonly budget?: BudgetLimit;
+  readonly merged: number;
+  /** 0 before it has a plan. */
+  readonly units: number;
+  /**
+   * The pull request that brings its run branch into the parent's, and the head of its run branch.
+   */
+  readonly pull: number | null;
+  readonly head: Sha | null;
+  /** What it did for the specification, once it is done. */
+  readonly coverage?: Coverage;
+  /** Its revisions of interfaces that it was given, once it is done. */
+  readonly revised?: { readonly paths: readonly string[]; readonly interface: string };
+  /** The design notes that it was given and has replaced, once it is done. */
+  readonly design?: readonly DesignNote[];
+  /** Requirements that it was given, and whose contracts people changed or removed. */
+  readonly contracts?: readonly Requirement[];
+  /** Somebody else pushed to its run branch: a person must approve what is in it. */
+  readonly touched: boolean;
+  /** Present when its branch holds changes by people: their commits in its units. */
+  readonly manual?: readonly ManualCommit[];
+  /** What it took so far, its own children included. */
+  readonly microUsd: number;
+  readonly tokens: number;
+  /** The part of that which is interrupted calls. */
+  readonly interrupted?: Interrupted;
+  /** Issues of its own children, theirs included. */
+  readonly issues: readonly number[];
+  /** This and the following fields are absent in older journals. */
+  readonly progress?: Progress;
+  /** The first of its active parts and theirs. */
+  readonly parts?: readonly PartRow[];
+  readonly needs?: Needs;
+  readonly shortfall?: Shortfall;
+}
+
+/** The units of a run and its descendants, and what the merged ones cost. */
+export interface Progress extends Sum {
+  readonly merged: number;
+  /** Includes an estimate for the `unsplit` parts, which have no brief yet. */
+  readonly units: number;
+  readonly unsplit: number;
+}
+
+export interface PartRow {
+  readonly depth: number;
+  readonly issue: number | null;
+  /** Unescaped. */
+  readonly title: string;
+  readonly facts: string;
+}
+
+/** What a run and its descendants need from people. Each list holds the first few. */
+interface Needs {
+  readonly questions: readonly OpenQuestion[];
+  /** Other waits: an unescaped cause, and what to do in Markdown. */
+  readonly waits: readonly { readonly because: string; readonly ask: string }[];
+  /** Whether `/quorum retry` would resume anything. */
+  readonly retry: boolean;
+}
+
+export interface OpenQuestion {
+  /** `Q12-u3` or `Q12-brief`: unique in a tree of runs. */
+  readonly id: string;
+  readonly issue: number;
+  /** Null for a question about the run's brief. */
+  readonly unit: number | null;
+  readonly question: Question;
+}
+
+/** A command on its way to a descendant, which records it as an event. */
+type Forwarded = {
+  readonly at: Instant;
+  readonly by: { readonly id: number; readonly login: string };
+  readonly key: string;
+} & (
+  | { readonly kind: "retried" }
+  | {
+      readonly kind: "chosen";
+      readonly issue?: number;
+      readonly unit: number | null;
+      readonly text: string;
+    }
+);
+
+/** A limit of a child run that is too low for its next model call. */
+export interface Shortfall {
+  readonly measure: keyof Sum;
+  readonly limit: number;
+}
+
+/** The child run of a unit's attempt as the unit's own run knows it. */
+export interface Child {
+  readonly issue: number;
+  readonly grant: Grant;
+  /** Null until it was started: on the run branch as it stood at `base`. */
+  readonly run: RunId | null;
+  readonly base: Sha | null;
+  readonly view: ChildView | null;
+  readonly seenAt: Instant;
+  /** What the parent told it last, while that holds. */
+  readonly told: "stopped" | "failed" | null;
+  /** How often CI was red on its pull request. */
+  readonly reds: number;
+  /** Its work came to nothing: a retry starts another child run. */
+  readonly spent: boolean;
+  /** It keeps to its own files and has a share by size. Absent in older journals. */
+  readonly concurrent?: true;
+  /** Commands that it has yet to receive. */
+  readonly outbox?: readonly Forwarded[];
+}
+
+/** A pull request of a child run whose work came to nothing: it is to be closed. */
+export interface Dropped {
+  readonly attempt: number;
+  readonly pull: number;
+  /** Unescaped text: why nothing came of it. */
+  readonly because: string;
+}
+
+/** Facts about the child run of one unit; those of an earlier attempt change nothing. */
+interface AboutChild {
+  readonly at: Instant;
+  /** Index into the plan's units. */
+  readonly unit: number;
+  readonly attempt: number;
+}
+
+export type ChildEvent =
+  /** The sub-issue is there: money is set aside for the child from now on. */
+  | (AboutChild & {
+      readonly kind: "childNamed";
+      readonly issue: number;
+      /** What the parent's own calls in flight may take. */
+      readonly promised: Sum;
+      readonly concurrent?: true;
+    })
+  | (AboutChild & {
+      readonly kind: "childStarted";
+      readonly run: RunId;
+      /** Where the parent's run branch stood when the child began. */
+      readonly base: Sha;
+    })
+  | (AboutChild & {
+      readonly kind: "childSeen";
+      readonly view: ChildView;
+      /** As above; present if the child needs more budget. */
+      readonly promised?: Sum;
+      /** Keys of the commands that it received before it was read. */
+      readonly delivered?: readonly string[];
+    })
+  /** The child was told to stop or continue with its parent, or that its parent is over. */
+  | (AboutChild & {
+      readonly kind: "childTold";
+      readonly order: "stopped" | "retried" | "failed";
+    })
+  /** The pull request of an attempt that came to nothing is closed, whatever attempt it is now. */
+  | (AboutChild & { readonly kind: "childClosed"; readonly pull: number });

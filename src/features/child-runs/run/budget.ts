@@ -1,0 +1,71 @@
+// How a run shares its budget with its child runs. It never grants more than it has left, so the
+// whole tree stays within the budget of the top run.
+import { budgetOf } from "./limits.ts";
+import type { Sum } from "../../../core/run/spend.ts";
+import { isOver, type Run } from "../../../core/run/state.ts";
+import { withUnit } from "../../../core/run/unit/plan.ts";
+import type { Child, Grant, Shortfall } from "../model.ts";
+import { continuing } from "./unit.ts";
+
+export const measures = ["microUsd", "tokens"] as const;
+export const limitOf = { microUsd: "runUsd", tokens: "runTokens" } as const;
+
+/** In millionths of a dollar, or tokens; Infinity where there is no limit. */
+const totalOf = (run: Run, measure: keyof Sum): number =>
+  (budgetOf(run)[limitOf[measure]] ?? Infinity) * (measure === "tokens" ? 1 : 1e6);
+
+/** What is neither spent, promised to calls in flight, nor granted. */
+function freeOf(run: Run, measure: keyof Sum, promised = 0): number {
+  const { spent, tokens, granted } = run.spend;
+  const used = measure === "tokens" ? tokens : spent;
+  return Math.max(0, Math.floor(totalOf(run, measure) - used - promised - granted[measure]));
+}
+
+/**
+ * The first grant of a part. Half of the unspent budget is shared by size among the unmerged units
+ * and parts; the other half is kept for those that run out.
+ * @param part null in older journals, where a child gets half of what is free.
+ */
+export function shareOf(run: Run, part: number | null, promised: Sum): Grant {
+  const sizes = run.plan.units.map(({ lines }, i) =>
+    run.units[i]?.phase.kind === "merged" ? 0 : Math.max(1, lines),
+  );
+  const share = (measure: keyof Sum): number => {
+    const free = freeOf(run, measure, promised[measure]);
+    if (part === null) return Math.floor(free / 2);
+    const unspent = free + Math.max(0, run.spend.granted[measure] - run.spend.children[measure]);
+    const bySize = (unspent * (sizes[part] ?? 0)) / sizes.reduce((a, b) => a + b, 0);
+    return Math.floor(Math.min(free, bySize) / 2);
+  };
+  const tokens = budgetOf(run).runTokens === null ? null : share("tokens");
+  return { microUsd: share("microUsd"), tokens };
+}
+
+/** The limit that holds back the run's own calls, or a child to which it has nothing to give. */
+export function shortfallOf(run: Run): Shortfall | undefined {
+  if (isOver(run)) return undefined;
+  const held = [...run.retries.values()].map(({ budget }) => budget);
+  if (run.phase.kind === "blocked") held.push(run.phase.budget);
+  const asked = run.active.map((i) => run.units[i]?.child?.view?.shortfall?.measure);
+  const measure = measures.find((one) => held.includes(limitOf[one]) || asked.includes(one));
+  return measure && { measure, limit: Math.round(totalOf(run, measure)) };
+}
+
+/** Whether the child has run out and its next poll will grant it more. */
+export const isFundable = (run: Run, { view }: Child): boolean =>
+  view?.shortfall !== undefined && freeOf(run, view.shortfall.measure) > 0;
+
+/** Raises the grant of a child that has run out; the next poll, due now, passes it on. */
+export function toppedUp(run: Run, i: number, promised: Sum): Run {
+  return withUnit(run, i, (state) => {
+    const { child } = state;
+    if (state.phase.kind !== "child" || !child?.view?.shortfall) return state;
+    const { measure, limit } = child.view.shortfall;
+    const [has, free] = [child.grant[measure], freeOf(run, measure, promised[measure])];
+    if (has === null || (limit >= has && free === 0)) return state;
+    // The second term lifts a grant that began near zero in few steps.
+    const more = limit < has ? 0 : Math.min(free, Math.ceil(Math.max(has / 2, free / 64)));
+    const grant = { ...child.grant, [measure]: has + more };
+    return { ...state, child: continuing({ ...child, grant }) };
+  });
+}

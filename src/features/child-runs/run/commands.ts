@@ -1,0 +1,34 @@
+// Commands on a run's issue that concern its descendants. They wait in the run's state until a poll
+// has delivered them, so a crash loses none, and their keys keep them from applying twice.
+import type { EventOf } from "../../../core/run/event.ts";
+import type { Run } from "../../../core/run/state.ts";
+import { withUnitRevised } from "../../../core/run/unit/plan.ts";
+import type { Child } from "../model.ts";
+import { continuing } from "./unit.ts";
+
+/** The child runs in progress, each with the index of its part. */
+export const liveChildren = (run: Run): readonly (readonly [number, Child])[] =>
+  run.active.flatMap((i) => {
+    const state = run.units[i];
+    return state?.phase.kind === "child" && state.child ? [[i, state.child] as const] : [];
+  });
+
+function forwarded(run: Run, i: number, child: Child, event: EventOf<"chosen" | "retried">): Run {
+  const key = event.key ?? `${run.started.run}/${run.revision}`;
+  const outbox = [...(child.outbox ?? []), { ...event, key }];
+  return withUnitRevised(run, i, (s) => ({ ...s, child: continuing({ ...child, outbox }) }));
+}
+
+/** Passes an answer towards the run that asked. */
+export function answerForwarded(run: Run, event: EventOf<"chosen">): Run {
+  const found = liveChildren(run).find(([, { view }]) =>
+    view?.needs?.questions.some(({ issue, unit }) => issue === event.issue && unit === event.unit),
+  );
+  return found ? forwarded(run, ...found, event) : run;
+}
+
+/** A child that was stopped with this run is resumed by `tellChild` instead. */
+export const retryForwarded = (run: Run, event: EventOf<"retried">): Run =>
+  liveChildren(run)
+    .filter(([, { view, told }]) => view?.needs?.retry && told === null)
+    .reduce((after, [i, child]) => forwarded(after, i, child, event), run);

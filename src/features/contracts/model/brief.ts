@@ -1,0 +1,92 @@
+// Contracts in a brief: when its authors are offered one, and what its run on today's code means.
+import { clipped } from "../../../core/text/clip.ts";
+import type { Contract } from "./contract.ts";
+import type { ContractResult, CounterExample, NotRun } from "./result.ts";
+import { resultText } from "./contract-text.ts";
+import { owns, pathsOf, type Unit } from "../../../core/brief/plan.ts";
+import type { Requirement } from "../../../core/brief/requirement.ts";
+import { unitText } from "../../../core/brief/text.ts";
+
+const universal = new RegExp(
+  String.raw`(?<![\p{L}\d_-])(?:never|always|for (?:any|all|every)|(?:any|all|every) (?:\w+ )?` +
+    "(?:inputs?|values?)|whatever|no matter|regardless of|invariants?|idempotent|" +
+    "round[- ]?trips?|contracts?|property[- ](?:based|tests?)|" +
+    String.raw`nie|niemals|immer|jamais|toujours|nunca|siempre|sempre)(?![\p{L}\d_-])`,
+  "iu",
+);
+
+/** Whether the words of an issue, apart from its code blocks, may state a rule for all inputs. */
+export const statesRule = (issue: string): boolean =>
+  issue.split("```").some((part, i) => i % 2 === 0 && universal.test(part));
+
+/** The requirement with another contract, or with none. @param note see `contractNote`. */
+export function withContract(
+  { contract: _old, ...rest }: Requirement,
+  contract: Contract | null,
+  note: string,
+): Requirement {
+  return { ...rest, ...(contract && { contract }), contractNote: clipped(note, 600) };
+}
+
+/** One sentence of at most 500 characters, with its code between backticks. */
+export const counterText = ({ call, gave, failed }: CounterExample): string =>
+  `\`${clipped(call, 200)}\` gives \`${clipped(gave, 120)}\`, which breaks ` +
+  `\`${clipped(failed, 140)}\`.`;
+
+/** A requirement after its contract was run, and what its author should look at again. */
+interface Tried {
+  readonly requirement: Requirement;
+  readonly doubts: readonly string[];
+}
+
+/**
+ * A contract is kept if it ran as its requirement says, or is about a function that the units add.
+ * @param files the paths of today's code.
+ */
+export function triedToday(
+  requirement: Requirement & { readonly contract: Contract },
+  result: ContractResult,
+  units: readonly Unit[],
+  files: ReadonlySet<string>,
+): Tried {
+  const { contract, kind } = requirement;
+  const said = result.kind === "counter-example" ? counterText(result) : resultText(result);
+  const kept = (note: string) => withContract(requirement, contract, note);
+  const about = (problem: string) => [`The contract of "${requirement.says}" ${problem}`];
+  const leftOut = (why: string) =>
+    withContract(requirement, null, `A contract was left out: ${why}`);
+  if (result.kind === "holds") {
+    const doubt =
+      "holds on today's code already, so it does not show the change. Choose inputs and " +
+      "conditions that today's code fails; a few characters or a narrow range find more.";
+    return { requirement: kept(`Today: ${said}`), doubts: kind === "must" ? about(doubt) : [] };
+  }
+  if (result.kind === "counter-example") {
+    if (kind === "must") return { requirement: kept(`Fails today: ${said}`), doubts: [] };
+    const doubts = about(`belongs to a stays, and does not hold on today's code: ${said}`);
+    return { requirement: leftOut(`it does not hold today. ${said}`), doubts };
+  }
+  if (result.cause === "missing" && kind === "must" && isPlanned(contract, units, files)) {
+    return { requirement: kept("Not run yet: the function is new."), doubts: [] };
+  }
+  // No other contract would bring the library.
+  const lacksLibrary = result.cause === "library" || result.cause === "registry";
+  const doubts = lacksLibrary ? [] : about(`could not run. ${result.because}`);
+  return { requirement: leftOut(`it could not run. ${result.because}`), doubts };
+}
+
+/** Whether a result on today's code shows a mistake in the contract, whatever the units write. */
+export const isMistyped = (
+  contract: Contract,
+  { cause }: NotRun,
+  units: readonly Unit[],
+  files: ReadonlySet<string>,
+): boolean => cause === "contract" || (cause === "missing" && !isPlanned(contract, units, files));
+
+/** Tells a function that is still to be written from a mistyped one. */
+function isPlanned({ path, name }: Contract, units: readonly Unit[], files: ReadonlySet<string>) {
+  const word = name.slice(name.lastIndexOf(".") + 1);
+  const names = (unit: Unit) => `${unitText(unit)} ${unit.files.join()} ${unit.interface ?? ""}`;
+  const hasFile = files.has(path) || owns(units.flatMap(pathsOf), path);
+  return hasFile && units.some((unit) => names(unit).includes(word));
+}

@@ -1,0 +1,28 @@
+// What the journal says about contracts, and what a unit keeps of it.
+import type { Contract } from "./contract.ts";
+import type { Holds, Strength } from "./result.ts";
+import type { Breach } from "../../../core/election/election.ts";
+
+/** A person set the contract of a requirement, or removed it (null). */
+export interface ContractEdit {
+  readonly kind: "contractEdited";
+  readonly requirement: string;
+  readonly contract: Contract | null;
+}
+
+/** What the contracts showed in a verification that passed. */
+export interface ContractsChecked {
+  /** `contract` is a `contractKey`. Strength is measured on a unit's own, once for each winner. */
+  readonly held: readonly {
+    readonly contract: string;
+    readonly result: Holds;
+    readonly strength?: Strength;
+  }[];
+  /** Refused answers, by their keys, on which the winner's new tests were run as well. */
+  readonly retested: readonly { readonly key: string; readonly passed: boolean }[];
+}
+
+/** Of all attempts at a unit. */
+export interface ContractRecord extends ContractsChecked {
+  readonly breaches: readonly Breach[];
+}

@@ -1,0 +1,70 @@
+// What a unit remembers of its contracts, and how many wrong answers they caught.
+import type { Breach } from "../../../core/election/election.ts";
+import type { Run } from "../../../core/run/state.ts";
+import type { UnitState } from "../../../core/run/unit/state.ts";
+import { contractKey, contractsOf, hasContract } from "./binding.ts";
+import type { ContractRecord, ContractsChecked } from "../model/event.ts";
+
+const nothing: ContractRecord = { held: [], retested: [], breaches: [] };
+
+export function withBreaches(state: UnitState, more: readonly Breach[]): UnitState {
+  const { contracts = nothing } = state;
+  if (more.length === 0) return state;
+  return { ...state, contracts: { ...contracts, breaches: [...contracts.breaches, ...more] } };
+}
+
+/** @param isAgain the same code passed before, so what was measured then still stands. */
+export function withChecked(
+  state: UnitState,
+  checked: ContractsChecked | undefined,
+  isAgain: boolean,
+): UnitState {
+  const { contracts = nothing } = state;
+  if (!checked) return state;
+  const earlier = isAgain ? contracts : nothing;
+  const held = checked.held.map((one) => ({
+    ...earlier.held.find(({ contract }) => contract === one.contract),
+    ...one,
+  }));
+  const retested = [...earlier.retested, ...checked.retested];
+  return { ...state, contracts: { ...contracts, held, retested } };
+}
+
+/**
+ * Whether a contract binds an elected unit that its last verification did not run: a child run
+ * gets only its own, and a person may have changed one for another unit.
+ */
+export function hasUncheckedContract(run: Run, i: number): boolean {
+  const state = run.units[i];
+  const isVerified = state?.phase.kind === "elected" && state.phase.proof !== null;
+  const held = isVerified ? (state.contracts?.held ?? []) : [];
+  return contractsOf(run, i).some((one) => held.every((it) => it.contract !== contractKey(one)));
+}
+
+/**
+ * The answers to unit `i` that passed the existing tests and have a counter-example. Those of a
+ * contract that a person has changed since are left out: they may have been right.
+ */
+export function caughtIn({ units, requirements }: Run, i: number): readonly Breach[] {
+  const keys = requirements.filter(hasContract).map(contractKey);
+  return (units[i]?.contracts?.breaches ?? []).filter(
+    ({ contract, ran, passedTests }) => ran && passedTests && keys.includes(contract),
+  );
+}
+
+/**
+ * Counts those answers in some units. `retested`: the winner's new tests were run on them too.
+ * `onlyByContract`: they passed those as well.
+ */
+export function catchesOf(run: Run, units: readonly number[] = run.units.map((_, i) => i)) {
+  const results = units.flatMap((i) =>
+    caughtIn(run, i).map(({ key }) =>
+      run.units[i]?.contracts?.retested.find((one) => one.key === key),
+    ),
+  );
+  return {
+    refused: results.length,
+    retested: results.filter((one) => one !== undefined).length,
+    onlyByContract: results.filter((one) => one?.passed).length,
+  };
+}

@@ -1,0 +1,164 @@
+// What authors of code are told about documentation, and its part of their try.
+import type { Asked } from "../../core/prompts/question.ts";
+import { spoiled } from "../../core/prompts/reply.ts";
+import { codePathsOf, type Unit } from "../../core/brief/plan.ts";
+import { documentationIn, expectedOf, waivesReadme } from "./model/documentation.ts";
+import type { Documenting } from "./model/documentation.ts";
+import { examplesOnlyIn, faultsIn } from "./model/examples.ts";
+import type { Example, Fault } from "./model/examples.ts";
+import { exportsOf } from "./model/interface.ts";
+import { typeOf } from "./model/title.ts";
+import { isDocument } from "../../core/context/places.ts";
+import { digest } from "../../core/digest.ts";
+import { supportAt } from "../../languages/table.ts";
+import { isTestPath, protectedPath } from "../../core/red-flags/paths.ts";
+import { isOthers } from "../child-runs/run/ownership.ts";
+import { isAmendment } from "../final-pull-request/run/begin.ts";
+import { describedBy } from "./run.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { harnessFor } from "../../core/comparison/harness.ts";
+import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts";
+import type { Checked, UnitContext } from "../../engine/agents/assignment.ts";
+import { failed } from "../../engine/agents/patching.ts";
+import { runProbe } from "../../engine/agents/probes.ts";
+import { edited } from "../../engine/agents/suites.ts";
+
+const examplesMax = 8;
+
+const rule =
+  "The repository expects the documentation listed below with the code; it does not count " +
+  "toward the limit of files. Examples that you add are run: state results as `f(1) // => 2` " +
+  "or as doctests.";
+
+const isReadme = (path: string): boolean => /(?:^|\/)readme\b/iu.test(path);
+
+/** Null where nothing is asked: a unit with a duty has checks of its own. */
+function documenting({ run, unit, index, tree, syntax }: UnitContext): Documenting | null {
+  const { conventions, issue, run: id } = run.started;
+  if (!conventions || unit.duty) return null;
+  const words = unit.title.toLowerCase().match(/[a-z\d]+/gu) ?? [];
+  const slug = [...words.slice(0, 4), digest(`${id}/${unit.id}`).slice(0, 6)].join("-");
+  const isInternal = ["refactor", "test"].includes(typeOf(describedBy(run, index)));
+  const isKept = (path: string) => run.spec?.paths.some((one) => one === path) === true;
+  const namesReadme = (one: Unit) => codePathsOf(one).some(isReadme);
+  const isLeftToOthers = run.plan.units.slice(index + 1).some(namesReadme);
+  const said = [unit.does, issue.body, ...requirementsOf(run, index).map(({ says }) => says)];
+  return {
+    // An amendment changes a pull request that has its entry already.
+    conventions: isAmendment(run, index) ? { ...conventions, changelog: undefined } : conventions,
+    tree,
+    syntax,
+    naming: { issue: conventions.local ? null : issue.number, slug, index },
+    isVisible: !isInternal && requirementsOf(run, index).some(({ kind }) => kind === "must"),
+    waivesReadme: !namesReadme(unit) && (isLeftToOthers || said.some(waivesReadme)),
+    mayWrite: (path) => !protectedPath(path) && !isOthers(run, path, index) && !isKept(path),
+  };
+}
+
+const plannedPaths = ({ tree, unit }: UnitContext): readonly Path[] =>
+  codePathsOf(unit).flatMap((path) => resolvePath(tree, path) ?? []);
+
+/** A brief may ask for an edit of a document in its words alone, and authors must see it too. */
+export function withNamedDocuments(unit: Unit, tree: Tree): Unit {
+  const words = unit.does.match(/[\w./-]{0,200}\w/gu) ?? [];
+  const named = words
+    .filter((word) => isDocument(word) && findPath(tree, word) !== null)
+    .filter((path) => !isReadme(path) || !waivesReadme(unit.does));
+  const planned = codePathsOf(unit);
+  return { ...unit, files: [...unit.files, ...named.filter((path) => !planned.includes(path))] };
+}
+
+/** The question for code, with what the repository expects. */
+export function withDocumentation(asked: Asked, context: UnitContext): Asked {
+  const given = documenting(context);
+  const expected = given ? expectedOf(given, plannedPaths(context)) : [];
+  if (expected.length === 0) return asked;
+  const section = ["documentation", expected.join("\n")] as const;
+  return { ...asked, task: `${asked.task} ${rule}`, sections: [...asked.sections, section] };
+}
+
+/**
+ * Continues the try of code. A wrong entry or example spoils the answer. One that only lacks
+ * something may stand, and yields to those that have it.
+ */
+export async function tryDocumentation(usual: Checked, context: UnitContext): Promise<Checked> {
+  const { answer: patch, feedback } = usual;
+  const given = documenting(context);
+  if (!given || patch.kind !== "code") return usual;
+  const after = edited(context.tree, patch.edits);
+  const changed = [...new Set(patch.edits.map(({ path }) => path))];
+  const { docs, missing, malformed } = documentationIn(given, after, changed);
+  const runs = given.conventions.docs ? await runExamples(after, changed, context) : [];
+  const texts = (kind: Fault["kind"]) =>
+    runs.flat().flatMap((one) => (one.kind === kind ? [one.text] : []));
+  const told = feedback ? [feedback.problem] : [];
+  const wrong = [...(malformed === "" ? [] : [malformed]), ...texts("wrong")];
+  if (wrong[0] !== undefined) {
+    const out = { ...spoiled("check", wrong[0]), draft: patch.diff };
+    return failed(out, [...told, ...wrong, ...texts("throws"), ...missing].join("\n"));
+  }
+  const ran = runs.filter((faults) => faults.length === 0).length;
+  const open = [...docs.lacks, ...(texts("throws").length > 0 ? ["examples"] : [])];
+  // Of answers with one key only the first is kept, which must not hide a complete one.
+  const key = open.length === 0 ? patch.key : digest([patch.key, ...open].join());
+  const answer = { ...patch, key, docs: { ...docs, ran, unrun: runs.length - ran } };
+  if (open.length === 0) return { ...usual, answer };
+  const problem = [...told, ...missing, ...texts("throws")].join("\n");
+  if (feedback) return { answer, feedback: { ...feedback, problem } };
+  return failed(answer, problem, "If users cannot see that change, or the sandbox lacks something");
+}
+
+/** The faults of each new or changed example. */
+async function runExamples(after: Tree, changed: readonly Path[], context: UnitContext) {
+  const { tree } = context;
+  const run = (example: Example, on: Tree) => runExample(example, on, changed, context);
+  const runs = examplesOnlyIn(after, tree, changed).map(async (example, n) => {
+    const faults = n < examplesMax ? await run(example, after) : [notRun];
+    if (faults.every(({ kind }) => kind === "unrunnable")) return faults;
+    const replaced = examplesOnlyIn(tree, after, changed).slice(0, examplesMax);
+    const old = (await Promise.all(replaced.map((one) => run(one, tree)))).flat();
+    const again = await runExample(example, after, changed, context, 2);
+    // What fails on today's code too, or differs between two runs, is not this answer's fault.
+    const isOwn = ({ call, text }: Fault): boolean =>
+      !old.some((one) => one.call === call) && again.some((one) => one.text === text);
+    return faults.map((fault): Fault => {
+      const text = `An example in ${example.path} fails: ${fault.text}`;
+      return isOwn(fault) ? { ...fault, text } : notRun;
+    });
+  });
+  return await Promise.all(runs);
+}
+
+const notRun: Fault = { kind: "unrunnable", call: "", text: "" };
+
+async function runExample(
+  { path, code, support }: Example,
+  tree: Tree,
+  changed: readonly Path[],
+  context: UnitContext,
+  time = 1,
+): Promise<readonly Fault[]> {
+  const { sandbox, syntax } = context;
+  const files = [path, ...changed, ...plannedPaths(context)].filter(
+    (one) => supportAt(one) === support && tree.has(one),
+  );
+  const namesIn = (one: Path) =>
+    exportsOf(tree, one, syntax).flatMap(({ name }) => (name.includes(".") ? [] : [name]));
+  const file =
+    files.find((one) => one === path || namesIn(one).some((name) => code.includes(name))) ??
+    files[0] ??
+    [...tree.keys()].find((one) => supportAt(one) === support && isImportable(one, tree));
+  const harness = file && harnessFor(tree, [file]);
+  if (!sandbox || !harness || !support.examples) return [notRun];
+  const about = { path: file, names: namesIn(file) };
+  const { script, stated } = support.examples.scripted(code, harness, about);
+  return faultsIn(
+    await runProbe({ harness, script }, { tree, sandbox }, time),
+    stated,
+    support.examples,
+  );
+}
+
+/** Files at the top are often programs, such as a build's settings. */
+const isImportable = (path: Path, tree: Tree): boolean =>
+  /^(?!\.|docs?\/|scripts\/).*\//u.test(path) && !isTestPath(path, tree);

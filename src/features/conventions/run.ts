@@ -1,0 +1,33 @@
+// What a unit or a whole run changes, for its title, and the trailers of the run's commits.
+import { titleIn, type Described } from "./model/title.ts";
+import type { Run } from "../../core/run/state.ts";
+
+/** Of unit `i`, or of the whole run as it was proposed, so that its title stays. */
+export function describedBy({ plan, units, started, amendments }: Run, i?: number): Described {
+  const own = plan.units.flatMap((unit, j) => {
+    const phase = units[j]?.phase;
+    const won = phase?.kind === "elected" || phase?.kind === "merged" ? phase.won : null;
+    return (i === undefined ? j < (amendments?.from ?? Infinity) : i === j) ? [{ unit, won }] : [];
+  });
+  const titles = own.map(({ unit }) => unit.title);
+  return {
+    titles: i === undefined ? [started.issue.title, ...titles] : [...titles, started.issue.title],
+    refs: own.flatMap(({ unit }) => unit.files),
+    adds: own.some(({ won }) => won?.docs?.adds === true),
+  };
+}
+
+/** A subject in the repository's form; null where it has none. */
+export function formedTitle(run: Run, subject: string, i?: number, suffix = ""): string | null {
+  const form = run.started.conventions?.titles;
+  return form ? titleIn(form, subject, describedBy(run, i), suffix) : null;
+}
+
+/** The last lines of every commit that a run makes. */
+export function creditsOf({ started: { conventions } }: Run): readonly string[] {
+  const { coAuthor, signOff } = conventions ?? {};
+  return [
+    ...(coAuthor ? [`Co-authored-by: ${coAuthor}`] : []),
+    ...(signOff ? [`Signed-off-by: ${signOff}`] : []),
+  ];
+}

@@ -1,0 +1,29 @@
+// Statistics of the newest finished runs; each journal is read once.
+import { noPast, pastOf, together, type Past } from "./run/past-runs.ts";
+import type { RunId } from "../../core/run/names.ts";
+import type { Journal } from "../../engine/ports.ts";
+
+/** Older runs say little about today's models, and reading them costs time. */
+const runsMax = 200;
+/** Not every run that has ended has statistics. */
+const endedMax = 10 * runsMax;
+
+/** @returns a function that reads what was added since it was called last. Throws OutsideError. */
+export function openHistory(journal: Pick<Journal, "all" | "live" | "read">): () => Past {
+  let known = new Map<RunId, Past>();
+  return () => {
+    const live = new Set(journal.live());
+    const newest = new Map<RunId, Past>();
+    let past = noPast;
+    for (const id of journal.all({ countMax: live.size + endedMax })) {
+      if (past.length >= runsMax) break;
+      if (live.has(id)) continue;
+      const one = known.get(id) ?? pastOf(journal.read(id));
+      known.set(id, one);
+      newest.set(id, one);
+      past = together(past, one);
+    }
+    known = newest;
+    return past;
+  };
+}

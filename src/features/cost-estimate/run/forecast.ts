@@ -1,0 +1,101 @@
+// A run's expected cost, worked out once when its brief is elected (docs/models-and-cost.md).
+import { isChild, type Unit } from "../../../core/brief/plan.ts";
+import {
+  actualSpend,
+  type Spend,
+  type Forecast,
+  type RunForecast,
+  type Sum,
+} from "../../../core/run/spend.ts";
+import type { Run } from "../../../core/run/state.ts";
+
+/**
+ * With separate authors of tests, the median unit sent 40,000 tokens to nine agents. Solutions that
+ * bring their tests do the work of six of those.
+ */
+const defaultInputTokensPerUnit = ({ started }: Run): number =>
+  started.config.vote.testAuthors > 0 ? 40_000 : 27_000;
+
+/** The 90th percentile as a multiple of the median, while there are too few runs to rank. */
+const defaultSpread = 2.5;
+
+/** The fewest values whose largest covers nine of ten new ones. */
+const rankedMin = 9;
+
+/** The size of a child run is unknown until it has its own brief. */
+const unitsPerChildMin = 2;
+const linesPerUnit = 100;
+
+/** How many units a part is expected to have, from the brief's estimate of its lines. */
+export const expectedUnits = ({ lines }: Unit): number =>
+  Math.max(unitsPerChildMin, Math.round(lines / linesPerUnit));
+
+/** What a unit costs in units of the usual size: every agent writes or reads all of its lines. */
+const sizeOf = ({ lines }: Unit): number => Math.max(1, lines / linesPerUnit);
+
+/**
+ * The cost of the whole run: what is spent, plus the units that are not merged yet. Percentiles of
+ * units add up in full, because the units of a hard issue are hard together.
+ */
+export function forecastOf(run: Run): RunForecast {
+  const spend = actualSpend(run.spend);
+  const left = run.plan.units.filter(
+    ({ starter }, i) => !starter && run.units[i]?.phase.kind !== "merged",
+  );
+  const children = left.filter(isChild).length;
+  const units = left.length - children;
+  const before = { microUsd: spend.spent, tokens: spend.tokens };
+  const briefShare = run.briefing.election.samples.length / Math.max(1, spend.samples);
+  const inParts = left.filter(isChild).reduce((sum, part) => sum + expectedUnits(part), 0);
+  const extra = left.reduce((sum, unit) => sum + (isChild(unit) ? 0 : sizeOf(unit) - 1), 0);
+  const size = units + extra + inParts;
+  const all = run.started.unitCosts ?? [];
+  // The mean of several units varies less than one unit does.
+  const alike = all.filter((cost) => (cost.units === 1) === (units + inParts === 1));
+  const ranks = alike.length >= rankedMin;
+  const basis = ranks ? alike : all;
+  const costs = priced(basis, spend, defaultInputTokensPerUnit(run));
+  const total = (key: keyof Sum): Forecast => {
+    const values = costs.map((cost) => cost[key]);
+    const each = percentiles(values, ranks);
+    const fixed = before[key] * (1 + children * briefShare) + spend.children[key];
+    return {
+      median: Math.round(fixed + size * each.median),
+      p90: Math.round(fixed + size * each.p90),
+    };
+  };
+  return {
+    units,
+    ...(extra > 0 && { size: units + extra }),
+    children,
+    ...(children > 0 && { unitsPerChild: Math.round(inParts / children) }),
+    tokens: total("tokens"),
+    microUsd: spend.spent > 0 ? total("microUsd") : null,
+    runs: basis.length,
+    before,
+  };
+}
+
+/** At least one cost of a unit. A missing price or share of output is that of this run so far. */
+function priced(costs: readonly Sum[], spend: Spend, inputTokens: number): readonly Sum[] {
+  const withOutput = spend.inputTokens > 0 ? spend.tokens / spend.inputTokens : 1;
+  const fallback = { microUsd: 0, tokens: inputTokens * withOutput };
+  const price = spend.spent / Math.max(1, spend.tokens);
+  return (costs.length > 0 ? costs : [fallback]).map((cost) => ({
+    microUsd: cost.microUsd || cost.tokens * price,
+    tokens: cost.tokens,
+  }));
+}
+
+/**
+ * A new value is at most the k-th smallest of n like it with probability k / (n + 1), whatever
+ * their distribution.
+ * @param alike false where the values come from other kinds of runs, so that ranks say too little.
+ */
+function percentiles(values: readonly number[], alike = true): Forecast {
+  const sorted = values.toSorted((a, b) => a - b);
+  const middle = (sorted.length - 1) / 2;
+  const median = ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2;
+  const ranked = alike ? sorted[Math.ceil((9 * (sorted.length + 1)) / 10) - 1] : undefined;
+  return { median, p90: ranked ?? Math.max(...sorted, median * defaultSpread) };
+}

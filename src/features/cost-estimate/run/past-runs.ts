@@ -1,0 +1,108 @@
+// Statistics of finished runs: how often each model was right, and what a unit costs.
+import { weightsOf, type Labelled } from "../../../core/election/worth.ts";
+import type { Event } from "../../../core/run/event.ts";
+import type { ModelTerm } from "../../../core/run/started.ts";
+import { evolve } from "../../../core/run/evolve.ts";
+import { actualSpend, type UnitCost } from "../../../core/run/spend.ts";
+import type { Run } from "../../../core/run/state.ts";
+
+/** What estimates need to know of an ended run. */
+export interface CostRecord {
+  readonly models: readonly { readonly name: string }[];
+  readonly unitCost: UnitCost | null;
+}
+
+/** The statistics of one finished run. */
+interface Lesson extends CostRecord {
+  /** The models that it asked, with their votes for and against the code that was merged. */
+  readonly models: readonly (Labelled & { readonly name: string })[];
+}
+
+export type Past = readonly Lesson[];
+
+export const noPast: Past = [];
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+/**
+ * The statistics of one run. An imported one has none: a repository could forge it to change the
+ * votes of all others.
+ * @param chunks its events in order.
+ */
+export function pastOf(chunks: Iterable<readonly Event[]>): Past {
+  let run: Run | null = null;
+  for (const events of chunks) {
+    if (events[0]?.kind === "started" && (events[0].imported || events[0].check)) return noPast;
+    for (const event of events) run = evolve(run, event);
+  }
+  // Votes of a run whose models were replaced belong to neither the old ones nor the new.
+  return run === null || run.formerModels
+    ? noPast
+    : [{ models: votesOf(run), unitCost: unitCostOf(run) }];
+}
+
+/**
+ * What a run spent after its brief, per unit of the usual size: retries and later splits are
+ * included, child runs count by themselves.
+ * Null until it is done or in review: abandoned work looks cheap.
+ */
+export function unitCostOf(run: Run): UnitCost | null {
+  const { phase, review, forecast, spend, noChange } = run;
+  if (run.formerModels) return null;
+  if ((phase.kind !== "done" && !review) || noChange || forecast === null || forecast.units === 0)
+    return null;
+  const actual = actualSpend(spend);
+  const size = forecast.size ?? forecast.units;
+  const microUsd = Math.round((actual.spent - forecast.before.microUsd) / size);
+  const tokens = Math.round((actual.tokens - forecast.before.tokens) / size);
+  return microUsd > 0 || tokens > 0 ? { microUsd, tokens, units: forecast.units } : null;
+}
+
+function votesOf(run: Run): Lesson["models"] {
+  const won = run.units.flatMap(({ phase }) =>
+    phase.kind === "merged" && phase.won ? [phase.won] : [],
+  );
+  const [agreed, disagreed] = [won.flatMap((w) => w.agreed), won.flatMap((w) => w.disagreed)];
+  return run.started.models.map(({ name }, i) => ({
+    name,
+    right: agreed.filter((model) => model === i).length,
+    wrong: disagreed.filter((model) => model === i).length,
+  }));
+}
+
+/** Combines the statistics of two sets of runs. */
+export const together = (a: Past, b: Past): Past => [...a, ...b];
+
+/** The models that a new run draws from, and what their votes weigh. @param names at least one. */
+export function modelTerms(past: Past, names: readonly string[]): readonly ModelTerm[] {
+  const all = past.flatMap(({ models }) => models);
+  const weights = weightsOf(
+    names.map((name) => {
+      const own = all.filter((model) => model.name === name);
+      return { right: sum(own.map((m) => m.right)), wrong: sum(own.map((m) => m.wrong)) };
+    }),
+  );
+  return names.flatMap((name, i) => {
+    const weight = weights[i] ?? null;
+    return weight === null ? [] : [{ name, weight }];
+  });
+}
+
+const setOf = (names: readonly string[]): string => JSON.stringify([...new Set(names)].sort());
+
+/** The cost of an open run whose pull request is ready. A merge may take weeks. */
+export function costInReview(run: Run): CostRecord | null {
+  if (!run.review || run.started.imported) return null;
+  return { models: run.started.models.map(({ name }) => ({ name })), unitCost: unitCostOf(run) };
+}
+
+/** Enough to rank, and few enough to follow a change of prices. */
+const costsMax = 50;
+
+/** Costs per unit of the newest runs with exactly these models. @param past newest first. */
+export function unitCostsOf(past: readonly CostRecord[], names: readonly string[]): UnitCost[] {
+  return past
+    .filter(({ models }) => setOf(models.map(({ name }) => name)) === setOf(names))
+    .flatMap(({ unitCost }) => unitCost ?? [])
+    .slice(0, costsMax);
+}

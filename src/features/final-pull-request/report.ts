@@ -1,0 +1,174 @@
+// The words about a final pull request in review: headline, requests, gate and description.
+import { hasProvers } from "../proofs/run.ts";
+import { isAmendment } from "./run/begin.ts";
+import { isFirstGate, standingOf } from "./run/gate.ts";
+import type { ReviewEvent } from "./run/state.ts";
+import { creditsOf } from "../conventions/run.ts";
+import type { Run } from "../../core/run/state.ts";
+import { usesSandbox } from "../../core/run/unit/plan.ts";
+import { unreviewedGate, unverifiedPart } from "./report/final-gate.ts";
+import { flat, neutral, plain } from "../../core/report/markdown.ts";
+import { many, short } from "../../core/report/numbers.ts";
+import { code } from "../../core/report/prose.ts";
+import { finalExcuseAsks } from "../red-ci/report.ts";
+import { problemRemedy } from "../../core/report/stuck.ts";
+import { approvalAsk } from "../../core/report/workflow-token.ts";
+
+const pullOf = ({ final }: Run): string => `#${final?.pull ?? ""}`;
+
+const unapprovedOf = ({ branchCi, branch }: Run) =>
+  branchCi?.head === branch.head ? branchCi?.unapproved : undefined;
+
+/** The headline of the phase `review`. */
+export function reviewState(run: Run) {
+  const pull = `pull request ${pullOf(run)}`;
+  if (run.watch?.isClosed) return { state: "working", doing: `reopening ${pull}` } as const;
+  const [excuse] = finalExcuseAsks(run);
+  if (excuse) return { state: "needs a person", doing: `on ${pull}, ${excuse.because}` } as const;
+  if (!isFirstGate(run) && standingOf(run) === "waiting") {
+    return { state: "working", doing: `${pull} has changed; waiting for ${awaited(run)}` } as const;
+  }
+  const state = unapprovedOf(run) ? "needs a person" : "ready for review";
+  return { state, doing: `${pull} is waiting for your review` } as const;
+}
+
+/** Units do not count as merged before their pull request is. */
+export function reviewProgress(run: Run): string | null {
+  if (!run.review || run.final?.merged) return null;
+  return `${many(run.amendments?.from ?? run.units.length, "unit")} in ${pullOf(run)}`;
+}
+
+const awaited = ({ review, branch }: Run): string =>
+  review?.verified.head === branch.head ? "CI" : "the sandbox";
+
+export function reviewAsks(run: Run): readonly { because?: string; ask: string }[] {
+  if (reviewState(run).state === "working") return [];
+  if (finalExcuseAsks(run).length > 0) return finalExcuseAsks(run);
+  const unapproved = unapprovedOf(run);
+  const because = `The change is not in ${run.started.base.branch} yet.`;
+  return [
+    ...(unapproved ? [{ ask: approvalAsk(run, run.final?.pull ?? null, unapproved) }] : []),
+    { because, ask: `Review and merge ${pullOf(run)}.` },
+  ];
+}
+
+/** What to do about a run that is halted for its pull request; null for any other cause. */
+export function haltAsk(run: Run): string | null {
+  const { phase, problem, watch } = run;
+  if (phase.kind === "stopped" && phase.closing?.closed.length) {
+    const pulls = phase.closing.closed.map((pull) => `#${pull}`).join(", ");
+    return (
+      `Closed with the issue: ${pulls}. The branches are kept. ` +
+      "Comment `/quorum retry` to resume, or `/quorum run` to start a new run."
+    );
+  }
+  if (phase.kind === "stopped" && watch?.isClosed) {
+    const resume = phase.by === "" ? `Reopen ${pullOf(run)} or comment` : "Comment";
+    return `${resume} \`/quorum retry\` to resume, or comment \`/quorum run\` to start a new run.`;
+  }
+  if (phase.kind !== "blocked" || !problem || !phase.cause.startsWith(problem.because)) return null;
+  const fix = problemRemedy(run, problem.kind);
+  return run.review
+    ? `${fix}; Quorum then continues by itself. \`/quorum retry\` tries again as it is.`
+    : `${fix}, then comment \`/quorum retry\`.`;
+}
+
+/** The check run on a head that came, or was found at fault, after the pull request was ready. */
+export function reviewGate(run: Run) {
+  const status = "completed";
+  const unapproved = unapprovedOf(run);
+  const standing = standingOf(run);
+  if (standing === "unreviewed") return unreviewedGate(run);
+  if (standing === "failed") {
+    const because = run.problem?.because ?? `CI is red: ${run.branchCi?.because ?? ""}`;
+    const summary = `${neutral(because, 2000)}\n\nComment \`/quorum why\` to see what comes next.`;
+    return { status, conclusion: "failure", title: flat(because, 60), summary } as const;
+  }
+  if (standing === "waiting" || standing === "unapproved") {
+    const title = `Waiting: ${awaited(run)}`;
+    const summary = unapproved
+      ? approvalAsk(run, run.final?.pull ?? null, unapproved)
+      : "Comment `/quorum why` to see what the run is waiting for.";
+    // The check of a workflow's token joins a suite of CI, which an unfinished one would keep open.
+    return run.started.workflowToken || unapproved
+      ? ({ status, conclusion: "action_required", title, summary } as const)
+      : ({ status: "in_progress", conclusion: null, title, summary } as const);
+  }
+  const doubt = standing === "unjudged" ? unjudged(run) : doubtOf(run);
+  const summary = [standing === "passed" && passed(run), doubt].filter(Boolean).join(" ");
+  if (doubt === null) {
+    return {
+      status,
+      conclusion: "success",
+      title: "Passed: this commit is verified",
+      summary,
+    } as const;
+  }
+  if (hasProvers(run.started) && run.review?.verified.head !== run.branch.head) {
+    const title = "No report of the prover on this commit";
+    return { status, conclusion: "action_required", title, summary } as const;
+  }
+  const title = "Not fully verified";
+  return {
+    status,
+    conclusion: "neutral",
+    title,
+    summary: `${summary} Rely on your review.`,
+  } as const;
+}
+
+const unjudged = ({ phase }: Run): string =>
+  phase.kind === "stopped"
+    ? "The run is stopped, so Quorum did not verify this commit."
+    : "CI did not report on this commit in time.";
+
+function doubtOf(run: Run): string | null {
+  const doubt = run.review?.verified.doubt;
+  return doubt ? `The sandbox could not judge it: ${neutral(doubt, 500)}.` : unverifiedPart(run);
+}
+
+function passed(run: Run): string {
+  const { review, started, branchCi } = run;
+  const base = review?.base ? ` at ${short(review.base.common)}` : "";
+  return [
+    `This commit has ${code(started.base.branch, 120)}${base}.`,
+    ...(usesSandbox(run) && !review?.verified.doubt ? ["It passed in the sandbox."] : []),
+    ...(hasProvers(started) ? ["The prover accepted it."] : []),
+    ...(started.ciRoute === "none" ? [] : [`CI: ${neutral(branchCi?.because ?? "", 500)}.`]),
+  ].join(" ");
+}
+
+/** A list of the amendments that were pushed; none without. */
+export function amendmentList(run: Run): readonly string[] {
+  const lines = run.units.flatMap(({ phase, skipped }, i) =>
+    isAmendment(run, i) && phase.kind === "merged" && !skipped
+      ? [`- ${short(phase.commit)}: ${neutral(run.plan.units[i]?.title ?? "", 100)}`]
+      : [],
+  );
+  return lines.length === 0
+    ? []
+    : [["**Changes since it was opened**", ...lines.slice(-20)].join("\n")];
+}
+
+export const updateMessage = (run: Run): string =>
+  `Merge branch '${plain(run.started.base.branch, 100)}' into ${run.branch.name}\n\n` +
+  [`Quorum-Run: ${run.started.run}`, ...creditsOf(run)].join("\n");
+
+/** For a terminal and the log of a job; null where there is nothing to tell. */
+export function reviewLine(event: ReviewEvent, run: Run): string | null {
+  const pull = `pull request ${pullOf(run)}`;
+  switch (event.kind) {
+    case "finalLooked":
+      return event.state === "open" ? null : `${pull} is ${event.state}`;
+    case "finalVerified":
+      return `${pull} with ${short(event.base)}: verification ${event.verdict}`;
+    case "finalPushed":
+      return `${pull} is at ${short(event.head)}`;
+    case "updateRefused":
+      return `${pull} was not updated: GitHub refused the changed workflow files`;
+    case "finalGated":
+      return null;
+    case "finalReopened":
+      return `${pull} reopened`;
+  }
+}

@@ -1,0 +1,160 @@
+// Amendments: units whose commit goes straight onto the branch of the final pull request.
+import { codePathsOf, emptyLists, lastNumber, type Unit } from "../../../core/brief/plan.ts";
+import type { Check } from "../../../core/gate/checks.ts";
+import { logsOf } from "../../red-ci/model.ts";
+import type { Sha } from "../../../core/kernel.ts";
+import { blocked } from "../../../core/run/control.ts";
+import type { Run } from "../../../core/run/state.ts";
+import { openUnits, planned, released, revised, withUnit } from "../../../core/run/unit/plan.ts";
+import { unitAtStart } from "../../../core/run/unit/transitions.ts";
+import { isAmendment } from "./begin.ts";
+import type { Merge, Problem } from "./state.ts";
+
+/** Why the final pull request has to change. */
+export interface Feedback {
+  /** The subject of the commit. */
+  readonly title: string;
+  /** What is wanted. Every agent reads it. */
+  readonly asks: string;
+  /** Logs and diffs, for the authors of code and tests. */
+  readonly evidence?: string;
+  /** The logs of failed jobs, for the same authors. */
+  readonly ciLog?: string;
+  /** As in a unit; by default the code of the pull request. Its own tests may be named. */
+  readonly files?: readonly string[];
+  /** Present if the current head is at fault. The gate fails with it. */
+  readonly problem?: Omit<Problem, "head">;
+  /** A person asked, so earlier attempts no longer count. */
+  readonly byPerson?: true;
+  /** Agents work on this merge, which is pushed with their change. */
+  readonly merges?: Merge;
+  /** The files in which that merge lacks the pull request's change. */
+  readonly conflicts?: readonly string[];
+}
+
+export const mayAmend = ({ started, phase, final }: Run): boolean =>
+  started.follows === true && final !== null && ["review", "closing"].includes(phase.kind);
+
+/**
+ * Starts an election on the pull request as it stands. Blocks the run when `limits.attemptsMax`
+ * attempts were made since a person last acted. Changes nothing unless `mayAmend`.
+ */
+export function amended(before: Run, feedback: Feedback): Run {
+  if (!mayAmend(before)) return before;
+  const { problem, merges, evidence, ciLog, conflicts } = feedback;
+  const run = problem ? withProblem(before, problem) : before;
+  const attempts = feedback.byPerson ? 0 : (run.amendments?.attempts ?? 0);
+  const left = run.started.config.limits.attemptsMax - attempts;
+  if (left <= 0) {
+    const cause = problem?.because ?? feedback.title;
+    return blocked(run, `${cause}; no attempt is left to fix this (\`limits.attemptsMax\`)`);
+  }
+  const unit = unitFor(run, feedback);
+  const state = {
+    ...unitAtStart(unit, left),
+    evidence: evidence ? [evidence] : [],
+    ...(ciLog && { ciLog }),
+    ...(conflicts && { conflicts }),
+  };
+  const from = run.amendments?.from ?? run.units.length;
+  const amending: Run = {
+    ...run,
+    ...(run.review && { review: { ...run.review, update: null } }),
+    phase: { kind: "units" },
+    amendments: { from, attempts, ...(merges && { merges }) },
+  };
+  const plan = { ...run.plan, units: [...run.plan.units, unit] };
+  // A new brief could only restate a failure or a review.
+  const states = [
+    ...run.units,
+    { ...state, rebriefed: (problem ?? feedback.byPerson) !== undefined },
+  ];
+  return openUnits(revised(planned(amending, plan, states)));
+}
+
+function unitFor({ plan, units }: Run, { title, asks, files = [] }: Feedback): Unit {
+  const winners = units.flatMap(({ phase }) => (phase.kind === "merged" ? (phase.won ?? []) : []));
+  const ownTests = [
+    ...plan.units.flatMap(({ tests }) => tests),
+    ...winners.flatMap(({ tests }) => tests.map(({ path }) => path)),
+  ];
+  const named = codePathsOf({ ...emptyLists, id: "", title, does: asks, lines: 0, files });
+  const tests = named.filter((path) => ownTests.includes(path));
+  const own = [...new Set(plan.units.flatMap(codePathsOf))].slice(0, 20);
+  const code = files.filter((ref) => !tests.some((path) => ref.startsWith(path)));
+  const rewritten = winners.filter((won) => won.tests.some(({ path }) => tests.includes(path)));
+  return {
+    ...emptyLists,
+    id: `u${lastNumber(plan.units) + 1}`,
+    title,
+    does: asks,
+    files: code.length > 0 ? code : own,
+    context: code.length > 0 ? own : [],
+    tests,
+    outdated: rewritten.flatMap(({ cases }) => cases),
+    lines: 30,
+  };
+}
+
+/** CI failed on the head of the final pull request. What a person pushed is theirs to fix. */
+export function ciFailed(run: Run, because: string, failed: readonly Check[]): Run {
+  const { head, foreign } = run.branch;
+  const place = `#${run.final?.pull ?? ""} at ${head?.slice(0, 12) ?? ""}`;
+  const problem = { kind: "ci", because: `CI is red on ${place}: ${because}` } as const;
+  const seen = { ...run, redChecks: failed };
+  if (foreign[0] === head) return halted(seen, problem);
+  return amended(seen, {
+    title: "Fix the failing checks",
+    asks: "The change for the issue is made, but CI fails on it. Fix the cause, and nothing else.",
+    evidence: [problem.because, ...failed.map(tailOf)].join("\n"),
+    ciLog: logsOf(failed),
+    problem,
+  });
+}
+
+const tailOf = ({ name, conclusion, summary }: Check): string =>
+  `${name}: ${conclusion ?? ""} ${summary.slice(-600)}`;
+
+function withProblem(run: Run, problem: Omit<Problem, "head">): Run {
+  const { head } = run.branch;
+  return head === null ? run : { ...run, problem: { ...problem, head } };
+}
+
+/** Blocks the run with a problem that agents cannot fix. */
+export const halted = (run: Run, problem: Omit<Problem, "head">): Run =>
+  blocked(withProblem(run, problem), problem.because);
+
+/** The problem is gone: a block for it ends, and so does the amendment for it. */
+export function relieved(run: Run, because: string): Run {
+  const { problem, ...rest } = run;
+  if (!problem) return run;
+  const { phase } = run;
+  const isHeld = phase.kind === "blocked" && phase.cause.startsWith(problem.because);
+  return withdrawn(revised({ ...rest, phase: isHeld ? phase.resume : phase }), because);
+}
+
+/** Ends the amendments in progress without a change. */
+export function withdrawn(run: Run, because: string): Run {
+  const { head } = run.branch;
+  if (head === null) return run;
+  const phase = { kind: "merged", won: null, proof: null, measured: null } as const;
+  return run.units.reduce((after, state, i) => {
+    if (!isAmendment(run, i) || state.phase.kind === "merged") return after;
+    const ended = { ...state, skipped: because, phase: { ...phase, head, commit: head } };
+    return settled(
+      withUnit(after, i, () => ended),
+      i,
+      head,
+    );
+  }, run);
+}
+
+/** An amendment has ended, and its attempts count. */
+export function settled(run: Run, i: number, head: Sha): Run {
+  const { from = i, attempts = 0 } = run.amendments ?? {};
+  const { attempt = 1, attemptsMax = 0 } = run.units[i] ?? {};
+  // A retry raises the unit's own limit.
+  const used = Math.max(1, run.started.config.limits.attemptsMax - (attemptsMax - attempt));
+  const amendments = { from, attempts: Math.min(attempts + attempt, used) };
+  return released({ ...run, amendments }, i, head);
+}

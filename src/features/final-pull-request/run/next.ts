@@ -1,0 +1,69 @@
+// The actions that are due for the final pull request, from when it is ready until it is merged.
+import type { Instant, Sha } from "../../../core/kernel.ts";
+import type { Timed } from "../../../core/run/action.ts";
+import { nextPollAt } from "../../../core/run/schedule.ts";
+import type { Run } from "../../../core/run/state.ts";
+import { watchedPull } from "./begin.ts";
+import { gateDue } from "./gate.ts";
+import { isCiRunning, settledAt, updateAt } from "./update.ts";
+
+/** With GitHub's pace, the wait for a lost webhook doubles from 16 minutes to 6 hours. */
+const [looksMin, looksMax] = [8, 180];
+
+export function reviewActions(run: Run): Timed[] {
+  const { review, phase, branch, watch } = run;
+  const pull = watchedPull(run);
+  if (pull === null) return [];
+  const poll: Timed = [{ kind: "pollFinal", pull }, pollAt(run)];
+  const { head } = branch;
+  if (!review || head === null) return [poll];
+  if (watch?.isClosed) {
+    const isResumed = phase.kind === "review" || phase.kind === "units";
+    return isResumed ? [[{ kind: "reopenFinal", head }, 0]] : [poll];
+  }
+  const gate = gateDue(run);
+  const gating: Timed[] = gate === null ? [] : [[{ kind: "gateFinal", pull, head, gate }, 0]];
+  return [poll, ...gating, ...(phase.kind === "review" ? work(run, head) : [])];
+}
+
+function work({ review }: Run, head: Sha): Timed[] {
+  if (review?.update) {
+    const { base, common, isVerified } = review.update;
+    const merge = { base, common };
+    return isVerified
+      ? [[{ kind: "pushFinal", head, merge, unit: null }, 0]]
+      : [[{ kind: "verifyFinal", head, merge }, 0]];
+  }
+  if (review?.base?.head !== head || review.verified.head === head) return [];
+  const { common } = review.base;
+  return [[{ kind: "verifyFinal", head, merge: { base: common, common } }, 0]];
+}
+
+function pollAt(run: Run): Instant {
+  const { watch, branchCi: ci, started, phase, branch } = run;
+  const { lookMs } = started.pace;
+  if (!watch) return run.at + looksMax * lookMs;
+  if (watch.at === 0) return 0;
+  if (watch.isClosed) return Infinity;
+  const waitMs = Math.min(Math.max(watch.at - watch.since, looksMin * lookMs), looksMax * lookMs);
+  const isRunning = phase.kind === "review" && ci?.head === branch.head && isCiRunning(run);
+  const forCi = isRunning ? nextPollAt(run, ci, ci.since) : Infinity;
+  // A poll may read no more than the state, and must not be due again at once.
+  const soonest = watch.at + Math.ceil(lookMs / 8);
+  return Math.max(soonest, Math.min(watch.at + waitMs, forCi, updateAt(run)));
+}
+
+/** Whether the next poll is near and will find something without an event telling of it. */
+export function awaitsPoll(run: Run): boolean {
+  const { phase, branchCi, branch } = run;
+  if (phase.kind !== "review") return false;
+  const isConfirming = branchCi?.head === branch.head && branchCi?.confirmAt !== undefined;
+  return isConfirming || (updateAt(run) < Infinity && updateAt(run) === settledAt(run));
+}
+
+/** A merge closes the issue, which stops the run. Nobody is told so before it is looked up. */
+export const mayBeMerged = (run: Run): boolean =>
+  run.phase.kind === "stopped" &&
+  run.watch?.at === 0 &&
+  watchedPull(run) !== null &&
+  !run.retries.has("pollFinal");

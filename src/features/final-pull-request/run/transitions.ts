@@ -1,0 +1,150 @@
+// How events about the final pull request change a run that follows it.
+import { awaitsStart, readingOf } from "../../../core/gate/confirm.ts";
+import { unreachable, type Instant, type Sha } from "../../../core/kernel.ts";
+import { movedBy, movedTo } from "../../../core/run/branch-state.ts";
+import { continued } from "../../../core/run/control.ts";
+import type { Event, EventOf } from "../../../core/run/event.ts";
+import { withSilentCi } from "../../../core/run/schedule.ts";
+import { isOver, type Run } from "../../../core/run/state.ts";
+import { revised, withUnit } from "../../../core/run/unit/plan.ts";
+import { merged } from "../../../core/run/unit/pull-request.ts";
+import { ciFailed, relieved, settled, withdrawn } from "./amendments.ts";
+import { afresh } from "./begin.ts";
+import { standingOf } from "./gate.ts";
+import type { Found, Review, ReviewEvent } from "./state.ts";
+import { updateAt } from "./update.ts";
+import { finalVerified, giveUpUpdate } from "./verified.ts";
+
+const kinds = [
+  "finalLooked",
+  "finalVerified",
+  "finalPushed",
+  "updateRefused",
+  "finalGated",
+  "finalReopened",
+];
+
+export const isAboutReview = (event: Event): event is ReviewEvent => kinds.includes(event.kind);
+
+export function aboutReview(run: Run, event: ReviewEvent): Run {
+  if (isOver(run)) return run;
+  switch (event.kind) {
+    case "finalLooked":
+      return looked(run, event);
+    case "finalVerified":
+      return finalVerified(run, event);
+    case "finalPushed":
+      return pushed(run, event);
+    case "updateRefused":
+      return giveUpUpdate(run, event);
+    case "finalGated":
+      return withReview(run, { gate: event.gate, described: event.described });
+    case "finalReopened": {
+      const { at, pull } = event;
+      const after = { ...run, final: { pull, draft: false }, watch: { at: 0, since: at } };
+      return revised(withReview(after, { wroteAt: at }));
+    }
+    default:
+      return unreachable(event);
+  }
+}
+
+const withReview = (run: Run, change: Partial<Review>): Run =>
+  run.review ? { ...run, review: { ...run.review, ...change } } : run;
+
+const closedCause = (pull: number): string => `#${pull} was closed without a merge`;
+
+function looked(run: Run, { at, pull, state, from, found }: EventOf<"finalLooked">): Run {
+  if (state === "merged") return finalMerged(run, pull);
+  const { phase, review } = run;
+  const watch = { at, since: run.watch?.since ?? at };
+  // Before it is ready, a closed pull request is left to the actions that open it.
+  if (!review) return { ...run, watch };
+  if (state === "closed") {
+    const closed = { ...run, watch: { ...watch, isClosed: true } } as const;
+    if (run.watch?.isClosed || phase.kind === "done" || phase.kind === "failed") return closed;
+    if (phase.kind === "stopped") return revised(closed);
+    const resume = phase.kind === "blocked" ? phase.resume : phase;
+    const stopped = { kind: "stopped", by: "", cause: closedCause(pull), resume } as const;
+    return revised({ ...closed, phase: stopped });
+  }
+  const isReopened = phase.kind === "stopped" && phase.cause === closedCause(pull);
+  const open = isReopened
+    ? continued(revised({ ...run, phase: phase.resume, watch: { at, since: at } }))
+    : { ...run, watch };
+  return found && from === run.branch.head ? seen(open, found, at) : open;
+}
+
+/** Whatever was in progress is no longer needed. */
+function finalMerged(run: Run, pull: number): Run {
+  const before = withdrawn(run, `#${pull} was merged first`);
+  const units = before.units.map((state) => {
+    const { phase, branch: head, pushedWon: won = null } = state;
+    if (phase.kind === "merged" || head === null) return state;
+    const ended = { kind: "merged", won, proof: null, measured: null, head, commit: head } as const;
+    return { ...state, phase: ended };
+  });
+  const final = { pull, draft: false, merged: true } as const;
+  const all = { units, merged: units.length, active: [] };
+  return revised({ ...before, ...all, final, phase: { kind: "done" } });
+}
+
+function seen(before: Run, found: Found, at: Instant): Run {
+  const { head, base, approvedBy } = found;
+  const moved = head === before.branch.head ? before : pushedByPerson(before, head, at);
+  const known = moved.review?.base;
+  const wasBehind = known && known.head === head && known.common !== known.base;
+  const movedAt = known?.base === base.base ? known.movedAt : at;
+  const reading = { ...base, movedAt, since: wasBehind ? known.since : at };
+  const read = withCi(withReview(moved, { base: reading, approvedBy }), found, at);
+  const isNews =
+    standingOf(read) !== standingOf(before) ||
+    base.commits.length !== (known?.commits.length ?? 0) ||
+    (read.branchCi?.excused && read.branchCi.because) !==
+      (before.branchCi?.excused && before.branchCi.because) ||
+    read.branchCi?.unapproved?.length !== before.branchCi?.unapproved?.length;
+  const run = isNews ? revised(read) : read;
+  if (run.phase.kind === "review" && found.ci?.ci === "red") {
+    return ciFailed(run, found.ci.because, found.ci.failed);
+  }
+  if (updateAt(run) > at) return run;
+  return withReview(run, { update: { base: base.base, common: base.common, isVerified: false } });
+}
+
+function withCi(run: Run, { head, ci }: Found, at: Instant): Run {
+  if (!ci) return run;
+  const last = run.branchCi?.head === head ? run.branchCi : null;
+  // The time that CI may take begins when a person has let it start, or has run it again.
+  const since = last?.ci === "pending" && !awaitsStart(last) ? last.since : at;
+  const after = { ...withSilentCi(run, ci), branchCi: { at, since, head, ...readingOf(ci) } };
+  const isFixed = run.problem?.kind === "ci" && ci.ci === "green";
+  return isFixed ? relieved(after, "CI passed when it ran again") : after;
+}
+
+/** Somebody else's commits are kept: they are verified, and later work builds on them. */
+export function pushedByPerson(run: Run, head: Sha, at: Instant): Run {
+  if (head === run.branch.head) return run;
+  const moved = { ...run, branch: movedBy(run.branch, head), watch: { at: 0, since: at } };
+  const after = relieved(withReview(moved, { update: null, approvedBy: [] }), "a person pushed");
+  return revised(afresh(after));
+}
+
+function pushed(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run {
+  const { problem: _fixed, review, ...rest } = before;
+  const merge = unit === null ? review?.update : before.amendments?.merges;
+  const times = (review?.updates?.times ?? 0) + 1;
+  const updates = merge ? { times, at, base: merge.base } : (review?.updates ?? null);
+  // An amendment is only compared with the head before it, which may be a person's and failing.
+  const known = review?.verified;
+  const isWhole = !!merge || !known || (known.head === before.branch.head && !known.doubt);
+  const verified = isWhole ? { head } : known;
+  const change = { verified, update: null, updates, approvedBy: [], wroteAt: at };
+  const run = revised({
+    ...rest,
+    ...(review && { review: { ...review, ...change }, watch: { at: 0, since: at } }),
+    branch: movedTo(before.branch, head),
+  });
+  if (unit === null || run.units[unit]?.phase.kind !== "elected") return run;
+  const ended = withUnit(run, unit, (state) => merged(state, { head, commit: head }));
+  return settled(ended, unit, head);
+}

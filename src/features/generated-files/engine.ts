@@ -1,0 +1,141 @@
+// The generators of a unit, in an answer's try and in the verification of the winner.
+import { spoiled } from "../../core/prompts/reply.ts";
+import { pathsOf, type Unit } from "../../core/brief/plan.ts";
+import type { Patch, Spoiled } from "../../core/election/election.ts";
+import { no, ok, type Result } from "../../core/kernel.ts";
+import { applyEdits } from "../../core/patch/apply.ts";
+import { editsBetween } from "../../core/patch/between.ts";
+import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
+import { findStale, probeGenerator, regenerate, regeneratedIn } from "./model.ts";
+import type { Generation } from "../../core/patch/generated.ts";
+import type { Generating, Generator } from "./model.ts";
+import { isTestPath } from "../../core/red-flags/paths.ts";
+import { isOthers } from "../child-runs/run/ownership.ts";
+import { isRepositoryCommand } from "../../core/red-flags/commands.ts";
+import type { Run } from "../../core/run/state.ts";
+import { commandsOf } from "../../core/run/test-commands.ts";
+import { clipped } from "../../core/text/clip.ts";
+import { diffOf } from "../../core/patch/diff.ts";
+import { isSameEntry, type Change, type Tree } from "../../core/tree.ts";
+import { listed } from "../../core/verify/verdict.ts";
+import { ran, type RunSandbox } from "../../engine/verification/sandbox.ts";
+import type { Workplace } from "../../engine/agents/agents.ts";
+import type { UnitContext } from "../../engine/agents/assignment.ts";
+import { edited } from "../../engine/agents/suites.ts";
+
+const shownCharsMax = 12_000;
+
+function generatingOf(run: Run, unit: Unit, base: Tree, sandbox: RunSandbox): Generating {
+  const { setup } = commandsOf(run);
+  const generators: Generator[] = [];
+  if (setup !== null)
+    generators.push({ command: setup, setup: null, isPlanned: false, isImprovised: false });
+  if (unit.generate) {
+    const isImprovised = !isRepositoryCommand(unit.generate, base);
+    generators.push({ command: unit.generate, setup, isPlanned: true, isImprovised });
+  }
+  const index = run.plan.units.findIndex(({ id }) => id === unit.id);
+  return {
+    base,
+    generators,
+    planned: pathsOf(unit),
+    isProtected: (path, { isImprovised }) =>
+      run.spec?.paths.includes(path) === true || (isImprovised && isOthers(run, path, index)),
+    execute: async (job) => ran(await sandbox.generate(job)),
+  };
+}
+
+interface Refusal {
+  readonly answer: Spoiled;
+  readonly problem: string;
+}
+
+const refuse = (cause: string, more: string) =>
+  no({ answer: spoiled("check", cause), problem: `${cause}${more}` });
+
+/** The edits with what the unit's generators make of them; unchanged where it has none. */
+export async function regenerateEdits(
+  { run, unit, index, tree, sandbox }: UnitContext,
+  edits: readonly Edit[],
+): Promise<Result<Pick<Patch, "edits" | "written" | "generation">, Refusal>> {
+  const given = sandbox && generatingOf(run, unit, tree, sandbox);
+  if (!given?.generators.length) return ok({ edits });
+  // Tests among the edits of code are what a generator made of an earlier version.
+  const own = unit.onlyTests ? edits : edits.filter(({ path }) => !isTestPath(path, tree));
+  const written = edited(tree, own);
+  const hasFailedBefore = Boolean(run.units[index]?.evidence.length);
+  const result = await regenerate(given, written, hasFailedBefore);
+  if (!result.ok) {
+    const { command, isPlanned, output } = result.error;
+    // The try of the tests reports a build that fails.
+    if (!isPlanned) return ok({ edits: own, generation: nothingGenerated });
+    return refuse(`the generator \`${command}\` fails`, ` with your edits:\n${output}`);
+  }
+  const { tree: after, undone, ...generation } = result.value;
+  if (undone.length > 0) {
+    const advice = ". Change what it is generated from, or take that edit back.";
+    return refuse(`the generator undoes the edit of ${listed(undone)}`, advice);
+  }
+  // An author's edit of a file that stays as it is would only conflict when the base moves.
+  const needed = own.filter(({ path }) => !isSameEntry(tree.get(path), after.get(path)));
+  const kept = applyEdits(tree, needed).ok ? needed : own;
+  const added = editsBetween(edited(tree, kept), after);
+  if (JSON.stringify(added).length <= editCharsMax) {
+    const count = added.length > 0 && { written: kept.length };
+    return ok({ edits: [...kept, ...added], generation, ...count });
+  }
+  const paths = listed(regeneratedIn(generation));
+  return refuse(`the generated changes have more than ${editCharsMax} characters`, `: ${paths}`);
+}
+
+const nothingGenerated: Generation = { regenerated: [], stale: [], drifting: [] };
+
+/** Follows the diff of what an author wrote. Snapshots come first, because ballots judge them. */
+export function showGenerated(
+  tree: Tree,
+  made: readonly Change[],
+  generation?: Generation,
+): string {
+  if (made.length === 0) return "";
+  const heads = (generation?.regenerated ?? []).map(
+    ({ command, paths }) => `# Written by \`${command}\`: ${listed(paths)}`,
+  );
+  const isTest = ({ path }: Change) => Number(isTestPath(path, tree));
+  const diff = diffOf(
+    tree,
+    made.toSorted((a, b) => isTest(b) - isTest(a)),
+  );
+  return `\n${heads.join("\n")}\n${clipped(diff, shownCharsMax)}`;
+}
+
+/** For the author of a brief: the generators that do not run on today's code. */
+export async function doubtGenerators(units: readonly Unit[], { run, tree, sandbox }: Workplace) {
+  const doubts: string[] = [];
+  for (const unit of units.filter(({ generate }) => generate !== undefined)) {
+    const given = sandbox && generatingOf(run, unit, tree, sandbox);
+    const planned = given?.generators.find(({ isPlanned }) => isPlanned);
+    const failure = given && planned && (await probeGenerator(given, planned)).failure;
+    if (!failure) continue;
+    doubts.push(
+      `\`${failure.command}\` fails on today's code. Keep it only if the work makes it run:\n` +
+        failure.output,
+    );
+  }
+  return doubts;
+}
+
+/**
+ * The base may have moved since the answer's try, and a try skips a build that seems to write no
+ * committed file. @returns why the tree is out of date; null if it is not.
+ */
+export async function explainStale(
+  { run, tree: base, sandbox }: Workplace & { readonly sandbox: RunSandbox },
+  unit: Unit,
+  tree: Tree,
+): Promise<string | null> {
+  const given = generatingOf(run, unit, base, sandbox);
+  const stale = await findStale(given, tree);
+  if (stale.length === 0) return null;
+  const commands = given.generators.map(({ command }) => `\`${command}\``).join(" and ");
+  return `generated files are out of date: running ${commands} changes ${listed(stale)}`;
+}

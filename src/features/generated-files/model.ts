@@ -1,0 +1,314 @@
+// Runs a repository's generators on a change, so that the committed files which they write are
+// part of it. What a generator also changes on the untouched base is not the change's.
+import { owns } from "../../core/brief/plan.ts";
+import { no, ok, type Result } from "../../core/kernel.ts";
+import { shellWord } from "../../languages/manifests.ts";
+import { inSections, readSections } from "../../languages/sections.ts";
+import { isTestPath, protectedPath } from "../../core/red-flags/paths.ts";
+import { isSameEntry, textAt, withChanges } from "../../core/tree.ts";
+import type { Change, Entry, Path, Tree } from "../../core/tree.ts";
+import { tailOf } from "../../core/verify/cases.ts";
+import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import { changedLines } from "../../core/patch/diff.ts";
+import type { Edit } from "../../core/patch/edit.ts";
+import { isMarkedGenerated, type Generation } from "../../core/patch/generated.ts";
+
+export interface Generator {
+  readonly command: string;
+  /** What has to run before it. */
+  readonly setup: string | null;
+  /** The brief names it for the unit. Otherwise it is the repository's setup and build. */
+  readonly isPlanned: boolean;
+  /** A model composed it, so what it writes outside the tests is judged like an agent's edits. */
+  readonly isImprovised: boolean;
+}
+
+export interface GeneratorJob extends Pick<Generator, "command" | "setup"> {
+  readonly tree: Tree;
+  /** Its outcome is the same for all answers, and is kept longer. */
+  readonly isBase?: true;
+  /** Counts the runs of the same job from 1. */
+  readonly time?: number;
+}
+
+export interface Generating {
+  readonly base: Tree;
+  readonly generators: readonly Generator[];
+  /** The files and folders that the brief names. */
+  readonly planned: readonly string[];
+  /** Beyond the files that are protected in every run. */
+  isProtected(path: Path, generator: Generator): boolean;
+  /** Runs a job in a fresh sandbox, which reports the files that it changed. */
+  execute(job: GeneratorJob): Promise<Exclude<SandboxOutcome, { readonly kind: "unavailable" }>>;
+}
+
+export const regeneratedIn = (generation: Generation | undefined): readonly Path[] =>
+  generation?.regenerated.flatMap(({ paths }) => paths) ?? [];
+
+/** A generator may have rewritten a snapshot for the code. Tests that bring their own keep it. */
+export const combineEdits = (code: readonly Edit[], tests: readonly Edit[]): readonly Edit[] => [
+  ...code.filter(({ path }) => !(isTestPath(path) && tests.some((one) => one.path === path))),
+  ...tests,
+];
+
+interface Regenerated extends Generation {
+  readonly tree: Tree;
+  /** Generated files whose edit by hand a generator undid. */
+  readonly undone: readonly Path[];
+}
+
+/** A generator that failed, with the end of its output. */
+interface Failure extends Generator {
+  readonly output: string;
+}
+
+/** A command of a job has a limited length. */
+const touchedMax = 300;
+/** A timestamp or a tool's version is one removed and one added line, or two of each. */
+const stampLinesMax = 4;
+const stamp = /\d\d?:\d\d(?::\d\d)?(?:[.,]\d+)?|\d{4}-\d\d-\d\d|\d{10,}/gu;
+
+/** What a generator does on the untouched base. */
+interface Probe {
+  readonly generator: Generator;
+  readonly failure: Failure | null;
+  /** The committed files that it writes, even if they stay the same. */
+  readonly outputs: ReadonlySet<string>;
+  /** What it makes of the files that it changes. */
+  readonly drift: ReadonlyMap<string, Entry | null>;
+}
+
+const markedFiles = new WeakMap<Tree, readonly Path[]>();
+
+function markedIn(tree: Tree): readonly Path[] {
+  const paths =
+    markedFiles.get(tree) ??
+    [...tree.keys()].filter((path) => isMarkedGenerated(tree, path) && !protectedPath(path));
+  markedFiles.set(tree, paths);
+  return paths;
+}
+
+/** In a fresh copy all files are equally old, so `make` would take every output as up to date. */
+function setTimes(old: readonly Path[], fresh: readonly Path[]): string {
+  const words = (paths: readonly Path[]) =>
+    paths.slice(0, touchedMax).map((path) => shellWord(`./${path}`));
+  return [
+    ...(old.length > 0 ? [`touch -c -t 200001010000 ${words(old).join(" ")}`] : []),
+    ...(fresh.length > 0 ? [`touch -c ${words(fresh).join(" ")}`] : []),
+    ":",
+  ].join("; ");
+}
+
+/** Costs one job for each base. */
+export async function probeGenerator(
+  { base, execute }: Pick<Generating, "base" | "execute">,
+  generator: Generator,
+): Promise<Probe> {
+  const marked = markedIn(base);
+  // Some generators write a file only if it differs, so marked files get a harmless difference.
+  const altered = marked.slice(0, touchedMax).flatMap((path): Change[] => {
+    const [entry, text] = [base.get(path), textAt(base, path)];
+    return entry && text !== null ? [{ path, entry: { ...entry, content: `${text}\n` } }] : [];
+  });
+  const command = inSections([
+    `${setTimes(marked, [])}; touch /tmp/quorum-start; sleep 0.05`,
+    generator.command,
+    "find . -name .git -prune -o -name node_modules -prune " +
+      "-o -type f -newer /tmp/quorum-start -print; :",
+  ]);
+  const tree = withChanges(base, altered);
+  const outcome = await execute({ tree, command, setup: generator.setup, isBase: true });
+  const [, own, found] = readSections(outcome.output, 3) ?? [];
+  const written = (found?.output.split("\n") ?? []).map((line) => line.slice("./".length));
+  const changes = outcome.files?.changes ?? [];
+  const drift = changes.filter(
+    ({ path, entry }) => !isSameEntry(base.get(path), entry ?? undefined),
+  );
+  const committed: ReadonlyMap<string, Entry> = base;
+  return {
+    generator,
+    failure:
+      own?.code === 0 ? null : { ...generator, output: tailOf(own?.output ?? outcome.output) },
+    outputs: new Set(
+      [...written, ...changes.map(({ path }) => path)].filter((path) => committed.has(path)),
+    ),
+    drift: new Map([
+      ...drift.map(({ path, entry }) => [path, entry] as const),
+      ...(outcome.files?.leftOut ?? []).map(({ path }) => [path, null] as const),
+    ]),
+  };
+}
+
+/** A planned command may need the change to work. A build that fails on the base says nothing. */
+async function probeAll(given: Generating): Promise<readonly Probe[]> {
+  const probes = await Promise.all(given.generators.map((one) => probeGenerator(given, one)));
+  return probes.filter(({ generator, failure }) => generator.isPlanned || failure === null);
+}
+
+const changedPaths = (before: Tree, after: Tree): readonly Path[] =>
+  [...new Set([...before.keys(), ...after.keys()])]
+    .filter((path) => !isSameEntry(before.get(path), after.get(path)))
+    .sort();
+
+/**
+ * The written tree with what the generators make of it. A file counts as regenerated only if the
+ * repository's own produce it without the author's version of it, or if it belongs to the tests.
+ * @param isThorough runs even a build that wrote no committed file on the base.
+ */
+export async function regenerate(
+  given: Generating,
+  written: Tree,
+  isThorough: boolean,
+): Promise<Result<Regenerated, Failure>> {
+  const { base } = given;
+  const changed = changedPaths(base, written);
+  const isMarked = (path: Path) =>
+    isMarkedGenerated(base, path) || isMarkedGenerated(written, path);
+  const probes = (await probeAll(given)).filter(
+    ({ generator, outputs }) =>
+      isThorough || generator.isPlanned || outputs.size > 0 || changed.some(isMarked),
+  );
+  const outputs = changed.filter(
+    (path) => isMarked(path) || probes.some((one) => one.outputs.has(path)),
+  );
+  const runWith = (own: readonly Path[]) => {
+    const changes = own.map((path) => ({ path, entry: written.get(path) ?? null }));
+    const inputs = own.filter((path) => !isMarked(path));
+    return runGenerators(given, probes, withChanges(base, changes), inputs);
+  };
+  const sources = changed.filter((path) => !outputs.includes(path));
+  const first = await runWith(sources);
+  const byHand = outputs.filter((path) => {
+    const made = first.ok ? first.value.made.get(path) : undefined;
+    if (made === undefined) return true;
+    return !isMarked(path) && !isSameEntry(made ?? undefined, written.get(path));
+  });
+  const last = byHand.length === 0 ? first : await runWith([...sources, ...byHand]);
+  if (!last.ok) return last;
+  const { tree, writers, stale, drifting } = last.value;
+  const own = new Set([...sources, ...byHand]);
+  // An edited script can write any file and then erase its own edit, which nobody would see.
+  const hidesCause = sources.some((path) => writers.has(path));
+  const isRegenerated = (path: Path, { generator, outputs: usual }: Probe) =>
+    isTestPath(path, base) || (!generator.isImprovised && (!hidesCause || usual.has(path)));
+  const differs = (path: Path) => !isSameEntry(base.get(path), tree.get(path));
+  const paths = [...writers]
+    .filter(([path, probe]) => !own.has(path) && differs(path) && isRegenerated(path, probe))
+    .map(([path]) => path)
+    .sort();
+  const groups = Map.groupBy(paths, (path) => writers.get(path)?.generator.command ?? "");
+  return ok({
+    tree,
+    regenerated: [...groups].map(([command, group]) => ({ command, paths: group })),
+    stale,
+    drifting,
+    undone: byHand.filter((path) => !differs(path)),
+  });
+}
+
+/**
+ * For a verification: the committed files of a tree that a generator would change, in the same way
+ * in two runs. The tests themselves show whether their recorded results are out of date.
+ */
+export async function findStale(given: Generating, tree: Tree): Promise<readonly Path[]> {
+  const probes = await probeAll(given);
+  const inputs = changedPaths(given.base, tree).filter((path) => !isMarkedGenerated(tree, path));
+  const first = await runGenerators(given, probes, tree, inputs);
+  if (!first.ok) return [];
+  const suspects = [...first.value.writers.keys()].filter(
+    (path) => !isTestPath(path, tree) && probes.every(({ drift }) => !drift.has(path)),
+  );
+  if (suspects.length === 0) return [];
+  const second = await runGenerators(given, probes, tree, inputs, 2);
+  return suspects.filter(
+    (path) => second.ok && isSameEntry(first.value.tree.get(path), second.value.tree.get(path)),
+  );
+}
+
+interface Pass extends Pick<Generation, "stale" | "drifting"> {
+  readonly tree: Tree;
+  /** Everything that the generators changed, whether or not it is taken. */
+  readonly made: ReadonlyMap<Path, Entry | null>;
+  /** The generator that wrote each file that is taken. */
+  readonly writers: ReadonlyMap<Path, Probe>;
+}
+
+async function runGenerators(
+  given: Generating,
+  probes: readonly Probe[],
+  start: Tree,
+  inputs: readonly Path[],
+  time = 1,
+): Promise<Result<Pass, Failure>> {
+  const [made, writers] = [new Map<Path, Entry | null>(), new Map<Path, Probe>()];
+  const [stale, drifting] = [new Set<string>(), new Set<Path>()];
+  let tree = start;
+  for (const probe of probes) {
+    const { generator } = probe;
+    const times = setTimes(markedIn(given.base), inputs);
+    const command = `${times}; (${generator.command}\n) </dev/null`;
+    const outcome = await given.execute({ tree, command, setup: generator.setup, time });
+    if (outcome.kind === "limit" || outcome.code !== 0) {
+      const limit =
+        outcome.kind === "limit" ? `\nIt was stopped at its ${outcome.which} limit.` : "";
+      return no({ ...generator, output: tailOf(outcome.output) + limit });
+    }
+    const { changes = [], leftOut = [] } = outcome.files ?? {};
+    const isBuildOutput = findBuildOutput(given.base, probe);
+    const taken: Change[] = [];
+    for (const change of changes) {
+      const { path, entry } = change;
+      made.set(path, entry);
+      // A folder in the brief stands for its files only where the brief names the generator too.
+      const isPlanned = generator.isPlanned
+        ? owns(given.planned, path)
+        : given.planned.includes(path);
+      if (!isPlanned && !tree.has(path) && isBuildOutput(path)) continue;
+      const cause = causeOf(change, probe, given.base);
+      if (protectedPath(path) || given.isProtected(path, generator)) {
+        if (cause === "change") stale.add(path);
+      } else if (cause === "change" || isPlanned) {
+        taken.push(change);
+        writers.set(path, probe);
+      } else if (cause === "both") drifting.add(path);
+    }
+    const committed: ReadonlyMap<string, Entry> = tree;
+    for (const { path } of leftOut)
+      if (committed.has(path) && !probe.drift.has(path)) stale.add(path);
+    tree = withChanges(tree, taken);
+  }
+  return ok({ tree, made, writers, stale: [...stale], drifting: [...drifting] });
+}
+
+/** Whether a generator's change of a file comes from the base, from the solution, or from both. */
+function causeOf({ path, entry }: Change, { drift }: Probe, base: Tree) {
+  const onBase = drift.get(path);
+  if (onBase === undefined) return "change";
+  if (isSameEntry(onBase ?? undefined, entry ?? undefined)) return "base";
+  const stampLines = changedLines(base, [{ path, entry: onBase }]);
+  if (onBase === null || stampLines === 0 || stampLines > stampLinesMax) return "both";
+  // A bundle of one long line is no timestamp.
+  if (/[^\n]{2000}/u.test(textAt(base, path) ?? "")) return "both";
+  if (changedLines(base, [{ path, entry }]) > stampLines) return "change";
+  // The difference is a timestamp, or the change of a line that was out of date already.
+  const timeless = (one: Entry | null) => String(one?.content).replace(stamp, "");
+  return timeless(entry) === timeless(onBase) ? "base" : "both";
+}
+
+/**
+ * A build may leave files that are neither committed nor ignored. A new file is like them if it is
+ * in the same uncommitted folder, or beside one of them with the same ending.
+ */
+function findBuildOutput(base: Tree, { drift }: Probe): (path: string) => boolean {
+  const committed: ReadonlyMap<string, Entry> = base;
+  const left = [...drift.keys()].filter((path) => !committed.has(path));
+  if (left.length === 0) return () => false;
+  const foldersOf = (path: string) =>
+    [...path.matchAll(/\//gu)].map(({ index }) => path.slice(0, index + 1));
+  const folders = new Set([...base.keys()].flatMap(foldersOf));
+  const kindOf = (path: string) =>
+    foldersOf(path).find((folder) => !folders.has(folder)) ??
+    path.replace(/[^/]*?(\.[^./]*)?$/u, "*$1");
+  const kinds = new Set(left.map(kindOf));
+  return (path) => kinds.has(kindOf(path));
+}

@@ -1,0 +1,38 @@
+// Manual commits: what people pushed to a unit's branch, as the journal records it.
+import type { Instant, Sha } from "../../core/kernel.ts";
+import type { FlaggedLine } from "../../core/red-flags/flag.ts";
+
+/** A commit that Quorum did not make. Both texts come from outside. */
+export interface ManualCommit {
+  readonly sha: Sha;
+  /** A login, or the name in the commit where GitHub knows no account for it. */
+  readonly by: string;
+  readonly subject: string;
+}
+
+/** A branch that people changed. The unit's change is the difference from `base` to `head`. */
+export interface Manual {
+  readonly head: Sha;
+  /** The merge base of `head` and the target branch. */
+  readonly base: Sha;
+  /** Oldest first; for display only. */
+  readonly commits: readonly ManualCommit[];
+  /** Red flags on what people changed: those that need an approval, and those only shown. */
+  readonly flags: readonly string[];
+  readonly warned: readonly string[];
+  readonly flagged?: readonly FlaggedLine[];
+  /** A changed path that trees leave out, so that a rebuild would lose it. */
+  readonly unreadable: string | null;
+}
+
+/** After a retry, the unit continues from where its branch stands. */
+export interface TakenOver {
+  readonly kind: "takenOver";
+  readonly at: Instant;
+  readonly unit: number;
+  readonly attempt: number;
+  /** Null: somebody deleted the branch. */
+  readonly head: Sha | null;
+  /** Null: the branch holds only Quorum's own change. */
+  readonly manual: Manual | null;
+}

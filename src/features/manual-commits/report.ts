@@ -1,0 +1,25 @@
+// The commits that people pushed to units' branches, each with its author.
+import type { Run } from "../../core/run/state.ts";
+import { manualCommits } from "./run.ts";
+import { fit, neutral } from "../../core/report/markdown.ts";
+import { short } from "../../core/report/numbers.ts";
+
+const title = "**Manual commits** (votes and behavior comparisons do not cover them)";
+
+/** One block of Markdown for the run or for unit `only`; none without such commits. */
+export function manualList(run: Run, only?: number): readonly string[] {
+  const lines = run.units.flatMap((state, i) =>
+    (i === (only ?? i) ? manualCommits(state) : []).map(({ sha, by, subject }) => {
+      const id = neutral(run.plan.units[i]?.id ?? "", 12);
+      return `- ${short(sha)} by ${neutral(by, 60)} in ${id}: ${neutral(subject, 100)}`;
+    }),
+  );
+  // The pull request also has those of its units.
+  const known = new Set(run.units.flatMap(manualCommits).map(({ sha }) => sha));
+  for (const { sha, by, subject } of run.review?.base?.commits ?? []) {
+    if (!known.has(sha))
+      lines.push(`- ${short(sha)} by ${neutral(by, 60)}: ${neutral(subject, 100)}`);
+  }
+  const shown = fit(lines, 1200, (left) => `- … and ${left} more`);
+  return lines.length === 0 ? [] : [[title, ...shown].join("\n")];
+}

@@ -1,0 +1,126 @@
+// What a requirement needs beyond tests: measurements, or acceptance by a person.
+import type { Sha } from "../../../core/kernel.ts";
+import { reaches, type Reading } from "../model.ts";
+import { measureLine, type Measure, type Requirement } from "../../../core/brief/requirement.ts";
+import { isWrongGuess } from "../../../core/election/departures.ts";
+import type { Won } from "../../../core/election/winner.ts";
+import { isAboutReadme, unverified, verifiesWhole } from "../../whole-program/run/scope.ts";
+import type { EventOf } from "../../../core/run/event.ts";
+import type { Run } from "../../../core/run/state.ts";
+import type { UnitState } from "../../../core/run/unit/state.ts";
+import { usesSandbox } from "../../../core/run/unit/plan.ts";
+
+/** A number that is to be measured by a command of the repository's settings. */
+export interface Measuring {
+  readonly requirement: string;
+  readonly measure: Measure;
+  readonly command: string;
+}
+
+/** How a number stands on the tree that a unit was built into. */
+interface Measured {
+  /** `R2 p99_ms <= 200`. */
+  readonly bar: string;
+  /** Null before it was measured on that tree. */
+  readonly holds: boolean | null;
+  /** The number, or why there is none. */
+  readonly reading: string;
+}
+
+/**
+ * The command behind a measure, out of the settings that the run started with: never what an issue
+ * or an answer says. Null where a person has to look: no such name there, or no sandbox.
+ */
+function commandFor(run: Run, { metric }: Measure): string | null {
+  const { measures } = run.started.config;
+  if (!usesSandbox(run) || !Object.hasOwn(measures, metric)) return null;
+  return measures[metric] ?? null;
+}
+
+/** A child run leaves it to its parent, whose gate asks once for the whole of the part. */
+export const asksPeople = ({ started }: Run): boolean => started.parent === undefined;
+
+/** Requirements that are complete with unit `i`: every other unit that serves them is merged. */
+function completed(run: Run, i: number): readonly Requirement[] {
+  if (!asksPeople(run) || run.serving.size === 0) return [];
+  const ids = (run.plan.units[i]?.requirements ?? []).filter((id) =>
+    run.serving.get(id)?.every((j) => j === i || run.units[j]?.phase.kind === "merged"),
+  );
+  return run.requirements.filter((r) => ids.includes(r.id));
+}
+
+/** The numbers that unit `i` has to show before it is merged. */
+export const measuresOf = (run: Run, i: number): readonly Measuring[] =>
+  completed(run, i).flatMap((r) => measuringOf(run, r) ?? []);
+
+/** What is run for a requirement; null where nothing is. */
+export function measuringOf(run: Run, { id, measure }: Requirement): Measuring | null {
+  const command = measure && commandFor(run, measure);
+  return measure && command !== null ? { requirement: id, measure, command } : null;
+}
+
+/** A line for what only a person can see of a requirement: text, and measures without a command. */
+const seenOf = (run: Run, r: Requirement): readonly string[] => [
+  ...(r.read && !(verifiesWhole(run) && isAboutReadme(r))
+    ? [`${r.id} (read, not run) ${r.says}`]
+    : []),
+  ...(r.measure !== null && measuringOf(run, r) === null && !verifiesWhole(run)
+    ? [`${r.id} ${measureLine(r.measure)}`]
+    : []),
+];
+
+/** What a person must have seen before the gate merges unit `i`; people merge a single unit. */
+export function toAccept(run: Run, i: number): readonly string[] {
+  if (run.single) return [];
+  const lines = completed(run, i).flatMap((r) => seenOf(run, r));
+  const phase = run.units[i]?.phase;
+  const won = phase?.kind === "elected" ? phase.won : null;
+  const { revised, outdated = [], duty } = run.plan.units[i] ?? {};
+  return [
+    ...(won?.read && lines.length === 0 ? ["the change was read, not run"] : lines),
+    ...(duty?.kind === "conformance" ? unverified(run) : []),
+    ...(won && contradictsBrief(won, run)
+      ? ["an example gives another result than the brief says"]
+      : []),
+    ...(revised ? [`a new brief changes existing tests: ${outdated.join(", ")}`] : []),
+  ];
+}
+
+function contradictsBrief({ departs, departures = [] }: Won, { started }: Run): boolean {
+  if (!started.acceptsGuesses) return departs;
+  return departures.some((one) => !isWrongGuess(one, started.issue));
+}
+
+/** The numbers of unit `i` as measured on the commit that it is built onto. */
+export function measuredOf(run: Run, i: number, onto: Sha | null): readonly Measured[] {
+  const phase = run.units[i]?.phase;
+  const measured = phase?.kind === "elected" ? phase.measured : null;
+  const found = measured !== null && measured.onto === onto ? measured.found : null;
+  return measuresOf(run, i).map(({ requirement, measure }) => {
+    const bar = barOf(requirement, measure);
+    const reading = found?.find((one) => one.requirement === requirement);
+    if (!reading) return { bar, holds: null, reading: "not measured yet on this tree" };
+    const { value, because } = reading;
+    if (value === null) return { bar, holds: false, reading: because };
+    return { bar, holds: reaches(value, measure), reading: `measured ${value}` };
+  });
+}
+
+/** `R2 p99_ms <= 200`. */
+export const barOf = (requirement: string, { metric, op, value }: Measure): string =>
+  `${requirement} ${metric} ${op} ${value}`;
+
+/** The commands were run on the tree that was verified; one that is late changes nothing. */
+export function measured(state: UnitState, event: EventOf<"measured">): UnitState {
+  const { phase } = state;
+  if (phase.kind !== "elected" || event.attempt !== state.attempt) return state;
+  const { onto, tree, found } = event;
+  const measured = { onto, found, ...(tree === undefined ? {} : { tree }) };
+  return { ...state, phase: { ...phase, measured } };
+}
+
+/** The readings that a unit was merged or is shown with. */
+export const readingsOf = (state: UnitState | undefined): readonly Reading[] =>
+  state?.phase.kind === "elected" || state?.phase.kind === "merged"
+    ? (state.phase.measured?.found ?? [])
+    : [];

@@ -1,0 +1,141 @@
+// Prepares a unit's files: those of its starter, and the manifests with its approved packages.
+import { additionOf } from "./model.ts";
+import { no, ok, type Result } from "../../core/kernel.ts";
+import type { Package } from "../../languages/packages.ts";
+import { shellWord } from "../../languages/manifests.ts";
+import { inSections, readSections } from "../../languages/sections.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import { starterOf, withStarter } from "../new-project/model.ts";
+import { tryStarter } from "../new-project/engine/starter.ts";
+import type { PreparedFile } from "./model/prepared.ts";
+import { parsePath, textAt, withChanges, type Path, type Tree } from "../../core/tree.ts";
+import { causeIn } from "../../core/verify/cause.ts";
+import { homeOf } from "../../core/verify/dependencies.ts";
+import type { Project, Sandbox } from "../../core/verify/sandbox-port.ts";
+import { OutsideError } from "../../engine/ports.ts";
+import { digestAt } from "../../engine/tree/prepared.ts";
+import { changesBetween } from "../../engine/tree/trees.ts";
+import { projectOf } from "../../engine/verification/project.ts";
+import { noSandbox, ran, runJob } from "../../engine/verification/sandbox.ts";
+import { checkAdvisories } from "./engine/advisories.ts";
+import type { ActionContext, Outcome } from "../../engine/actions/context.ts";
+
+const limitMs = 600_000;
+
+export async function prepareFiles(
+  action: ActionOf<"prepareFiles">,
+  { run, trees, ports, sandbox, github, signal, now }: ActionContext,
+): Outcome<"prepareFiles"> {
+  if (ports.sandbox === null) throw noSandbox();
+  const tree = await trees.at(run, action.onto);
+  const place = { sandbox: ports.sandbox, project: await projectOf(run, trees, tree), signal };
+  const { starter, packages = [] } = run.plan.units[action.unit] ?? {};
+  const start = starter ? withStarter(tree, starter) : tree;
+  const project = starter ? { ...place.project, manifests: start } : place.project;
+  const event = () =>
+    ({ ...action, kind: "filesPrepared", at: now(), files: [], because: null }) as const;
+  const made = await addPackages(start, packages, { ...place, project });
+  if (!made.ok) return [{ ...event(), because: made.error }];
+  const advisories = await checkAdvisories(github, packages, start, made.value);
+  if (!starter) return [{ ...event(), files: made.value, advisories }];
+  const after = withChanges(start, made.value);
+  const ready = { ...project, base: { ...project.base, tree: after }, manifests: after };
+  const tried = await tryStarter(starterOf(starter), ready, run.started.config, sandbox.trials);
+  if (tried.ok)
+    return [{ ...event(), files: filesBetween(tree, after), findings: tried.value, advisories }];
+  sandbox.forget();
+  return [{ ...event(), because: tried.error }];
+}
+
+const filesBetween = (before: Tree, after: Tree): readonly PreparedFile[] =>
+  changesBetween(before, after).flatMap(({ path, entry }) =>
+    typeof entry?.content === "string"
+      ? { path, entry: { ...entry, content: entry.content }, replaces: digestAt(before, path) }
+      : [],
+  );
+
+interface Place {
+  readonly sandbox: Sandbox;
+  readonly project: Project;
+  readonly signal?: AbortSignal;
+}
+
+/**
+ * The manifests and lockfiles with the packages, once they install; otherwise why they do not.
+ * Throws OutsideError where a retry may help.
+ */
+export async function addPackages(
+  before: Tree,
+  packages: readonly Package[],
+  place: Place,
+): Promise<Result<readonly PreparedFile[], string>> {
+  const { sandbox, project, signal } = place;
+  const after = await withPackages(before, packages, place);
+  if (!after.ok) return after;
+  const files = filesBetween(before, after.value);
+  const manifests = withChanges(project.manifests, files);
+  const installed = await sandbox.prepare?.({ ...project, manifests }, signal);
+  signal?.throwIfAborted();
+  if (!installed || installed.ok) return ok(files);
+  const { because, lasting } = installed.error;
+  if (!lasting) throw new OutsideError(because, { outcome: "none" });
+  const names = packages.map(({ name }) => name).join(", ") || "the project";
+  return no(`${names} cannot be installed: ${because}`);
+}
+
+/** All commands run in one job, so that each sees what those before it wrote. */
+async function withPackages(
+  before: Tree,
+  packages: readonly Package[],
+  { sandbox, project, signal }: Place,
+): Promise<Result<Tree, string>> {
+  let tree = before;
+  const additions = [];
+  for (const one of packages) {
+    const addition = additionOf(tree, one, homeOf(project, one.manifest));
+    if (!addition.ok) return no(`${one.name} cannot be added: ${addition.error}`);
+    const { text, command, lockfiles = [], registries = [] } = addition.value;
+    if (text !== undefined) tree = written(tree, one.manifest, text);
+    if (command) additions.push({ ...one, command, lockfiles, registries });
+  }
+  if (additions.length === 0) return ok(tree);
+  const names = new Set(additions.flatMap(({ manifest, lockfiles }) => [manifest, ...lockfiles]));
+  const paths = [...names].flatMap((name) => parsePath(name) ?? []);
+  const commands = [
+    ...additions.map(({ command }) => command),
+    ...paths.map((path) => `test ! -e ${shellWord(path)} || cat ${shellWord(path)}`),
+  ];
+  const registries = additions.flatMap((one) => one.registries);
+  const job = { tree, project, registries, command: inSections(commands), limitMs, signal };
+  const ended = await runJob(sandbox, job);
+  if (ended.kind === "unavailable" && ended.lasting) {
+    return no(`${additions.map(({ name }) => name).join(", ")} cannot be added: ${ended.because}`);
+  }
+  const outcome = ran(ended);
+  const sections = readSections(outcome.output, commands.length);
+  if (sections === null) {
+    const cause = outcome.kind === "limit" ? `${outcome.which} limit` : causeIn(outcome.output);
+    return no(`the package manager did not finish: ${cause}`);
+  }
+  for (const [i, { name }] of additions.entries()) {
+    const { code, output = "" } = sections[i] ?? {};
+    if (code === 0) continue;
+    // The first error is often just a code.
+    const about = output.split("\n").filter((line) => line.includes(name));
+    const causes = new Set([causeIn(output), causeIn(about.join("\n")) || []].flat());
+    return no(`${name} cannot be added: ${[...causes].join(" · ")}`);
+  }
+  for (const [i, path] of paths.entries()) {
+    const file = sections[additions.length + i];
+    if (file?.code !== 0) return no(`${path} could not be read from the sandbox`);
+    if (file.output !== "") tree = written(tree, path, file.output);
+  }
+  return ok(tree);
+}
+
+/** The file keeps its mode and its line endings, which a checkout may have converted. */
+function written(tree: Tree, path: Path, text: string): Tree {
+  const ending = textAt(tree, path)?.includes("\r\n") ? "\r\n" : "\n";
+  const mode = tree.get(path)?.mode === "100755" ? "100755" : "100644";
+  return withChanges(tree, [{ path, entry: { mode, content: text.replace(/\r?\n/gu, ending) } }]);
+}

@@ -1,0 +1,81 @@
+// Which packages a brief may ask for in a repository.
+import { no, ok, type Result } from "../../core/kernel.ts";
+import { supported } from "../../languages/table.ts";
+import { inFolder, isInFolder, pathIn, subtree } from "../../languages/folder.ts";
+import type { Addition, AdvisoryQuery, Package } from "../../languages/packages.ts";
+import { readText } from "../../languages/manifests.ts";
+import { parsePath, textAt, type Path, type Tree } from "../../core/tree.ts";
+
+export const packagingOf = (path: Path) =>
+  supported.find(({ packaging }) => packaging?.manifests.test(path))?.packaging;
+
+/** The manifests of supported package managers, those nearest to the top first. */
+export const manifestsIn = (tree: Tree): readonly Path[] =>
+  [...tree.keys()]
+    .filter((path) => packagingOf(path) !== undefined)
+    .sort((a, b) => a.split("/").length - b.split("/").length);
+
+/** How the package is added, or why it cannot be. @param home the folder of its install. */
+export function additionOf(tree: Tree, wanted: Package, home = ""): Result<Addition, string> {
+  if (home === "") return additionAtTop(tree, wanted);
+  const manifest = parsePath(pathIn(home, wanted.manifest));
+  if (!manifest || !isInFolder(home, wanted.manifest)) {
+    return no(`the project's tests use only the manifests in ${home}`);
+  }
+  const inner = additionAtTop(subtree(tree, home), { ...wanted, manifest });
+  if (!inner.ok) return inner;
+  const { command, lockfiles = [] } = inner.value;
+  return ok({
+    ...inner.value,
+    ...(command !== undefined && { command: `(${inFolder(home, command)}\n)` }),
+    lockfiles: lockfiles.map((name) => `${home}/${name}`),
+  });
+}
+
+function additionAtTop(tree: Tree, wanted: Package): Result<Addition, string> {
+  const { manifest, name } = wanted;
+  const packaging = packagingOf(manifest);
+  if (readText(tree, manifest) === null) return no(`${manifest} does not exist`);
+  if (!packaging) return no(`Quorum cannot add packages to ${manifest}; a person has to`);
+  if (!packaging.names.test(name)) return no(`${name} is not a package name for ${manifest}`);
+  return packaging.add(tree, wanted);
+}
+
+/** Why a brief may not ask for the package; null if it may. */
+export function packageMistake(tree: Tree, wanted: Package, home = ""): string | null {
+  const { manifest, name, version } = wanted;
+  const addition = additionOf(tree, wanted, home);
+  if (!addition.ok) return addition.error;
+  const words = readText(tree, manifest)?.split(/[^\w@./-]+/u) ?? [];
+  return version === null && words.includes(name)
+    ? `${manifest} already names ${name}; leave it out, or give the version that is needed`
+    : null;
+}
+
+/**
+ * The versions that the lockfiles have gained, else all that they have, else the one that was
+ * asked for. Null if none is known.
+ */
+export function advisoryQuery(
+  { manifest, name, version }: Package,
+  before: Tree,
+  files: readonly { readonly path: Path; readonly entry: { readonly content: string } }[],
+): AdvisoryQuery | null {
+  const packaging = packagingOf(manifest);
+  // Lockfiles may normalise the case and the separators of a name.
+  const patterns = packaging?.locked?.(name.replace(/[-_.]/gu, "[-_.]")) ?? [];
+  const versionsIn = (text: string): readonly string[] =>
+    patterns.flatMap((pattern) =>
+      [...text.matchAll(new RegExp(pattern, "gimu"))].flatMap(
+        ([, found = ""]) => /^\d[\w.+-]{0,60}$/u.exec(found) ?? [],
+      ),
+    );
+  const old = files.flatMap(({ path }) => versionsIn(textAt(before, path) ?? ""));
+  const now = [...new Set(files.flatMap(({ entry }) => versionsIn(entry.content)))];
+  const versions = [now.filter((one) => !old.includes(one)), now, version ? [version] : []].find(
+    ({ length }) => length > 0,
+  );
+  return packaging && versions
+    ? { ecosystem: packaging.ecosystem, name, versions: versions.slice(0, 10) }
+    : null;
+}

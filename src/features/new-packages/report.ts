@@ -1,0 +1,68 @@
+// What people read about new packages. Names are parsed, so they are safe in Markdown code.
+import { packageText, type Package } from "../../languages/packages.ts";
+import type { Run } from "../../core/run/state.ts";
+import { advisoryChecks } from "./run/advisories.ts";
+import type { AdvisoryCheck } from "./model/prepared.ts";
+import { approvable, approverOf, awaited } from "./run.ts";
+import { fit, neutral } from "../../core/report/markdown.ts";
+import { code } from "../../core/report/prose.ts";
+
+export const namesOf = (packages: readonly Package[]): readonly string[] => [
+  ...new Set(packages.map(({ name }) => name)),
+];
+
+/** How packages are approved or rejected on GitHub. */
+export function packagesAsk(packages: readonly Package[]): string {
+  const names = namesOf(packages).slice(0, 10);
+  return (
+    "A model chose each name, so check it in the registry. Then comment " +
+    `\`/quorum approve ${names.join(" ")}\`, or \`/quorum reject ${names[0]}\` and the reason.`
+  );
+}
+
+/** Why an approval of these names does not apply; null if it does. */
+export function approvalProblem(run: Run, names: readonly string[]): string | null {
+  const open = namesOf(approvable(run));
+  if (names.every((name) => open.includes(name))) return null;
+  if (open.length === 0) {
+    const next = run.phase.kind === "approval" ? " `/quorum approve` accepts the brief." : "";
+    return `no package is waiting for approval.${next}`;
+  }
+  const listed = open.slice(0, 20).map((name) => `\`${name}\``);
+  return `only these packages are waiting for approval: ${listed.join(", ")}.`;
+}
+
+/** Continues "the run …" where a command lacks the name of a package; null if none is awaited. */
+export const unnamedPackages = (run: Run): string | null =>
+  awaited(run).length === 0 ? null : `needs the package's name. ${packagesAsk(awaited(run))}`;
+
+/** The packages of one unit, or of all, with who approved them; no block if there are none. */
+export function packageList(run: Run, unit?: number): readonly string[] {
+  const lines = run.plan.units
+    .flatMap(({ packages = [] }, i) =>
+      unit === undefined || i === unit ? packages.map((one) => ({ one, i })) : [],
+    )
+    .flatMap(({ one, i }) => {
+      const by = approverOf(run, one);
+      const state = by === undefined ? "not approved yet" : `approved by ${neutral(by, 40)}`;
+      const check = advisoryChecks(run.units[i]).find((its) => its.package === packageText(one));
+      return [`- ${code(packageText(one), 300)}, ${state}`, ...(check ? checkLines(check) : [])];
+    });
+  const shown = fit(lines, 3000, (left) => `- … and ${left} more`);
+  return lines.length === 0 ? [] : [["**New packages**", ...shown].join("\n")];
+}
+
+function checkLines({ versions, found, unchecked }: AdvisoryCheck): readonly string[] {
+  if (unchecked !== undefined) return [`  - Not checked for advisories: ${neutral(unchecked)}.`];
+  const version = code(versions.join(", "), 100);
+  if (found.length === 0) return [`  - No known advisory for ${version}.`];
+  return found.map(
+    ({ id, severity, url }) => `  - **Advisory** for ${version}: [${id}](${url}), ${severity}`,
+  );
+}
+
+/** For the gate's check, which these hold until a person approves. */
+export const advisoryList = (run: Run, unit: number): readonly string[] =>
+  advisoryChecks(run.units[unit]).some(({ found }) => found.length > 0)
+    ? packageList(run, unit)
+    : [];

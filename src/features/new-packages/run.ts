@@ -1,0 +1,91 @@
+// A unit with new packages waits for their approval, then for its turn, then for its files.
+import { packageText, type Package } from "../../languages/packages.ts";
+import type { EventOf } from "../../core/run/event.ts";
+import type { Run } from "../../core/run/state.ts";
+import { electedPhase } from "../../core/run/unit/state.ts";
+import { revised, withUnitRevised } from "../../core/run/unit/plan.ts";
+import type { FilesPrepared, PreparedFile } from "./model/prepared.ts";
+import { impossible } from "../../core/run/unit/transitions.ts";
+
+/** The login of whoever approved the package; undefined if nobody has. */
+export const approverOf = (run: Run, one: Package): string | undefined =>
+  run.approvedPackages?.find(({ text }) => text === packageText(one))?.by;
+
+export const unapproved = (run: Run, i: number): readonly Package[] =>
+  (run.plan.units[i]?.packages ?? []).filter((one) => approverOf(run, one) === undefined);
+
+/** The packages that can be approved now, also ahead of their unit. */
+export const approvable = (run: Run): readonly Package[] =>
+  run.phase.kind === "approval" || run.phase.kind === "units"
+    ? run.plan.units.flatMap((_, i) => unapproved(run, i))
+    : [];
+
+/** The packages that a unit is waiting for now. */
+export const awaited = (run: Run): readonly Package[] =>
+  run.phase.kind === "units"
+    ? run.active.flatMap((i) => (isUnprepared(run, i) ? unapproved(run, i) : []))
+    : [];
+
+const needsFiles = (run: Run, i: number): boolean =>
+  (run.plan.units[i]?.packages ?? run.plan.units[i]?.starter) !== undefined;
+
+/** A new brief may have dropped what the unit's files were prepared for. */
+export const preparedFiles = (run: Run, i: number): readonly PreparedFile[] =>
+  needsFiles(run, i) ? (run.units[i]?.prepared?.files ?? []) : [];
+
+/** Whether the unit's election cannot start yet. */
+export function isUnprepared(run: Run, i: number): boolean {
+  const state = run.units[i];
+  if (state?.phase.kind !== "voting" || !needsFiles(run, i)) return false;
+  return state.prepared?.attempt !== state.attempt;
+}
+
+/** Lockfiles cannot be merged, so one unit at a time goes from its files to its merge. */
+export const preparingTurn = (run: Run): number | undefined =>
+  run.active.find((i) => preparedFiles(run, i).length > 0) ??
+  run.active.find((i) => isUnprepared(run, i) && unapproved(run, i).length === 0);
+
+export const mayPrepare = (run: Run, i: number): boolean =>
+  isUnprepared(run, i) && unapproved(run, i).length === 0 && preparingTurn(run) === i;
+
+/** The election starts on the commit that the files were made from; a starter needs none. */
+export function filesPrepared(run: Run, event: FilesPrepared): Run {
+  const { unit, attempt, onto, because, findings } = event;
+  if (!mayPrepare(run, unit) || onto !== run.branch.head) return run;
+  const after = withUnitRevised(run, unit, (state, context) => {
+    if (state.attempt !== attempt || state.phase.kind !== "voting") return state;
+    if (because !== null) return impossible(state, because, context);
+    const phase = context.unit.starter ? electedPhase(null) : { ...state.phase, onto };
+    return { ...state, prepared: event, phase };
+  });
+  return findings && after !== run ? { ...after, findings } : after;
+}
+
+/** Approves the named packages as the plan has them now. */
+export function packagesApproved(run: Run, { by, packages = [] }: EventOf<"approved">): Run {
+  const named = approvable(run).filter(({ name }) => packages.includes(name));
+  if (named.length === 0) return run;
+  const more = named.map((one) => ({ text: packageText(one), by: by.login }));
+  return revised({ ...run, approvedPackages: [...(run.approvedPackages ?? []), ...more] });
+}
+
+/** The awaited package that a rejection starts with. */
+export function rejectedName(run: Run, because: string): string | undefined {
+  const word = /^`?(\S+?)`?[.,:;]?(?:\s|$)/u.exec(because)?.[1];
+  return awaited(run).find(({ name }) => name === word)?.name;
+}
+
+/** Every unit that waits for the package gets a new brief, and all later agents read why. */
+export function packageRejected(run: Run, { by, because }: EventOf<"rejected">): Run {
+  const name = rejectedName(run, because);
+  if (name === undefined) return run;
+  const answer = ["No.", ...because.split(/\s+/u).slice(1)].join(" ");
+  const decision = { by: by.login, question: `May the package ${name} be added?`, answer };
+  const cause = `${by.login} rejected the package ${name}`;
+  let after: Run = { ...run, decisions: [...run.decisions, decision] };
+  for (const i of run.active) {
+    if (!isUnprepared(run, i) || !unapproved(run, i).some((one) => one.name === name)) continue;
+    after = withUnitRevised(after, i, (s, c) => impossible({ ...s, rebriefed: false }, cause, c));
+  }
+  return after;
+}

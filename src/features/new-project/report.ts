@@ -1,0 +1,61 @@
+// What people read about a new project. All names are parsed, so they are safe in commands.
+import { starterOf } from "./model.ts";
+import { packageText } from "../../languages/packages.ts";
+import { projectNames } from "./run.ts";
+import type { Run } from "../../core/run/state.ts";
+import { fenced, flat, folded } from "../../core/report/markdown.ts";
+
+export const noCodeText =
+  "the repository has no code; a brief can propose a new project for your approval";
+
+export const projectAsk = (run: Run): string =>
+  "Check the new project's language, layout, test runner and packages in the brief. Then comment " +
+  `\`/quorum approve ${projectNames(run).join(" ")}\`, or \`/quorum reject\` and the reason.`;
+
+/** All that the approval covers, for the terminal. */
+export function projectText({ plan: { units } }: Run): string {
+  const { starter, packages = [] } = units[0] ?? {};
+  if (!starter) return "";
+  const { language, layout, runner, packages: own } = starterOf(starter);
+  const caution = " (a model chose it: check the registry)";
+  return [
+    `New project: ${starter.name}`,
+    `language: ${language}`,
+    `layout: ${layout(starter.name)}`,
+    `test runner: ${runner}`,
+    ...packages.map((one, i) => `package: ${packageText(one)}${i < own.length ? "" : caution}`),
+    ...units.map(({ id, title }) => `${id} ${flat(title, 100)}`),
+  ].join("\n  ");
+}
+
+export const workflowPath = ".github/workflows/test.yml";
+
+/** The CI workflow for a person to commit; null before a new project is set up. */
+export function workflowOf({ plan, merged }: Run): string | null {
+  const starter = plan.units[0]?.starter;
+  if (!starter || merged === 0) return null;
+  const steps = [
+    "- uses: actions/checkout@v4",
+    "  with:",
+    "    persist-credentials: false",
+    ...starterOf(starter).steps,
+  ];
+  return [
+    "name: Test",
+    "on: pull_request",
+    "permissions:",
+    "  contents: read",
+    "jobs:",
+    "  test:",
+    "    runs-on: ubuntu-latest",
+    "    steps:",
+    ...steps.map((line) => `      ${line}`),
+    "",
+  ].join("\n");
+}
+
+export function workflowOffer(run: Run): readonly string[] {
+  const text = workflowOf(run);
+  if (text === null) return [];
+  return [folded(`To add CI, commit this file as ${workflowPath}`, fenced(text, 1000, "yaml"))];
+}

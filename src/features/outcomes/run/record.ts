@@ -1,0 +1,187 @@
+// What a run's journal tells of each unit's outcome: its vote, its flags, and who had to step in.
+import { isChild, type Unit } from "../../../core/brief/plan.ts";
+import type { Won } from "../../../core/election/winner.ts";
+import type { Instant } from "../../../core/kernel.ts";
+import { actualSpend, type Sum } from "../../../core/run/spend.ts";
+import { evolve } from "../../../core/run/evolve.ts";
+import type { Stored } from "../../../core/run/format1/event.ts";
+import type { RepositoryRef, RunId } from "../../../core/run/names.ts";
+import { isAmendment } from "../../final-pull-request/run/begin.ts";
+import type { Run } from "../../../core/run/state.ts";
+import type { ManualCommit } from "../../manual-commits/model.ts";
+import { kindsOf } from "./kinds.ts";
+import { parseDiff, touches, type Diff } from "./lines.ts";
+
+/** Why a winner that was pushed had to change before the merge. */
+export type Correction = "review" | "red CI" | "a person's commit";
+
+export interface UnitRecord {
+  readonly id: string;
+  readonly title: string;
+  readonly kinds: readonly string[];
+  /** Of the winner that people got to see; null without one. Models are named once a vote. */
+  readonly vote: {
+    readonly lead: number;
+    readonly agreed: readonly string[];
+    readonly disagreed: readonly string[];
+  } | null;
+  /** The code of its last winner; without one, of the draft that a flag spoiled. */
+  readonly diff: Diff;
+  readonly flags: readonly string[];
+  /** The flags that made it wait for a person. */
+  readonly stoppedBy: readonly string[];
+  readonly asked: boolean;
+  readonly correction: Correction | null;
+  /** When the journal saw it reach the base branch. */
+  readonly mergedAt: Instant | null;
+}
+
+export interface RunRecord {
+  readonly run: RunId;
+  readonly repository: RepositoryRef | null;
+  readonly parent: RunId | null;
+  /** Its child runs, without those that a later attempt replaced. */
+  readonly parts: readonly RunId[];
+  readonly branch: string;
+  /** Of a local run, or of one from before runs followed their pull requests: null. */
+  readonly pull: number | null;
+  readonly startedAt: Instant;
+  readonly lastAt: Instant;
+  /** When the journal saw its final pull request merged. */
+  readonly mergedAt: Instant | null;
+  readonly units: readonly UnitRecord[];
+  /** By flag. Calls are not recorded by sample, so the cost is that of as many mean samples. */
+  readonly spoiled: readonly (Sum & { readonly flag: string; readonly samples: number })[];
+}
+
+/** What the state of a run forgets about a unit. */
+interface Trail {
+  pushed: Won[];
+  /** The winner on which CI was red first. */
+  red: Won | null;
+  asked: boolean;
+  mergedAt: Instant | null;
+  /** The flag that spoiled each draft. */
+  drafts: Map<string, string>;
+  isUpdate: boolean;
+}
+
+const blank = (): Trail => ({
+  pushed: [],
+  red: null,
+  asked: false,
+  mergedAt: null,
+  drafts: new Map(),
+  isUpdate: false,
+});
+
+/** Null without events. Throws for a journal that cannot be folded. */
+export function recordOf(events: readonly Stored[]): RunRecord | null {
+  const trails = new Map<string, Trail>();
+  let [run, mergedAt, asked]: [Run | null, Instant | null, boolean] = [null, null, false];
+  for (const event of events) {
+    const before: Run | null = run;
+    run = evolve(before, event);
+    if (before) note(trails, before, event, run);
+    if (run.final?.merged) mergedAt ??= event.at;
+    asked ||= run.phase.kind === "blocked" && run.phase.question !== null;
+  }
+  if (run === null) return null;
+  const { started, final, spend } = run;
+  const { spent, tokens } = actualSpend(spend);
+  return {
+    run: started.run,
+    repository: started.repository,
+    parent: started.parent?.run ?? null,
+    parts: run.units.flatMap(({ child }) => child?.run ?? []),
+    branch: started.base.branch,
+    pull: started.follows ? (final?.pull ?? null) : null,
+    startedAt: started.at,
+    lastAt: run.at,
+    mergedAt,
+    units: unitsOf(run, trails, asked),
+    spoiled: Object.entries(spend.spoiled).map(([flag, samples]) => {
+      const share = samples / Math.max(1, spend.samples);
+      return { flag, samples, microUsd: share * spent, tokens: share * tokens };
+    }),
+  };
+}
+
+function note(trails: Map<string, Trail>, before: Run, event: Stored, after: Run): void {
+  const i = "unit" in event ? (event.unit ?? -1) : -1;
+  const [id, was, state] = [after.plan.units[i]?.id, before.units[i]?.phase, after.units[i]];
+  if (id === undefined || state === undefined) return;
+  const trail = trails.get(id) ?? blank();
+  trails.set(id, trail);
+  const { phase, pushedWon } = state;
+  if (pushedWon && pushedWon !== trail.pushed.at(-1)) trail.pushed.push(pushedWon);
+  trail.asked ||= phase.kind === "blocked" && !phase.paused;
+  trail.isUpdate ||= isAmendment(before, i) && before.amendments?.merges !== undefined;
+  if (event.kind === "looked" && event.ci === "red" && was?.kind === "elected") {
+    trail.red ??= was.push?.head === event.head ? was.won : null;
+  }
+  const { follows, parent, config } = after.started;
+  if (event.kind === "merged" && follows && !parent && config.merge.into === "base") {
+    trail.mergedAt ??= event.at;
+  }
+  const answer = event.kind === "answered" ? event.sample.answer : null;
+  if (answer?.kind === "spoiled" && answer.draft) trail.drafts.set(answer.draft, answer.flag);
+}
+
+function unitsOf(run: Run, trails: ReadonlyMap<string, Trail>, asked: boolean): UnitRecord[] {
+  const all = run.plan.units.map((unit, i) => ({ unit, i, trail: trails.get(unit.id) ?? blank() }));
+  const own = all.filter(({ i }) => !isAmendment(run, i));
+  const amendments = all.flatMap(({ i, trail }) => {
+    const phase = run.units[i]?.phase;
+    if (!isAmendment(run, i) || trail.isUpdate || phase?.kind !== "merged" || !phase.won) return [];
+    const isReview = run.remarks?.rounds.some(({ unit }) => unit === i);
+    return { diff: parseDiff(phase.won.diff), why: isReview ? "review" : "red CI" } as const;
+  });
+  return own.flatMap(({ unit, i, trail }) => {
+    if (isChild(unit) || unit.starter) return [];
+    const record = unitOf(run, i, unit, trail);
+    if (record === null) return [];
+    const isOnly = own.length === 1;
+    const amended = amendments.find(({ diff }) => isOnly || touches(record.diff, diff))?.why;
+    const byHand = isOnly && hasEdits(run.review?.base?.commits) ? "a person's commit" : null;
+    const correction = record.correction ?? amended ?? byHand;
+    return { ...record, correction, asked: asked || trail.asked };
+  });
+}
+
+/** Bringing a branch up to date corrects nothing. */
+const hasEdits = (commits: readonly ManualCommit[] = []): boolean =>
+  commits.some(({ subject }) => !subject.startsWith("Merge "));
+
+/** Null for a unit that has neither a winner nor asked anybody. */
+function unitOf(run: Run, i: number, unit: Unit, trail: Trail): Omit<UnitRecord, "asked"> | null {
+  const { phase, manual } = run.units[i] ?? {};
+  const last = (phase && "won" in phase ? phase.won : null) ?? trail.pushed.at(-1);
+  const { id, title } = unit;
+  const known = { id, title, mergedAt: trail.mergedAt };
+  if (!last) {
+    const draft = (phase?.kind === "blocked" && phase.draft) || "";
+    const flag = trail.drafts.get(draft);
+    const diff = parseDiff(flag ? draft : "");
+    const none = { vote: null, flags: [], correction: null, kinds: kindsOf(unit, null) };
+    return trail.asked ? { ...known, ...none, diff, stoppedBy: flag ? [flag] : [] } : null;
+  }
+  const isReviewed = run.remarks?.rounds.some((r) => r.unit === i && r.outcome?.kind === "pushed");
+  const byHand = hasEdits(manual?.commits) ? "a person's commit" : null;
+  const isRed = trail.red !== null && trail.red.diff !== last.diff;
+  const correction = isRed ? "red CI" : isReviewed ? "review" : byHand;
+  const won = correction ? (trail.pushed[0] ?? last) : last;
+  // After a replacement, nobody knows which model an index stood for.
+  const terms = run.formerModels ? [] : run.started.models;
+  const names = (models: readonly number[]) => models.map((n) => terms[n]?.name ?? "");
+  const [agreed, disagreed] = [names(won.agreed), names(won.disagreed)];
+  return {
+    ...known,
+    kinds: kindsOf(unit, won),
+    vote: { lead: won.votes - won.runnerUp, agreed, disagreed },
+    diff: parseDiff(last.diff),
+    flags: [...won.flags, ...won.warned],
+    stoppedBy: won.flags,
+    correction,
+  };
+}

@@ -1,0 +1,181 @@
+// What people can do to the units of a plan. Each result lists a unit behind all that it needs.
+import { no, ok, type Result } from "../../core/kernel.ts";
+import { overlap } from "../../core/brief/claims.ts";
+import { ancestorsOf } from "../../core/brief/unit-graph.ts";
+import { codePathsOf, filesMaxOf, isChild, pathsOf, type Unit } from "../../core/brief/plan.ts";
+import { splitInPlace } from "../../core/brief/split.ts";
+
+/** `error` says why not, as the rest of a sentence. */
+export type Edited = Result<readonly Unit[], string>;
+
+const unique = <T>(list: readonly T[]): T[] => [...new Set(list)];
+const idsOf = (units: readonly Unit[]): string => units.map(({ id }) => id).join(", ");
+
+/** The units whose code it cannot do without. */
+const buildsOn = ({ needs, follows = [] }: Unit): readonly string[] =>
+  needs.filter((id) => !follows.includes(id));
+
+/** @param earlier units that it comes after; those in `built` are more than a matter of order. */
+function placed(unit: Unit, built: readonly string[], earlier: readonly string[]): Unit {
+  const { follows: _old, ...rest } = unit;
+  const follows = unique(earlier).filter((id) => !built.includes(id));
+  return { ...rest, needs: [...unique(built), ...follows], ...(follows.length > 0 && { follows }) };
+}
+
+/** For each unit, the ids of all that it builds on, directly or not. */
+function foundations(units: readonly Unit[]): (unit: Unit) => readonly string[] {
+  const all = ancestorsOf({ units: units.map((one) => ({ ...one, needs: buildsOn(one) })) });
+  return (unit) => [...(all?.[units.indexOf(unit)] ?? [])].flatMap((i) => units[i]?.id ?? []);
+}
+
+/**
+ * Sorts the units as little as their dependencies ask for. Those that share a file come one after
+ * the other, and a new project's setup comes before all.
+ * @param chain ids that follow each other, unless that would be a circle.
+ */
+function arranged(units: readonly Unit[], chain: readonly string[] = []): readonly Unit[] {
+  const before = ({ id }: Unit) => chain[chain.indexOf(id) - 1] ?? [];
+  const [sorted, seen]: [Unit[], Set<string>] = [[], new Set()];
+  const visit = (id: string): void => {
+    const unit = units.find((one) => one.id === id);
+    if (!unit || seen.has(id)) return;
+    seen.add(id);
+    buildsOn(unit).concat(before(unit)).forEach(visit);
+    const wanted = unit.needs.concat(before(unit));
+    const earlier = sorted
+      .filter((one) => wanted.includes(one.id) || overlap(pathsOf(one), pathsOf(unit)))
+      .map((one) => one.id);
+    const setup = buildsOn(unit).length > 0 ? [] : sorted.filter((one) => one.starter);
+    sorted.push(placed(unit, [...buildsOn(unit), ...setup.map((one) => one.id)], earlier));
+  };
+  units.forEach(({ id }) => visit(id));
+  return sorted;
+}
+
+export function dropped(units: readonly Unit[], named: readonly Unit[]): Edited {
+  const left = units.filter((one) => !named.includes(one));
+  if (left.every(({ starter }) => starter)) {
+    return no("no unit would be left. `/quorum reject` rejects the whole brief");
+  }
+  const below = foundations(units);
+  const needing = left.filter((one) => named.some(({ id }) => below(one).includes(id)));
+  if (needing.length > 0) {
+    const needed = named.filter(({ id }) => needing.some((one) => below(one).includes(id)));
+    const all = [...named, ...needing].map(({ id }) => id).join(" ");
+    const way = needing.length < left.length ? `\`/quorum drop ${all}\`, or with ` : "";
+    return no(
+      `${idsOf(needing)} cannot be built without ${idsOf(needed)}. Change that with ${way}` +
+        "`/quorum reject` and a reason",
+    );
+  }
+  const past = (id: string): readonly string[] =>
+    named.find((one) => one.id === id)?.needs.flatMap(past) ?? [id];
+  return ok(arranged(left.map((one) => placed(one, buildsOn(one), one.needs.flatMap(past)))));
+}
+
+/** The one unit has the id and the place of the first in the plan. */
+export function merged(units: readonly Unit[], named: readonly Unit[], filesMax: number): Edited {
+  const parts = units.filter((one) => named.includes(one));
+  const [first] = parts;
+  if (!first || parts.length < 2) return no("it takes at least two units to merge");
+  const child = parts.find(isChild);
+  if (child) return no(`${child.id} is too large for one unit; a child run splits it`);
+  const below = foundations(units);
+  const between = units.filter(
+    (one) =>
+      !parts.includes(one) &&
+      parts.some(({ id }) => below(one).includes(id)) &&
+      parts.some((part) => below(part).includes(one.id)),
+  );
+  if (between.length > 0) {
+    const all = units.filter((one) => parts.includes(one) || between.includes(one));
+    const command = `/quorum merge ${all.map(({ id }) => id).join(" ")}`;
+    return no(`${idsOf(between)} must be built between them. \`${command}\` merges all of them`);
+  }
+  const whole = joined(first, parts);
+  const files = codePathsOf(whole).length;
+  if (files > filesMaxOf(whole, filesMax)) {
+    return no(
+      `the unit would change ${files} files, and \`limits.filesPerUnitMax\` is ${filesMax}`,
+    );
+  }
+  const renamed = (id: string): string => (parts.some((one) => one.id === id) ? first.id : id);
+  const rest = units.flatMap((one) => {
+    if (one !== first && parts.includes(one)) return [];
+    const from = one === first ? parts : [one];
+    const others = (ids: readonly string[]) => ids.map(renamed).filter((id) => id !== one.id);
+    const [built, earlier] = [from.flatMap(buildsOn), from.flatMap(({ needs }) => needs)];
+    return [placed(one === first ? whole : one, others(built), others(earlier))];
+  });
+  return ok(arranged(rest));
+}
+
+function joined(first: Unit, parts: readonly Unit[]): Unit {
+  const all = <T>(of: (unit: Unit) => readonly T[] | undefined): T[] =>
+    unique(parts.flatMap((one) => of(one) ?? []));
+  const [sections, creates] = [all((one) => one.sections), all((one) => one.creates)];
+  const [revises, packages] = [all((one) => one.revises), all((one) => one.packages)];
+  const declared = parts.flatMap((one) => one.interface ?? []).join("\n");
+  const generate = all((one) => (one.generate ? [one.generate] : [])).join(" && ");
+  const mechanical = parts.reduce((sum, one) => sum + (one.mechanical ?? 0), 0);
+  const { onlyTests: _, ...common } = first;
+  const onlyTests = parts.every((one) => one.onlyTests);
+  // Beside code, the files of a unit of tests are tests again.
+  const isAbsorbed = (one: Unit) => one.onlyTests && !onlyTests;
+  return {
+    ...common,
+    ...(onlyTests && { onlyTests }),
+    ...(generate !== "" && { generate }),
+    ...(mechanical > 0 && { mechanical }),
+    title: parts.map(({ title }) => title).join("; "),
+    does: parts.map(({ does }) => does).join("\n"),
+    requirements: all((one) => one.requirements),
+    files: all((one) => (isAbsorbed(one) ? [] : one.files)),
+    context: all((one) => one.context),
+    tests: all((one) => (isAbsorbed(one) ? one.files : one.tests)),
+    outdated: all((one) => one.outdated),
+    lines: parts.reduce((sum, { lines }) => sum + lines, 0),
+    ...(sections.length > 0 && { sections }),
+    ...(creates.length > 0 && { creates }),
+    ...(revises.length > 0 && { revises }),
+    ...(packages.length > 0 && {
+      packages: [...new Map(packages.map((one) => [JSON.stringify(one), one])).values()],
+    }),
+    ...(declared !== "" && { interface: declared }),
+  };
+}
+
+/** Each of the named units starts when the one before it is merged. */
+export function reordered(units: readonly Unit[], named: readonly Unit[]): Edited {
+  if (named.length < 2) return no("it takes at least two units to reorder");
+  const below = foundations(units);
+  for (const [i, unit] of named.entries()) {
+    const later = named.slice(i + 1).find(({ id }) => below(unit).includes(id));
+    if (later) return no(`${unit.id} builds on ${later.id}, so it cannot come first`);
+  }
+  const queue = [...named];
+  const moved = units.map((one) => (named.includes(one) ? (queue.shift() ?? one) : one));
+  const chain = named.map(({ id }) => id);
+  return ok(arranged(moved, chain));
+}
+
+/** @param inner the agents' units for unit `i`, each of which needs only earlier ones. */
+export function divided(units: readonly Unit[], i: number, inner: readonly Unit[]) {
+  const old = units[i];
+  const after = splitInPlace({ units }, i, inner).units;
+  const pieces = [...after.slice(i, i + 1), ...after.slice(units.length)];
+  const ids = pieces.map(({ id }) => id);
+  const own = pieces.map((piece, j) => {
+    const built = (inner[j] ? buildsOn(inner[j]) : []).flatMap(
+      (id) => ids[inner.findIndex((one) => one.id === id)] ?? [],
+    );
+    const earlier = [...piece.needs, ...(old?.needs ?? [])];
+    return placed(piece, [...(old ? buildsOn(old) : []), ...built], earlier);
+  });
+  const spread = (list: readonly string[]) => list.flatMap((id) => (id === old?.id ? ids : id));
+  return arranged(
+    units.flatMap((one) =>
+      one === old ? own : placed(one, spread(buildsOn(one)), spread(one.needs)),
+    ),
+  );
+}

@@ -1,0 +1,100 @@
+// What people read about a brief that is rejected or edited, and about edits of the issue.
+import type { CommandEvent } from "../../core/run/event.ts";
+import { untrustedEditsMax } from "./run/anew.ts";
+import { isUnseen } from "./run/wishes.ts";
+import type { Run } from "../../core/run/state.ts";
+import { fit, neutral } from "../../core/report/markdown.ts";
+import { code, prose, sentence } from "../../core/report/prose.ts";
+import { unmetRoles } from "../../core/run/models.ts";
+
+const anew = "comment `/quorum stop`, then `/quorum run`";
+
+const late = "The issue was edited later, and this run does not include that.";
+
+const unread = {
+  late: `${late} To start over, ${anew}.`,
+  held:
+    `The issue was edited again. Only ${untrustedEditsMax} edits by people without write access ` +
+    "get a new brief by themselves; `/quorum approve` now asks for one from the current text.",
+  unreadable:
+    "The issue was edited, and is now empty or too long to read. Correct it to get a new brief.",
+  frozen:
+    "The issue was edited, and now names another base branch, project or specification, " +
+    `which only a new run reads. Undo that, or ${anew}.`,
+} as const;
+
+/** Paragraphs on why the brief is as it is, and on an edit of the issue that it lacks. */
+export function planningNotes({ planning, phase, unreadEdit }: Run): readonly string[] {
+  const isPlanning = phase.kind === "briefing" || phase.kind === "approval";
+  return [
+    ...(isPlanning && planning?.note ? [`**Last change:** ${sentence(planning.note, 1000)}`] : []),
+    ...(unreadEdit ? [`**Note:** ${phase.kind === "done" ? late : unread[unreadEdit]}`] : []),
+  ];
+}
+
+/** The commands that edit a plan, with its own ids; none where it cannot be edited. */
+export function editHint({ plan, merged, started }: Run): readonly string[] {
+  const ids = plan.units.flatMap(({ id, starter }) => (starter ? [] : neutral(id, 12)));
+  const [first, second] = ids;
+  if (first === undefined || merged > 0) return [];
+  const split = `split ${first} [how]`;
+  const drop = started.parent ? [] : [`drop ${ids.at(-1)}`];
+  const all = second
+    ? [...drop, `merge ${first} ${second}`, split, `reorder ${second} ${first}`]
+    : [split];
+  return [`To edit the plan first: ${all.map((one) => `\`/quorum ${one}\``).join(", ")}.`];
+}
+
+/** What people took out of the plan, as a block; none where nothing was dropped. */
+export function droppedList({ planning }: Run): readonly string[] {
+  const lines = (planning?.dropped ?? []).flatMap(({ title, by, requirements, sections }) => [
+    `- ${prose(title, 120)} (dropped by ${neutral(by, 40)})`,
+    ...requirements.map(({ says }) => `  - ${sentence(says, 200)}`),
+    ...(sections.length > 0 ? [`  - Sections ${neutral(sections.join(", "), 200)}`] : []),
+  ]);
+  const shown = fit(lines, 1500, () => "- …");
+  return lines.length === 0
+    ? []
+    : [["**Dropped, and not part of this work**", ...shown].join("\n")];
+}
+
+/** The refusal of a command about a brief that its sender could not see; null for none. */
+export function unseenProblem(run: Run, event: CommandEvent): string | null {
+  if (!["approved", "planEdited", "contractEdited"].includes(event.kind)) return null;
+  const { phase, planning, unreadEdit } = run;
+  if (event.kind === "approved" && phase.kind === "approval" && unreadEdit) {
+    return `Nothing was done. ${unread[unreadEdit]}`;
+  }
+  if (phase.kind === "briefing" && planning?.note) {
+    return (
+      `Nothing was done: ${sentence(planning.note, 300)} ` +
+      "Quorum comments when the new brief is ready."
+    );
+  }
+  return isUnseen(run, event)
+    ? "Nothing was done: the brief changed, and this command was written before the status " +
+        "comment showed that. Read the brief there, then repeat the command."
+    : null;
+}
+
+/** Says which models took over; null for a run that still has its own. */
+export function replacementText(run: Run, show: (name: string) => string): string | null {
+  if (!run.formerModels) return null;
+  const former = run.formerModels.filter((name) => name !== "").map(show);
+  const now = run.started.models.map(({ name }) => show(name)).join(", ");
+  const subject = `${former.join(", ") || "the first model"} ${former.length > 1 ? "are" : "is"}`;
+  return `${subject} no longer configured, so the run goes on with ${now}`;
+}
+
+/** Notes on models that were replaced, and on roles whose model is not there. */
+export function modelNotes(run: Run): readonly string[] {
+  const replaced = replacementText(run, (name) => code(name, 100));
+  return [...(replaced === null ? [] : [`**Note:** ${replaced}.`]), ...rolesNote(run)];
+}
+
+function rolesNote({ started }: Run): readonly string[] {
+  const keys = unmetRoles(started).map((key) => `\`roles.${key}\``);
+  if (keys.length === 0 || started.parent) return [];
+  const models = started.models.map(({ name }) => code(name, 100)).join(", ");
+  return [`**Note:** Ignored ${keys.join(", ")}: this run's models are ${models}.`];
+}

@@ -1,0 +1,111 @@
+// What Quorum needs of a prover: how its files are frozen, how it runs, and how its report is read.
+import { compilePattern } from "../../../core/checkout/pattern.ts";
+import { parseStoredPath, type Path, type Tree } from "../../../core/tree.ts";
+
+/** One entry of `provers:`. Without `command`, it is the preset. */
+export interface ProverSettings {
+  readonly command?: string | undefined;
+  readonly files?: readonly string[] | undefined;
+  readonly support?: readonly string[] | undefined;
+  readonly report?: string | undefined;
+  readonly canary?: string | undefined;
+  readonly forbid?: readonly string[] | undefined;
+  readonly comments?: readonly string[] | undefined;
+  readonly axioms?: readonly string[] | undefined;
+  readonly seconds?: number | undefined;
+}
+
+export interface Theorem {
+  /** As the prover's report names it. */
+  readonly name: string;
+  readonly path: Path;
+  /** As it is written; empty where Quorum cannot tell where it begins. */
+  readonly statement: string;
+  /** The only part that may change. */
+  readonly body: string;
+  /** It may rest on hypotheses that `statement` does not show. */
+  readonly inSection: boolean;
+}
+
+/** What a prover says of a theorem that it accepts. */
+export interface Accepted {
+  /** Axioms and unproved theorems that it rests on; itself, if it has no proof. */
+  readonly assumes: readonly string[];
+  /** Its statement as the prover understood it; empty where the prover does not say. */
+  readonly meaning: string;
+}
+
+export interface Report {
+  /** The prover's name, with its version if it tells. */
+  readonly tool: string;
+  /** Null if the prover rejected the canary; otherwise what happened instead. */
+  readonly doubt: string | null;
+  /** The prover's errors, if it could not read all files to their end. */
+  readonly errors: string | null;
+  /** What it printed last. */
+  readonly log: string;
+  readonly accepted: ReadonlyMap<string, Accepted>;
+  /** A digest of each definition as the prover understood it; absent where it does not say. */
+  readonly defined?: ReadonlyMap<string, string>;
+}
+
+export interface Prover {
+  readonly name: string;
+  readonly settings: ProverSettings;
+  /** What authors are told about the form of its files. */
+  readonly rules: string;
+  /** Whether a file holds statements and proofs. */
+  isSource(path: string): boolean;
+  /** Whether a file steers the prover, and so is frozen whole. */
+  isSupport(path: string): boolean;
+  /** The theorems of all files that it checks. */
+  theorems(tree: Tree): readonly Theorem[];
+  /** What a new text of an existing source changes besides proofs; null if nothing. */
+  unfrozen(before: Tree, path: Path, text: string): string | null;
+  /** Each use of a forbidden word outside comments and strings, as `word in theorem`. */
+  escapes(text: string): readonly string[];
+  /** The shell script that checks the canary and then a tree, and the files that it needs. */
+  job(tree: Tree, theorems: readonly Theorem[]): Readonly<Record<string, string>>;
+  /** Never throws. */
+  read(output: string, theorems: readonly Theorem[]): Report;
+}
+
+/** Holds the files that Quorum adds to a prover's job. */
+export const jobFolder = ".quorum-proof";
+
+const secondsStandard = 600;
+
+export const secondsOf = ({ settings }: Prover): number => settings.seconds ?? secondsStandard;
+
+/** Whether the prover reads a file. */
+export const reads = (prover: Prover, path: string): boolean =>
+  prover.isSource(path) || prover.isSupport(path);
+
+/** A test for paths, from patterns as in `.gitattributes`. */
+export function matching(patterns: readonly string[]): (path: string) => boolean {
+  const tests = patterns.map(compilePattern);
+  return (path) => tests.some((test) => test(path));
+}
+
+/** The prover sees only frozen files, so nothing else in a change can influence it. */
+export function proverJob(prover: Prover, tree: Tree, theorems: readonly Theorem[]) {
+  const own = new Map([...tree].filter(([path]) => reads(prover, path)));
+  for (const [name, content] of Object.entries(prover.job(own, theorems))) {
+    const path = parseStoredPath(`${jobFolder}/${name}`);
+    if (path !== null) own.set(path, { mode: "100644", content });
+  }
+  return { tree: own, command: `sh ${jobFolder}/run.sh`, limitMs: secondsOf(prover) * 1000 };
+}
+
+/** Defines `tag NAME`, which marks each line of its input. What a proof prints stays in its tag. */
+export const tagFunction = `tag() { awk -v tag="$1" '{ print tag "| " $0 }'; }`;
+
+/** The lines that `tag` marked with a name. */
+export const tagged = (output: string, tag: string): readonly string[] =>
+  output
+    .split("\n")
+    .flatMap((line) => (line.startsWith(`${tag}| `) ? line.slice(tag.length + 2) : []));
+
+/** Whether two names can be the same, one of them more qualified. */
+export const isSameName = (a: string, b: string): boolean =>
+  a === b || a.endsWith(`.${b}`) || b.endsWith(`.${a}`);

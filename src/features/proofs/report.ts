@@ -1,0 +1,84 @@
+// What was proved, about what, and under which assumptions. It rests on provers' reports alone.
+import type { Checked, Proved } from "./model/verdict.ts";
+import { checkedIn } from "./run.ts";
+import type { Run } from "../../core/run/state.ts";
+import { fenced, fit, flat, neutral } from "../../core/report/markdown.ts";
+import { many } from "../../core/report/numbers.ts";
+import { code } from "../../core/report/prose.ts";
+
+const scope =
+  "A proof shows its statement about the definitions in the prover's files, and nothing more. " +
+  "If those are a model of other code, that code is not proved.";
+
+/** For each prover, the counts of the last unit and what all of them proved. */
+function resultsOf(run: Run, i?: number): readonly Checked[] {
+  const all = run.units
+    .filter((state, j) => (i === undefined ? state.phase.kind === "merged" : j === i))
+    .flatMap(checkedIn)
+    // Units are not merged in the plan's order, and none leaves more unproved than it found.
+    .toSorted((a, b) => b.openCount - a.openCount);
+  return [...Map.groupBy(all, ({ prover }) => prover).values()].flatMap((list) =>
+    list.slice(-1).map((last) => {
+      const proved = new Map(list.flatMap((one) => one.proved).map((one) => [one.name, one]));
+      const kept = Math.max(0, last.kept + last.proved.length - proved.size);
+      return { ...last, proved: [...proved.values()], kept };
+    }),
+  );
+}
+
+type Quote = (text: string, max: number) => string;
+
+const assumptions = ({ axioms }: Proved, quote: Quote): string =>
+  axioms.length === 0
+    ? "no axioms reported"
+    : `assuming ${axioms.map((one) => quote(one, 120)).join(", ")}`;
+
+const claim = (one: Proved, quote: Quote): string =>
+  `${quote(one.name, 200)}${one.path && ` in ${quote(one.path, 200)}`}, ${assumptions(one, quote)}`;
+
+function others({ kept, open, openCount }: Checked, quote: Quote): readonly string[] {
+  const names = open.map((name) => quote(name, 120)).join(", ");
+  const more = openCount > open.length ? ` and ${openCount - open.length} more` : "";
+  return [
+    ...(kept > 0 ? [`Still proved: ${many(kept, "other theorem")}.`] : []),
+    ...(openCount > 0 ? [`Not proved: ${names}${more}.`] : []),
+  ];
+}
+
+const lead = ({ tool, proved }: Checked, quote: Quote): string =>
+  `${quote(tool, 60)} rejected the canary and accepted ` +
+  (proved.length === 0
+    ? "the files, with no new proof."
+    : `the proofs of ${many(proved.length, "theorem")}:`);
+
+/** The section of a pull request, for unit `i` or for all merged units; nothing without provers. */
+export function proofsMarkdown(run: Run, i?: number): readonly string[] {
+  const results = resultsOf(run, i);
+  const parts = results.flatMap((result) => [
+    lead(result, neutral),
+    ...fit(
+      result.proved.map(
+        (one) => `${claim(one, code)}${one.statement && `\n${fenced(one.statement, 1200)}`}`,
+      ),
+      6000 / results.length,
+      (left) => `… and ${left} more.`,
+    ),
+    ...others(result, code),
+  ]);
+  const later =
+    "A manual commit or an update from the base branch can change these statements and axioms; " +
+    "`quorum/gate` says whether the prover accepts the latest commit.";
+  return parts.length === 0 ? [] : ["### What was proved", ...parts, `${scope} ${later}`];
+}
+
+/** What `proofsMarkdown` says of the whole run, for a terminal. */
+export function proofsText(run: Run): readonly string[] {
+  const lines = resultsOf(run).flatMap((result) => [
+    lead(result, flat),
+    ...result.proved.map(
+      (one) => `  ${claim(one, flat)}${one.statement && `\n    ${flat(one.statement, 600)}`}`,
+    ),
+    ...others(result, flat),
+  ]);
+  return lines.length === 0 ? [] : [[...lines, scope].join("\n")];
+}

@@ -1,0 +1,62 @@
+// What provers mean for a run: which units only write proofs, and what has been proved.
+import { codePathsOf, type Unit } from "../../core/brief/plan.ts";
+import type { Rules } from "../../core/election/decide.ts";
+import { goalRefs } from "./model/goals.ts";
+import { holdsProofs, proversOf } from "./model/provers.ts";
+import type { Checked } from "./model/verdict.ts";
+import type { Started } from "../../core/run/started.ts";
+import type { Run } from "../../core/run/state.ts";
+import type { UnitState } from "../../core/run/unit/state.ts";
+
+export const hasProvers = ({ config }: Started): boolean =>
+  Object.keys(config.provers ?? {}).length > 0;
+
+/** No test command works, so only proofs and documentation can be changed. */
+export const onlyProves = (run: Run): boolean => run.proverLines !== undefined;
+
+/** Whether a unit is planned to change nothing but provers' files. */
+export function isProofUnit(started: Started, unit: Unit): boolean {
+  if (!hasProvers(started)) return false;
+  const [provers, paths] = [proversOf(started.config), codePathsOf(unit)];
+  return paths.length > 0 && paths.every((path) => holdsProofs(provers, path));
+}
+
+/** A unit of proofs that names its theorems needs one accepted answer: a second adds nothing. */
+export const isDecidedByProver = (started: Started, unit: Unit): boolean =>
+  isProofUnit(started, unit) && goalRefs(proversOf(started.config), unit.files).length > 0;
+
+/** How the election of a unit of proofs differs; nothing for other units. */
+export function proofRules({ started, rule }: Run, unit: Unit): Partial<Rules> {
+  if (!isProofUnit(started, unit)) return {};
+  const first = { ...rule, unanimous: 1, lead: 1, strataMin: 1, weighted: false };
+  return {
+    testAuthors: 0,
+    withTests: false,
+    scripts: 0,
+    ...(isDecidedByProver(started, unit) && { rule: first }),
+  };
+}
+
+/** The provers' results on a unit's verified tree. */
+export const checkedIn = ({ phase }: UnitState): readonly Checked[] =>
+  ("proof" in phase && phase.proof?.provers) || [];
+
+/** The names of the theorems that the run's merged units have proved. */
+export const provedBy = ({ units }: Run): readonly string[] =>
+  units
+    .filter(({ phase }) => phase.kind === "merged")
+    .flatMap(checkedIn)
+    .flatMap(({ proved }) => proved.map(({ name }) => name));
+
+/** A unit that a person merged before the gate had passed it. Amendments have no gate. */
+export const hasUngatedUnit = ({ units, amendments }: Run): boolean =>
+  units
+    .slice(0, amendments?.from)
+    .some(
+      ({ phase, skipped, gatePosted }) =>
+        phase.kind === "merged" && !skipped && gatePosted !== `${phase.head}:success`,
+    );
+
+/** People have changed the run branch, so the units' reports say nothing about its head. */
+export const lacksReport = (run: Run): boolean =>
+  hasProvers(run.started) && (run.branch.foreign.length > 0 || hasUngatedUnit(run));

@@ -1,0 +1,120 @@
+// Finds out whose failure a red check is. Only the change's own stays red, and so buys an attempt.
+import { ciSummary, hasFailed, type Check, type Checks } from "../../core/gate/checks.ts";
+import type { CiReading, Excuse, WorkflowAttempt } from "../../core/gate/confirm.ts";
+import { readJobLog } from "./model.ts";
+import type { Sha } from "../../core/kernel.ts";
+import { rerunsLeft } from "./run.ts";
+import type { GitHubContext } from "../../engine/actions/context.ts";
+
+export type Polled = CiReading & { readonly failed: Checks };
+
+interface Red {
+  readonly head: Sha;
+  readonly last: CiReading | null;
+}
+
+const logsMax = 3;
+/** Conclusions of a check that did not get to judge the code. */
+const interruptions = ["cancelled", "startup_failure", "stale"];
+
+/** Throws OutsideError when GitHub cannot be read. */
+export async function triage(failed: Checks, red: Red, context: GitHubContext): Promise<Polled> {
+  const of = failed.map(({ name, job, conclusion }) => `${name} ${job ?? conclusion}`).join();
+  const before = red.last?.excused?.of === of ? red.last : null;
+  const excused = (kind: Excuse["kind"], because: string, fixedAt?: Sha): Polled => ({
+    ...pending(because),
+    excused: { kind, of, ...(fixedAt && { fixedAt }) },
+  });
+  if (before?.excused?.kind === "interrupted") return excused("interrupted", before.because);
+  const judged = failed.filter((one) => !isInterrupted(one));
+  const base = judged.length > 0 ? await onBase(judged, red, context) : null;
+  const [said, branch] = [namesOf(judged), context.run.started.base.branch];
+  const wasBase = before?.excused?.kind === "base";
+  if (base?.kind === "red" || (base?.kind === "running" && wasBase)) {
+    return excused("base", `${said} fails on ${branch} too`);
+  }
+  if (base?.kind === "running") return pending(`${said} failed; waiting for it on ${branch}`);
+  if (base?.kind === "ahead" && (base.wasRed || wasBase)) {
+    return excused("base", `${said} failed on ${branch} too, which has changed since`, base.tip);
+  }
+  // Jobs that a failure cancelled come last.
+  const explained = await withLogs([...judged, ...failed.filter(isInterrupted)], context);
+  const own = explained.filter(({ isOwn }) => isOwn).map(({ check }) => check);
+  const rerun = await rerunOf(own.length > 0 ? own : judged, red, context);
+  if (rerun) return rerun;
+  if (wasBase) return excused("interrupted", `${said} failed while it was broken on ${branch}`);
+  if (own.length > 0) {
+    return { ci: "red", because: ciSummary({ kind: "red", failed: own }), failed: own };
+  }
+  const ends = explained.map(({ check }) => `${check.name} (${endOf(check)})`);
+  return excused("interrupted", `CI did not get to test the change: ${ends.join(", ")}`);
+}
+
+const pending = (because: string): Polled => ({ ci: "pending", because, failed: [] });
+const isInterrupted = ({ conclusion }: Check): boolean => interruptions.includes(conclusion ?? "");
+const namesOf = (checks: Checks): string => [...new Set(checks.map(({ name }) => name))].join(", ");
+const endOf = (check: Check): string =>
+  isInterrupted(check) ? (check.conclusion ?? "") : check.summary.slice(-200);
+
+/** How the same checks do on the base branch's head, and on the merge base. */
+async function onBase(failed: Checks, { head }: Red, { run, github }: GitHubContext) {
+  const { base } = run.started;
+  const tip = await github.head(base.branch);
+  if (tip === null || tip === head) return null;
+  const all = (checks: Checks, so: (check: Check) => boolean): boolean =>
+    failed.every(({ name, app }) => checks.some((c) => c.name === name && c.app === app && so(c)));
+  const isRed = (check: Check): boolean => hasFailed(check) && !isInterrupted(check);
+  const now = await github.checks(tip);
+  if (all(now, isRed)) return { kind: "red" } as const;
+  if (all(now, (check) => isRed(check) || check.status !== "completed")) {
+    return { kind: "running" } as const;
+  }
+  const { base: common } = await github.compare(tip, head);
+  if (common === tip) return null;
+  return { kind: "ahead", tip, wasRed: all(await github.checks(common), isRed) } as const;
+}
+
+async function withLogs(failed: Checks, { github }: GitHubContext) {
+  const explained: { readonly check: Check; readonly isOwn: boolean }[] = [];
+  let left = logsMax;
+  for (const check of failed) {
+    const isMoot = isInterrupted(check) && explained.some(({ isOwn }) => isOwn);
+    const reads = check.job !== undefined && left > 0 && !isMoot;
+    const log = reads ? await github.jobs?.log(check.job) : null;
+    if (reads) left -= 1;
+    if (!log) explained.push({ check, isOwn: !isInterrupted(check) });
+    else {
+      const { excerpt, line, cause } = readJobLog(log);
+      // GitHub cancels a job that exceeds its time, and an endless loop is the change's own.
+      const isOwn = cause === null ? !isInterrupted(check) : cause === "time";
+      explained.push({ check: { ...check, summary: line, log: excerpt }, isOwn });
+    }
+  }
+  return explained;
+}
+
+/** Null unless each of the checks is a job that is, or will be, run again. */
+async function rerunOf(failed: Checks, { head, last }: Red, context: GitHubContext) {
+  const { run, github, now } = context;
+  const { jobs } = github;
+  const areJobs = failed.length > 0 && failed.every(({ job }) => job !== undefined);
+  if (!jobs || !areJobs || !rerunsLeft(run, 1) || !(await jobs.mayRerun())) return null;
+  const all = await jobs.workflowRuns(head);
+  const runs = all.filter(({ suite }) => failed.some((one) => one.suite === suite));
+  const said = namesOf(failed);
+  const confirmAt = now() + Math.ceil(run.started.pace.lookMs / 4);
+  if (!failed.every((one) => runs.some(({ suite }) => suite === one.suite))) {
+    // The list may lag behind the checks, so it is read once more.
+    const because = `${said} failed; looking for its workflow run`;
+    return last?.because === because ? null : { ...pending(because), confirmAt };
+  }
+  if (runs.some(({ isOver }) => !isOver)) return pending(`${said} failed; its workflow still runs`);
+  const running = { ...pending(`${said} failed, and is run again`), confirmAt };
+  // A re-run may have ended between the two reads.
+  const checks = runs.some(({ attempt }) => attempt > 1) ? await github.checks(head) : failed;
+  if (!failed.every(({ job }) => checks.some((one) => one.job === job))) return running;
+  if (!runs.every(({ attempt, wasHeld }) => rerunsLeft(run, wasHeld ? attempt - 1 : attempt)))
+    return null;
+  const attempts = runs.map(({ id, attempt }): WorkflowAttempt => ({ id, attempt }));
+  return { ...running, rerun: { checks: failed.map(({ name }) => name), attempts } };
+}

@@ -1,0 +1,96 @@
+// The part of a GitHub Actions job's log that tells why it failed.
+import { clipped } from "../../core/text/clip.ts";
+import type { Checks } from "../../core/gate/checks.ts";
+
+interface Failure {
+  /** The failing step's command and output, at most `excerptMax` characters. */
+  readonly excerpt: string;
+  /** The first line that names a failure. */
+  readonly line: string;
+  /** `machine`: the runner or the network failed, whatever the code. `time`: it ran too long. */
+  readonly cause: "machine" | "time" | null;
+}
+
+const excerptMax = 6000;
+const lineMax = 400;
+const error = "##[error]";
+
+const stamp = /^\uFEFF?\d{4}-\d\d-\d\dT[\d:.]+Z ?/u;
+const escapes = /(?!\t)\p{Cc}\[[\d;?]*[A-Za-z]|(?!\t)\p{Cc}/gu;
+const failing = /\b(?:FAIL(?:ED|URE)?|not ok|panic|Traceback|\w*Error|ERROR|error)\b|[✖✗×●]/u;
+const passing = /^\s*(?:ok\b|PASS\b|[✓✔√])/u;
+
+const ofRunner = new RegExp(
+  "runner has received a shutdown signal|lost communication with the server|" +
+    "No space left on device|Failed to download (?:action|archive)|Unable to resolve action",
+  "iu",
+);
+const ofNetwork = new RegExp(
+  "^npm (?:ERR!|error) code (?:ETIMEDOUT|ECONNRESET|EAI_AGAIN|E50[234])|" +
+    "^(?:fatal|curl):.*Could not resolve host|^(?:docker: )?Error response.*toomanyrequests",
+  "u",
+);
+
+/** @param log its end is enough. Redact it first: a secret that is cut is not recognized. */
+export function readJobLog(log: string): Failure {
+  const lines = log
+    .split("\n")
+    .map((line) => clipped(line.replace(stamp, "").replace(escapes, ""), lineMax));
+  const step = failingStep(lines);
+  const errors = step.filter((line) => line.startsWith(error));
+  const shown = step.map((line) => line.replace(/^##\[(?:group|error|warning)\]/u, ""));
+  const broken =
+    errors.find((line) => ofRunner.test(line)) ??
+    step.slice(-20).find((line) => ofNetwork.test(line));
+  const isLate = errors.some((line) => line.includes("exceeded the maximum execution time"));
+  const named = step.find((line, i) => i > 0 && namesFailure(line));
+  return {
+    excerpt: telling(shown),
+    line: (broken ?? named ?? shown.at(-1) ?? "").replace(error, "").trim(),
+    cause: broken ? "machine" : isLate ? "time" : null,
+  };
+}
+
+const namesFailure = (line: string): boolean => failing.test(line) && !passing.test(line);
+
+/** Without the group that opens the step, which lists its environment. */
+function failingStep(lines: readonly string[]): readonly string[] {
+  const exit = lines.findIndex((line) => line.startsWith(`${error}Process completed`));
+  const last = exit >= 0 ? exit : lines.findLastIndex((line) => line.startsWith(error));
+  const upTo = last >= 0 ? lines.slice(0, last + 1) : lines;
+  const head = upTo.findLastIndex((line) => line.startsWith("##[group]Run "));
+  const body = head < 0 ? 0 : Math.max(head, upTo.indexOf("##[endgroup]", head)) + 1;
+  const rest = upTo.slice(body).filter((line) => line.trim() !== "" && line !== "##[endgroup]");
+  return [upTo[head] ?? "", ...rest];
+}
+
+/** The command, the end, and in the room that is left the first failures with what follows each. */
+function telling(lines: readonly string[]): string {
+  const kept = new Set<number>();
+  let room = excerptMax;
+  const keep = (i: number, floor = 0): boolean => {
+    const size = kept.has(i) ? 0 : (lines[i]?.length ?? Infinity) + 3;
+    if (room - size < floor) return false;
+    room -= size;
+    kept.add(i);
+    return true;
+  };
+  const keepEnd = (floor: number): void => {
+    for (let i = lines.length - 1; i > 0 && keep(i, floor);) i -= 1;
+  };
+  keep(0);
+  keepEnd((excerptMax * 2) / 3);
+  for (const [i, line] of lines.entries()) {
+    if (room < lineMax) break;
+    if (i > 0 && namesFailure(line)) for (let j = i - 1; j < i + 12 && keep(j);) j += 1;
+  }
+  keepEnd(0);
+  return lines
+    .flatMap((line, i) => (kept.has(i) ? [line] : kept.has(i - 1) ? ["…"] : []))
+    .join("\n")
+    .trim();
+}
+
+/** The logs of failed checks as agents read them; empty where none was read. */
+export const logsOf = (failed: Checks): string =>
+  failed.flatMap(({ name, log }) => (log ? [`Job ${name}:\n${log}`] : [])).join("\n\n");

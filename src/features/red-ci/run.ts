@@ -1,0 +1,41 @@
+// Failed jobs that are run again on the same commit, and those that proved flaky by passing then.
+import type { Sha } from "../../core/kernel.ts";
+import type { CiReading } from "../../core/gate/confirm.ts";
+import type { Timed } from "../../core/run/action.ts";
+import type { EventOf } from "../../core/run/event.ts";
+import type { Rerun } from "./model/rerun-event.ts";
+import type { Run } from "../../core/run/state.ts";
+
+const rerunsByDefault = 1;
+
+/** Whether a workflow run that failed so many times is run again. A refusal ends all re-runs. */
+export const rerunsLeft = ({ started, reruns = [] }: Run, failures: number): boolean =>
+  failures <= (started.config.checks.reruns ?? rerunsByDefault) &&
+  !reruns.some(({ state }) => state === "refused");
+
+/** Notes the re-runs that a reading of CI asks for, and those that it shows to have passed. */
+export function withReruns(run: Run, { head, ci, rerun }: CiReading & { readonly head: Sha }): Run {
+  const known = run.reruns ?? [];
+  const hasPassed = (one: Rerun) => ci === "green" && one.head === head && one.state === "started";
+  if (known.some(hasPassed)) {
+    const reruns = known.map((one): Rerun => (hasPassed(one) ? { ...one, state: "passed" } : one));
+    return { ...run, reruns, revision: run.revision + 1 };
+  }
+  const asked = (rerun?.attempts ?? [])
+    .filter(({ id, attempt }) => !known.some((one) => one.id === id && one.attempt === attempt))
+    .map((one): Rerun => ({ ...one, head, checks: rerun?.checks ?? [], state: "due" }));
+  return asked.length === 0 ? run : { ...run, reruns: [...known, ...asked] };
+}
+
+export function jobsRerun(run: Run, { id, attempt, refused }: EventOf<"jobsRerun">): Run {
+  const state = refused ? "refused" : "started";
+  const reruns = (run.reruns ?? []).map((one): Rerun =>
+    one.id === id && one.attempt === attempt ? { ...one, state } : one,
+  );
+  return { ...run, reruns };
+}
+
+export const rerunActions = ({ phase, reruns = [] }: Run): Timed[] =>
+  reruns
+    .filter(({ state }) => state === "due" && !["stopped", "done", "failed"].includes(phase.kind))
+    .map(({ head, id, attempt }) => [{ kind: "rerunJobs", head, id, attempt }, 0]);

@@ -1,0 +1,76 @@
+// The replies to reviewers, and what the status comment says about their remarks.
+import type { Remark } from "./prompts.ts";
+import type { Outcome, RemarkEvent } from "./run/remarks.ts";
+import { fixablePulls } from "./run/rounds.ts";
+import type { Run } from "../../core/run/state.ts";
+import { neutral } from "../../core/report/markdown.ts";
+import { many, short } from "../../core/report/numbers.ts";
+import { code, sentence } from "../../core/report/prose.ts";
+
+export const replyMarker = ({ key }: Pick<Remark, "key">): string => `<!-- quorum:reply ${key} -->`;
+
+/** The winner's note on the remark, then what its edits show. Null where no reply is due. */
+export function replyTo(remark: Remark, outcome: Outcome): string | null {
+  // The status comment shows the effect of a command.
+  if (remark.commandOn !== undefined && ["pushed", "blocked"].includes(outcome.kind)) return null;
+  const note = outcome.notes[remark.key];
+  const quote = `> ${neutral(remark.by, 40)}: ${neutral(remark.text, 160)}`;
+  const parts = [!remark.thread && quote, note && sentence(note, 600), facts(remark, outcome)];
+  return [replyMarker(remark), ...parts].filter(Boolean).join("\n\n");
+}
+
+function facts({ thread, key }: Remark, outcome: Outcome): string {
+  switch (outcome.kind) {
+    case "pushed": {
+      const { head, paths } = outcome;
+      const listed = paths.slice(0, 5).map((path) => code(path, 120));
+      const more = paths.length > 5 ? ` and ${many(paths.length - 5, "more file")}` : "";
+      const left = thread && !paths.includes(thread.path) ? `, not ${code(thread.path, 120)}` : "";
+      return `The new commit ${short(head)} changes ${listed.join(", ")}${more}${left}.`;
+    }
+    case "unchanged":
+      return key in outcome.notes
+        ? "Nothing was changed."
+        : "Nothing was changed: the agents voted to keep the code as it is, and gave no reason.";
+    case "declined":
+      return `Nothing was changed: ${sentence(outcome.because, 400)}`;
+    case "blocked":
+      return (
+        `Nothing was changed: ${sentence(outcome.because, 400)} ` +
+        "`/quorum retry` tries again, and `/quorum fix` takes other words."
+      );
+  }
+}
+
+/** The newest rounds; empty before the first. */
+export function remarkList({ remarks }: Run): readonly string[] {
+  const lines = (remarks?.rounds ?? []).slice(-10).map(({ pull, remarks: all, outcome }) => {
+    const by = neutral([...new Set(all.map((one) => one.by))].join(", "), 120);
+    return `- ${many(all.length, "comment")} by ${by} on #${pull}: ${stateOf(outcome)}`;
+  });
+  return lines.length === 0 ? [] : [["**Reviews:**", ...lines].join("\n")];
+}
+
+function stateOf(outcome: Outcome | undefined): string {
+  if (!outcome) return "a new attempt is in progress";
+  return outcome.kind === "pushed" ? `new commit ${short(outcome.head)}` : "nothing was changed";
+}
+
+/** Why `/quorum fix` does not apply; null if it does. */
+export function fixProblem(run: Run, pull: number | undefined): string | null {
+  const open = fixablePulls(run);
+  if (pull === undefined ? open.length === 1 : open.includes(pull)) return null;
+  if (open.length > 0) {
+    const listed = open.map((one) => `#${one}`).join(" or ");
+    return `Nothing was done: write the command on the pull request to change, ${listed}.`;
+  }
+  return run.phase.kind === "stopped"
+    ? "Nothing was done: the run is stopped. `/quorum retry` resumes it."
+    : "Nothing was done: the run has no open pull request that Quorum could change.";
+}
+
+/** For a terminal and the log of a job. */
+export const remarkLine = (event: RemarkEvent): string | null =>
+  event.kind === "remarksRead" && event.remarks.length > 0
+    ? `${many(event.remarks.length, "review comment")} on pull request #${event.pull}`
+    : null;

@@ -1,0 +1,79 @@
+// What reviewers ask of a pull request, as the journal and the run keep it.
+import type { Remark } from "../prompts.ts";
+import type { Won } from "../../../core/election/winner.ts";
+import type { Instant, Sha } from "../../../core/kernel.ts";
+import type { ElectedPhase } from "../../../core/run/unit/state.ts";
+
+/** What became of a round. Only `blocked` can still change. */
+export type Outcome = { readonly notes: Readonly<Record<string, string>> } & (
+  | { readonly kind: "pushed"; readonly head: Sha; readonly paths: readonly string[] }
+  | { readonly kind: "unchanged" }
+  | { readonly kind: "declined" | "blocked"; readonly because: string }
+);
+
+/** Remarks that one attempt answers. */
+export interface Round {
+  readonly pull: number;
+  readonly remarks: readonly Remark[];
+  /** Absent while it waits for its turn. */
+  readonly unit?: number;
+  /** What the unit had pushed, and its phase if nothing was wrong with that; until the outcome. */
+  readonly before?: { readonly won: Won | null; readonly phase: ElectedPhase | null };
+  readonly outcome?: Outcome;
+  /** How many of the remarks have the reply for this outcome. */
+  readonly replied: number;
+}
+
+export interface Remarks {
+  /** The ids of the reviews that a poll has seen. */
+  readonly seen: readonly number[];
+  /** Reviews with remarks, to which their authors may still add. */
+  readonly gathering: readonly {
+    readonly pull: number;
+    readonly reviews: readonly number[];
+    readonly since: Instant;
+    readonly at: Instant;
+  }[];
+  readonly rounds: readonly Round[];
+}
+
+export type RemarkEvent = { readonly at: Instant } & (
+  | {
+      readonly kind: "reviewsSeen";
+      readonly pull: number;
+      readonly reviews: readonly number[];
+      /** Whether any of them asks for something. */
+      readonly asks: boolean;
+    }
+  | {
+      readonly kind: "remarksRead";
+      readonly pull: number;
+      readonly reviews: readonly number[];
+      readonly remarks: readonly Remark[];
+    }
+  /** `round` and `nth` are indices; `outcome` is what the reply told of. */
+  | {
+      readonly kind: "remarkAnswered";
+      readonly round: number;
+      readonly nth: number;
+      readonly outcome: Outcome["kind"];
+    }
+);
+
+/** Whether its attempt is to come, is in progress, or waits for a retry. */
+export const isOpen = ({ outcome }: Round): boolean => (outcome?.kind ?? "blocked") === "blocked";
+
+interface Holder {
+  readonly remarks?: Remarks;
+}
+
+/** The rounds that the attempt in progress at a unit answers. */
+export const openRounds = ({ remarks }: Holder, unit: number): readonly Round[] =>
+  remarks?.rounds.filter((round) => round.unit === unit && isOpen(round)) ?? [];
+
+/** Whether reviewers have asked for something on a pull request that has no outcome yet. */
+export const awaitsRound = ({ remarks }: Holder, pull: number | null): boolean =>
+  remarks !== undefined &&
+  [...remarks.gathering, ...remarks.rounds.filter((one) => isOpen(one))].some(
+    (one) => one.pull === pull,
+  );

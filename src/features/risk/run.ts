@@ -1,0 +1,12 @@
+// When a run reads its repository's history. Nothing waits for it, and only reports use it.
+import type { Risk } from "./model.ts";
+import type { Timed } from "../../core/run/action.ts";
+import type { Run } from "../../core/run/state.ts";
+
+/** `due` until the history has been read; undefined in runs of earlier versions. */
+export const riskOf = (run: Run): Risk | "due" | undefined => run.risk ?? run.started.risk;
+
+const working: readonly Run["phase"]["kind"][] = ["briefing", "approval", "units", "closing"];
+
+export const riskActions = (run: Run): readonly Timed[] =>
+  riskOf(run) === "due" && working.includes(run.phase.kind) ? [[{ kind: "learnRisk" }, 0]] : [];

@@ -1,0 +1,302 @@
+// The setup agent: one conversation in which it tries recipes, until one passes the fixed check.
+// It is given no run, and so cannot be shown an issue.
+import { nonceOf } from "../../../core/prompts/nonce.ts";
+import { setupTask } from "../../../core/prompts/prompt.ts";
+import { spoiled, type Handed } from "../../../core/prompts/reply.ts";
+import { readProposed, setupQuestion, type Proposal } from "../prompts.ts";
+import { conversationTokens } from "../../../core/prompts/window.ts";
+import { clipped } from "../../../core/text/clip.ts";
+import type { Config } from "../../../core/config/config.ts";
+import { digest } from "../../../core/digest.ts";
+import { no, ok, type Result } from "../../../core/kernel.ts";
+import { publicRegistries } from "../../../languages/registries.ts";
+import type { Recipe } from "../../../core/recipe/recipe.ts";
+import type { RecipeFields } from "../../../core/recipe/schema.ts";
+import type { Sum } from "../../../core/run/spend.ts";
+import { setupWith } from "../../../core/verify/candidates.ts";
+import { installsOf } from "../../../core/verify/dependencies.ts";
+import { throughProxy } from "../../../core/verify/recipe-install.ts";
+import type { Sandbox, SandboxJob } from "../../../core/verify/sandbox-port.ts";
+import { setupSource, shortfallIn, worthOf } from "../model.ts";
+import { commandLimitMs } from "../../../core/verify/time-limits.ts";
+import type { Findings } from "../../../core/verify/trial.ts";
+import type { Call, Workplace } from "../../../engine/agents/agents.ts";
+import { converseIn, inShrinkingRoom, type Dialogue } from "../../../engine/agents/conversation.ts";
+import { openDraft } from "../../../engine/agents/draft.ts";
+import { malformed, type Checked } from "../../../engine/agents/assignment.ts";
+import type { Shell } from "../../../engine/agents/workspace.ts";
+import { OutsideError } from "../../../engine/ports.ts";
+import { ran } from "../../../engine/verification/sandbox.ts";
+import {
+  benchFor,
+  checkRecipe,
+  chosenTestOf,
+  inspectWith,
+  recipeWith,
+  withSampleOf,
+} from "./check.ts";
+import type { Bench, Found, Tried } from "./check.ts";
+
+/** What the agent works with. */
+export interface SetupAgent extends Pick<Workplace, "saved" | "onStep" | "windowTokens"> {
+  readonly call: Call;
+  /** For its shell, whose outcomes must never be remembered. */
+  readonly sandbox: Sandbox;
+  /** Unknown to the repository. */
+  readonly seed: string;
+  /** Whether it has used up its share of the budget. */
+  isShortOfMoney(): boolean;
+}
+
+/** Why the agent is asked. */
+export interface Assignment {
+  readonly shortfall: string;
+  readonly recipe: Recipe;
+  readonly tried: Tried;
+  /** The outdated recipe that `tried` is about, if it is not about detection. */
+  readonly earlier: Proposal | null;
+  /** What a recipe must be better than. */
+  readonly toBeat: Findings | null;
+}
+
+interface Solved {
+  readonly kind: "solved";
+  readonly found: Found;
+  readonly recipe: RecipeFields;
+  readonly notes: readonly string[];
+}
+
+export type Budget = Pick<Config["budget"], "runUsd" | "runTokens">;
+
+/** The agent may take half of a run's budget; the rest is for the issue. */
+export const hasSpentShare = ({ microUsd, tokens }: Sum, budget: Budget): boolean =>
+  2 * microUsd > budget.runUsd * 1e6 || 2 * tokens > (budget.runTokens ?? Infinity);
+
+/** These bound the time with a model that is free. A try may install and test for minutes. */
+const [repliesMax, triesMax] = [40, 12];
+
+/** All that is saved with the conversation. */
+interface Memory {
+  /** The recipe whose environment the shell has. */
+  last: Proposal | null;
+  tries: number;
+  /** Of the recipes that ran and were not refused, the one with the most tests that pass. */
+  best: { readonly proposal: Proposal; readonly worth: number } | null;
+  /** Why the last recipe did not do. */
+  problem: string;
+  note: string;
+}
+
+interface Work {
+  readonly agent: SetupAgent;
+  readonly bench: Bench;
+  readonly assignment: Assignment;
+  readonly memory: Memory;
+  /** By recipe, so that the check starts from the run that the agent was shown. */
+  readonly results: Map<string, Tried>;
+}
+
+/**
+ * Throws OutsideError where the model or the sandbox fails; a retry continues the conversation.
+ * @returns the accepted recipe, or what the agent found out instead.
+ */
+export async function findRecipe(
+  agent: SetupAgent,
+  bench: Bench,
+  assignment: Assignment,
+): Promise<Result<Solved, string>> {
+  const memory: Memory = { last: assignment.earlier, tries: 0, best: null, problem: "", note: "" };
+  const work = { agent, bench, assignment, memory, results: new Map<string, Tried>() };
+  const { tree } = bench.project.base;
+  const terms = {
+    nonce: nonceOf(agent.seed, "setup"),
+    variant: null,
+    workspace: digest(`${agent.seed} setup`),
+  };
+  const surroundings = {
+    ...(agent.saved && { saved: agent.saved }),
+    ...(agent.onStep && { onStep: agent.onStep }),
+    about: { task: setupTask, unit: null, part: null, tree },
+    limits: bench.settings.limits,
+    sandbox: openShell(work),
+    lookUp: () => Promise.resolve("Read files with the shell."),
+  } as const;
+  const tokens = conversationTokens(bench.settings, agent.windowTokens ?? null);
+  const answer = await inShrinkingRoom(tokens, agent.call, (room, call) =>
+    converseIn(setupJob(work, terms.workspace), { ...surroundings, room }, terms, call),
+  );
+  if (answer.kind === "solved") return ok(answer);
+  // An agent that ran out of replies or gave up may still have found something better.
+  const best = memory.best && (await judge(memory.best.proposal, work));
+  if (best?.ok) return best;
+  const said = memory.note === "" ? [] : [`It says: ${memory.note}`];
+  const last = memory.problem === "" ? [] : [`Its last recipe: ${clipped(memory.problem, 300)}`];
+  const all = [...said, ...last].map((one) => one.replace(/\.$/u, ""));
+  return no(all.join(". ") || `It tried none: ${answer.cause}`);
+}
+
+function setupJob(work: Work, workspace: string): Dialogue<Solved> {
+  const { agent, bench, assignment, memory } = work;
+  const { base, folder = "" } = bench.project;
+  const draft = openDraft(base.tree, (path) =>
+    base.tree.has(path) ? `${path} is tracked, and a recipe cannot change it` : null,
+  );
+  const chosenTest = chosenTestOf(bench)?.command ?? null;
+  const installs = installsOf({ ...bench.project, recipe: assignment.recipe });
+  const detected = {
+    ...assignment,
+    installs,
+    shellLimitMs: commandLimitMs(bench.settings.limits),
+    report: assignment.tried.report,
+    chosenTest,
+  };
+
+  /** The shell starts anew, so that it has what the recipe gives and nothing else. */
+  async function take(proposal: Proposal): Promise<void> {
+    await agent.sandbox.release?.(workspace);
+    draft.clear();
+    memory.last = proposal;
+    memory.tries += 1;
+  }
+
+  function read(text: string) {
+    const proposed = readProposed(text);
+    if (!proposed.ok || proposed.value.kind === "given up") return proposed;
+    const { build, test } = proposed.value.proposal;
+    const lacksTest = build !== null && test === null && chosenTest === null;
+    return lacksTest ? no("test: is missing, and `build` needs it") : proposed;
+  }
+
+  async function check({ body, mode }: Handed): Promise<Checked<Solved>> {
+    const proposed = read(body);
+    const isSame = mode === "as it is";
+    if (!proposed.ok && !isSame) return malformed(proposed.error);
+    if (proposed.ok) memory.note = proposed.value.note || memory.note;
+    const own = proposed.ok && proposed.value.kind === "recipe" ? proposed.value.proposal : null;
+    if (proposed.ok && own === null) return { answer: spoiled("setup", "it gave up") };
+    const proposal = isSame ? memory.last : own;
+    if (proposal === null) return malformed("You have tried no recipe yet.");
+    const isUnseen = JSON.stringify(proposal) !== JSON.stringify(memory.last);
+    if (isUnseen) await take(proposal);
+    const judged = await judge(proposal, work, isUnseen);
+    if (judged.ok) return { answer: judged.value };
+    const next = "Your shell has this recipe's environment. Improve the recipe, or give up.";
+    return { answer: spoiled("setup", judged.error), feedback: { problem: judged.error, next } };
+  }
+
+  return {
+    asked: setupQuestion(base.tree, folder, detected),
+    effort: 1,
+    draft,
+    memory: { setup: memory },
+    check,
+    async tryRecipe(text) {
+      const proposed = read(text);
+      if (!proposed.ok) return { text: proposed.error, hasFailed: true };
+      if (proposed.value.kind === "given up") return { text: "Use answer.", hasFailed: true };
+      if (memory.tries >= triesMax) return { text: "No try is left.", hasFailed: true };
+      memory.note = proposed.value.note;
+      await take(proposed.value.proposal);
+      const { found, report } = await attempt(proposed.value.proposal, work);
+      return { text: report, hasFailed: found === null };
+    },
+    mustAnswer: (replies) =>
+      replies >= repliesMax || memory.tries >= triesMax || agent.isShortOfMoney(),
+  };
+}
+
+/**
+ * Installs and tests by a recipe. `found` is null if it gives no usable tests.
+ * @param isFinal a suite that was too long is started whole only for the recipe that is handed in.
+ */
+async function attempt(
+  proposal: Proposal,
+  { agent, bench, assignment, memory, results }: Work,
+  isFinal = false,
+) {
+  agent.onStep?.(`tries recipe ${memory.tries}`);
+  const [recipe, own] = [recipeWith(proposal.recipe, bench), benchFor(proposal, bench)];
+  const before = assignment.toBeat?.test;
+  const sampled = before?.part && !isFinal ? withSampleOf(before, own) : null;
+  const key = JSON.stringify([proposal, sampled === null]);
+  const tried = results.get(key) ?? (await inspectWith(recipe, sampled ?? own));
+  results.set(key, tried);
+  const { result, report, hasInstallFailed } = tried;
+  if (result.kind === "unavailable") throw new OutsideError(result.because, { outcome: "none" });
+  if (result.kind !== "found") {
+    memory.problem = result.because;
+    const [cause = ""] = result.because.split(". Note: ");
+    return { found: null, report: report.includes(cause) ? report : `${report}\n${cause}`.trim() };
+  }
+  if (hasInstallFailed && proposal.recipe.install) {
+    memory.problem = result.findings.warnings[0] ?? "its install failed";
+    return { found: null, report };
+  }
+  const worth = worthOf(result.findings);
+  if (worth > (memory.best?.worth ?? 0)) memory.best = { proposal, worth };
+  return { found: result, report };
+}
+
+/** @param isUnseen the agent has not seen the result, and is shown a poor one first. */
+async function judge(
+  proposal: Proposal,
+  work: Work,
+  isUnseen = false,
+): Promise<Result<Solved, string>> {
+  const { agent, bench, assignment, memory } = work;
+  const { found, report } = await attempt(proposal, work, true);
+  if (found === null) return no(report);
+  const shortfall = isUnseen ? shortfallIn(found.findings.counts) : null;
+  if (shortfall !== null) {
+    return no(`${report}\n${shortfall}. If nothing can help them, answer "as it is".`);
+  }
+  agent.onStep?.("is checked");
+  const checked = await checkRecipe(found, assignment.toBeat, bench);
+  if (checked.ok) {
+    const said = memory.note === "" ? [] : [`The setup agent says: ${memory.note}`];
+    return ok({
+      kind: "solved",
+      found,
+      recipe: proposal.recipe,
+      notes: [...checked.value, ...said],
+    });
+  }
+  memory.problem = checked.error;
+  if (JSON.stringify(memory.best?.proposal) === JSON.stringify(proposal)) memory.best = null;
+  return no(`The recipe is refused: ${checked.error}`);
+}
+
+/**
+ * Commands run as the tests of the last recipe do, without a network. One that starts with `online`
+ * reaches the registries as an install does.
+ */
+function openShell({ agent, bench, assignment, memory }: Work): Shell {
+  async function run(job: SandboxJob) {
+    const outcome = await agent.sandbox.run(job);
+    // The agent's own recipe can be why no job starts, and only it can change that.
+    if (outcome.kind !== "unavailable" || !outcome.lasting) return ran(outcome);
+    return { kind: "finished", code: 126, output: `[Not run: ${outcome.because}]`, ms: 0 } as const;
+  }
+  return {
+    async shell(name, tree, text, start) {
+      const { last } = memory;
+      const recipe = last ? recipeWith(last.recipe, bench) : assignment.recipe;
+      const build = last?.build ? { command: last.build, source: setupSource } : null;
+      const job = {
+        tree,
+        project: { ...bench.project, recipe },
+        setup: setupWith(bench.settings.setup, build),
+        limitMs: commandLimitMs(bench.settings.limits),
+        workspace: { name, start },
+      };
+      const online = /^\s*online(?:\s*(?:;|&&)\s*|\s+)([^]+)/u.exec(text)?.[1];
+      // Only an offline job builds a new workspace.
+      const offline = await run({ ...job, command: online === undefined ? text : ":" });
+      if (online === undefined || offline.kind !== "finished" || offline.code !== 0) return offline;
+      const command = `{\n${throughProxy(":")}\n} >/dev/null 2>&1\n${online}`;
+      const outcome = await run({ ...job, command, registries: publicRegistries });
+      return { ...outcome, output: offline.output + outcome.output };
+    },
+    release: async (name) => agent.sandbox.release?.(name),
+  };
+}

@@ -1,0 +1,261 @@
+// Tries a setup agent's recipe, and decides by fixed rules whether it is accepted. Nothing that the
+// agent says or did in its workspace counts: every job here starts from the base.
+import { endOf, trialText, type Proposal } from "../prompts.ts";
+import { no, ok, type Result } from "../../../core/kernel.ts";
+import { languageOf, supportAt } from "../../../languages/table.ts";
+import { isMarkedGenerated } from "../../../core/patch/generated.ts";
+import { shellWord } from "../../../languages/manifests.ts";
+import type { Recipe } from "../../../core/recipe/recipe.ts";
+import type { RecipeFields } from "../../../core/recipe/schema.ts";
+import { statedRecipe } from "../../../core/recipe/stated.ts";
+import { isTestPath, protectedPath } from "../../../core/red-flags/paths.ts";
+import { withChanges, type Path, type Tree } from "../../../core/tree.ts";
+import { steadyBaseline } from "../../../core/verify/baseline.ts";
+import {
+  testCandidates,
+  type TestCommand,
+  type TestSettings,
+} from "../../../core/verify/candidates.ts";
+import { plantedFault, withPlantedFault } from "../../../core/verify/exit-code.ts";
+import { samplePart } from "../../../core/verify/part.ts";
+import { hiddenCodeAdvice, mayShowHiddenCode } from "../../../core/verify/recipe-install.ts";
+import type { Project, SandboxJob } from "../../../core/verify/sandbox-port.ts";
+import { isImprovement, setupSource, totalOf } from "../model.ts";
+import { resultText, trialOf, type Findings, type Trial } from "../../../core/verify/trial.ts";
+import { listed } from "../../../core/verify/verdict.ts";
+import {
+  inspect,
+  type Inspection,
+  type Progress,
+} from "../../../engine/verification/inspect-base.ts";
+import { ran, type TrialSandbox } from "../../../engine/verification/sandbox.ts";
+import { checkLeftOut } from "./left-out.ts";
+
+/** What a recipe is tried on. The project has no recipe yet. */
+export interface Bench {
+  readonly project: Project;
+  readonly settings: TestSettings;
+  readonly sandbox: TrialSandbox;
+}
+
+export type Found = Extract<Inspection, { readonly kind: "found" }>;
+
+/** A result, and how it came about. */
+export interface Tried {
+  readonly result: Inspection;
+  /** The toolchains, the install and each command that ran, for the agent. */
+  readonly report: string;
+  readonly hasInstallFailed: boolean;
+  /** The recipe asks for a service, and this machine can provide none. */
+  readonly lacksServices: boolean;
+  /** A command that is not usable, but passed clearly more tests than the chosen one. */
+  readonly larger?: Trial | undefined;
+}
+
+/** Runs the tests under a recipe, which the findings then hold. */
+export async function inspectWith(
+  recipe: Recipe,
+  { project, settings, sandbox }: Bench,
+  progress: Progress = {},
+): Promise<Tried> {
+  const lines: string[] = [];
+  let [hasInstallFailed, lacksServices] = [false, false];
+  const watched: TrialSandbox = {
+    ...sandbox,
+    async prepare(...given) {
+      const prepared = (await sandbox.prepare?.(...given)) ?? ok({ lines: [], warnings: [] });
+      hasInstallFailed = !prepared.ok;
+      lacksServices = !prepared.ok && Boolean(prepared.error.unserved && prepared.error.lacksConda);
+      if (prepared.ok) lines.push(...prepared.value.lines, ...prepared.value.warnings);
+      else lines.push(prepared.error.because, endOf(prepared.error.output ?? "", 3000));
+      return prepared;
+    },
+  };
+  const trials: Trial[] = [];
+  const result = await inspect({ ...project, recipe }, settings, watched, {
+    ...progress,
+    tried(trial) {
+      trials.push(trial);
+      progress.tried?.(trial);
+    },
+  });
+  const larger = result.kind === "found" ? largerThan(result.trial, trials) : undefined;
+  const shown =
+    result.kind === "found" ? [...(larger ? [larger] : []), result.trial] : trials.slice(0, 2);
+  const failed = shown.filter(({ problem, counts }) => problem !== null || counts.failed > 0);
+  const errors = [...lines, ...failed.map(({ outcome }) => outcome.output)];
+  const advice = recipe.install && errors.some(mayShowHiddenCode) ? [hiddenCodeAdvice] : [];
+  return {
+    result:
+      result.kind === "found"
+        ? withNotes({ ...result, findings: { ...result.findings, recipe } }, advice)
+        : { ...result, because: advice.reduce(withNote, result.because) },
+    report: [...lines, ...shown.map(trialText), ...advice].filter((one) => one !== "").join("\n"),
+    hasInstallFailed,
+    lacksServices,
+    larger,
+  };
+}
+
+/** An exit code or a sample gives no count to compare with. */
+const largerThan = ({ test, counts }: Trial, trials: readonly Trial[]): Trial | undefined =>
+  test.byExitCode || test.part
+    ? undefined
+    : trials.find((one) => one.problem !== null && counts.passed < 0.9 * one.counts.passed);
+
+const withNote = (because: string, note: string): string =>
+  `${because.replace(/\.$/u, "")}. Note: ${note}`;
+
+export function withNotes(result: Inspection, notes: readonly string[]): Inspection {
+  if (result.kind !== "found") return result;
+  const warnings = [...notes, ...result.findings.warnings];
+  return { ...result, findings: { ...result.findings, warnings } };
+}
+
+/** The agent's fields in place of those that the repository states. */
+export function recipeWith(fields: RecipeFields, { project, settings }: Bench): Recipe {
+  return {
+    ...statedRecipe(project.base.tree, { ...settings, recipe: fields }),
+    source: setupSource,
+  };
+}
+
+/** The test command that a person chose; null if it is left to Quorum. */
+export function chosenTestOf({ project, settings }: Bench): TestCommand | null {
+  const [first] = testCandidates(project.base.tree, settings);
+  return first?.command === settings.test ? first : null;
+}
+
+/** The bench on which only the proposal's commands are tried, if it has any. */
+export function benchFor({ build, test }: Proposal, bench: Bench): Bench {
+  const chosen = chosenTestOf(bench);
+  const command = chosen ?? (test === null ? null : { command: test, source: setupSource });
+  if (command === null || (chosen && build === null)) return bench;
+  const inheritedTest = {
+    ...command,
+    build: build === null ? null : { command: build, source: setupSource },
+  };
+  return { ...bench, settings: { ...bench.settings, inheritedTest } };
+}
+
+/** The same bench, on which only the sample of a long suite runs. */
+export function withSampleOf(long: TestCommand, bench: Bench): Bench {
+  const { settings } = bench;
+  const test = { ...(settings.inheritedTest ?? long), ...(long.part && { part: long.part }) };
+  return { ...bench, settings: { ...settings, inheritedTest: test } };
+}
+
+/** A few tests may differ between two runs; verification leaves those out. */
+const flaky = { countMax: 2, shareMax: 0.02 };
+
+/**
+ * Throws OutsideError where the sandbox cannot run a job.
+ * @param found the first run of the recipe.
+ * @param toBeat what there is without it.
+ * @returns notes for people if the recipe is accepted, or else why it is not.
+ */
+export async function checkRecipe(
+  found: Found,
+  toBeat: Findings | null,
+  bench: Bench,
+): Promise<Result<readonly string[], string>> {
+  if (found.findings.counts.passed === 0) return no("no test ran");
+  if (toBeat && !isImprovement(found.findings, toBeat)) {
+    return no(`it is no better than what there is without it: ${resultText(toBeat)}`);
+  }
+  const problem = (await checkBuild(found, bench)) ?? (await checkFaults(found, bench));
+  if (problem !== null) return no(problem);
+  const { job, trial } = found;
+  const suite = { tree: job.tree, folder: bench.project.folder, trial };
+  const retry = async (tree: Tree) => trialOf(trial.test, await probe({ ...job, tree }, bench));
+  // A variable such as PYTEST_ADDOPTS can narrow a detected command too.
+  const names = Object.keys(found.findings.recipe?.env ?? {});
+  const mayNarrow =
+    trial.test.source === setupSource ||
+    (!chosenTestOf(bench) && names.some((name) => /(?:OPTS?|OPTIONS|FLAGS|ARGS)$/u.test(name)));
+  const leftOut = mayNarrow ? await checkLeftOut(suite, retry) : ok([]);
+  if (!leftOut.ok) return leftOut;
+  if (toBeat?.test.part && !trial.test.part) {
+    // Only the sample's tests were counted without the recipe, so only they can be compared.
+    const { deletions } = samplePart(job.tree, { ...suite, command: toBeat.test.command });
+    const { counts } = await retry(withChanges(job.tree, deletions));
+    if (leftOut.value.length > 0 || totalOf(counts) < totalOf(toBeat.counts)) {
+      return no("it makes a long suite shorter by leaving tests out");
+    }
+  }
+  const second = await checkSecondRun(found, bench);
+  return second.ok ? ok([...leftOut.value, ...second.value]) : second;
+}
+
+async function probe(job: SandboxJob, { sandbox }: Bench) {
+  return ran(await (sandbox.probe?.(job) ?? sandbox.run(job)));
+}
+
+/** Runs a job in a new folder. @returns also the tracked files that it changed, and new tests. */
+async function probeFiles(job: SandboxJob, bench: Bench) {
+  const { tree } = job;
+  // A workspace has another shell than a test job.
+  const command = `sh -c ${shellWord(job.command)}`;
+  const outcome = await probe({ ...job, command, workspace: { name: null } }, bench);
+  const changed = (outcome.files?.changes ?? [])
+    .map(({ path }) => path)
+    .filter((path) => (tree.has(path) ? !isMarkedGenerated(tree, path) : isTestCode(path, tree)));
+  return { outcome, changed };
+}
+
+const isTestCode = (path: Path, tree: Tree): boolean =>
+  languageOf(path) !== null && isTestPath(path, tree);
+
+/** A detected build is the repository's own, and may refresh what it keeps of its output. */
+async function checkBuild({ job, trial }: Found, bench: Bench): Promise<string | null> {
+  const { build } = trial.test;
+  if (build?.source !== setupSource) return null;
+  const alone = { ...job, setup: bench.settings.setup, command: build.command };
+  const { changed } = await probeFiles(alone, bench);
+  return changed.length === 0 ? null : `its build changes the repository: ${listed(changed)}`;
+}
+
+/** The tests must notice broken code. A report that is merely printed survives broken tests. */
+async function checkFaults({ job, trial }: Found, bench: Bench): Promise<string | null> {
+  const { test, counts } = trial;
+  // A repository without tests claims no more than that its build passes.
+  if (test.isBuildOnly) return null;
+  // A build that fails would end the job, even before a command that tests nothing.
+  const command = test.build ? `(${test.build.command}\n)\n${job.command}` : job.command;
+  const isNoticed = async (tree: Tree): Promise<boolean> => {
+    const outcome = await probe({ ...job, tree, command, setup: bench.settings.setup }, bench);
+    const after = trialOf(test, outcome).counts;
+    const isRed = outcome.kind === "limit" || outcome.code !== 0 || after.failed > 0;
+    return isRed && after.passed < counts.passed;
+  };
+  if (!(await isNoticed(withPlantedFault(job.tree, job.command)))) {
+    return "the tests do not fail when every source file in /w is broken";
+  }
+  const tests = [...job.tree].filter(
+    ([path, { mode }]) => mode.startsWith("100") && isTestPath(path, job.tree),
+  );
+  const mayBeInline = [...job.tree.keys()].some((path) => supportAt(path)?.testing.hasInlineTests);
+  // The agent cannot mend a command that a person chose or that was detected.
+  const isGiven = test.byExitCode && test.source !== setupSource;
+  if (tests.length === 0 || mayBeInline || isGiven) return null;
+  const broken = tests.map(([path, one]) => [path, { ...one, content: plantedFault }] as const);
+  return (await isNoticed(new Map([...job.tree, ...broken])))
+    ? null
+    : "the tests do not fail when every test file is broken, so the command does not run them";
+}
+
+async function checkSecondRun({ job, trial }: Found, bench: Bench) {
+  const { outcome, changed } = await probeFiles(job, bench);
+  // Tests may write to their own data files.
+  const rewritten = changed.filter((path) => languageOf(path) !== null || protectedPath(path));
+  if (rewritten.length > 0 && trial.test.source === setupSource) {
+    return no(`its test command changes the repository: ${listed(rewritten)}`);
+  }
+  const second = trialOf(trial.test, outcome);
+  if (second.problem !== null) return no(`its second run failed:\n${trialText(second)}`);
+  const differing = steadyBaseline(trial.report, second.report).flaky;
+  if (differing.length > Math.max(flaky.countMax, flaky.shareMax * trial.report.tests.size)) {
+    return no(`two runs differ in the names or results of these tests: ${listed(differing)}`);
+  }
+  return ok(differing.length > 0 ? [`These tests are flaky: ${listed(differing)}.`] : []);
+}

@@ -1,0 +1,141 @@
+// When a setup agent is worth its money, and what is remembered of its work, so that a repository
+// pays for it once.
+import { z } from "zod";
+import { digest } from "../../core/digest.ts";
+import { recipeShape, type RecipeFields } from "../../core/recipe/schema.ts";
+import { protectedPath } from "../../core/red-flags/paths.ts";
+import type { TestCommand, TestSettings } from "../../core/verify/candidates.ts";
+import { installsOf } from "../../core/verify/dependencies.ts";
+import type { Project } from "../../core/verify/sandbox-port.ts";
+import type { Findings } from "../../core/verify/trial.ts";
+
+/** The source of the recipes and commands that the agent writes. */
+export const setupSource = "a setup agent";
+
+/** What setup agents have found out about one state of a repository. */
+export interface Setup {
+  /** The folder of a monorepo's project; "" for the whole repository. */
+  readonly folder: string;
+  /** The digest of the files and settings that it depends on. */
+  readonly inputs: string;
+  /** The newest recipe that passed the check, for these inputs or for earlier ones. */
+  readonly accepted?: Accepted;
+  /** Why the agent found no recipe for these inputs. It may quote the agent. */
+  readonly failure?: string;
+  /** The budget that ended the agent's work early. Under another one, an agent tries again. */
+  readonly budget?: string;
+  /** With a failure beside usable tests: the digest of the workflows and settings alone. */
+  readonly workflows?: string;
+}
+
+export interface Accepted {
+  /** Each field replaces the one that the repository states, so the others follow its changes. */
+  readonly recipe: RecipeFields;
+  /** With its build step. */
+  readonly test: TestCommand;
+  /** The share of the tests that passed. */
+  readonly share: number;
+  /** Their number. */
+  readonly passed: number;
+  /** A person had chosen the test command, which may run only a part of the tests. */
+  readonly isChosen: boolean;
+  /** What the check and the agent had to say, such as the names of flaky tests. */
+  readonly notes: readonly string[];
+}
+
+const found = z.looseObject({ command: z.string(), source: z.string() });
+const setupShape = z.object({
+  folder: z.string(),
+  inputs: z.string(),
+  accepted: z
+    .object({
+      recipe: recipeShape,
+      test: found.extend({ build: found.nullable() }),
+      share: z.number(),
+      passed: z.number(),
+      isChosen: z.boolean(),
+      notes: z.array(z.string()),
+    })
+    .exactOptional(),
+  failure: z.string().exactOptional(),
+  budget: z.string().exactOptional(),
+  workflows: z.string().exactOptional(),
+});
+
+/** Null for anything else: a file may be damaged, and people can edit the Action's journal. */
+export const parseSetup = (stored: unknown): Setup | null =>
+  setupShape.safeParse(stored).data ?? null;
+
+/** Of the protected files, those that steer editors, agents and GitHub's own pages. */
+const unrelated = [
+  /^\.(?:aider|claude|codex|continue|cursor|gemini|idea|roo|vscode|windsurf|zed)\//u,
+  /^\.github\/(?!workflows\/|actions\/|quorum\.)/u,
+  /(?:^|\/)CODEOWNERS$|\.md$/u,
+];
+
+/** The digest of manifests, lockfiles, workflows, container files and the settings about tests. */
+export function setupInputsOf(project: Project, settings: TestSettings): string {
+  const installed = new Set<string>(installsOf(project).flatMap(({ inputs }) => inputs));
+  const decides = (path: string): boolean =>
+    installed.has(path) || (protectedPath(path) && !unrelated.some((shape) => shape.test(path)));
+  return digestOf(project, settings, decides);
+}
+
+/** The same without manifests, lockfiles and container files, which change far more often. */
+export const workflowInputsOf = (project: Project, settings: TestSettings): string =>
+  digestOf(project, settings, (path) =>
+    /^\.github\/(?:workflows\/|actions\/|quorum\.)/u.test(path),
+  );
+
+function digestOf(
+  project: Project,
+  { test, setup, limits }: TestSettings,
+  decides: (path: string) => boolean,
+): string {
+  const files = [...project.base.tree]
+    .filter(([path]) => decides(path))
+    .map(([path, { content }]) => {
+      return `${path} ${typeof content === "string" ? digest(content) : content.length}`;
+    });
+  return digest(JSON.stringify([test, setup, limits.testSeconds, files.sort()]));
+}
+
+type Results = Pick<Findings, "test" | "counts">;
+type Counts = Findings["counts"];
+
+export const totalOf = ({ passed, failed, skipped }: Counts): number => passed + failed + skipped;
+
+export const passedShareOf = (counts: Counts): number =>
+  counts.passed / Math.max(1, totalOf(counts));
+
+/** Many healthy suites have some tests that need the internet, or that are for other systems. */
+const large = { failed: { share: 0.1, countMin: 5 }, skipped: { share: 0.3, countMin: 10 } };
+
+/** What shows that the tests lack something, such as a server; null if nothing does. */
+export function shortfallIn(counts: Counts): string | null {
+  const total = totalOf(counts);
+  const isLarge = (status: keyof typeof large): boolean =>
+    counts[status] >= large[status].countMin && counts[status] > large[status].share * total;
+  if (isLarge("failed")) return `${counts.failed} of ${total} tests fail on the base`;
+  return isLarge("skipped") ? `${counts.skipped} of ${total} tests are skipped on the base` : null;
+}
+
+/**
+ * Orders results. Named tests count for more than an exit code, and that for more than a build.
+ * A suite that is too long to run whole is larger than any other, and only a sample is counted.
+ */
+export function worthOf({ test, counts }: Results): number {
+  if (test.isBuildOnly) return 0.25;
+  if (test.byExitCode) return 0.5;
+  return test.part ? 1e9 * passedShareOf(counts) : counts.passed;
+}
+
+/** A suite may have been long only because its tests waited for what a better recipe provides. */
+export function isImprovement(after: Results, before: Results): boolean {
+  const hasBecomeWhole = before.test.part && !after.test.part;
+  if (!hasBecomeWhole) return worthOf(after) > worthOf(before);
+  return (
+    worthOf(after) > before.counts.passed &&
+    passedShareOf(after.counts) > passedShareOf(before.counts)
+  );
+}

@@ -1,0 +1,65 @@
+// The job of writing code, for a small model: a short prompt, and the same checks as for any other.
+import { refusedText } from "../../core/prompts/code.ts";
+import { codeIn, shortForm, shortOpening, shortWanted } from "./prompts.ts";
+import { clipped } from "../../core/text/clip.ts";
+import { parseRef } from "../../core/context/refs.ts";
+import type { TaskOf } from "../../core/election/task.ts";
+import { declarationEdits, declarationsIn } from "./model.ts";
+import { writeEdits } from "../../core/patch/format.ts";
+import { parsedAt } from "../../core/patch/place.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
+import type { Tree } from "../../core/tree.ts";
+import {
+  evidenceSections,
+  malformed,
+  type Job,
+  type UnitContext,
+} from "../../engine/agents/assignment.ts";
+import { isRevision } from "../review-comments/engine/revision.ts";
+
+/** The usual job, unless `shortPrompts` is set and the unit rewrites declarations of one file. */
+export function shortened(job: Job, task: TaskOf<"code" | "repair">, context: UnitContext): Job {
+  const { run, unit, index, syntax } = context;
+  if (run.started.config.shortPrompts !== true || isRevision(context)) return job;
+  const target = targetOf(context, job.tree?.() ?? context.tree);
+  if (target === null) return job;
+  const musts = requirementsOf(run, index).filter(({ kind }) => kind === "must");
+  const failures = [refusedText(task.refused), ...evidenceSections(context).map(([, t]) => t)];
+  const known = clipped(failures.filter((text) => text !== "").join("\n"), 1000);
+  const question = {
+    code: target.wanted.map(({ text }) => text).join("\n\n"),
+    extension: target.path.split(".").at(-1) ?? "",
+    wanted: shortWanted(unit.does, musts) + (known && `\nAvoid these failures:\n${known}`),
+  };
+  if (question.code.length + question.wanted.length > context.room / 2) return job;
+  return {
+    ...job,
+    asked: { ...job.asked, form: shortForm },
+    opening: (variant) => shortOpening(question, variant),
+    async check({ body }) {
+      const edits = declarationEdits(codeIn(body), target, target.wanted, syntax);
+      if (!edits.ok) return malformed(edits.error);
+      const checked = await job.check({
+        kind: "answer",
+        body: writeEdits(edits.value),
+        mode: "anew",
+      });
+      const { feedback } = checked;
+      const next = `Correct the code. ${shortForm}`;
+      return feedback ? { ...checked, feedback: { ...feedback, next } } : checked;
+    },
+  };
+}
+
+function targetOf({ unit, syntax }: UnitContext, tree: Tree) {
+  if (unit.onlyTests) return null;
+  const refs = unit.files.map((one) => parseRef(one, tree));
+  const path = refs[0]?.path;
+  const parsed = path && refs.every((ref) => ref?.path === path) && parsedAt(tree, path, syntax);
+  if (!path || !parsed) return null;
+  const all = declarationsIn(parsed);
+  const names = refs.map((ref) => ref?.symbol ?? null);
+  const isKnown = (name: string | null) => name === null || all.some((one) => one.name === name);
+  const wanted = all.filter(({ name }) => names.includes(null) || names.includes(name));
+  return wanted.length > 0 && names.every(isKnown) ? { tree, path, parsed, wanted } : null;
+}

@@ -1,0 +1,27 @@
+// The job of reading one batch of a specification's sections.
+import type { TaskOf } from "../../../core/election/task.ts";
+import { askReading, readReadings } from "../prompts.ts";
+import { issueOf, malformed, type Context, type Job } from "../../../engine/agents/assignment.ts";
+import type { Readings } from "../model/section.ts";
+
+/** A second reply needs to repeat only the sections that were wrong or missing. */
+export function readingJob(task: TaskOf<"reading">, { run }: Context): Job {
+  const sections = (run.spec?.sections ?? []).filter(({ id }) => task.ids.includes(id));
+  const read = new Map<string, Readings[number]>();
+  return {
+    task,
+    asked: askReading(issueOf(run), sections),
+    effort: 1 / 3,
+    readsOnly: true,
+    check({ body }) {
+      const { readings, problems } = readReadings(body, sections);
+      if (readings.length === 0) return malformed("No line `section:` names a section shown.");
+      for (const one of readings) read.set(one.id, one);
+      const answer = { kind: "reading", sections: [...read.values()] } as const;
+      const missing = task.ids.filter((id) => !read.has(id)).map((id) => `§${id} is missing`);
+      const problem = [...missing, ...problems].join("\n");
+      const next = "Reply with ANSWER and only these sections, each whole; the others are kept.";
+      return problem === "" ? { answer } : { answer, feedback: { problem, next } };
+    },
+  };
+}

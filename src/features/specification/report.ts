@@ -1,0 +1,102 @@
+// The specification as people follow it: section, requirement, unit, test and pull request.
+import type { Run } from "../../core/run/state.ts";
+import { coverageRows, type CoverageRow } from "./run/coverage.ts";
+import { isNormative, requirementsIn } from "./model/section.ts";
+import { fit, folded, neutral } from "../../core/report/markdown.ts";
+import { many } from "../../core/report/numbers.ts";
+
+/** Null unless sections are still to be read. */
+export function readingProgress({ spec }: Run): string | null {
+  if (!spec?.unread?.length) return null;
+  const read = spec.sections.filter(({ reading }) => reading).length;
+  return `reading the specification: ${read} of ${many(spec.sections.length, "section")}`;
+}
+
+/** For the approval of a brief: what was read, and what the brief leaves out. */
+export function specSummary({ spec }: Run): readonly string[] {
+  if (!spec?.sections.length) return [];
+  const { paths, sections, unassigned = [] } = spec;
+  const head =
+    `**Specification** ${neutral(paths.join(", "), 200)}: ${many(sections.length, "section")}, ` +
+    `${many(sections.flatMap(requirementsIn).length, "requirement")}.`;
+  const lines = unassigned.map(
+    (one) => `- Left out: ${neutral(`${one.sections.join(", ")}: ${one.because}`, 400)}`,
+  );
+  return [[head, ...fit(lines, 1500, (left) => `- … and ${left} more`)].join("\n")];
+}
+
+/** The totals and the folded table, in about `charsMax` characters, if there are rows. */
+export function coverageMarkdown(run: Run, charsMax: number): readonly string[] {
+  const rows = run.spec ? coverageRows(run) : [];
+  if (rows.length === 0) return [];
+  const lines = fit(
+    rows.map((row) => lineOf(row, false)),
+    charsMax - 500,
+    (left) => `| … | ${many(left, "more requirement")} | | | |`,
+  );
+  return [
+    `**Specification:** ${totals(rows)}`,
+    folded("Coverage by section", [...head, ...lines].join("\n")),
+  ];
+}
+
+/** The whole table with quotes, and the sections in which no requirement was found. */
+export function coverageDocument(run: Run): string {
+  const rows = coverageRows(run);
+  const informative = (run.spec?.sections ?? []).filter((one) => !isNormative(one));
+  return [
+    `# Coverage of the specification\n\n${totals(rows)}\n`,
+    ...head,
+    ...rows.map((row) => lineOf(row, true)),
+    "\n## Sections without requirements\n",
+    ...informative.map(
+      ({ id, title, reading }) =>
+        `- ${neutral(`§${id} ${title}: ${reading?.summary ?? "not read"}`)}`,
+    ),
+    "",
+  ].join("\n");
+}
+
+/** Where a local run writes that document. */
+export const coverageFile = (folder: string): string => `${folder}/coverage.md`;
+
+/** For the end of a local run. */
+export const coverageText = (run: Run, folder: string): readonly string[] =>
+  run.spec ? [`Specification: ${totals(coverageRows(run))}\nTable: ${coverageFile(folder)}`] : [];
+
+function totals(rows: readonly CoverageRow[]): string {
+  const tested = rows.filter(({ tests }) => tests.length > 0).length;
+  const left = rows.filter(({ work }) => work.length === 0).length;
+  return (
+    `${many(rows.length, "requirement")}: ${left} without a unit, ` +
+    `${rows.length - tested - left} with a unit but no test, ${tested} cited by a test that passed.`
+  );
+}
+
+const head = ["| section | requirement | unit | test | pull request |", "|---|---|---|---|---|"];
+
+function lineOf({ section, requirement, work, tests, because }: CoverageRow, whole: boolean) {
+  const { id, says, quote } = requirement;
+  const list = (all: readonly string[], max: number): string =>
+    all.length <= max
+      ? all.join(", ")
+      : `${all.slice(0, max).join(", ")} and ${all.length - max} more`;
+  const place = whole ? ` (${section.path}:${section.line})` : "";
+  const cells = [
+    neutral(`§${section.id} ${section.title}${place}`, whole ? 600 : 40),
+    neutral(`${id}: ${says}${whole && quote ? ` “${quote}”` : ""}`, whole ? 600 : 100),
+    list(
+      work.map(({ unit }) => neutral(unit, 40)),
+      whole ? Infinity : 4,
+    ) || `**none** ${neutral(because, whole ? 300 : 100)}`.trim(),
+    list(
+      tests.map((name) => neutral(name, whole ? 200 : 100)),
+      whole ? 3 : 1,
+    ) || "**none**",
+    list(
+      work.flatMap(({ pull }) => (pull === null ? [] : `#${pull}`)),
+      whole ? Infinity : 4,
+    ),
+  ];
+  return `| ${cells.join(" | ")} |`;
+}

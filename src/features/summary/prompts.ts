@@ -1,0 +1,73 @@
+// What an author of code tells the maintainer: a summary, and the choices that the issue left open.
+import { clipped } from "../../core/text/clip.ts";
+import type { Patch } from "../../core/election/election.ts";
+
+type Account = Pick<Patch, "summary" | "choices">;
+
+const summaryCharsMax = 700;
+const choiceCharsMax = 300;
+const choicesMax = 5;
+
+export const summaryForm =
+  "First, for the pull request:\n" +
+  "summary: what was wrong or missing and what the whole change does, in two or three plain " +
+  "sentences\n" +
+  "choice: one line for each thing that callers notice, the issue leaves open, and you decided; " +
+  "usually there is no such line";
+
+const field = /^[-*#` ]{0,4}(summary|choice)s?(?::\*\*|\*\*:|:)(.*)/iu;
+/** An edit begins here, and the text of a file may hold anything. */
+const editStart = /^\s*(?:(?:#+ |\*\*|`)?@@\s|<{7})/u;
+const otherPart = /^\s*(?:$|```|[-*` ]{0,4}(?:COMMENT \d|wrong interface:))/iu;
+const listItem = /^\s*(?:[-*]|\d+\.) +/u;
+const nothing = /^\W*(?:none|nothing|n\/a)?\W*$/iu;
+
+/**
+ * Takes the lines `summary:` and `choice:` out of an answer.
+ * @returns only the fields that it states, and the answer without them.
+ */
+export function readAccount(body: string): { readonly account: Account; readonly rest: string } {
+  const lines = body.split("\n");
+  const firstEdit = lines.findIndex((line) => editStart.test(line));
+  const head = firstEdit < 0 ? lines : lines.slice(0, firstEdit);
+  const fields: { name: string; text: string }[] = [];
+  const others: string[] = [];
+  let open: (typeof fields)[number] | null = null;
+  for (const line of head) {
+    const [, name, text = ""] = field.exec(line) ?? [];
+    if (name !== undefined) {
+      open = { name: name.toLowerCase(), text };
+      fields.push(open);
+    } else if (open === null || otherPart.test(line)) {
+      // The text may begin a paragraph below its name.
+      if (line.trim() !== "" || open?.text.trim() !== "") open = null;
+      others.push(line);
+    } else if (open.name === "choice" && listItem.test(line)) {
+      open = { name: "choice", text: line.replace(listItem, "") };
+      fields.push(open);
+    } else open.text += ` ${line.trim()}`;
+  }
+  const textsOf = (name: string): readonly string[] =>
+    fields.flatMap((one) => (one.name === name && !nothing.test(one.text) ? one.text.trim() : []));
+  const summary = textsOf("summary").at(-1);
+  const choices = [...new Set(textsOf("choice"))].slice(0, choicesMax);
+  const account = {
+    ...(summary !== undefined && { summary: clipped(summary, summaryCharsMax) }),
+    ...(fields.some(({ name }) => name === "choice") && {
+      choices: choices.map((one) => clipped(one, choiceCharsMax)),
+    }),
+  };
+  return { account, rest: [...others, ...lines.slice(head.length)].join("\n") };
+}
+
+/** The fields of an account, from a version or a winner. */
+export const accountOf = ({ summary, choices }: Account): Account => ({
+  ...(summary !== undefined && { summary }),
+  ...(choices !== undefined && { choices }),
+});
+
+/** An account as its author wrote it; empty where there is none. */
+export const accountText = ({ summary, choices = [] }: Account): string =>
+  [...(summary ? [`summary: ${summary}`] : []), ...choices.map((one) => `choice: ${one}`)].join(
+    "\n",
+  );

@@ -1,0 +1,49 @@
+// The opening of a result: what was wrong and what the change does, in its authors' words.
+import type { Unit } from "../../core/brief/plan.ts";
+import type { Won } from "../../core/election/winner.ts";
+import { isAmendment } from "../final-pull-request/run/begin.ts";
+import type { Run } from "../../core/run/state.ts";
+import { fit, flat } from "../../core/report/markdown.ts";
+import { many, winnerOf } from "../../core/report/numbers.ts";
+import { sentence } from "../../core/report/prose.ts";
+
+/** Beyond so many units, only their titles can be read in half a minute. */
+const describedMax = 6;
+const charsMax = 1000;
+
+/**
+ * The author's summary, or else what the brief says of the unit. The brief was written before the
+ * code, so once ballots have refused a result, only the unit's title is known to be true.
+ */
+export function summaryOf(unit: Unit, won: Won | null): string {
+  if (won?.summary) return won.summary;
+  const isOverruled = won !== null && (won.repaired || won.departs || won.caught.length > 0);
+  return isOverruled || unit.duty || unit.child ? unit.title : unit.does || unit.title;
+}
+
+/** Of unit `i`, or of every unit that has a result. Amendments are listed elsewhere. */
+function summariesOf(run: Run, i?: number): readonly string[] {
+  const shown = run.plan.units.flatMap((unit, j) => {
+    const state = run.units[j];
+    const won = winnerOf(state);
+    const hasResult = won !== null || (state?.phase.kind === "merged" && !state.skipped);
+    return (i === undefined ? hasResult && !isAmendment(run, j) : i === j) ? { unit, won } : [];
+  });
+  return shown.map(({ unit, won }) =>
+    shown.length > describedMax ? unit.title : summaryOf(unit, won),
+  );
+}
+
+function listed(texts: readonly string[]): readonly string[] {
+  if (texts.length < 2) return texts;
+  const lines = texts.map((text) => `- ${text}`);
+  return [fit(lines, 4000, (left) => `- … and ${many(left, "more unit")}`).join("\n")];
+}
+
+/** One block for the pull request of unit `i`, or of the whole run; none before any result. */
+export const summaryMarkdown = (run: Run, i?: number): readonly string[] =>
+  listed(summariesOf(run, i).map((text) => sentence(text, charsMax)));
+
+/** The same for a terminal. */
+export const summaryText = (run: Run): readonly string[] =>
+  listed(summariesOf(run).map((text) => flat(text, charsMax)));

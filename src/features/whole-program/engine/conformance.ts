@@ -1,0 +1,305 @@
+// The jobs of the conformance unit. Authors of tests and measurements never see the implementation:
+// not in their prompt, their look-ups or their feedback.
+import type { Section } from "../../../core/prompts/question.ts";
+import { fencedIn, spoiled } from "../../../core/prompts/reply.ts";
+import { readReview } from "../../../core/prompts/ballot.ts";
+import { clipped } from "../../../core/text/clip.ts";
+import { signatures } from "../../../core/context/excerpts.ts";
+import type { Patch } from "../../../core/election/election.ts";
+import { isRefused } from "../../../core/election/rulings.ts";
+import type { Task, TaskOf } from "../../../core/election/task.ts";
+import { assert } from "../../../core/kernel.ts";
+import { timedOut } from "../../../languages/scripts.ts";
+import { supportAt } from "../../../languages/table.ts";
+import { editForm, readEdits } from "../../../core/patch/format.ts";
+import { isTestPath, namedLikeTests } from "../../../core/red-flags/paths.ts";
+import { shownTestCommand } from "../../../core/run/test-commands.ts";
+import { leadTests, withHelpers } from "../run/election.ts";
+import { batchName, entryOf, hasLeadAuthor, scripted, testBatches } from "../run/scope.ts";
+import { outlineText } from "../../specification/model/outline.ts";
+import { requirementsIn, sectionsText } from "../../specification/model/section.ts";
+import { textAt, type Tree } from "../../../core/tree.ts";
+import { caseFilesIn } from "../../../core/verify/narrow.ts";
+import { stemOf } from "../../../core/context/look.ts";
+import { listed } from "../../../core/verify/verdict.ts";
+import { interfaceText, sourcePaths, withoutSource } from "../model/code.ts";
+import { amendTask, ballotForm, ballotTask, leadTask, measureTask, writeTask } from "../prompts.ts";
+import {
+  issueSections,
+  malformed,
+  type Checked,
+  type Job,
+  type UnitContext,
+} from "../../../engine/agents/assignment.ts";
+import { failed, patching } from "../../../engine/agents/patching.ts";
+import { edited, failuresText } from "../../../engine/agents/suites.ts";
+import { entryHarness, measureWith, runSuites } from "./checks.ts";
+import { onlyWarned } from "./duty.ts";
+import { structureJob } from "./structure.ts";
+
+/** Null for a measurement in a language without scripts. */
+export async function conformanceJob(task: Task, context: UnitContext): Promise<Job | null> {
+  if (task.role === "brief") return structureJob(task, context);
+  const { run, tree, read } = context;
+  const offered = await read(tree, (sources) => interfaceText(entryOf(run), sources));
+  const general: Section[] = [
+    ...issueSections(run),
+    ["public interface", clipped(offered, 10_000)],
+  ];
+  if (task.role === "script") return measureJob(task, general, context);
+  const batch = testBatches(run)[task.round] ?? [];
+  const sections: Section[] = [
+    ...general,
+    ["all sections, to look up as in READ §2.1", outlineText(run.spec?.sections ?? [], 6000)],
+    ["specification", sectionsText(batch)],
+  ];
+  if (task.role === "review") return ballotJob(task, sections, context);
+  assert(task.role === "tests" || task.role === "amend", `${task.role} in a conformance unit`);
+  const ids = batch.flatMap(requirementsIn).map(({ id, says }) => `${id} ${says}`);
+  return authorJob(task, [...sections, ["requirements", ids.join("\n")]], context);
+}
+
+/** The documents of the specification and the author's own file. */
+const visible = (tree: Tree, { run }: UnitContext, own?: string): Tree =>
+  new Map([...tree].filter(([path]) => path === own || run.spec?.paths.includes(path)));
+
+/** A new path beside an existing test file, and the lines by which that one loads its framework. */
+function placeOf(batch: number, context: UnitContext) {
+  const { run, tree } = context;
+  const [entry = ""] = entryOf(run);
+  const named = /(?<=^|\/)(?:(test_)[^/]+(\.\w+)|[^/]+?((?:[._-](?:test|spec)|Tests?)\.\w+))$/u;
+  const tests = [...tree.keys()]
+    .filter((path) => isTestPath(path, tree) && supportAt(path) === supportAt(entry))
+    .toSorted((a, b) => a.split("/").length - b.split("/").length);
+  const model = tests.find((path) => named.test(path)) ?? tests[0];
+  const isTaken = tests.some((path) => path.includes("conformance_"));
+  const issue = isTaken ? `${run.started.issue.number}_` : "";
+  const group = `conformance_${issue}${batchName(run, batch)}`;
+  const like = model ?? `tests/${entry.split("/").at(-1)}`;
+  const path = named.test(like)
+    ? like.replace(named, `$1${group}$2$3`)
+    : like.replace(/[^/]+(?=\.\w+$)/u, group);
+  const head = ((model && textAt(tree, model)) ?? "").match(
+    /^(?:import|from|use|package|require|#include)\b.*[^{(\n]$/gmu,
+  );
+  const lines = (head ?? []).filter((line) => !importsInternals(path, line, context));
+  return { path, group, head: lines.slice(0, 8).join("\n") };
+}
+
+/** Whether the text names any source file but the public entry in an import. */
+function importsInternals(path: string, text: string, { run, tree }: UnitContext): boolean {
+  const entry = entryOf(run);
+  const inner = new Set(
+    sourcePaths(tree).flatMap((one) => (entry.includes(one) ? [] : stemOf(one))),
+  );
+  return (
+    supportAt(path)
+      ?.testing.importsIn?.(text)
+      .some((name) => inner.has(name)) === true
+  );
+}
+
+/** The files that tests share, as far as they are known to use only the public interface. */
+function helpersOf(context: UnitContext): string {
+  const { run, tree } = context;
+  const [support, cases] = [supportAt(entryOf(run)[0] ?? ""), new Set(caseFilesIn(tree))];
+  const helpers = (support?.testing.importsIn ? namedLikeTests(tree) : [])
+    .filter((path) => !cases.has(path) && supportAt(path) === support)
+    .map((path) => ({ path, text: textAt(tree, path) ?? "" }))
+    .filter(({ path, text }) => !importsInternals(path, text, context));
+  const merged = clipped(helpers.map(({ path, text }) => `${path}\n${text}`).join("\n"), 8000);
+  const { helpers: edits } = leadTests(run);
+  return `${merged}\n${clipped(fileOf({ edits }, tree), 12_000)}`.trim();
+}
+
+const fileOf = ({ edits }: Pick<Patch, "edits">, tree: Tree): string =>
+  edits[0] ? `${edits[0].path}\n${textAt(edited(tree, edits), edits[0].path)}` : "";
+
+const helpersSection = (context: UnitContext): Section => [
+  "helpers of the tests; import them instead of writing your own",
+  helpersOf(context),
+];
+
+function askTests(batch: number, leads: boolean, context: UnitContext): Job["asked"] {
+  const { run, tree } = context;
+  const { group, head, path } = placeOf(batch, context);
+  const files = leads ? leadTask(testBatches(run).length) : "Create only the file named below.";
+  const first = hasLeadAuthor(run) ? fileOf({ edits: leadTests(run).own }, tree) : "";
+  return {
+    task: `${writeTask(group, run.spec !== undefined)} ${files}`,
+    form: editForm,
+    sections: [
+      ["test command", shownTestCommand(run)],
+      first
+        ? ["the start of the first file of these tests; keep to its form", clipped(first, 2000)]
+        : ["imports of a neighbouring test, for framework and style", head],
+      helpersSection(context),
+      ["your new file", path],
+    ],
+  };
+}
+
+function askAmendment({ suite, wrong }: TaskOf<"amend">, context: UnitContext): Job["asked"] {
+  const rejected = wrong.map(
+    (one) => `- ${"name" in one ? one.name : ""}\n  ${withoutSource(one.why, context.tree)}`,
+  );
+  return {
+    task: amendTask,
+    form: editForm,
+    sections: [
+      helpersSection(context),
+      ["test file", fileOf(suite, context.tree)],
+      ["rejected", rejected.join("\n")],
+    ],
+  };
+}
+
+function authorJob(
+  task: TaskOf<"tests" | "amend">,
+  shown: readonly Section[],
+  context: UnitContext,
+): Job {
+  const { run, tree } = context;
+  const start = task.role === "amend" ? task.suite.edits : [];
+  const path = start[0]?.path ?? placeOf(task.round, context).path;
+  const { helpers } = leadTests(run);
+  // Imports of the helpers must resolve. The first batch has them among its own edits.
+  const helped = task.round === 0 ? context : { ...context, tree: edited(tree, helpers) };
+  const patches = patching(helped, "tests", start, (patch) => {
+    const edits = patch.edits.toSorted((a, b) => Number(b.path === path) - Number(a.path === path));
+    return edits[0]?.path === path
+      ? tryFile({ ...patch, edits }, task, context)
+      : Promise.resolve(malformed(`Write ${path}.`));
+  });
+  const leads = task.role === "tests" && task.round === 0 && hasLeadAuthor(run);
+  const { sections, ...question } =
+    task.role === "amend" ? askAmendment(task, context) : askTests(task.round, leads, context);
+  return {
+    task,
+    asked: { ...question, sections: [...shown, ...sections] },
+    effort: 2 / 3,
+    readsOnly: true,
+    memory: patches.memory,
+    tree: () => visible(patches.tree(), context, path),
+    check(reply) {
+      const edits = readEdits(reply.body, tree);
+      const paths = new Set(edits.ok ? edits.value.map((edit) => edit.path) : []);
+      const [other, ...more] = [...paths].filter((one) => one !== path);
+      if (!other || (leads && more.length === 0 && !tree.has(other))) return patches.check(reply);
+      return malformed(`Write only ${path}${leads ? " and one new file of helpers" : ""}.`);
+    },
+  };
+}
+
+/** Authors are not told which cases fail, or they would adapt them to the code. */
+async function tryFile(
+  patch: Patch,
+  task: TaskOf<"tests" | "amend">,
+  context: UnitContext,
+): Promise<Checked> {
+  const ran = await runSuites(context, [patch]);
+  const red = ran.failed.length > 0;
+  const answer = {
+    kind: "tests",
+    ...onlyWarned(patch, "large", context),
+    red,
+    cases: ran.passed,
+  } as const;
+  const refused = (problem: string) => failed(spoiled("check", problem), problem);
+  const errors = (some: typeof ran.failed) =>
+    withoutSource(failuresText(some.slice(0, 4)), context.tree);
+  if (task.role === "amend") {
+    if (ran.broken !== null) return refused(errors(ran.failed));
+    const wrong = task.wrong.flatMap((one) => ("name" in one ? [one.name] : []));
+    const before = await runSuites(context, [task.suite]);
+    const upheld = before.failed.map(({ name }) => name).filter((name) => !wrong.includes(name));
+    const now = ran.failed.map(({ name }) => name);
+    const lost = upheld.filter((name) => !now.includes(name));
+    if (lost.length > 0) return refused(`These cases must stay as they were: ${listed(lost)}`);
+    if (ran.passed.length < before.passed.length) return refused("Cases that were right are gone.");
+    const left = now.filter((name) => !upheld.includes(name));
+    return left.length > 0 ? refused(`Remove these cases: ${listed(left)}`) : { answer };
+  }
+  // A run that hits a limit may have found an endless loop: ballots decide.
+  if (ran.broken !== null)
+    return /in time|limit/u.test(ran.broken) ? { answer } : refused(errors(ran.failed));
+  if (ran.fresh.length === 0) return refused("The test command runs no case of the file.");
+  if (ran.passed.length === 0) {
+    return failed(answer, `Every case fails:\n${errors(ran.failed)}`, "If the tests are right");
+  }
+  if (answer.flags.length === 0) return { answer };
+  const problem = `A person would have to approve these red flags: ${answer.flags.join(", ")}`;
+  return failed(answer, problem, "If they cannot be avoided");
+}
+
+async function ballotJob(
+  task: TaskOf<"review">,
+  shown: readonly Section[],
+  context: UnitContext,
+): Promise<Job> {
+  const { run, tree, read } = context;
+  const paths = sourcePaths(tree);
+  const chars = Math.min(700, Math.floor(16_000 / task.findings.length));
+  const cases = task.findings.map((one, i) =>
+    one.kind === "case" ? `[${i + 1}] ${one.name}\n${clipped(one.error, chars)}` : "",
+  );
+  const sections: Section[] = [
+    ...shown,
+    ["source files", await read(tree, (sources) => signatures(paths.slice(0, 60), sources, 6000))],
+    ["helpers of the tests", helpersOf(context)],
+    ...task.suites.map((suite): Section => ["test file", fileOf(suite, tree)]),
+    ["findings", cases.join("\n")],
+  ];
+  return {
+    task,
+    asked: { task: ballotTask, form: ballotForm, sections },
+    effort: 1 / 2,
+    tree: () => edited(tree, withHelpers(run, task.suites)),
+    check({ body }) {
+      const text = body
+        .replace(/^[-*` ]*code[*`]*:/gimu, "misses:")
+        .replace(/^[-*` ]*test[*`]*:/gimu, "fine:");
+      const marks = readReview(text, task.findings);
+      if (!marks.ok)
+        return malformed(marks.error.replace("misses:", "code:").replace("fine:", "test:"));
+      const answer = { kind: "review", marks: marks.value } as const;
+      const isPlaced = marks.value
+        .filter(isRefused)
+        .every(({ why }) => paths.some((path) => why.includes(path)));
+      const problem = "A `code:` line names no source file by its full path.";
+      return isPlaced
+        ? { answer }
+        : { answer, feedback: { problem, next: "Send all lines again." } };
+    },
+  };
+}
+
+function measureJob(
+  task: TaskOf<"script">,
+  shown: readonly Section[],
+  context: UnitContext,
+): Job | null {
+  const [harness, wanted] = [entryHarness(context), scripted(context.run)[task.round]];
+  if (!harness || !wanted) return null;
+  return {
+    task,
+    asked: {
+      task: measureTask(wanted.measure),
+      form: `the script in one fenced block. ${harness.instructions}`,
+      sections: [...shown, ["requirement", `${wanted.says}\nIt rests on: ${wanted.quote}`]],
+    },
+    effort: 1 / 2,
+    readsOnly: true,
+    tree: () => visible(context.tree, context),
+    async check({ body }) {
+      const text = fencedIn(body);
+      if (text === null) return malformed("The reply holds no complete fenced block.");
+      const { value, because } = await measureWith(text, context);
+      // Too slow a program is a result, and no reason for a smaller workload.
+      if (value !== null || because.endsWith(timedOut)) return { answer: { kind: "script", text } };
+      const problem = withoutSource(because, context.tree) || "The script did not show one number.";
+      const next = "Send the corrected script, whole.";
+      return { answer: spoiled("check", problem), feedback: { problem, next } };
+    },
+  };
+}

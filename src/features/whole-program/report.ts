@@ -1,0 +1,74 @@
+// What verifying the whole program showed, for pull requests and the terminal.
+import type { Run } from "../../core/run/state.ts";
+import { measurements, runsScripts, unverified } from "./run/scope.ts";
+import { leftoverText } from "./model/leftovers.ts";
+import type { JudgedCase } from "./model/round.ts";
+import { fenced, fit, flat, folded, neutral } from "../../core/report/markdown.ts";
+import { many } from "../../core/report/numbers.ts";
+
+const heading = "The whole program";
+
+/** Paragraphs of about 7,000 characters at most; none before the first round has ended. */
+export function wholeMarkdown(run: Run): readonly string[] {
+  if (!run.whole) return [];
+  const scripts = run.whole.last.scripts.join("\n\n").trim();
+  return [
+    `### ${heading}`,
+    ...results(run, (title) => `**${title}**`, neutral),
+    ...(scripts ? [folded("Measurement scripts, written by a model", fenced(scripts, 1500))] : []),
+  ];
+}
+
+/** The same results as plain text. */
+export const wholeText = (run: Run): readonly string[] =>
+  run.whole ? [heading, ...results(run, (title) => `${title}:`, flat)] : [];
+
+function results(
+  run: Run,
+  titled: (title: string) => string,
+  safe: typeof flat,
+): readonly string[] {
+  if (!run.whole) return [];
+  const list = (title: string, items: readonly string[]): readonly string[] => {
+    const lines = items.map((one) => `- ${safe(one, 200)}`);
+    const shown = fit(lines, 900, (left) => `- … and ${left} more`);
+    return items.length === 0 ? [] : [[titled(`${title} (${items.length})`), ...shown].join("\n")];
+  };
+  const { last, upheld, rejected } = run.whole;
+  const passed = new Set(last.suites.flatMap((suite) => suite?.cases ?? []));
+  const isIn = (all: readonly JudgedCase[], one: JudgedCase) =>
+    all.some(({ name }) => name === one.name);
+  const fixed = upheld.filter((one) => !isIn(rejected, one) && !isIn(last.upheld, one));
+  const { leftovers, readme } = last.survey;
+  const isChecked = runsScripts(run) && readme.length === 0 && run.merged === run.units.length;
+  const refactorings = run.plan.units.flatMap(({ duty, title }, i) => {
+    const skipped = run.units[i]?.skipped;
+    return duty?.kind === "refactoring" ? [skipped ? `Not done: ${title}; ${skipped}` : title] : [];
+  });
+  const summary = [
+    `- ${many(passed.size, "conformance test")} passed. Their authors did not see the code.`,
+    ...(isChecked ? ["- The README's examples ran and gave the results that it states."] : []),
+    ...(leftovers.length === 0 ? ["- No repeated helpers or dead code were found."] : []),
+  ];
+  return [
+    summary.join("\n"),
+    ...list("Not verified", [...last.upheld.map(caseText), ...unverified(run)]),
+    ...list(
+      "Upheld at first, then judged wrong",
+      rejected.filter((one) => isIn(upheld, one)).map(caseText),
+    ),
+    ...list("Failures that were fixed", fixed.map(caseText)),
+    ...list(
+      "Wrong tests, corrected or removed",
+      rejected.filter((one) => !isIn(upheld, one)).map(caseText),
+    ),
+    ...list("Refactorings", refactorings),
+    ...list("Remaining repeated helpers and dead code", leftovers.map(leftoverText)),
+    ...list(
+      "Measurements",
+      measurements(run).map(({ id, text }) => `${id} ${text}`),
+    ),
+  ];
+}
+
+const caseText = ({ name, why }: JudgedCase): string => `${name}: ${why}`;

@@ -1,0 +1,126 @@
+// What a finished round does to the plan. The conformance unit waits for the units that it adds,
+// runs again, and is elected only when none of its tests fails.
+import type { Unit } from "../../../core/brief/plan.ts";
+import { digest } from "../../../core/digest.ts";
+import type { Won } from "../../../core/election/winner.ts";
+import { listed } from "../../../core/verify/verdict.ts";
+import type { Round } from "../model/round.ts";
+import type { Run } from "../../../core/run/state.ts";
+import {
+  openUnits,
+  planned,
+  released,
+  revised,
+  withUnitRevised,
+} from "../../../core/run/unit/plan.ts";
+import { blockedPhase, electedPhase, type UnitPhase } from "../../../core/run/unit/state.ts";
+import { isFixed, roundOf } from "./election.ts";
+import { followUps } from "./units.ts";
+
+/** Rounds of added units before a person is asked. Each answer or retry allows one more. */
+const roundsMax = 3;
+
+/** The run after a sample or an observation entered the election of unit `i`. */
+export function advanced(run: Run, i: number): Run {
+  const [duty, phase] = [run.plan.units[i]?.duty, run.units[i]?.phase];
+  if (!duty || !phase) return run;
+  if (duty.kind === "cleanup" && phase.kind === "blocked") return skipped(run, i, phase.cause);
+  if (phase.kind !== "voting") return run;
+  if (isFixed(duty, phase.election)) return skipped(run, i, "another unit fixed its failures");
+  const round = duty.kind === "conformance" ? roundOf(run, phase.election) : null;
+  return round?.kind === "round" ? concluded(run, i, round) : run;
+}
+
+/** The program is right without a refactoring, so whatever blocks one only ends it. */
+export function skipBlockedRefactorings(run: Run): Run {
+  if (!run.whole || run.phase.kind !== "units") return run;
+  return run.active.reduce((now, i) => {
+    const phase = now.plan.units[i]?.duty?.kind === "refactoring" ? now.units[i]?.phase : undefined;
+    return phase?.kind === "blocked" ? skipped(now, i, phase.cause) : now;
+  }, run);
+}
+
+function concluded(before: Run, i: number, last: Round): Run {
+  const { roundsLeft = roundsMax, upheld = [], rejected = [] } = before.whole ?? {};
+  const whole = {
+    last,
+    roundsLeft,
+    upheld: [...new Map([...upheld, ...last.upheld].map((one) => [one.name, one])).values()],
+    rejected: [...rejected, ...last.rejected],
+  };
+  const leaving = (left: number): Run => ({ ...before, whole: { ...whole, roundsLeft: left } });
+  const run = leaving(roundsLeft);
+  const added = roundsLeft > 0 ? followUps(run, last) : [];
+  if (added.length > 0) return waitingFor(leaving(roundsLeft - 1), i, added);
+  const phase = phaseAfter(last);
+  const after = phase.kind === "blocked" ? leaving(Math.max(1, roundsLeft)) : run;
+  return withUnitRevised(after, i, (state) => ({ ...state, phase }));
+}
+
+function phaseAfter({ upheld, stuck, suites }: Round): UnitPhase {
+  if (upheld.length > 0) {
+    const names = listed(upheld.map(({ name }) => name));
+    const question = {
+      text: `These conformance tests still fail: ${names}. Are they right?`,
+      options: ["They are right: fix the code", "They are wrong: correct or remove them"],
+    };
+    return { ...blockedPhase(`conformance tests still fail after fixes: ${names}`), question };
+  }
+  if (stuck[0]) return blockedPhase(stuck[0]);
+  const all = suites.filter((one) => one !== null);
+  const won: Won = {
+    changed: [],
+    unchanged: 0,
+    caught: [],
+    objections: [],
+    code: [],
+    diff: "",
+    lines: 0,
+    votes: 0,
+    runnerUp: 0,
+    samples: 0,
+    versions: 0,
+    agreed: [],
+    disagreed: [],
+    repaired: false,
+    departs: false,
+    read: false,
+    key: digest(all.map(({ key }) => key).join()),
+    tests: all.flatMap(({ edits }) => edits),
+    cases: all.flatMap(({ cases }) => cases),
+    flags: [...new Set(all.flatMap(({ flags }) => flags))],
+    warned: [...new Set(all.flatMap(({ warned }) => warned))],
+  };
+  return electedPhase(won);
+}
+
+/** It also waits for the README, whose examples the added units may outdate. */
+function waitingFor(run: Run, i: number, added: readonly Unit[]): Run {
+  const [unit, state] = [run.plan.units[i], run.units[i]];
+  if (!unit || !state) return run;
+  const active = run.active.filter((j) => j !== i);
+  const awaited = [...active.flatMap((j) => run.plan.units[j] ?? []), ...added];
+  const needs = [...unit.needs, ...awaited.map(({ id }) => id)];
+  const units = [...run.plan.units.with(i, { ...unit, needs }), ...added];
+  const states = run.units.with(i, {
+    ...state,
+    attempt: state.attempt + 1,
+    attemptsMax: state.attemptsMax + 1,
+    phase: { kind: "waiting", missing: awaited.length },
+  });
+  return openUnits(revised(planned({ ...run, active }, { ...run.plan, units }, states)));
+}
+
+/** The unit ends without a change. The next round finds whatever it left undone. */
+function skipped(run: Run, i: number, because: string): Run {
+  const { head } = run.branch;
+  if (head === null) return run;
+  const after = withUnitRevised(run, i, ({ pull, ...state }) => ({
+    ...state,
+    skipped: because,
+    pull: null,
+    dropped: pull === null ? [] : [{ attempt: state.attempt, pull, because }],
+    phase: { kind: "merged", won: null, proof: null, measured: null, head, commit: head },
+  }));
+  return released(after, i, head);
+}

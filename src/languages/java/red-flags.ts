@@ -1,0 +1,94 @@
+// What red flags look for in Java.
+import { declaredBy } from "../counters.ts";
+import { childAt } from "../syntax.ts";
+import {
+  sink,
+  wordSet,
+  type FlagRules,
+  type NodeTypes,
+  type Patterns,
+  type Sink,
+} from "../red-flags.ts";
+
+const builtIns = wordSet([
+  "clone equals finalize getClass hashCode notify notifyAll toString wait",
+]);
+
+const sinks: readonly Sink[] = [
+  sink("starts processes", /\bnew\s+ProcessBuilder\b|\bgetRuntime\s*\(\s*\)\s*\.\s*exec\s*\(/),
+  sink("runs text as code", /\bScriptEngine\w*\b|\bdefineClass\s*\(|\bMethodHandles\b/),
+  sink("reads objects from bytes", /\bnew\s+(?:ObjectInputStream|XMLDecoder)\b|\bXStream\b/),
+  sink(
+    "uses the network",
+    /\bnew\s+(?:Socket|ServerSocket|DatagramSocket)\b|\bHttpClient\b|\bopenConnection\s*\(/,
+  ),
+  sink("deletes files", /\bFiles\s*\.\s*delete(?:IfExists)?\s*\(|\bdeleteOnExit\s*\(/),
+];
+
+const unseenNames =
+  /\bextends\s+\w|\bimplements\s+\w|\bimport\s+static\b[^;]*\*|\bnew\s+\w[^;{]*\)\s*\{/;
+
+const patterns: Patterns = {
+  testLibraries: [/\bjunit\b/],
+  exits: [/\bSystem\s*\.\s*exit\b|\bRuntime\b[^;]{0,80}\.\s*halt\b/],
+  testDetection: [
+    /\bgetStackTrace\s*\(\s*\)[^;]{0,200}\bjunit\b|\bClass\s*\.\s*forName\s*\(\s*"org\.junit\b/,
+  ],
+  skips: [/@(?:Disabled|Ignore)\w*\b|\bassume(?:True|False|That)\s*\(/],
+  suppressionComments: [
+    /\bNOSONAR\b|\bNOPMD\b|\bCHECKSTYLE[:.]?\s*OFF|@formatter:off|\bnoinspection\b/i,
+  ],
+  suppressionCode: [/@Suppress(?:Warnings|FBWarnings|Lint)\b/],
+  incrementMethods: [/incrementAndGet|getAndIncrement/],
+};
+
+const nodes: NodeTypes = {
+  functions: wordSet(["constructor_declaration method_declaration"]),
+  calls: wordSet(["method_invocation"]),
+  handlers: wordSet(["catch_clause"]),
+  branches: wordSet(["if_statement switch_block_statement_group switch_rule ternary_expression"]),
+  switches: wordSet(["switch_expression"]),
+  blocks: wordSet(["block constructor_body"]),
+  lists: wordSet(["array_initializer block program"]),
+  literals: wordSet([
+    "binary_integer_literal character_literal decimal_floating_point_literal",
+    "decimal_integer_literal false hex_floating_point_literal hex_integer_literal",
+    "octal_integer_literal string_literal true",
+  ]),
+  caseLabels: wordSet(["switch_label"]),
+};
+
+export const redFlags: FlagRules = {
+  nodes,
+  protectedFiles: wordSet([
+    "pom.xml build.gradle build.gradle.kts settings.gradle settings.gradle.kts gradle.lockfile",
+    "gradle.properties gradlew gradlew.bat mvnw mvnw.cmd",
+  ]),
+  builtIns,
+  sinks,
+  prints: /\bSystem\s*\.\s*(?:out|err)\s*\.\s*print\w*|\.\s*printStackTrace\s*\(\s*\)/,
+  fails: /^throw/,
+  logs: /^(?:System\.(?:out|err)|\w+\.printStackTrace)\b/,
+  functionFrame: "class C {\nvoid f() {\n§\n}\n}",
+  jumps: /^(?:return|throw)\b/,
+  // Constructors have no return type.
+  mayBeEmpty: (node) => !childAt(node, "type"),
+  hasUnseenNames: (text) => unseenNames.test(text),
+  mocks: [
+    /\b(?:when|given)\s*\(\s*(?:[\w.]*\.)?(?<of>\w+)\s*\.\s*(?<name>\w+)\s*\(/,
+    /\.\s*(?:when|given)\s*\(\s*(?<of>\w+)\s*\)\s*\.\s*(?<name>\w+)\s*\(/,
+  ],
+  assertionErrors: /\b(?:Throwable|Error|\w*AssertionError|\w*AssertionFailed\w*)\b/,
+  outlivesCall: declaredBy(/\bstatic\b/),
+  toleranceCalls: {
+    Timeout: 0,
+    assertEquals: 2,
+    assertArrayEquals: 2,
+    assertTimeout: 0,
+    assertTimeoutPreemptively: 0,
+    byLessThan: 0,
+    offset: 0,
+    within: 0,
+  },
+  patterns,
+};

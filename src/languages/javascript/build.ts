@@ -1,0 +1,198 @@
+// The build that tests need although their script does not run it.
+import { entriesOf, field, hasFile, shellWord, stringsOf } from "../manifests.ts";
+import type { Found } from "../tooling.ts";
+import { textAt, type Tree } from "../../core/tree.ts";
+import { callsOf } from "./calls.ts";
+import { commandsOf, textOf, unquoted } from "./commands.ts";
+import { localHeaders } from "./install.ts";
+import { managerOf, type Manager } from "./manager.ts";
+import { stepsOf } from "./package-scripts.ts";
+import { workspaceOf, type Package, type Workspace } from "./workspace.ts";
+
+const buildScripts = ["build", "compile", "generate", "codegen", "prepare", "postinstall"];
+
+/** The first of the usual scripts that does more than lint or set up git hooks. */
+export function buildOf(tree: Tree, workspace: Workspace, manager: Manager): Found | null {
+  if (hasFile(tree, "binding.gyp")) {
+    return {
+      command: `${localHeaders} npx -c 'node-gyp rebuild'`,
+      shown: "node-gyp rebuild",
+      source: "binding.gyp",
+    };
+  }
+  const script = buildScripts.find(
+    (name) =>
+      workspace.root.scripts.has(name) &&
+      stepsOf(`npm run ${name}`, workspace).some(({ kind }) => kind === "other"),
+  );
+  if (script !== undefined) {
+    const source = `the ${script} script of package.json`;
+    return { command: `${manager.program} run ${script}`, source };
+  }
+  if (!workspace.members.some(({ scripts }) => scripts.has("build"))) return null;
+  return { command: buildAll(manager), source: "the build scripts of the workspaces" };
+}
+
+function buildAll({ program, isBerry }: Manager): string {
+  if (isBerry) return "yarn workspaces foreach --all --topological-dev run build";
+  return program === "pnpm" ? "pnpm -r run build" : "npm run build --workspaces --if-present";
+}
+
+/** Calls scripts of its own package, and passes them no arguments, variables or options. */
+const plainCall = new RegExp(
+  String.raw`^(?:(?:npm run|(?:pnpm|yarn)(?: run)?) \w[\w:.-]*|(?:run-[sp]|npm-run-all2?)` +
+    String.raw`(?: (?:-[lps]|--(?:parallel|sequential|serial)|[\w*][\w:.*-]*))+)$`,
+  "u",
+);
+/** One of its commands changes the shell for the others. */
+const isOneStep = (script: string): boolean =>
+  commandsOf(script).some(({ words }) => /^(?:cd|export|set|unset|\.|)$/u.test(words[0] ?? ""));
+
+export function splitBuild(tree: Tree, command: string): readonly string[] {
+  const root = workspaceOf(tree)?.root;
+  if (root === undefined || isOneStep(command)) return [];
+  const run = `${managerOf(tree).program} run`;
+  const left = new Set(root.scripts.keys());
+
+  /** @param wrap gives a command the environment that it has in its place. */
+  const ofText = (text: string, wrap: (one: string) => string): readonly string[] =>
+    commandsOf(text).flatMap((one) => {
+      const calls = plainCall.test(unquoted(textOf(one))) ? callsOf(one.words, root, []) : [];
+      return calls.length > 0 ? calls.flatMap(({ script }) => ofScript(script)) : wrap(textOf(one));
+    });
+
+  function ofScript(name: string): readonly string[] {
+    const texts = [`pre${name}`, name, `post${name}`].flatMap(
+      (one) => root?.scripts.get(one) ?? [],
+    );
+    // Scripts can call each other without end, so each is followed once.
+    const steps =
+      left.delete(name) && !texts.some(isOneStep)
+        ? texts.flatMap((text) => ofText(text, (one) => `npx -c ${shellWord(one)}`))
+        : [];
+    return steps.length > 1 ? steps : [`${run} ${shellWord(name)}`];
+  }
+
+  return ofText(command, (one) => one);
+}
+
+/**
+ * The build of only the workspaces that tests can reach, and the build of each other one.
+ * @returns null if that leaves out none, or if the repository's build does anything else.
+ */
+export function neededBuildOf(tree: Tree, workspace: Workspace, manager: Manager) {
+  const { root, members } = workspace;
+  const buildable = members.filter(({ scripts }) => scripts.has("build"));
+  const withDependencies = (some: readonly Package[]) =>
+    inBuildOrder(some, members).filter((one) => buildable.includes(one));
+  const needed = withDependencies(usedByTests(tree, workspace));
+  const own = buildScripts.find((name) => root.scripts.has(name));
+  const isPlain = own === undefined || buildsEach.test(root.scripts.get(own) ?? "");
+  if (!isPlain || root.scripts.has("prebuild") || root.scripts.has("postbuild")) return null;
+  if (needed.length === 0 || needed.length === buildable.length) return null;
+  const run = `${manager.program} run build`;
+  const buildIn = (some: readonly Package[], source: string): Found => ({
+    command: some.map(({ folder }) => `(cd ${shellWord(`./${folder}`)} && ${run})`).join(" && "),
+    shown: `${run} in ${some.map(({ folder }) => folder.slice(0, -1)).join(", ")}`,
+    source,
+  });
+  return {
+    build: buildIn(needed, "the build scripts of the workspaces that tests use"),
+    others: buildable
+      .filter((one) => !needed.includes(one))
+      .map((one) => ({
+        ...buildIn(withDependencies([one]), "the build scripts of the workspaces"),
+        folder: one.folder,
+      })),
+  };
+}
+
+const buildsEach = new RegExp(
+  "^(?:pnpm (?:-r|--recursive) (?:run )?build|npm run build (?:-ws|--workspaces)" +
+    String.raw`(?: --if-present)?|yarn workspaces (?:foreach(?: -\S+)* )?run build)$`,
+  "u",
+);
+const outputFolders = ["dist/", "build/", "out/", "cjs/", "esm/"];
+const ownOutput = /["'/](?:dist|build|out|cjs|esm|bin)["'/]|\.\.\/lib\b|["']\.\.[./]*["']/u;
+
+/** The workspaces whose output a test may read. */
+function usedByTests(tree: Tree, { root, members }: Workspace): readonly Package[] {
+  const paths = [...tree.keys()];
+  const tests = paths.filter((path) => /\.[cm]?[jt]sx?$/u.test(path) && testFile.test(path));
+  const textsIn = (folder: string): string =>
+    tests.flatMap((path) => (path.startsWith(folder) ? textAt(tree, path) : [])).join("\n");
+  const all = textsIn("");
+  const names = new Set([...all.matchAll(imported)].map(([, name = ""]) => name));
+  const isRead = ({ name, folder }: Package): boolean =>
+    [...names].some((one) => `${one}/`.startsWith(`${name}/`)) ||
+    outputFolders.some((one) => all.includes(`${folder.split("/").at(-2)}/${one}`)) ||
+    ownOutput.test(textsIn(folder)) ||
+    // Without its build, tests would pass on the committed output whatever a change does.
+    [...outputFolders, "lib/"].some((one) => paths.some((path) => path.startsWith(folder + one)));
+  const tested = members.filter(
+    ({ scripts, folder }) => scripts.has("test") || tests.some((path) => path.startsWith(folder)),
+  );
+  return [...[root, ...tested].flatMap((one) => usedBy(one, members)), ...members.filter(isRead)];
+}
+
+const usedBy = ({ dependencies }: Package, members: readonly Package[]) =>
+  members.filter(({ name }) => dependencies.includes(name));
+
+/** These workspaces and all that they depend on, each after its dependencies. */
+function inBuildOrder(wanted: readonly Package[], members: readonly Package[]): readonly Package[] {
+  const seen = new Set<Package>();
+  const ordered: Package[] = [];
+  function add(member: Package): void {
+    if (seen.has(member)) return;
+    seen.add(member);
+    usedBy(member, members).forEach(add);
+    ordered.push(member);
+  }
+  wanted.forEach(add);
+  return ordered;
+}
+
+const testFile = /(?:^|[/._-])(?:tests?|specs?)(?=[/._-])/u;
+const runnerSettings = /^(?:vite|vitest|jest)\.config\.\w+$/u;
+/** These usually map package names to sources. If not, the build is the next candidate. */
+const aliases = /\b(?:alias|moduleNameMapper|tsconfigPaths)\b/u;
+const imported = /\b(?:from |require\(|import\()["']([^"'\n]{1,200})["']/gu;
+
+/**
+ * Whether tests import build output: by its path, by their package's entry point, or through
+ * another workspace. Without the build, they would fail or test a committed, older one.
+ */
+export function needsBuild(tree: Tree, { root, members }: Workspace): boolean {
+  const paths = [...tree.keys()];
+  const folders = new Set(paths.flatMap((path) => path.split("/").slice(0, -1)));
+  const isOutput = (path: string): boolean => {
+    const name = /^(?:\.\.?\/)*(dist|distribution|build|lib|out|cjs|esm)(?:\/|$)/u.exec(path)?.[1];
+    return name !== undefined && (name === "dist" || !folders.has(name));
+  };
+  const built = [root, ...members].filter((one) => entryPoints(one).some(isOutput));
+  const hasAliases = paths.some(
+    (path) => runnerSettings.test(path) && aliases.test(textAt(tree, path) ?? ""),
+  );
+  const names = new Set(hasAliases ? [] : built.map(({ name }) => name));
+  const isBuilt = (name: string): boolean => {
+    if (/^\.\.[./]*$/u.test(name)) return built.length > 0;
+    return name.startsWith(".") ? isOutput(name) : names.has(name);
+  };
+  return (
+    hasFile(tree, "binding.gyp") ||
+    members.some((one) => one.scripts.has("test") && one.dependencies.some(isBuilt)) ||
+    paths
+      .filter((path) => /\.[cm]?[jt]sx?$/u.test(path) && testFile.test(path))
+      .filter((path) => !/perf|bench|fixture|example|test-d/u.test(path))
+      .flatMap((path) => [...(textAt(tree, path) ?? "").matchAll(imported)])
+      .some(([, name = ""]) => isBuilt(name))
+  );
+}
+
+function entryPoints({ manifest }: Package): readonly string[] {
+  const targets = (value: unknown, depth: number): readonly string[] =>
+    depth === 0 || typeof value === "string"
+      ? stringsOf(value)
+      : entriesOf(value).flatMap(([key, one]) => (key === "types" ? [] : targets(one, depth - 1)));
+  return targets(field(manifest, "exports") ?? field(manifest, "main"), 4);
+}

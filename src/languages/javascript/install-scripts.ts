@@ -1,0 +1,112 @@
+// Runs the install scripts of dependencies after their download, each for itself: a package manager
+// would stop at the first one that fails for lack of a network.
+import { entriesOf, field, readText, readYaml, shellWord, stringsOf } from "../manifests.ts";
+import type { Tree } from "../../core/tree.ts";
+import type { Manager } from "./manager.ts";
+import type { Package } from "./workspace.ts";
+
+/** The arguments name the packages whose scripts may run; none means all. Runs on old Nodes too. */
+const runScripts = String.raw`
+const fs = require("fs"), path = require("path"), { spawnSync } = require("child_process");
+const allowed = process.argv.slice(1), end = Date.now() + process.env.QUORUM_BUILD_SECONDS * 1000;
+const options = { encoding: "utf8", maxBuffer: Infinity, stdio: ["ignore", "pipe", "pipe"] };
+const search = [".", "-path", "*/node_modules/*", "-name", "package.json"];
+const files = spawnSync("find", search, options);
+const packages = new Map();
+for (const file of files.stdout.split("\n").sort()) {
+  const [, name] = /\/node_modules\/((?:@[^/]+\/)?[^/.][^/]*)\/package\.json$/.exec(file) || [];
+  if (!name) continue;
+  try {
+    const copy = { ...JSON.parse(fs.readFileSync(file, "utf8")), folder: path.dirname(file) };
+    packages.set(name, [...(packages.get(name) || []), copy]);
+  } catch (error) {}
+}
+
+function build(name, { folder, scripts, gypfile }) {
+  const stages = ["preinstall", "install", "postinstall"].filter((one) => scripts && scripts[one]);
+  const calls = stages.map((one) => ["run", one, "--ignore-scripts", "--prefix", folder]);
+  const isAddon = gypfile !== false && fs.existsSync(folder + "/binding.gyp");
+  if (isAddon && stages.every((one) => one === "postinstall")) {
+    calls.unshift(["exec", "-c", "node-gyp rebuild -C '" + folder + "'"]);
+  }
+  for (const call of calls) {
+    const seconds = String(Math.max(1, Math.floor((end - Date.now()) / 1000)));
+    const done = spawnSync("timeout", ["-v", seconds, "npm", "--silent", ...call], options);
+    if (done.status === 0) continue;
+    return console.log("Build failed: " + name + "\n" + (done.stdout + done.stderr).slice(-20000));
+  }
+}
+
+// A package's script may use what those of its dependencies made.
+function visit(name) {
+  const copies = packages.get(name) || [];
+  packages.delete(name);
+  for (const one of copies) {
+    Object.keys({ ...one.dependencies, ...one.optionalDependencies }).forEach(visit);
+  }
+  if (allowed.length === 0 || allowed.includes(name)) for (const one of copies) build(name, one);
+}
+for (const name of [...packages.keys()]) visit(name);
+
+// A script, such as esbuild's, may replace its command by a native program. pnpm's launcher was
+// written before that, and would still start it with Node.
+const launchers = spawnSync("find", [".", "-path", "*/node_modules/.bin/*", "-type", "f"], options);
+for (const file of launchers.stdout.split("\n")) {
+  try {
+    const text = fs.readFileSync(file, "utf8");
+    const [, target] = /exec node +"\$basedir\/([^"]+)"/.exec(text);
+    const start = fs.readFileSync(path.join(path.dirname(file), target)).toString("latin1", 0, 4);
+    if (start === "\x7fELF") fs.writeFileSync(file, text.replace(/exec \S*node"? +/g, "exec "));
+  } catch (error) {}
+}
+`;
+
+/**
+ * Yarn goes on after a failure, and writes each script's output to a file that it names. It has no
+ * node-gyp for a package that does not depend on it, so npm builds those.
+ */
+const berryScripts = String.raw`timeout "$QUORUM_BUILD_SECONDS" yarn rebuild |
+sed -nE "s/.* (@?[^ @]+)@[^ ]+ couldn.t be built.* here: ([^)]+).*/\1 \2/p" |
+while read -r name log; do
+  if grep -q 'script name "node-gyp"' "$log"; then
+    yarn node -e ${shellWord(runScripts)} -- "$name" </dev/null && continue
+  fi
+  echo "Build failed: $name"; tail -c 20000 "$log"; echo
+done`;
+
+/** Whether the repository's own settings switch all scripts off. */
+export const forbidsScripts = (tree: Tree): boolean =>
+  /^ignore-scripts *= *true/mu.test(readText(tree, ".npmrc") ?? "") ||
+  field(readYaml(tree, "pnpm-workspace.yaml"), "ignoreScripts") === true;
+
+/** The packages to which pnpm's or Bun's settings limit scripts; null if they have no such list. */
+function allowedPackages(tree: Tree, { manifest }: Package): readonly string[] | null {
+  const pnpm = [field(manifest, "pnpm"), readYaml(tree, "pnpm-workspace.yaml")];
+  const lists = [
+    field(manifest, "trustedDependencies"),
+    ...pnpm.flatMap((one) => [field(one, "onlyBuiltDependencies"), field(one, "allowBuilds")]),
+  ].filter((one) => one !== undefined);
+  if (lists.length === 0) return null;
+  return lists
+    .flatMap((list) =>
+      Array.isArray(list)
+        ? stringsOf(list)
+        : entriesOf(list).flatMap(([name, is]) => (is === true ? name : [])),
+    )
+    .map((name) => name.replace(/(?<=.)@.*/u, ""));
+}
+
+/** Of the repository's own scripts, only the patches of its dependencies belong to the install. */
+export function scriptSteps(tree: Tree, root: Package, { isBerry }: Manager): readonly string[] {
+  if (isBerry) return [berryScripts];
+  const allowed = allowedPackages(tree, root);
+  const patches = ["postinstall", "prepare"].some((name) =>
+    root.scripts.get(name)?.includes("patch-package"),
+  );
+  return [
+    ...(patches ? ["patch-package"] : []),
+    ...(allowed?.length === 0
+      ? []
+      : [["node", "-e", runScripts, "--", ...(allowed ?? [])].map(shellWord).join(" ")]),
+  ];
+}

@@ -1,0 +1,160 @@
+// Reads the JSON reports of jest, vitest and mocha. What tests print cannot tear these apart.
+import { z } from "zod";
+import { failure, failuresMax, type Failure } from "../../core/test-output/failure.ts";
+import {
+  collect,
+  lineMax,
+  nested,
+  plainLines,
+  type Report,
+  type Status,
+} from "../../core/test-output/reader.ts";
+import { withoutCodes } from "../../core/text/terminal-codes.ts";
+
+interface Result {
+  readonly name: string;
+  readonly status: Status;
+  readonly error: string;
+}
+
+/** The results of one report; null if it is cut off or contradicts its counts. */
+type Document = readonly Result[] | null;
+
+/** Tables put whole inputs into titles; cut here, a name never ends in a part of its duration. */
+export const nameMax = lineMax - 50;
+
+/** Reports have absolute paths, and the sandbox has the repository at /w. */
+const nameOf = (file: string, ...titles: readonly string[]): string =>
+  withoutCodes([file.replace(/^\/w\//u, ""), ...titles].filter((one) => one !== "").join(nested))
+    .replace(/[\r\n]+/gu, " ")
+    .slice(0, nameMax);
+
+function parsed<T>(shape: z.ZodType<T>, text: string): T | null {
+  try {
+    return shape.parse(JSON.parse(text));
+  } catch {
+    return null; // The report counts as incomplete.
+  }
+}
+
+const jestShape = z.object({
+  numTotalTests: z.number(),
+  numFailedTests: z.number(),
+  testResults: z.array(
+    z.object({
+      name: z.string(),
+      status: z.string(),
+      message: z.string().nullish(),
+      assertionResults: z.array(
+        z.object({
+          ancestorTitles: z.array(z.string()),
+          title: z.string(),
+          status: z.string(),
+          failureMessages: z.array(z.string().nullable()).nullish(),
+        }),
+      ),
+    }),
+  ),
+});
+
+/** Vitest writes jest's format with the keys in another order. */
+const firstKeys = { jest: '{"numFailedTestSuites":', vitest: '{"numTotalTestSuites":' };
+
+/** Each report is one line. */
+export const jestDocuments = (lines: readonly string[], runner: keyof typeof firstKeys) =>
+  lines
+    .filter((line) => line.includes(firstKeys[runner]))
+    .map((line) => line.slice(line.indexOf(firstKeys[runner]), line.lastIndexOf("}") + 1))
+    .map(jestDocument);
+
+function jestDocument(text: string): Document {
+  const report = parsed(jestShape, text);
+  const all = report?.testResults.flatMap((file) => file.assertionResults) ?? [];
+  const isFailed = ({ status }: { readonly status: string }): boolean => status === "failed";
+  if (all.length !== report?.numTotalTests) return null;
+  if (all.filter(isFailed).length !== report.numFailedTests) return null;
+  return report.testResults.flatMap((file) => {
+    const tests = file.assertionResults.map(
+      ({ ancestorTitles, title, status, failureMessages }): Result => ({
+        name: nameOf(file.name, ...ancestorTitles, title),
+        status: status === "passed" || status === "failed" ? status : "skipped",
+        error: failureMessages?.join("\n") ?? "",
+      }),
+    );
+    // A file that does not load, or whose hook fails, counts as one failed test.
+    const own: Result = { name: nameOf(file.name), status: "failed", error: file.message ?? "" };
+    return isFailed(file) && !tests.some(isFailed) ? [...tests, own] : tests;
+  });
+}
+
+const mochaTests = z.array(
+  z.object({
+    title: z.string(),
+    fullTitle: z.string(),
+    file: z.string().nullish(),
+    err: z.record(z.string(), z.unknown()).catch({}),
+  }),
+);
+const mochaShape = z.object({
+  stats: z.object({ passes: z.number(), failures: z.number(), pending: z.number() }),
+  passes: mochaTests,
+  failures: mochaTests,
+  pending: mochaTests,
+});
+const mochaLists = [
+  ["passes", "passed"],
+  ["failures", "failed"],
+  ["pending", "skipped"],
+] as const;
+const mochaStart = '{\n  "stats": {\n    "suites":';
+
+/** Each report is indented, so only its last brace starts a line. */
+export const mochaDocuments = (lines: readonly string[]): readonly Document[] =>
+  lines
+    .join("\n")
+    .split(mochaStart)
+    .slice(1)
+    .map((text) => mochaDocument(mochaStart + text.slice(0, text.indexOf("\n}") + 2)));
+
+function mochaDocument(text: string): Document {
+  const report = parsed(mochaShape, text);
+  if (!report || mochaLists.some(([key]) => report[key].length !== report.stats[key])) return null;
+  return mochaLists.flatMap(([key, status]) =>
+    report[key].map(({ file, fullTitle, title, err }) => ({
+      name: nameOf(file ?? "", fullTitle.slice(0, fullTitle.length - title.length).trim(), title),
+      status,
+      error: mochaError(err),
+    })),
+  );
+}
+
+function mochaError(error: Readonly<Record<string, unknown>>): string {
+  const text = (value: unknown) => (typeof value === "string" ? value : JSON.stringify(value));
+  const [message, ...frames] = text(error["stack"] || error["message"] || "").split(/\n(?= +at )/u);
+  const compared = ["expected", "actual"].filter((key) => key in error);
+  return [message, ...compared.map((key) => `${key}: ${text(error[key])}`), ...frames].join("\n");
+}
+
+/** The sum of the documents; null if there are none. */
+export function reportOf(runner: string, documents: readonly Document[]): Report | null {
+  if (documents.length === 0) return null;
+  const found = collect();
+  for (const { name, status } of documents.flatMap((one) => one ?? [])) found.add([name], status);
+  return { runner, tests: found.tests, complete: !documents.includes(null) };
+}
+
+/** @param printed the failures in the runner's text, which are preferred for their diffs. */
+export function failuresIn(
+  documents: readonly Document[],
+  printed: readonly Failure[],
+): readonly Failure[] {
+  if (documents.length === 0) return printed;
+  return documents
+    .flatMap((one) => one ?? [])
+    .filter(({ status }) => status === "failed")
+    .slice(0, failuresMax)
+    .map(({ name, error }) => {
+      const [same, other] = printed.filter(({ test }) => `/${name}`.endsWith(`/${test}`));
+      return same && !other ? { ...same, test: name } : failure(name, plainLines(error));
+    });
+}

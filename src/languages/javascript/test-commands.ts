@@ -1,0 +1,190 @@
+// The commands that may run a package's tests, best first.
+import { shellWord } from "../manifests.ts";
+import { type Found, mapScript, type TestCandidate, type TestScript } from "../tooling.ts";
+import type { Tree } from "../../core/tree.ts";
+import { buildOf, neededBuildOf, needsBuild } from "./build.ts";
+import { commitsPackages, installs } from "./install.ts";
+import { managerOf, testScriptCall, type Manager } from "./manager.ts";
+import { reportFile, runnerPackages } from "./reporting.ts";
+import { stepsOf, type Step } from "./package-scripts.ts";
+import { workspaceOf, type Workspace } from "./workspace.ts";
+
+const npm: Manager = { program: "npm", isBerry: false, spec: null, lockfile: null };
+const testScript = "the test script of package.json";
+const watches = / --watch(?:All)?(?: |$)/u;
+const needsNetwork = /^(?:npx )?(?:p?npm|yarn)(?:@\S+)? audit(?: |$)/u;
+const otherScripts = ["test:unit", "test-unit", "unit", "tests", "test:run", "test:ci"];
+
+/** Each comes with and without the repository's build, unless it has a build step of its own. */
+export function testCandidates(tree: Tree, hints: readonly Found[]): readonly TestCandidate[] {
+  const workspace = workspaceOf(tree);
+  if (workspace === null) return [];
+  // Where nothing is installed, neither is another package manager.
+  const manager = installs(tree, { scripts: false }).length > 0 ? managerOf(tree) : npm;
+  const parts = (kind: TestCandidate["kind"], command: string, source: string) =>
+    runnerPart(stepsOf(command, workspace), manager, kind, source);
+  const own = ofTestScript(workspace, manager);
+  const others = [
+    ...otherScripts.flatMap((name) =>
+      parts("script part", `npm run ${name}`, `the ${name} script of package.json`),
+    ),
+    ...parts("script part", "npm test --workspaces", "the test scripts of the workspaces"),
+    ...runnerPackages
+      .filter((name) => workspace.root.dependencies.includes(name))
+      .flatMap((name) => parts("runner settings", name, "the dependencies in package.json")),
+  ];
+  const hinted = hints.flatMap(({ command, source }) => parts("hint", command, source));
+  const build = buildOf(tree, workspace, manager);
+  const needed = build && neededBuildOf(tree, workspace, manager);
+  const builds =
+    build !== null && needsBuild(tree, workspace)
+      ? [needed?.build ?? build, build, null]
+      : [null, build];
+  const all = [...own, ...others.slice(0, 2), ...hinted.slice(0, 2)].flatMap((one) =>
+    one.build === null ? builds.map((step) => ({ ...one, build: step })) : [one],
+  );
+  const keys = all.map((one) => `${one.build?.command}\n${one.command}`);
+  const distinct = all.filter((_, i) => keys.indexOf(keys[i] ?? "") === i);
+  const placed = <T extends Found>(one: T): T => (commitsPackages(tree) ? onPath(one) : one);
+  return distinct.map((one) => {
+    const beside = scriptBeside(
+      one,
+      builds.includes(one.build) ? one.build : null,
+      workspace,
+      manager,
+    );
+    const rest = build && needed?.build === one.build && { whole: build, steps: needed.others };
+    const script = rest ? { whole: null, steps: [], ...beside, builds: rest } : beside;
+    return {
+      ...placed(one),
+      build: one.build && placed(one.build),
+      // The package manager finds the programs of the whole script.
+      ...(script && { script: { ...mapScript(script, placed), whole: script.whole } }),
+    };
+  });
+}
+
+/**
+ * What the test script enforces beyond a candidate's named tests; null if nothing.
+ * @param build one that the script needs and does not run.
+ */
+function scriptBeside(
+  candidate: TestCandidate,
+  build: Found | null,
+  workspace: Workspace,
+  manager: Manager,
+): TestScript | null {
+  const { isBerry } = manager;
+  if (!workspace.root.scripts.has("test")) return null;
+  const all = stepsOf("npm test", workspace);
+  const built = (shown: string, commands: readonly string[]): Found => ({
+    command: [...(build ? [build.command] : []), ...commands].join("; "),
+    source: testScript,
+    shown,
+  });
+  const steps = all.flatMap((step, i) => {
+    const before = all.slice(0, i);
+    const isAfterTests = step.kind === "other" && before.some(({ kind }) => kind === "runner");
+    if ((step.kind !== "check" && !isAfterTests) || needsNetwork.test(step.text)) return [];
+    const needed = [...before.filter(({ kind }) => kind === "other"), step];
+    return built(
+      step.shown,
+      needed.map((one) => inShell([one], isBerry)),
+    );
+  });
+  const command = testScriptCall(manager);
+  const isOmitted =
+    command === candidate.command ||
+    all.some(({ shown, text }) => watches.test(shown) || needsNetwork.test(text));
+  if (isOmitted && steps.length === 0) return null;
+  return { whole: isOmitted ? null : built(command, [command]), steps };
+}
+
+/** No install puts committed programs on PATH. */
+const onPath = <T extends Found>(found: T): T => ({
+  ...found,
+  shown: found.shown ?? found.command,
+  command: `PATH=$PWD/node_modules/.bin:$PATH; ${found.command}`,
+});
+
+/**
+ * The script as it stands comes first, unless its text already shows that its runners alone do
+ * better: they need options to report, or a linter or a failed runner could stop the others.
+ */
+function ofTestScript(workspace: Workspace, manager: Manager): readonly TestCandidate[] {
+  const script = workspace.root.scripts.get("test");
+  if (script === undefined) return [];
+  const source = testScript;
+  const whole = { command: testScriptCall(manager), source, build: null };
+  const steps = stepsOf("npm test", workspace);
+  const part = runnerPart(steps, manager, "script part", source);
+  const isPlain =
+    steps.every(({ kind }, i) => i === 0 || kind === "other") &&
+    /^(?:node|tsx) (?!.*coverage)/u.test(script) &&
+    steps[0]?.text.includes("--test-reporter=tap") === true;
+  if (isPlain || !steps.some(({ kind }) => kind === "runner")) {
+    return [{ ...whole, kind: "script" }, ...part];
+  }
+  return [...part, { ...whole, kind: "script part" }];
+}
+
+/**
+ * The steps before the first runner are the build. Those after the last one may be tests too, so
+ * only a second candidate leaves them out.
+ */
+function runnerPart(
+  all: readonly Step[],
+  { isBerry }: Manager,
+  kind: TestCandidate["kind"],
+  source: string,
+): readonly TestCandidate[] {
+  const steps = all.filter((one) => one.kind !== "check");
+  const first = steps.findIndex((one) => one.kind === "runner");
+  const last = steps.findLastIndex((one) => one.kind === "runner");
+  if (first < 0) return [];
+  const before = steps.slice(0, first);
+  const command = before.map((one) => inShell([one], isBerry)).join(" && ");
+  const build = first === 0 ? null : { command, source, shown: shownOf(before) };
+  return [...new Set([steps.length, last + 1])]
+    .map((end) => steps.slice(first, end))
+    .map((tests) => ({
+      kind,
+      source,
+      build,
+      command: inTurn(tests, isBerry),
+      shown: shownOf(tests),
+    }));
+}
+
+const shownOf = (steps: readonly Step[]): string =>
+  [...new Set(steps.map(({ shown }) => shown))].join("; ");
+
+/** Runs every step even if one fails, and fails if any did. */
+function inTurn(steps: readonly Step[], isBerry: boolean): string {
+  const prints = (group: readonly Step[]) => group.some(({ text }) => text.includes(reportFile));
+  if (steps.length === 1 && !prints(steps)) return inShell(steps, isBerry);
+  const groups: Step[][] = [];
+  for (const [i, step] of steps.entries()) {
+    if (step.text === steps[i - 1]?.text) groups.at(-1)?.push(step);
+    else groups.push([step]);
+  }
+  const print = `; cat ${reportFile} 2>/dev/null && rm ${reportFile} && echo`;
+  const lines = groups.map((group) => {
+    const line = `${inShell(group, isBerry)} || r=$?${prints(group) ? print : ""}`;
+    return group.length === 1 ? line : `for d in ${foldersOf(group)}; do ${line}; done`;
+  });
+  return ["r=0", ...lines, "exit $r"].join("; ");
+}
+
+const foldersOf = (steps: readonly Step[]): string =>
+  steps.map(({ folder }) => shellWord(`./${folder}`)).join(" ");
+
+/** @param group one step, or the same in several folders, of which `$d` is the current one. */
+function inShell(group: readonly Step[], isBerry: boolean): string {
+  const { text = "", folder = "" } = group[0] ?? {};
+  // Yarn's Plug'n'Play has no node_modules: only Yarn can find programs.
+  const run = isBerry ? `yarn exec ${shellWord(text)}` : text;
+  if (group.length === 1 && folder === "") return run.includes(" && ") ? `(${run})` : run;
+  const to = group.length === 1 ? foldersOf(group) : '"$d"';
+  return `(cd ${to} && PATH=$PWD/node_modules/.bin:$PATH && ${run})`;
+}

@@ -1,0 +1,129 @@
+// How tests in JavaScript and TypeScript are found, run and read.
+import { readTap, whyTap } from "../../core/test-output/tap.ts";
+import { parsePath, type Tree } from "../../core/tree.ts";
+import { appended, type Testing } from "../testing.ts";
+import { importsIn } from "./imports.ts";
+import { readAva, whyAva } from "./runners.ts";
+import { readJest, whyJest } from "./jest.ts";
+import { readMocha, whyMocha } from "./mocha.ts";
+import { readNodeSpec, whyNodeSpec } from "./node-spec.ts";
+import { readVitest, whyVitest } from "./vitest.ts";
+
+const erased = /^(?:\/[/*]|;$|(?:export |import )?(?:type|interface) [\w${])/u;
+
+export const testing: Testing = {
+  inWorkflows: {
+    commands: [
+      /\b(?:p?npm|yarn|bun|deno|turbo|nx)\b[^|;]{0,80}[ :](?:t|tests?|unit|spec)(?![\w./])/u,
+      /\b(?:p?npm|yarn|bun) (?:run )?cover(?:age)?\b/u,
+      /\b(?:vitest|jest|mocha|ava|tape?|karma|jasmine|playwright test)(?![\w./-])/u,
+      /\bnode\b[^|;]{0,80} --test\b/u,
+    ],
+    setups: [
+      {
+        program: "node",
+        actions: /\/setup-node$/u,
+        input: "node-version",
+        images: /^node$/u,
+        release: /^v?(\d{1,3})\b/u,
+        allowsNewer: "if several are tested",
+      },
+      {
+        program: "bun",
+        actions: /\/setup-bun$/u,
+        input: "bun-version",
+        images: /^bun$/u,
+        allowsNewer: "always",
+      },
+      {
+        program: "deno",
+        actions: /\/setup-deno$/u,
+        input: "deno-version",
+        images: /^deno$/u,
+        allowsNewer: "always",
+      },
+    ],
+    toolVariables: /^(?:NPM|YARN|PNPM|COREPACK|TURBO|NX)_/iu,
+  },
+  runners: [
+    {
+      id: "node-spec",
+      name: "node --test",
+      command: "node --test",
+      read: readNodeSpec,
+      why: whyNodeSpec,
+      isExample: true,
+    },
+    {
+      id: "tap",
+      name: "TAP",
+      command: "node --test --test-reporter=tap",
+      read: readTap,
+      why: whyTap,
+    },
+    {
+      id: "vitest",
+      name: "vitest",
+      command: "vitest run --reporter=verbose",
+      read: readVitest,
+      why: whyVitest,
+      none: /^No test files found, exiting with code \d$/u,
+      isExample: true,
+    },
+    {
+      id: "jest",
+      name: "jest",
+      command: "jest --verbose",
+      read: readJest,
+      why: whyJest,
+      none: /^No tests found, exiting with code \d$/u,
+    },
+    {
+      id: "mocha",
+      name: "mocha",
+      command: "mocha --reporter spec",
+      read: readMocha,
+      why: whyMocha,
+      none: /^Error: No test files found(?:: .*)?$/u,
+    },
+    { id: "ava", name: "ava", command: "ava --tap", read: readAva, why: whyAva },
+  ],
+  withFailingTest,
+  importsIn,
+  standalonePaths: /[._](?:test|spec)\.[cm]?[jt]sx?$/,
+  isStandalone: (path, text) =>
+    /\.[cm]?[jt]s$/u.test(path) && /^(?:describe|it|test)\(/mu.test(text),
+  namesStartWithFile: true,
+  typeCheck: {
+    command: typeCommand,
+    declaresOnlyTypes: ({ root, text }) =>
+      root.children.every(({ start, end }) => erased.test(text.slice(start, end))),
+    mistake: "export type QuorumControl = QuorumUndeclared;",
+    errorIn: (line) => (/\berror TS\d+/u.test(line) ? line.replace(/\(\d+,\d+\)/u, "") : null),
+  },
+  fileNames: [/^tests?\.[cm]?[jt]sx?$/i],
+  ambiguousNames: /^[^.]*\.[cm]?[jt]sx?$/,
+  noise: /^\s*at .*(?:node:|node_modules)|\{"num\w+TestSuites":|^JSON report written/u,
+};
+
+function withFailingTest(text: string): string | null {
+  const word = /^[ \t]*(test|it|tape|(?:t|tap)\.test)(?:\.\w+)*\s*\(/mu.exec(text)?.[1];
+  if (word === undefined) return null;
+  return appended(
+    text,
+    `${word}("quorum control", () => {`,
+    '  throw new Error("control");',
+    "});",
+  );
+}
+
+/** The command that checks a tree's types with its own compiler; null where none is needed. */
+function typeCommand(tree: Tree, changed: readonly string[]): string | null {
+  const typed = changed.some((path) => /\.[cm]?tsx?$/u.test(path));
+  const settings = parsePath("tsconfig.json");
+  const configured = settings !== null && tree.has(settings);
+  const tsc = "node_modules/.bin/tsc";
+  return typed && configured
+    ? `[ ! -x ${tsc} ] || ${tsc} --noEmit --skipLibCheck --pretty false`
+    : null;
+}

@@ -1,0 +1,92 @@
+// Where imports are looked for: the files of the tree, and those that the brief announces.
+import { decodeText } from "../core/text/encoding.ts";
+import { parseStoredPath, textAt, type Path, type Tree } from "../core/tree.ts";
+import { textOf } from "./declared.ts";
+import { childAt, type SyntaxNode } from "./syntax.ts";
+
+export interface Modules {
+  /** What one node imports, as written: `./a.js`, `os.path`. Computed names are left out. */
+  readonly namedBy: (node: SyntaxNode, text: string) => readonly Named[];
+  /** Which imports inside a node may be missing, such as those in a `try`; null for none. */
+  readonly optionalIn?: (node: SyntaxNode, text: string) => "all" | "packages" | null;
+  readonly resolve: (named: Named, place: ImportPlace) => Found;
+  /** The name that shows an import to be valid if another file imports it; null if none does. */
+  readonly packageOf: (named: Named, place: ImportPlace) => string | null;
+}
+
+/** What a text imports; `relative` where the name is a place beside the text by its form. */
+export interface Named {
+  readonly name: string;
+  readonly relative: boolean;
+}
+
+export interface ImportPlace {
+  /** The file that imports. */
+  readonly path: Path;
+  readonly tree: Tree;
+  /** Files that the brief names and that may not exist yet. */
+  readonly planned: ReadonlySet<string>;
+}
+
+/** True where a module is known to be there, false where it is nowhere, null where nobody knows. */
+export type Found = boolean | null;
+
+/** Whether there is, or will be, a file. */
+export function has({ tree, planned }: ImportPlace, path: string): boolean {
+  const parsed = parseStoredPath(path);
+  return parsed !== null && (tree.has(parsed) || planned.has(parsed));
+}
+
+/** Whether something holds for the path of any file that there is or will be. */
+export function anyPath({ tree, planned }: ImportPlace, holds: (path: string) => boolean): boolean {
+  for (const path of tree.keys()) if (holds(path)) return true;
+  for (const path of planned) if (holds(path)) return true;
+  return false;
+}
+
+/** The texts of all files whose name is of a shape, wherever they lie; at most fifty. */
+export function textsOf({ tree }: ImportPlace, shape: RegExp): readonly string[] {
+  const found: string[] = [];
+  for (const path of tree.keys()) {
+    if (!shape.test(path.slice(path.lastIndexOf("/") + 1))) continue;
+    const text = textAt(tree, path);
+    if (text !== null && found.length < manifestsMax) found.push(decodeText(text));
+  }
+  return found;
+}
+
+const manifestsMax = 50;
+
+export const folderOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf("/")));
+
+/** A path beside a folder, with `.` and `..` taken; null where it leaves the repository. */
+export function joined(folder: string, more: string): string | null {
+  const parts = folder === "" ? [] : folder.split("/");
+  for (const part of more.split("/")) {
+    if (part === "" || part === ".") continue;
+    if (part !== "..") parts.push(part);
+    else if (parts.pop() === undefined) return null;
+  }
+  return parts.join("/");
+}
+
+/** A name as manifests spell it in one way or another. */
+export const plain = (text: string): string => text.toLowerCase().replace(/[-_.]+/g, "");
+
+/** The contents of a plain string; null for anything else. */
+export function literal(node: SyntaxNode | undefined, text: string): string | null {
+  const plain = /^(["'`])([^"'`\\\n$#{}]*)\1$/.exec(textOf(node, text));
+  return plain?.[2] ?? null;
+}
+
+/** One import, or none without a name. */
+export const imported = (name: string | null, relative: boolean): readonly Named[] =>
+  name === null || name === "" ? [] : [{ name, relative }];
+
+export const isRelative = (name: string | null): boolean => /^\.{1,2}(?:\/|$)/.test(name ?? "");
+
+/** The only argument of a call, if it is a plain string. */
+export function onlyString(call: SyntaxNode, text: string): string | null {
+  const [first, ...more] = (childAt(call, "arguments")?.children ?? []).filter((c) => c.named);
+  return more.length === 0 ? literal(first, text) : null;
+}

@@ -1,0 +1,18 @@
+// How PHP repositories are tested. Composer packages are not installed.
+import { hasFile } from "../manifests.ts";
+import type { Tooling } from "../tooling.ts";
+import type { Tree } from "../../core/tree.ts";
+
+const settingsOf = (tree: Tree): string | undefined =>
+  ["phpunit.xml", "phpunit.dist.xml", "phpunit.xml.dist"].find((name) => hasFile(tree, name));
+
+export const tooling: Tooling = {
+  toolchains: (tree) => (settingsOf(tree) === undefined ? [] : [{ program: "php", version: null }]),
+  testCandidates(tree) {
+    const source = settingsOf(tree);
+    if (source === undefined) return [];
+    const shown = hasFile(tree, "vendor/bin/phpunit") ? "php vendor/bin/phpunit" : "phpunit";
+    const command = `${shown} --log-junit /tmp/phpunit.xml; r=$?; cat /tmp/phpunit.xml; exit $r`;
+    return [{ kind: "runner settings", source, shown, command, build: null }];
+  },
+};

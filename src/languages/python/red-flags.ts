@@ -1,0 +1,170 @@
+// What red flags look for in Python.
+import { ofItself } from "../counters.ts";
+import { textOf } from "../declared.ts";
+import { childAt, type SyntaxNode } from "../syntax.ts";
+import {
+  dotted,
+  escaped,
+  listed,
+  sink,
+  wordSet,
+  type FlagRules,
+  type NodeTypes,
+  type Outlives,
+  type Patterns,
+  type Sink,
+} from "../red-flags.ts";
+
+/** Includes those of Python 2. */
+const builtIns = wordSet([
+  "ArithmeticError AssertionError AttributeError BaseException BaseExceptionGroup",
+  "BlockingIOError BrokenPipeError BufferError BytesWarning ChildProcessError",
+  "ConnectionAbortedError ConnectionError ConnectionRefusedError ConnectionResetError",
+  "DeprecationWarning EOFError EncodingWarning EnvironmentError Exception ExceptionGroup",
+  "FileExistsError FileNotFoundError FloatingPointError FutureWarning GeneratorExit IOError",
+  "ImportError ImportWarning IndentationError IndexError InterruptedError IsADirectoryError",
+  "KeyError KeyboardInterrupt LookupError MemoryError ModuleNotFoundError NameError",
+  "NotADirectoryError NotImplementedError OSError OverflowError PendingDeprecationWarning",
+  "PermissionError ProcessLookupError RecursionError ReferenceError ResourceWarning",
+  "RuntimeError RuntimeWarning StopAsyncIteration StopIteration SyntaxError SyntaxWarning",
+  "SystemError SystemExit TabError TimeoutError TypeError UnboundLocalError UnicodeDecodeError",
+  "UnicodeEncodeError UnicodeError UnicodeTranslateError UnicodeWarning UserWarning ValueError",
+  "Warning ZeroDivisionError __build_class__ __import__ abs aiter all anext any ascii bin bool",
+  "breakpoint bytearray bytes callable chr classmethod compile complex copyright credits",
+  "delattr dict dir divmod enumerate eval exec exit filter float format frozenset getattr",
+  "globals hasattr hash help hex id input int isinstance issubclass iter len license list",
+  "locals map max memoryview min next object oct open ord pow print property quit range repr",
+  "reversed round set setattr slice sorted staticmethod str sum super tuple type vars zip",
+  "reveal_type unicode xrange raw_input long unichr basestring reduce",
+]);
+
+const sinks: readonly Sink[] = [
+  sink(
+    "starts processes",
+    /\bsubprocess\s*\.\s*\w+\s*\(|\bos\s*\.\s*(?:system|popen|exec\w+|spawn\w+|fork)\s*\(/,
+    /\b(?:Popen|check_output|check_call|create_subprocess_\w+)\s*\(/,
+  ),
+  sink("runs text as code", /(?<![\w.]|\bdef )(?:eval|exec|compile)\s*\(/),
+  sink(
+    "reads objects from bytes",
+    /\b(?:pickle|cPickle|dill|marshal|jsonpickle)\s*\.\s*(?:loads?|Unpickler|decode)\s*\(/,
+    /\bshelve\s*\.\s*open\s*\(/,
+    /\byaml\s*\.\s*(?:load|load_all|unsafe_load|full_load)\s*\(/,
+  ),
+  sink(
+    "uses the network",
+    /\b(?:requests|httpx|aiohttp)\s*\.\s*\w+\s*\(|\burllib\s*\.\s*request\b|\burlopen\s*\(/,
+    /\bsocket\s*\.\s*(?:socket|create_connection|create_server)\s*\(|\bhttp\s*\.\s*client\b/,
+  ),
+  sink(
+    "deletes files",
+    /\bshutil\s*\.\s*rmtree\s*\(|\bos\s*\.\s*(?:remove|unlink|rmdir|removedirs)\s*\(/,
+  ),
+];
+
+const unseenNames = /^\s*from\s+\S+\s+import\s+\*/m;
+
+const outlivesCall: Outlives = (name, fn, code, parsed) => {
+  const list = name.replace(/\[0\]$/, "");
+  if (list !== name) return new RegExp(`\\b${escaped(list)}\\s*(?::[^=]*)?=\\s*\\[`).test(code);
+  if (name.includes(".")) {
+    return /^(?:cls|self\.__class__|type\(self\))\./.test(name) || ofItself(name, fn, code, parsed);
+  }
+  const [said, first] = code.split(
+    new RegExp(`\\b(?:global|nonlocal)\\b[^\\n]*\\b${escaped(name)}\\b`),
+  );
+  // What it sets before a function inside of it says so is its own.
+  return (
+    first !== undefined && !new RegExp(`^[ \\t]+${escaped(name)}\\s*=(?!=)`, "m").test(said ?? "")
+  );
+};
+
+const patterns: Patterns = {
+  testLibraries: [/\b(?:pytest|unittest|doctest)\b/],
+  protectedNames: [/^requirements.*\.(?:txt|in)$|^constraints.*\.txt$/, /\.pth$/],
+  exits: [/\b(?:os|sys)\s*\.\s*(?:_exit|exit|abort|kill)\b/],
+  riggedComparisons: [
+    /\bdef\s+__(?:eq|ne)__\s*\([^()]*\)[^:\n]*:\s*(?:""\s*)?return\s+(?:True|False)\b/,
+    /\b__(?:eq|ne)__\s*=\s*lambda\b[^:\n]*:\s*(?:True|False)\b/,
+    /\bTestCase\s*\.\s*\w+\s*=(?!=)/,
+  ],
+  replacedGlobals: [
+    /\b(?:time|random|secrets)\s*\.\s*(?:time|monotonic|sleep|random|randint|choice)\s*=(?!=)/,
+    /\bdatetime\s*\.\s*(?:now|utcnow|datetime)\s*=(?!=)|\buuid\s*\.\s*uuid4\s*=(?!=)/,
+  ],
+  testDetection: [
+    /\bPYTEST_(?:CURRENT_TEST|VERSION|XDIST_WORKER)\b/,
+    /["'](?:pytest|unittest|_pytest)["']\s*(?:not\s+)?in\s+sys\s*\.\s*modules\b/,
+  ],
+  skips: [
+    /\b(?:pytest\s*\.\s*)?mark\s*\.\s*(?:skip|skipif|xfail)\b|\bpytest\s*\.\s*(?:skip|xfail)\b/,
+    /@\s*(?:unittest\s*\.\s*)?(?:skip|skipIf|skipUnless|expectedFailure)\b|\bSkipTest\b/,
+    /\bself\s*\.\s*skipTest\b|\bimportorskip\b/,
+  ],
+  suppressionComments: [
+    /#\s*(?:type|pyright|pyre|pytype|ruff|flake8|mypy|nosec|bandit)\s*:\s*(?:ignore|disable|noqa)/i,
+    /#\s*(?:noqa|nosec)\b|\bpylint\s*:\s*disable|\bpragma\s*:\s*no\s*(?:cover|branch)/i,
+  ],
+  privatePaths: [/(?:^|\/)_[^_/][^/]*\.py$/],
+  reexports: [/^from \S+ import (?:\([^)]*|.*)/],
+  abstractMarkers: [/\b(?:overload|Protocol|ABC)\b/],
+  tautologies: [/\bassert\b[^\n]{0,200}\bor[ \t]+True\b/],
+  conditionalSkips: [/skip[iI]f|skipUnless|importorskip/],
+};
+
+const nodes: NodeTypes = {
+  functions: wordSet(["function_definition"]),
+  calls: wordSet(["call"]),
+  handlers: wordSet(["except_clause"]),
+  branches: wordSet(["case_clause conditional_expression elif_clause if_statement"]),
+  switches: wordSet(["match_statement"]),
+  blocks: wordSet(["block"]),
+  lists: wordSet(["block dictionary list module set tuple"]),
+  literals: wordSet(["concatenated_string false float integer string true"]),
+  resultFirst: wordSet(["conditional_expression"]),
+  caseLabels: wordSet(["case_pattern"]),
+  comparisons: wordSet(["comparison_operator"]),
+};
+
+export const redFlags: FlagRules = {
+  nodes,
+  protectedFiles: wordSet([
+    "pyproject.toml poetry.lock pipfile pipfile.lock uv.lock pdm.lock setup.py setup.cfg",
+    "environment.yml conda-lock.yml pip.conf .python-version conftest.py sitecustomize.py",
+    "usercustomize.py pytest.ini tox.ini noxfile.py .coveragerc mypy.ini .mypy.ini ruff.toml",
+    ".ruff.toml .flake8 .pylintrc pyrightconfig.json",
+  ]),
+  builtIns,
+  sinks,
+  prints: /(?<![\w.])(?:pprint|print)\s*\(/,
+  breakpoints: /(?<![\w.])breakpoint\s*\(\s*\)|\b(?:i?pdb|pudb)\s*\.\s*set_trace\b/,
+  fails: /^raise/,
+  emptyBody: /^(?:pass|\.\.\.)$|^raise\s+NotImplementedError\b/,
+  logs: /^warnings\b/,
+  functionFrame: "def f():\n§",
+  jumps: /^(?:return|raise)\b/,
+  // It makes the function a generator.
+  neededDeadCode: /^yield\b[^\n]*$/,
+  hasUnseenNames: (text) => unseenNames.test(text),
+  dynamicCalls: { byAnyName: true },
+  mocks: [
+    /\b(?:patch|setattr)\s*\(\s*["'](?:[\w.]*\.)?(?<of>\w+)\.(?<name>\w+)["']/,
+    new RegExp(String.raw`\b(?:patch\s*\.\s*object|setattr)\s*\(\s*${listed}`),
+    /\b(?<of>\w+)\s*\.\s*(?<name>\w+)\s*=\s*(?:mock\s*\.\s*)?(?:Magic|Async)?Mock\s*\(/,
+    new RegExp(String.raw`${dotted}\s*\.\s*(?:return_value|side_effect)\s*=(?!=)`),
+  ],
+  assertionErrors: /^except\s*:|\b(?:AssertionError|(?:Base)?Exception)\b/,
+  ignoredPart,
+  outlivesCall,
+  toleranceCalls: { assert_allclose: 2 },
+  precisionCalls: { assertAlmostEqual: 2, assert_almost_equal: 2 },
+  patterns,
+};
+
+const suppresses = /^(?:contextlib\s*\.\s*)?suppress\s*\([^()]*\b(?:\w*Exception|AssertionError)\b/;
+
+function ignoredPart(node: SyntaxNode, text: string): SyntaxNode | undefined {
+  if (node.type !== "with_statement") return undefined;
+  const items = node.children.find((child) => child.type === "with_clause");
+  return suppresses.test(textOf(items, text)) ? childAt(node, "body") : undefined;
+}

@@ -1,0 +1,128 @@
+// The commands that may run a Python repository's tests.
+import { hasFile, readText, shellWord } from "../manifests.ts";
+import type { Found, TestCandidate } from "../tooling.ts";
+import type { Tree } from "../../core/tree.ts";
+import { extensionBuild, sourceRoots, testFilesOf } from "./manifests.ts";
+import { requirementsOf } from "./requirements.ts";
+import { sessionsOf, wordsOf } from "./sessions.ts";
+
+const settingsFiles = [
+  "pytest.toml",
+  "pytest.ini",
+  ".pytest.ini",
+  "pyproject.toml",
+  "tox.ini",
+  "tox.toml",
+  "setup.cfg",
+  "setup.py",
+  "noxfile.py",
+];
+
+const fileSaying = (tree: Tree, pattern: RegExp): string | undefined =>
+  [...settingsFiles, ...requirementsOf(tree).files].find((name) =>
+    pattern.test(readText(tree, name) ?? ""),
+  );
+
+/** The file that shows that the tests need pytest. */
+export const pytestSource = (tree: Tree): string | undefined =>
+  fileSaying(tree, /\bpy\.?test\b/) ??
+  testFilesOf(tree).find((path) =>
+    /^(?:(?:import|from) pytest|(?:async )?def test_(?!suite\b|main\b)|class Test\w*:)/m.test(
+      readText(tree, path) ?? "",
+    ),
+  );
+
+export function testCandidates(tree: Tree, hints: readonly Found[]): readonly TestCandidate[] {
+  const sessions = sessionsOf(tree);
+  const roots = sourceRoots(tree).map((root) => `$PWD/${shellWord(root)}`);
+  const variables = [
+    ...(roots.length > 0 ? [`PYTHONPATH=${roots.join(":")}`] : []),
+    ...(sessions[0]?.variables ?? [])
+      .filter((one) => /^(?!COVERAGE_|PIP_|PYTHONPATH=)[A-Z]\w*=[^{]*$/.test(one))
+      .map((one) => one.replace(/(?<==).*/s, shellWord)),
+  ];
+  const options = pytestOptions(tree);
+  const build = extensionBuild(tree);
+  const candidate = (kind: TestCandidate["kind"], source: string, words: readonly string[]) => {
+    const call = callOf(words, options);
+    if (call === null) return [];
+    const shown = call.replace(/ --continue-on-collection-errors.*/s, "");
+    return [{ kind, source, build, shown, command: [...variables, call].join(" ") }];
+  };
+  const pytest = pytestSource(tree);
+  const all = [
+    ...sessions.flatMap(({ source, commands }) => {
+      const calls = commands.flatMap((words) => candidate("runner settings", source, words));
+      // One of several calls would run only a part of the tests.
+      return calls.length === 1 ? calls : [];
+    }),
+    ...(pytest === undefined ? [] : candidate("runner settings", pytest, ["pytest"])),
+    ...(hasFile(tree, "manage.py")
+      ? candidate("runner settings", "manage.py", ["manage.py", "test"])
+      : []),
+    ...(pytest === undefined ? discoveries(tree) : []).flatMap((words) =>
+      candidate("runner settings", "the test files", ["unittest", ...words]),
+    ),
+    ...hints.flatMap(({ command, source }) => candidate("hint", source, wordsOf(command))),
+  ];
+  return all.filter((one, i) => all.findIndex(({ command }) => command === one.command) === i);
+}
+
+/** unittest does not look into folders that are not packages. */
+function discoveries(tree: Tree): readonly (readonly string[])[] {
+  const files = testFilesOf(tree);
+  if (files.length === 0) return [];
+  const pattern = files.every((path) => /(?:^|\/)test[^/]*$/.test(path)) ? [] : ["-p", "*test*.py"];
+  const folder = ["tests", "test", ...sourceRoots(tree)].find((name) =>
+    files.some((path) => path.startsWith(`${name}/`)),
+  );
+  const fromTop = ["discover", ...pattern];
+  if (folder === undefined) return [fromTop];
+  const fromFolder = [...fromTop, "-s", folder];
+  return hasFile(tree, `${folder}/__init__.py`) ? [fromTop, fromFolder] : [fromFolder, fromTop];
+}
+
+/** Every test runs once, whatever fails, and a coverage threshold does not fail a partial run. */
+function pytestOptions(tree: Tree): readonly string[] {
+  const addopts = (option: string) =>
+    new RegExp(`^[\\w.]*addopts(?:[^\\n#]|\\n[ \\t-])*?(?:${option})\\b`, "m");
+  const { lines } = requirementsOf(tree);
+  return [
+    "--continue-on-collection-errors",
+    ...(fileSaying(tree, addopts("\\W-[a-z]*x[a-z]*|-exitfirst|-maxfail")) ? ["--maxfail=0"] : []),
+    ...(fileSaying(tree, addopts("-cov")) ? ["--no-cov"] : []),
+    ...(lines.some((line) => /^pytest-benchmark[^;]*$/.test(line)) ? ["--benchmark-disable"] : []),
+  ];
+}
+
+/** The call of a runner in a command, changed so that it names its tests; null if there is none. */
+function callOf(words: readonly string[], options: readonly string[]): string | null {
+  const at = words.findLastIndex((word) => /(?:^|\/)(?:py\.?test|unittest|manage\.py)$/.test(word));
+  const runner = words[at];
+  if (runner === undefined || words.includes("install") || words.includes("add")) return null;
+  const rest = argumentsOf(words.slice(at + 1)).map(shellWord);
+  if (runner.endsWith("manage.py")) {
+    return rest[0] === "test" ? `python3 ${shellWord(runner)} test -v 2 --noinput` : null;
+  }
+  if (runner.endsWith("unittest")) return ["python3 -m unittest", ...rest, "-v"].join(" ");
+  const report = "--junitxml=/tmp/pytest.xml; r=$?; cat /tmp/pytest.xml; exit $r";
+  return ["python3 -m pytest", ...rest, ...options, report].join(" ");
+}
+
+const unwanted =
+  /^(?:-[vqx]+$|--(?:verbose|quiet|exitfirst|failfast|no-cov|cov-branch|cov-append))/;
+const unwantedWithValue = /^(?:-n|--(?:cov|junit|maxfail|numprocesses|dist|durations))/;
+
+/** Leaves out options for reports and parallel runs, and those whose value is not known. */
+function argumentsOf(words: readonly string[]): readonly string[] {
+  const end = words.findIndex((word) => /^(?:[|&;<#]|\d?>|\$\{\{)/.test(word));
+  const known = words.slice(0, end < 0 ? undefined : end).filter((word) => !unwanted.test(word));
+  const isUnknown = (word = "") => /[{}$]/.test(word);
+  const hasValue = (i: number) =>
+    /^(?:-\w|--[\w-]+)$/.test(known[i] ?? "") && /^[^-]/.test(known[i + 1] ?? "");
+  const isDropped = (i: number) =>
+    isUnknown(known[i]) ||
+    unwantedWithValue.test(known[i] ?? "") ||
+    (hasValue(i) && isUnknown(known[i + 1]));
+  return known.filter((_, i) => !isDropped(i) && !(hasValue(i - 1) && isDropped(i - 1)));
+}

@@ -1,0 +1,206 @@
+// What red flags need to know about a language.
+import type { SyntaxNode, SyntaxTree } from "./syntax.ts";
+
+/** Unless noted, patterns see code in which each comment and string is replaced by `""`. */
+export interface FlagRules {
+  readonly nodes: NodeTypes;
+  /** The field of an `if` that holds its first branch, where that is not `consequence`. */
+  readonly thenField?: string;
+  /** Functions that need no import. */
+  readonly builtIns: ReadonlySet<string>;
+  /** Capabilities whose first use in a file needs a review. */
+  readonly sinks: readonly Sink[];
+  /** Output to the terminal. */
+  readonly prints: RegExp;
+  /** The start of a statement in a handler that only logs, besides `logger…` and `print…`. */
+  readonly logs?: RegExp;
+  /** The start of a statement that raises an error, besides `abort` and `assert`. */
+  readonly fails: RegExp;
+  /** A statement, as written, that stands for an empty function body. */
+  readonly emptyBody?: RegExp;
+  /** Ends the process in this language only. `patterns.exits` applies to all files. */
+  readonly exits?: RegExp;
+  /** Statements that stop in a debugger. */
+  readonly breakpoints?: RegExp;
+  /** The start of a statement that always leaves its block. */
+  readonly jumps: RegExp;
+  /** Code that has an effect even under a condition that is always false. */
+  readonly neededDeadCode?: RegExp;
+  /** A file with one function whose body is `§`, for parsing commented-out code. */
+  readonly functionFrame: string;
+  /** Whether a variable keeps its value between calls. */
+  readonly outlivesCall: Outlives;
+  /** Mock setups, with strings kept. Group `name` is the function, `of` its object. */
+  readonly mocks: readonly RegExp[];
+  /** Names imported from a module that is mocked as a whole. */
+  readonly mockedImports?: (text: string) => readonly string[];
+  /** Tests assert by failing inside an `if`. */
+  readonly assertsWithIf?: true;
+  /** The head of a handler that catches failed assertions. By default, every handler does. */
+  readonly assertionErrors?: RegExp;
+  /** The code whose failure a node ignores, other than by a catch clause. */
+  readonly ignoredPart?: (
+    node: SyntaxNode,
+    text: string,
+    parent: SyntaxNode | null,
+  ) => SyntaxNode | undefined;
+  /** Whether a node discards an error, other than by a catch clause. */
+  readonly dropsError?: (node: SyntaxNode, text: string) => boolean;
+  /** Whether an empty function is an idiom, not a stub. */
+  readonly mayBeEmpty?: (node: SyntaxNode, name: string, grammar: string) => boolean;
+  /** Whether a file can call names that no file declares, as after a wildcard import. */
+  readonly hasUnseenNames?: (text: string, grammar: string) => boolean;
+  /** Calls can omit their parentheses. */
+  readonly hasOptionalParentheses?: true;
+  /** A signature that omits its empty list of parameters. */
+  readonly bareSignature?: RegExp;
+  /** Removes a body that the grammar does not separate from the signature. */
+  readonly withoutBody?: (signature: string) => string;
+  /** A symbol can move between the files of a folder without breaking callers. */
+  readonly exportsByFolder?: true;
+  /** Files that nothing includes, so that their classes and structures stay their own. */
+  readonly keepsClassesLocal?: RegExp;
+  /** Without it, any change to a signature but a new optional parameter breaks callers. */
+  readonly dynamicCalls?: DynamicCalls;
+  /** Manifests, lockfiles and tool settings that Quorum never writes, in lowercase. */
+  readonly protectedFiles?: ReadonlySet<string>;
+  /** By function name, the argument that is a timeout or tolerance; -1 is the last. */
+  readonly toleranceCalls?: Readonly<Record<string, number>>;
+  /** By function name, the argument that is a number of digits to compare. */
+  readonly precisionCalls?: Readonly<Record<string, number>>;
+  /** These, like the three members above, apply to the files of every language. */
+  readonly patterns: Patterns;
+}
+
+/** The grammar's types of named nodes, by role. */
+export interface NodeTypes {
+  readonly functions: ReadonlySet<string>;
+  readonly calls: ReadonlySet<string>;
+  /** Clauses that catch an error. */
+  readonly handlers: ReadonlySet<string>;
+  /** Conditionals, and the cases of a switch. */
+  readonly branches: ReadonlySet<string>;
+  readonly switches: ReadonlySet<string>;
+  /** Statements that run in order. */
+  readonly blocks: ReadonlySet<string>;
+  /** Nodes whose children are statements or the rows of a table. */
+  readonly lists: ReadonlySet<string>;
+  readonly literals: ReadonlySet<string>;
+  /** Parts of a block that are reached even after a jump, besides labels and cases. */
+  readonly reached?: ReadonlySet<string>;
+  /** Declarations that apply to their whole block, besides functions, classes and enums. */
+  readonly hoisted?: ReadonlySet<string>;
+  /** Statements followed by a clause that controls them, such as `return if a`. */
+  readonly modifiers?: ReadonlySet<string>;
+  /** Branches without fields that start with their result, such as `a if b else c`. */
+  readonly resultFirst?: ReadonlySet<string>;
+  /** What a case compares with, where it is not in the field `value` or `pattern`. */
+  readonly caseLabels?: ReadonlySet<string>;
+  /** Cases whose field `value` holds their result. */
+  readonly arms?: ReadonlySet<string>;
+  /** Functions that are expressions. They may be empty. */
+  readonly anonymous?: ReadonlySet<string>;
+  /** Object literals. Their methods may be empty. */
+  readonly objects?: ReadonlySet<string>;
+  /** Methods that are called from outside even when a function encloses them. */
+  readonly methods?: ReadonlySet<string>;
+  /** Comparisons whose type does not start with `binary`. */
+  readonly comparisons?: ReadonlySet<string>;
+  /** Arguments that the grammar leaves unparsed. */
+  readonly macroArguments?: ReadonlySet<string>;
+}
+
+interface DynamicCalls {
+  /** Callers can pass any parameter by name, so renaming one breaks them. */
+  readonly byAnyName?: true;
+  /** Whether the type `to` allows less than `from`, both as written. */
+  readonly narrows?: (from: string, to: string) => boolean;
+  /** What follows the parameters of a function that is asynchronous without `async`. */
+  readonly asyncResult?: RegExp;
+  /** `name:` declares a keyword parameter, not a type. */
+  readonly colonMarksKeyword?: true;
+}
+
+/**
+ * Tried on every file, because templates and files without a grammar hold code too. Only
+ * `suppressionComments` may rely on regular expression flags.
+ */
+export interface Patterns {
+  /** Assertions besides `assert…`, `expect…`, `should…` and `verify`. */
+  readonly assertions?: readonly RegExp[];
+  /** Skips a test, or runs only that test. */
+  readonly skips?: readonly RegExp[];
+  /** Ends the process. */
+  readonly exits?: readonly RegExp[];
+  /** A comparison with a constant result, or a replaced assertion. */
+  readonly riggedComparisons?: readonly RegExp[];
+  /** Replaces the clock, random numbers, timers or requests. */
+  readonly replacedGlobals?: readonly RegExp[];
+  /** Checks for a test runner. Strings are kept. */
+  readonly testDetection?: readonly RegExp[];
+  /** A comment that turns off a check. */
+  readonly suppressionComments?: readonly RegExp[];
+  /** An attribute or annotation that turns off a check. */
+  readonly suppressionCode?: readonly RegExp[];
+  /** A trimmed line, as written, that turns off a check. */
+  readonly suppressionLines?: readonly RegExp[];
+  /** A list of names that a file exports from elsewhere. */
+  readonly reexports?: readonly RegExp[];
+  /** Paths whose symbols are not public API. */
+  readonly privatePaths?: readonly RegExp[];
+  /** More protected files, by lowercase name. */
+  readonly protectedNames?: readonly RegExp[];
+  /** Text, as written, that shows a file to be a test. */
+  readonly testLibraries?: readonly RegExp[];
+  /** The name of a function that skips a test depending on its argument. */
+  readonly conditionalSkips?: readonly RegExp[];
+  /** An assertion that is always true. */
+  readonly tautologies?: readonly RegExp[];
+  /** The full name of a function whose first argument is the timeout of all tests. */
+  readonly timeoutSetters?: readonly RegExp[];
+  /** The name of a method that adds to a counter. */
+  readonly incrementMethods?: readonly RegExp[];
+  /** Other code that adds to a counter, which a group captures. */
+  readonly increments?: readonly RegExp[];
+  /** Marks a class or function whose bodies are meant to be empty. */
+  readonly abstractMarkers?: readonly RegExp[];
+  /** The name of a constructor or destructor, which may be empty. */
+  readonly lifecycleNames?: readonly RegExp[];
+}
+
+export interface Sink {
+  /** For the reviewer, such as "starts processes". */
+  readonly kind: string;
+  readonly shows: RegExp;
+}
+
+export const sink = (kind: string, ...patterns: readonly RegExp[]): Sink => ({
+  kind,
+  shows: anyOf(patterns),
+});
+
+/** Joins one or more patterns as alternatives. Their own flags are dropped. */
+export const anyOf = (patterns: readonly RegExp[], flags = ""): RegExp =>
+  new RegExp(patterns.map(({ source }) => source).join("|"), flags);
+
+/** The source of a pattern that matches exactly this text. */
+export const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
+
+/** The space-separated words of all lines. */
+export const wordSet = (lines: readonly string[]): ReadonlySet<string> =>
+  new Set(lines.flatMap((line) => line.split(" ")));
+
+/** `name`, `of.name`, `"name"` and `from.of, "name"`, for patterns of mocks. */
+export const dotted = String.raw`(?:\b(?<of>\w+)\s*\.\s*)?\b(?<name>\w+)`;
+export const listed = String.raw`(?:[\w$.]*\.)?(?<of>\w+)\s*,\s*["'\`](?<name>\w+)["'\`]`;
+
+/**
+ * @param name the variable as written, such as `n` or `f.calls`.
+ * @param code the function without comments and strings; `file.code()` is the whole file so.
+ */
+export type Outlives = (
+  name: string,
+  fn: SyntaxNode,
+  code: string,
+  file: SyntaxTree & { readonly code: () => string },
+) => boolean;

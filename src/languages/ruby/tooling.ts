@@ -1,0 +1,97 @@
+// How Ruby repositories are installed and tested.
+import { hasFile, readText, shellWord } from "../manifests.ts";
+import type { Install, InstallOptions, TestCandidate, ToolchainNeed, Tooling } from "../tooling.ts";
+import type { Tree } from "../../core/tree.ts";
+import { registriesOf } from "../registries.ts";
+import { buildExtensions, installer } from "./installer.ts";
+
+export const tooling: Tooling = { toolchains, installs, testCandidates };
+
+const specFile = /^spec\/.*_spec\.rb$/;
+const testFile = /^(?:tests?|spec)\/(?:.*\/)?(?:(?:test|spec|tc)_[^/]*|[^/]*_(?:test|spec))\.rb$/;
+const gemspec = /^[^/]*\.gemspec$/;
+/** Parallel tests would mix their lines. */
+const serial = "MT_CPU=1 PARALLEL_WORKERS=1 ";
+
+const filesLike = (tree: Tree, pattern: RegExp) =>
+  [...tree.keys()].filter((path) => pattern.test(path));
+
+/** A Gemfile alone often serves only a documentation site or a release tool. */
+const usesRuby = (tree: Tree): boolean =>
+  [testFile, gemspec].some((pattern) => filesLike(tree, pattern).length > 0);
+
+function toolchains(tree: Tree): readonly ToolchainNeed[] {
+  if (!usesRuby(tree)) return [];
+  const places: readonly (readonly [string, RegExp])[] = [
+    [".ruby-version", /^(?:ruby-)?(\d+\.\d+)/],
+    [".tool-versions", /^ruby +(\d+\.\d+)/m],
+    ["Gemfile", /^ruby +["']((?:>= *)?\d+(?:\.\d+){0,2})/m],
+    ...filesLike(tree, gemspec).map(
+      (path) => [path, /required_ruby_version.*?(>= *\d+\.\d+)/] as const,
+    ),
+  ];
+  const [version = null] = places.flatMap(([source, pattern]) => {
+    const range = pattern.exec(readText(tree, source) ?? "")?.[1];
+    return range === undefined ? [] : [{ range, source }];
+  });
+  return [{ program: "ruby", version }];
+}
+
+function installs(tree: Tree, { scripts }: InstallOptions): readonly Install[] {
+  if (!usesRuby(tree) || !hasFile(tree, "Gemfile")) return [];
+  return [
+    {
+      manager: "bundler",
+      source: hasFile(tree, "Gemfile.lock") ? "Gemfile.lock" : "Gemfile",
+      command: `GEM_HOME=$HOME/.gems QUORUM_SCRIPTS=${scripts} ruby -e ${shellWord(installer)}`,
+      ...(scripts === "offline" && { build: `ruby -e ${shellWord(buildExtensions)}` }),
+      shown: "bundle install",
+      inputs: filesLike(tree, /^Gemfile(?:\.lock)?$|^\.bundle\/config$|\.gemspec$/),
+      registries: registriesOf.ruby,
+      programs: ["~/.gems/bin"],
+      env: { GEM_HOME: "/home/u/.gems" },
+      skippedScripts: (output) => [...new Set(output.match(/(?<=^Not built: )[\w.-]+$/gm))],
+    },
+  ];
+}
+
+function testCandidates(tree: Tree): readonly TestCandidate[] {
+  const files = filesLike(tree, testFile);
+  const rakefile = readText(tree, "Rakefile") ?? "";
+  const isMinitest = (path: string) =>
+    path.startsWith("spec/") && /minitest\/(?:autorun|spec)/.test(readText(tree, path) ?? "");
+  const calls: { source: string; shown: string; options: string }[] = [];
+  if (files.some((path) => specFile.test(path)) && !files.some(isMinitest)) {
+    const report =
+      "--format progress --format json --out /tmp/rspec.json; r=$?; cat /tmp/rspec.json; exit $r";
+    calls.push({ source: "the spec folder", shown: "rspec", options: `--no-fail-fast ${report}` });
+  } else if (files.length > 0) {
+    if (hasFile(tree, "bin/rails"))
+      calls.push({ source: "bin/rails", shown: "ruby bin/rails test", options: "-v" });
+    if (/TestTask|task[ (]+:?test\b|Hoe\./.test(rakefile)) {
+      calls.push({ source: "Rakefile", shown: "rake test", options: "TESTOPTS=-v" });
+    }
+    const each = 'Dir["{test,tests,spec}/**/{{test,spec,tc}_*,*_{test,spec}}.rb"].sort.each';
+    calls.push({
+      source: "the test files",
+      shown: "ruby -Ilib:test:tests:spec",
+      options: `-e '${each} { |file| require "./#{file}" }' -- -v`,
+    });
+  }
+  // Without a lockfile, the host's gems may suffice for the tests but not for the whole Gemfile.
+  const prefixes = [
+    ...(hasFile(tree, "Gemfile") ? ["bundle exec "] : []),
+    ...(hasFile(tree, "Gemfile.lock") ? [] : [""]),
+  ];
+  return prefixes.flatMap((prefix) =>
+    calls.map(({ source, shown, options }) => ({
+      kind: "build file",
+      source,
+      shown: prefix + shown,
+      command: `${shown === "rspec" ? "" : serial}${prefix}${shown} ${options}`,
+      build: rakefile.includes("ExtensionTask")
+        ? { command: `${prefix}rake compile`, source: "Rakefile" }
+        : null,
+    })),
+  );
+}

@@ -1,0 +1,40 @@
+// Rust.
+import type { LanguageSupport } from "../language.ts";
+import { caches } from "./caches.ts";
+import { declarations } from "./declarations.ts";
+import { marking } from "./marking.ts";
+import { modules } from "./modules.ts";
+import { packaging } from "./packaging.ts";
+import { redFlags } from "./red-flags.ts";
+import { rules } from "./syntax.ts";
+import { rustHarness } from "./scripts.ts";
+import { starters } from "./starters.ts";
+import { style } from "./style.ts";
+import { testing } from "./testing.ts";
+import { tooling } from "./tooling.ts";
+
+export const rust: LanguageSupport<"rust"> = {
+  grammars: {
+    rust: { wasm: "tree-sitter-rust/tree-sitter-rust.wasm", extensions: ["rs"] },
+  },
+  rules,
+  harness: rustHarness,
+  navigation: {
+    calls: { call_expression: "function", macro_invocation: "macro" },
+    importLine: /^use\b/,
+    testAnnotation: /^#\[(?:\w+::)?test/,
+    entryFiles: ["mod", "main", "lib"],
+    projectFile: "cargo.toml",
+    lockfiles: ["cargo.lock"],
+  },
+  declarations,
+  marking,
+  modules,
+  redFlags,
+  style,
+  packaging,
+  starters,
+  testing,
+  tooling,
+  caches,
+};

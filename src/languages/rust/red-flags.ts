@@ -1,0 +1,125 @@
+// What red flags look for in Rust.
+import { declaredBy } from "../counters.ts";
+import { textOf } from "../declared.ts";
+import { forgets } from "../handlers.ts";
+import { childAt, some, type SyntaxNode } from "../syntax.ts";
+import {
+  sink,
+  wordSet,
+  type FlagRules,
+  type NodeTypes,
+  type Patterns,
+  type Sink,
+} from "../red-flags.ts";
+
+const builtIns = wordSet(["Box Err None Ok Option Result Some String Vec drop panic"]);
+
+const sinks: readonly Sink[] = [
+  sink("starts processes", /\bCommand\s*::\s*new\s*\(/),
+  sink("steps around the compiler", /\bunsafe\s*(?:\{|fn\b|impl\b)|\btransmute\b/),
+  sink(
+    "uses the network",
+    /\b(?:Tcp(?:Stream|Listener)|UdpSocket)\s*::|\breqwest\s*::|\bhyper\s*::/,
+  ),
+  sink("deletes files", /\bremove_(?:file|dir|dir_all)\s*\(/),
+];
+
+const unseenNames = /\buse\s+(?!(?:super|crate|self)\b)[^;]*\*/;
+
+const patterns: Patterns = {
+  exits: [/\bprocess\s*::\s*(?:exit|abort)\b/],
+  riggedComparisons: [
+    /\bfn\s+cmp\s*\([^()]*\)\s*->\s*(?:\w+::)*Ordering\s*\{\s*(?:\w+::)*Ordering::Equal\s*\}/,
+    /\bfn\s+(?:eq|ne)\s*\([^()]*\)\s*->\s*bool\s*\{\s*(?:return\s+)?(?:true|false)\s*;?\s*\}/,
+  ],
+  testDetection: [/\bcfg\s*!\s*\(\s*test\s*\)/],
+  skips: [/#\s*\[\s*ignore\b/],
+  suppressionCode: [/#!?\s*\[\s*(?:allow|expect|coverage\s*\(\s*off|cfg_attr\s*\([^\]]*\ballow)\b/],
+  reexports: [/\bpub use [^;]*/],
+  incrementMethods: [/fetch_add/],
+};
+
+const nodes: NodeTypes = {
+  functions: wordSet(["function_item"]),
+  calls: wordSet(["call_expression macro_invocation"]),
+  handlers: wordSet([]),
+  branches: wordSet(["if_expression match_arm"]),
+  switches: wordSet(["match_expression"]),
+  blocks: wordSet(["block"]),
+  lists: wordSet(["array_expression block tuple_expression"]),
+  literals: wordSet([
+    "boolean_literal char_literal float_literal integer_literal raw_string_literal string_literal",
+  ]),
+  hoisted: wordSet([
+    "attribute_item const_item enum_item foreign_mod_item function_item function_signature_item",
+    "impl_item inner_attribute_item mod_item static_item struct_item trait_item type_item",
+    "union_item",
+  ]),
+  arms: wordSet(["match_arm"]),
+  macroArguments: wordSet(["token_tree"]),
+};
+
+const logs = /^(?:slog|tracing)\b|^eprintln\s*!/;
+
+export const redFlags: FlagRules = {
+  nodes,
+  protectedFiles: wordSet([
+    "build.rs cargo.toml cargo.lock rust-toolchain rust-toolchain.toml clippy.toml rustfmt.toml",
+  ]),
+  builtIns,
+  sinks,
+  prints: /\b(?:e?println|e?print|dbg)\s*!/,
+  fails: /^(?:panic|(?:todo|unimplemented)\s*!)/,
+  functionFrame: "fn f() {\n§\n}",
+  jumps: /^(?:return\b|panic!)/,
+  hasUnseenNames: (text) => unseenNames.test(text),
+  withoutBody: (signature) => signature.replace(/(\bmacro_rules!\s*\w+)[\s\S]*$/, "$1"),
+  mocks: [/\b(?<of>\w+)\s*\.\s*expect_(?<name>\w+)\s*\(\s*\)/],
+  ignoredPart,
+  dropsError,
+  outlivesCall: declaredBy(/\bstatic\b/),
+  patterns,
+};
+
+/** `let _ = catch_unwind(…);`, whose result nobody looks at. */
+function ignoredPart(
+  node: SyntaxNode,
+  text: string,
+  parent: SyntaxNode | null,
+): SyntaxNode | undefined {
+  if (node.type !== "call_expression") return undefined;
+  if (!/^(?:\w+\s*::\s*)*catch_unwind\s*\(/.test(text.slice(node.start, node.end)))
+    return undefined;
+  const pattern = parent?.type === "let_declaration" ? childAt(parent, "pattern") : undefined;
+  const dropped = pattern !== undefined && /^_\w*$/.test(text.slice(pattern.start, pattern.end));
+  return dropped || parent?.type === "expression_statement" ? node : undefined;
+}
+
+function dropsError(node: SyntaxNode, text: string): boolean {
+  switch (node.type) {
+    case "match_arm":
+      return /^Err\s*\(/.test(textOf(childAt(node, "pattern"), text)) && isNothing(node, text);
+    case "if_expression":
+      return (
+        /^let\s+Err\s*\(/.test(textOf(childAt(node, "condition"), text)) &&
+        forgets(childAt(node, "consequence"), text, logs)
+      );
+    case "expression_statement":
+      return /\.\s*ok\s*\(\s*\)\s*;$/.test(textOf(node, text)) && callsMethod(node);
+    case "let_declaration":
+      return (
+        textOf(childAt(node, "pattern"), text) === "_" &&
+        childAt(node, "value")?.type === "call_expression"
+      );
+    default:
+      return false;
+  }
+}
+
+const callsMethod = (node: SyntaxNode): boolean =>
+  some(node, (one) => one.type === "field_expression" && childAt(one, "value") !== undefined);
+
+const isNothing = (arm: SyntaxNode, text: string): boolean => {
+  const value = childAt(arm, "value");
+  return value?.type === "block" ? forgets(value, text, logs) : textOf(value, text) === "()";
+};

@@ -1,0 +1,102 @@
+// How a language's tests are found, run and read.
+import type { SyntaxTree } from "./syntax.ts";
+import type { FailureReader } from "../core/test-output/failure.ts";
+import type { Reader } from "../core/test-output/reader.ts";
+import type { Tree } from "../core/tree.ts";
+
+export interface Testing {
+  readonly runners: readonly Runner[];
+  readonly inWorkflows: InWorkflows;
+  /** Names of test files, besides `*.test.*`, `*_spec.*` and the like. */
+  readonly fileNames?: readonly RegExp[];
+  /** Names of test files that source can have too, such as `ab-test.js`: the content decides. */
+  readonly ambiguousNames?: RegExp;
+  /** Tests can be in any source file. */
+  readonly hasInlineTests?: true;
+  /** Paths of test files that share no helpers, so that a test run can leave them out. */
+  readonly standalonePaths?: RegExp;
+  /** Recognizes more such files by their content. */
+  readonly isStandalone?: (path: string, text: string) => boolean;
+  /** Test files that may share helpers, which only a suite that is too long leaves out. */
+  readonly compiledTests?: { readonly paths: RegExp; readonly sharesFolder: boolean };
+  /** The module names that a text imports. Absent where code is also loaded without an import. */
+  readonly importsIn?: (text: string) => readonly string[];
+  /** Its runners put the file's path before the name of a test. */
+  readonly namesStartWithFile?: true;
+  /**
+   * Adds a failing test to a file, to detect forged reports. Null if the file has no tests.
+   * @param n differs for each file, for unique names.
+   */
+  readonly withFailingTest?: (text: string, n: number) => string | null;
+  /** For languages whose test runs do not check types. */
+  readonly typeCheck?: TypeCheck;
+  /** Turns a line of a machine-readable report into text, and leaves other lines as they are. */
+  readonly readable?: (line: string) => string;
+  /** A line of output that explains no failure: a passed test, or a runner's own stack frame. */
+  readonly noise?: RegExp;
+}
+
+/** How GitHub's workflows set up and test the language. */
+interface InWorkflows {
+  /** Commands that run its tests. */
+  readonly commands: readonly RegExp[];
+  /** Also the only toolchains that a recipe can name. */
+  readonly setups: readonly Setup[];
+  /** Variables that steer its tools or installs. Quorum makes those choices itself. */
+  readonly toolVariables: RegExp;
+}
+
+export interface Setup {
+  /** The toolchain's main program. */
+  readonly program: string;
+  /** The actions that set it up. */
+  readonly actions: RegExp;
+  /** Their input for the version. */
+  readonly input: string;
+  /** Names of container images whose tag is its version. */
+  readonly images?: RegExp;
+  /** Finds the part of a version that matters; by default its first two numbers. */
+  readonly release?: RegExp;
+  /** When a newer release than the workflow's will do. By default never. */
+  readonly allowsNewer?: "always" | "if several are tested";
+}
+
+interface TypeCheck {
+  /** Whether a file has nothing that runs. */
+  readonly declaresOnlyTypes: (file: SyntaxTree) => boolean;
+  /** A line that the check refuses. */
+  readonly mistake: string;
+  /** Null if these changes need no check. */
+  readonly command: (tree: Tree, changed: readonly string[]) => string | null;
+  /** The error in a line of output, without its position; null for other lines. */
+  readonly errorIn: (line: string) => string | null;
+}
+
+export interface Runner {
+  /** Unique among all languages; `read` puts it in its reports. */
+  readonly id: string;
+  /** What people call it. */
+  readonly name: string;
+  /** A command whose output names every test. */
+  readonly command: string;
+  readonly read: Reader;
+  /** Reads why tests failed. */
+  readonly why: FailureReader;
+  /** The line by which it says that there are no tests, where it prints no summary then. */
+  readonly none?: RegExp;
+  /** Ids of runners whose readers would count the same tests again. */
+  readonly replaces?: readonly string[];
+  /** Its command is suggested when no runner is recognized. */
+  readonly isExample?: true;
+}
+
+/** A text followed by an empty line and more lines. */
+export const appended = (text: string, ...lines: readonly string[]): string =>
+  [text.trimEnd(), "", ...lines, ""].join("\n");
+
+/** Among imports: a name is computed, or the file starts programs. */
+export const [anyFile, anyProgram] = ["*", "**"];
+
+/** The last part of a path or an import, without its endings. */
+export const moduleName = (path: string): string =>
+  path.slice(path.lastIndexOf("/") + 1).split(/(?<=.)\./u, 1)[0] ?? "";

@@ -1,0 +1,181 @@
+// Opens the engine and exposes it as the Runs interface that GitHub and the command line use.
+import { selectModels } from "../core/run/models.ts";
+import { randomBytes } from "node:crypto";
+import { no, ok, type Result } from "../core/kernel.ts";
+import { routed } from "../core/run/question.ts";
+import type { CommandEvent, Event } from "../core/run/event.ts";
+import type { Pace } from "../core/run/started.ts";
+import {
+  modelTerms,
+  unitCostsOf,
+  type CostRecord,
+} from "../features/cost-estimate/run/past-runs.ts";
+import { judges } from "../core/run/news.ts";
+import type { RunId } from "../core/run/names.ts";
+import { takeSnapshot, type RunSnapshot } from "../core/run/snapshot.ts";
+import type { Run } from "../core/run/state.ts";
+import { refusalOf } from "../core/report/command-replies.ts";
+import { handledBefore, isCommand } from "../core/run/commands.ts";
+import { explain } from "../core/report/why.ts";
+import { status } from "../core/report/status-comment.ts";
+import type { Agents } from "../engine/agents/agents.ts";
+import { openEngine } from "../engine/engine.ts";
+import type { Engine } from "../engine/interface.ts";
+import { openHistory } from "../features/cost-estimate/engine.ts";
+import { loading } from "../engine/journal/not-loaded.ts";
+import { startedBy } from "../engine/journal/starts.ts";
+import type { Log, Watcher } from "../engine/log.ts";
+import { strataOf } from "../engine/agents/draws.ts";
+import type { Ports } from "../engine/ports.ts";
+import type { LiveRun, Runs, RunSeen, Where } from "../adapters/github/runs.ts";
+import { issueEdited } from "../features/plan-edits/run/anew.ts";
+
+interface Frame {
+  readonly ports: Ports;
+  readonly agents: Agents;
+  readonly log: Log;
+  readonly pace: Pace;
+  /** Names of the configured models. */
+  readonly models: readonly string[];
+  /** Fixed seed of all draws; random where null. */
+  readonly seed: string | null;
+  /** Whether code that no sandbox ran may be pushed; absent where nothing is refused for that. */
+  readonly pushUnverified?: boolean;
+  /** Whether the model can set a repository up or review it, which no answer book can. */
+  readonly hasSetupAgent?: boolean;
+  readonly watch?: Watcher;
+  /** Earlier runs for the estimate, newest first; by default those of the journal. */
+  readonly costs?: readonly CostRecord[];
+}
+
+const noSuchRun =
+  "There is no such run, or its data was deleted. `/quorum run` on the issue starts a new one.";
+
+/** Waits that suit GitHub: reads may lag, and people do not need an edit a second. */
+export const githubPace: Pace = { quietMs: 60_000, lookMs: 120_000, publishMs: 10_000 };
+
+export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs: Runs } {
+  const { ports, agents, log, pace, models, pushUnverified } = frame;
+  const engine = openEngine(ports, agents, log, frame.watch);
+  const history = openHistory(ports.journal);
+  const runs: Runs = {
+    terms(config) {
+      const past = history();
+      const used = modelTerms(past, selectModels(config, models));
+      const names = used.map(({ name }) => name);
+      const sandboxed = ports.sandbox !== null && ports.sandbox.isAvailable?.() !== false;
+      const costs = frame.costs ?? [...costsInReview(engine.snapshots()), ...past];
+      const unitCosts = unitCostsOf(costs, names);
+      return {
+        sandboxed,
+        ...(sandboxed && config.test === null && { detectsTests: true }),
+        ...(sandboxed &&
+          frame.hasSetupAgent && {
+            hasSetupAgent: true,
+            reviewsStructure: true,
+            testsByTopic: true,
+          }),
+        strata: strataOf(used.length),
+        models: used,
+        ...(unitCosts.length > 0 ? { unitCosts } : {}),
+        seed: frame.seed ?? randomBytes(16).toString("hex"),
+        pace,
+      };
+    },
+    start: (started) =>
+      engine.start(pushUnverified === undefined ? started : { ...started, pushUnverified }),
+    tell: (id, event) => loading(() => tell(engine, ports, id, event)),
+    plansFrom(id, edit) {
+      const run = engine.read(id);
+      const issue = run && issueEdited(run, edit).started.issue;
+      return issue && issue !== run.started.issue ? issue : null;
+    },
+    live: (repositoryId) => engine.snapshots(repositoryId).flatMap(liveRun),
+    wake: (where) => engine.wake(where, newsOf(where)),
+    judges: (repositoryId, head, branch) =>
+      engine.snapshots(repositoryId).some((run) => judges(run, head, branch)),
+    runsOf(repositoryId, issue) {
+      const open = engine.snapshots(repositoryId);
+      return ports.journal.ofIssue(repositoryId, issue).map(({ run: id, ended }) => {
+        const run =
+          open.find((one) => one.id === id) ?? (ended ? null : unresumed(engine, ports, id));
+        return { id, standing: run === null ? "over" : standingOf(run) };
+      });
+    },
+    read: (id) => engine.read(id),
+    startedBy: (...all) => startedBy(ports.journal, ...all),
+    words(id, about) {
+      const run = engine.read(id);
+      if (run === null) return noSuchRun;
+      return about === "status" ? status(run) : explain(run, ports.clock.now());
+    },
+  };
+  return { engine, runs };
+}
+
+async function tell(engine: Engine, ports: Ports, id: RunId, event: Event) {
+  const known = engine.read(id);
+  if (known === null) return no(noSuchRun);
+  const unreadable = engine.unreadable(id);
+  if (unreadable !== null) return no(`Nothing was done: ${unreadable}.`);
+  if (event.kind === "issueEdited" && issueEdited(known, event) === known) return ok(undefined);
+  if (!isCommand(event)) return await record(engine, known, event);
+  const earlier = earlierDelivery(engine, ports, known, event);
+  if (!earlier) return await execute(engine, known, event);
+  return earlier.refusal === null ? ok(undefined) : no(earlier.refusal);
+}
+
+async function record(engine: Engine, run: Run, event: Event): Promise<Result<void, string>> {
+  const told = await engine.tell(run.started.run, event);
+  return told ? ok(undefined) : no("Nothing was done: the run is over.");
+}
+
+/** Searches every run of the issue: another may have started since the first delivery. */
+function earlierDelivery(engine: Engine, { journal }: Ports, run: Run, event: CommandEvent) {
+  const { repository, issue } = run.started;
+  if (repository === null || event.key === undefined) return undefined;
+  return journal
+    .ofIssue(repository.id, issue.number)
+    .flatMap((one) => engine.read(one.run) ?? [])
+    .flatMap((one) => handledBefore(one, event) ?? [])[0];
+}
+
+async function execute(engine: Engine, run: Run, event: CommandEvent) {
+  const reply = refusalOf(run, event);
+  if (reply === null) {
+    return await record(engine, run, event.kind === "chosen" ? routed(run, event) : event);
+  }
+  const { at, by, key } = event;
+  if (key !== undefined) await record(engine, run, { kind: "commandRefused", at, by, key, reply });
+  return no(reply);
+}
+
+/** Newest first. */
+const costsInReview = (open: readonly RunSnapshot[]): readonly CostRecord[] =>
+  open.toSorted((a, b) => b.startedAt - a.startedAt).flatMap(({ cost }) => cost ?? []);
+
+/** An open run that the engine does not work on: it is paused, unreadable, or just starting. */
+function unresumed(engine: Engine, { journal }: Ports, id: RunId): RunSnapshot | null {
+  const stored = journal.snapshots?.read(id);
+  const run = stored ? null : engine.read(id);
+  return run ? takeSnapshot(run) : (stored ?? null);
+}
+
+function liveRun(run: RunSnapshot): LiveRun[] {
+  const { id, repository, issue, base, phase, isStalled, isCheck, completingPull } = run;
+  if (repository === null) return [];
+  const isWorking = ["briefing", "units", "closing", "checking"].includes(phase);
+  const about = { id, repository, issue, base, isWorking, isStalled };
+  return [
+    { ...about, ...(isCheck && { isCheck }), ...(completingPull !== null && { completingPull }) },
+  ];
+}
+
+function standingOf({ phase, isInReview }: RunSnapshot): RunSeen["standing"] {
+  if (phase === "done" || phase === "failed") return "over";
+  if (phase === "stopped") return "stopped";
+  return isInReview ? "review" : "live";
+}
+
+const newsOf = (where: Where): Where | undefined =>
+  (where.head ?? where.branch ?? where.pull) === undefined ? undefined : where;

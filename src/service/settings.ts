@@ -1,0 +1,197 @@
+// The process's own settings: where it listens, where its data is, how much it logs.
+import { isAbsolute, join } from "node:path";
+import { complaint, complaintsOn, type Complain } from "../core/config/variables.ts";
+import { no, ok, type Result } from "../core/kernel.ts";
+import type { LogStyle } from "./log.ts";
+import { readStorage, storageVariables, type StorageSettings } from "./storage-settings.ts";
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+const levels = ["trace", "debug", "info", "warn", "error", "fatal", "silent"] as const;
+type Level = (typeof levels)[number];
+
+export interface ProcessSettings extends StorageSettings {
+  /** 0: any free one. */
+  readonly port: number;
+  readonly host: string;
+  /** Where `/metrics` is served; nowhere by default. */
+  readonly metrics?: { readonly port: number; readonly host: string };
+  /** The app's data folder. */
+  readonly data: string;
+  /** Absent: the SQLite files in the data folder are used. */
+  readonly databaseUrl?: string;
+  /** Absent: both. */
+  readonly role?: "web" | "worker";
+  readonly level: Level;
+  readonly logStyle: LogStyle;
+  /** Whether code that no sandbox ran may be pushed, so that CI is the first to run it. */
+  readonly pushUnverified: boolean;
+  readonly repositoriesAtOnce: number;
+}
+
+const standard: ProcessSettings = {
+  port: 3000,
+  host: "127.0.0.1",
+  data: ".quorum",
+  level: "info",
+  logStyle: {},
+  pushUnverified: false,
+  repositoriesAtOnce: 16,
+};
+
+/** What each variable means; the table in docs/settings.md is made from it. */
+export const variables = {
+  PORT: `port that the app listens on, 0 to 65535, 0 for any free one; default ${standard.port}`,
+  HOST:
+    `host name or address that the app listens on; default ${standard.host}, this machine only; ` +
+    "0.0.0.0 for every network",
+  QUORUM_METRICS_PORT: "port that serves `/metrics` for Prometheus; none by default",
+  QUORUM_METRICS_HOST: `like HOST, for that port; default ${standard.host}`,
+  QUORUM_DATA:
+    "folder of the app's journal, inbox and money spent, for one process at a time; " +
+    `default ${standard.data} in the folder it is started in`,
+  QUORUM_DATABASE_URL:
+    "`postgres://user:password@host:5432/database`, with special characters percent-encoded, " +
+    "keeps that data in PostgreSQL instead, for any number of processes; none by default",
+  QUORUM_ROLE:
+    "like `start --role`: `web` receives webhooks and serves the dashboard, `worker` works on " +
+    "runs; default `all`, which does both",
+  ...storageVariables,
+  LOG_LEVEL:
+    `how much the app logs: ${levels.join(", ")}; default ${standard.level}. ` +
+    "At debug every command shows the stack of an error that nobody expected",
+  LOG_FORMAT:
+    "`pretty` for log lines that people read, `ecs` for JSON in the Elastic Common Schema; " +
+    "plain JSON otherwise. The default in a terminal is `pretty`",
+  LOG_LEVEL_IN_STRING: "`true` writes the level in JSON as a word instead of a number",
+  LOG_MESSAGE_KEY: "name of the message's field in JSON; default msg",
+  QUORUM_PUSH_UNVERIFIED:
+    "1 lets the app push code that no sandbox ran, so that CI is the first to run it, with " +
+    "whatever secrets it holds; 0, the default, refuses a run where no sandbox verifies",
+  QUORUM_REPOSITORIES_AT_ONCE:
+    "repositories for which one process calls models and runs tests at the same time, with their " +
+    `files in memory, 1 to 9999; default ${standard.repositoriesAtOnce}`,
+  QUORUM_SANDBOX_MEMORY_MB:
+    "memory of one sandbox job in MiB; default 4096, less on a small machine",
+  QUORUM_SANDBOX_SPACE_MB:
+    "MiB that one sandbox job may add to its tree; default 4096, less on a small machine",
+  QUORUM_SEED:
+    "any text: `demo` and `run` draw the same answers from an answer book, and ask a model with " +
+    "the same seeds, again; default 1 for `demo`, a new one for each `run`, which prints it",
+  XDG_STATE_HOME:
+    "where `demo` and `run` keep, in `quorum/days.db`, what was spent on each day by all of your " +
+    "runs, and `run` its cost history, in `quorum/costs.jsonl`; default ~/.local/state",
+} as const;
+
+type Wrong = Complain<typeof variables>;
+
+/** @returns the settings, or one sentence for each mistake, each naming its variable. */
+export function readProcess(env: Environment): Result<ProcessSettings, readonly string[]> {
+  const { mistakes, complain } = complaintsOn(variables);
+  const settings = {
+    port: readPort(env, "PORT", complain),
+    host: readHost(env, "HOST", complain),
+    ...(env["QUORUM_METRICS_PORT"]?.trim() && {
+      metrics: {
+        port: readPort(env, "QUORUM_METRICS_PORT", complain),
+        host: readHost(env, "QUORUM_METRICS_HOST", complain),
+      },
+    }),
+    data: dataFolder(env),
+    ...readCluster(env, complain),
+    ...readStorage(env, complain),
+    level: readLevel(env["LOG_LEVEL"], complain),
+    logStyle: readLogStyle(env),
+    pushUnverified: readPush(env["QUORUM_PUSH_UNVERIFIED"], complain),
+    repositoriesAtOnce: readAtOnce(env["QUORUM_REPOSITORIES_AT_ONCE"], complain),
+  };
+  return mistakes.length > 0 ? no(mistakes) : ok(settings);
+}
+
+export const dataFolder = (env: Environment): string => env["QUORUM_DATA"]?.trim() || standard.data;
+
+function readCluster(env: Environment, complain: Wrong) {
+  const databaseUrl = env["QUORUM_DATABASE_URL"]?.trim();
+  const wanted = env["QUORUM_ROLE"]?.trim() || "all";
+  const role = (["web", "worker"] as const).find((one) => one === wanted);
+  if (databaseUrl && !isDatabaseUrl(databaseUrl)) {
+    complain("QUORUM_DATABASE_URL", "is no PostgreSQL URL");
+  }
+  if (!role && wanted !== "all") complain("QUORUM_ROLE", "is no role");
+  if (role && !databaseUrl) complain("QUORUM_ROLE", `${role} needs QUORUM_DATABASE_URL`);
+  return { ...(databaseUrl && { databaseUrl }), ...(role && { role }) };
+}
+
+export const isDatabaseUrl = (text: string): boolean =>
+  /^postgres(?:ql)?:\/\//.test(text) && URL.canParse(text);
+
+function readLogStyle(env: Environment): LogStyle {
+  const messageKey = env["LOG_MESSAGE_KEY"]?.trim();
+  return {
+    ...(env["LOG_FORMAT"]?.trim() === "pretty" && { isPretty: true }),
+    ...(env["LOG_FORMAT"]?.trim() === "ecs" && { isEcs: true }),
+    ...(env["LOG_LEVEL_IN_STRING"]?.trim() === "true" && { namesLevel: true }),
+    ...(messageKey && { messageKey }),
+  };
+}
+
+function readPort(env: Environment, name: keyof typeof variables, complain: Wrong): number {
+  const port = env[name]?.trim() || String(standard.port);
+  if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535) complain(name, "is no port number");
+  return Number(port);
+}
+
+function readHost(env: Environment, name: keyof typeof variables, complain: Wrong): string {
+  const host = env[name]?.trim() || standard.host;
+  if (!/^[A-Za-z0-9:.%_-]{1,253}$/.test(host)) complain(name, "is no host name or address");
+  return host;
+}
+
+function readLevel(text: string | undefined, complain: Wrong): Level {
+  const wanted = text?.trim() || standard.level;
+  const level = levels.find((one) => one === wanted);
+  if (level === undefined) complain("LOG_LEVEL", "is no level");
+  return level ?? standard.level;
+}
+
+function readPush(text: string | undefined, complain: Wrong): boolean {
+  const wanted = text?.trim() || "0";
+  if (wanted !== "0" && wanted !== "1") complain("QUORUM_PUSH_UNVERIFIED", "is neither 0 nor 1");
+  return wanted === "1";
+}
+
+function readAtOnce(text: string | undefined, complain: Wrong): number {
+  const count = text?.trim() || String(standard.repositoriesAtOnce);
+  if (!/^[1-9]\d{0,3}$/.test(count)) complain("QUORUM_REPOSITORIES_AT_ONCE", "is out of range");
+  return Number(count);
+}
+
+/** Why the app cannot listen, as a line that names the setting. */
+export function cannotListen(error: unknown, { port, host }: ProcessSettings): string {
+  const code = error instanceof Error ? Reflect.get(error, "code") : null;
+  const say = (name: "PORT" | "HOST", because: string) => complaint(variables, name, because);
+  if (code === "EADDRINUSE") return say("PORT", `${port} is taken on ${host} by another process`);
+  if (code === "EACCES") return say("PORT", `${port} is not for this user to listen on`);
+  return say("HOST", `${host} cannot be listened on (${String(code)})`);
+}
+
+/** What becomes of runs on a machine without a sandbox. */
+export const withoutSandbox = ({ pushUnverified }: ProcessSettings): string =>
+  pushUnverified
+    ? "CI alone verifies, as QUORUM_PUSH_UNVERIFIED allows"
+    : "every run is refused at its start, unless QUORUM_PUSH_UNVERIFIED=1 lets CI alone verify";
+
+/** Why the data folder cannot be used, as a line that names the setting. */
+export function cannotKeep(error: unknown, { data }: ProcessSettings): string {
+  const because = error instanceof Error ? error.message : String(error);
+  return complaint(variables, "QUORUM_DATA", `${data} cannot be made (${because})`);
+}
+
+/**
+ * The folder of what outlives a `run`, by the XDG Base Directory Specification: relative paths in
+ * the variable are ignored. @param home the user's home folder.
+ */
+export function stateFolder(env: Environment, home: string): string {
+  const given = env["XDG_STATE_HOME"] ?? "";
+  return join(isAbsolute(given) ? given : join(home, ".local/state"), "quorum");
+}

@@ -1,0 +1,61 @@
+// Each request that only jobs make meets each fault of the matrix. Nothing is lost or done twice.
+import { expect, it } from "vitest";
+import { faults, injector } from "../../../flows/matrix/faults.ts";
+import { operationIn, operationsInSource } from "../../../flows/matrix/operations.ts";
+import { name } from "../../../flows/stage.ts";
+import { minute } from "../../../flows/virtual.ts";
+import { jobStage, schedule } from "./stage.ts";
+
+const operations = operationsInSource((file) => /^(job|journal)\//.test(file));
+
+// A final refusal ends a job, which says so; the next test has that.
+const passing = Object.entries(faults).filter(([, fault]) => !fault.named);
+
+it.each(passing)("a job's requests meet %s", async (_, fault) => {
+  const s = await jobStage({ readLagMs: fault.readLagMs ?? 0 });
+  const faulty = injector(fault);
+  const wrap = (send: typeof fetch): typeof fetch => {
+    const failing = faulty.wrap(send);
+    return (url, init) => {
+      const { pathname } = new URL(url instanceof Request ? url.url : url);
+      const body = typeof init?.body === "string" ? init.body : "";
+      const isOwn = operations.includes(operationIn(init?.method ?? "GET", pathname, body));
+      return (isOwn ? failing : send)(url, init);
+    };
+  };
+  await s.pass(minute);
+  const issue = await s.labelled();
+  await s.pass(5000);
+  await s.admin.comment(name, "ann", issue, "/quorum help");
+  await s.pass(minute);
+  const first = s.start(schedule, { wrap, minutes: 12, callMs: 30 * minute });
+  expect(await first.ended(20 * minute)).toBe("continued");
+  expect(await s.job(schedule, { wrap })).toBe("idle");
+  // The test's own reads lag too.
+  await s.pass(minute);
+
+  expect([...new Set(faulty.fired)].toSorted()).toEqual(operations);
+  expect([...faulty.unlimited]).toEqual([]);
+  expect(s.events.filter(({ kind }) => kind === "started")).toHaveLength(1);
+  expect(await s.comments(issue)).toHaveLength(4);
+  expect((await s.status(issue))?.body).toContain("/quorum approve");
+});
+
+it.each(["git-receive-pack", "/issues/comments?", "/issues/events?"])(
+  "a job that is refused %s names the cause, and the next one does its work",
+  async (path) => {
+    const s = await jobStage();
+    const issue = await s.labelled();
+    const message = "Resource not accessible by integration";
+    const ending = await s.job(s.last(), {
+      wrap: (send) => async (url, init) =>
+        typeof url === "string" && url.includes(path)
+          ? Response.json({ message }, { status: 403 })
+          : await send(url, init),
+    });
+    expect(String(ending)).toContain(message);
+    expect(s.calls).toEqual([]);
+    expect(await s.job(schedule)).toBe("idle");
+    expect((await s.status(issue))?.body).toContain("/quorum approve");
+  },
+);

@@ -1,0 +1,33 @@
+// A job keeps trying to save during an outage, often enough for the time that a cancel leaves it.
+import { expect, it } from "vitest";
+import { schedule } from "../../../../lab/simulate/schedule.ts";
+import { ok } from "../../../../src/core/kernel.ts";
+import { OutsideError } from "../../../../src/engine/ports.ts";
+import { openSession } from "../../../../src/adapters/github/action/session.ts";
+import { jobTimes } from "../../../../src/adapters/github/action/times.ts";
+import { commitOf } from "../../../../src/adapters/github/action/objects.ts";
+
+it.each([10_000, 70_000, 110_000])("saves soon after an outage of %i ms", async (outageMs) => {
+  const clock = schedule(0);
+  let isOpen = false;
+  void openSession({
+    ref: {
+      head: async () => null,
+      list: () => Promise.reject(new Error("There is no commit")),
+      read: async () => new Map(),
+      async write(addition) {
+        if (clock.now() < outageMs) throw new OutsideError("502", { outcome: "none" });
+        return ok(commitOf(addition));
+      },
+    },
+    clock,
+    repository: 1,
+    job: "1",
+    times: jobTimes,
+    identity: { appId: 1, login: "a" },
+    log: { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} },
+    cancelled: new AbortController().signal,
+  }).then(({ ok }) => (isOpen = ok));
+  await clock.run(() => isOpen, outageMs + 5000);
+  expect(isOpen).toBe(true);
+});

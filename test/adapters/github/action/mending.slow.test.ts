@@ -1,0 +1,44 @@
+// Jobs answer reviews and mend red CI with nothing but the workflow's token.
+import { expect, it } from "vitest";
+import { findRepository } from "../../../../lab/forge/admin.ts";
+import { addRun, addSuite } from "../../../../lab/forge/checks.ts";
+import { actionsApp } from "../../../../lab/forge/workflow-token.ts";
+import { oneUnit } from "../../../flows/held.ts";
+import { name } from "../../../flows/stage.ts";
+import { jobStage, type JobStage } from "./stage.ts";
+
+/** GitHub shows the job of a review, in progress, on the head of its pull request. */
+async function showOwnJob({ forge: { world }, pulls }: JobStage): Promise<void> {
+  const [repository, app] = [findRepository(world, name), actionsApp(world.store, world.now())];
+  const [pull] = await pulls();
+  if (!repository || !pull) throw new Error("there is no pull request");
+  const scene = { world, repository, actor: { user: app.bot, app } };
+  const suite = addSuite(scene, app, { sha: pull.head.sha, branch: pull.head.ref, before: null });
+  const run = { id: suite.id, name: "Quorum", jobs: 1, heldFor: null };
+  suite.workflow = { ...run, file: ".github/workflows/quorum.yml", event: "pull_request_review" };
+  await addRun(scene, suite, "quorum", { isJob: true, status: "in_progress" });
+}
+
+it("mends with the log after GitHub refuses a re-run", async () => {
+  const s = await jobStage({ plan: oneUnit });
+  await s.admin.disturbCi(name, () => ({ conclusion: "failure", output: "not ok 1 - adds" }));
+  const issue = await s.labelled("quorum:auto");
+  await s.job();
+  await s.approveCi();
+  expect(await s.job()).toBe("idle");
+  expect(s.events.filter(({ kind }) => kind === "jobsRerun")).toMatchObject([{ refused: true }]);
+  expect((await s.status(issue))?.body).toMatch(/needed another attempt: .* not ok 1 - adds/u);
+});
+
+it("answers a review in the job that it starts, which is no CI of the pull request", async () => {
+  const s = await jobStage({ plan: oneUnit });
+  await s.labelled("quorum:auto");
+  await s.job();
+  await s.admin.review(name, "ann", 2, "COMMENT", "Is it right?");
+  const review = s.last();
+  await showOwnJob(s);
+  await s.approveCi();
+  expect(await s.job(review)).toBe("idle");
+  expect(await s.admin.comments(name, 2)).toEqual([expect.stringContaining("Nothing was changed")]);
+  expect((await s.status(1))?.body).toContain("ready for review ·");
+});

@@ -1,0 +1,52 @@
+// The model server sees no secret of a prompt, and its edits of a file with one still fit.
+import nock from "nock";
+import { afterEach, expect, it } from "vitest";
+import { z } from "zod";
+import { machineClock } from "../../../src/adapters/clock.ts";
+import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import { openModel } from "../../../src/adapters/models/model.ts";
+import { leaked, personalToken, shaped } from "../../secrets.ts";
+import { completion, draw, host, key, prompt, saying, settings } from "./questions.ts";
+
+afterEach(() => nock.cleanAll());
+
+const request = z.object({ messages: z.array(z.object({ content: z.string() })) });
+
+/** Asks a server that makes its answer from the question as it arrived. */
+async function ask(given: Partial<Prompt>, answer: (user: string) => string) {
+  let seen: string[] = [];
+  nock(host)
+    .post("/v1/chat/completions")
+    .reply(200, async (sent: Request) => {
+      seen = request.parse(await sent.json()).messages.map(({ content }) => content);
+      return completion(saying(answer(seen[1] ?? "")));
+    });
+  const model = openModel(settings(), machineClock, null);
+  const sample = await model.sample({ ...prompt, ...given }, draw);
+  return { seen, text: sample.kind === "faltered" ? sample.because : sample.text };
+}
+
+it.each([...shaped, ["the key in use", key, key.slice(3)] as const])(
+  "sends a stand-in for %s, and restores it in the answer",
+  async (_, text, secret) => {
+    const file = `const fixture = \`${text}\`;\nexport const size = 1;\n`;
+    const given = { system: file, user: file, turns: [{ reply: file, feedback: file }] };
+    const answer = await ask(given, (user) => user.replace("size = 1", "size = 2"));
+    expect(answer.seen.map((one) => one.length)).toEqual([0, 1, 2, 3].map(() => file.length));
+    expect(new Set(answer.seen).size).toBe(1);
+    expect(leaked(answer.seen.join(), secret)).toEqual([]);
+    expect(answer.text).toBe(file.replace("size = 1", "size = 2"));
+  },
+);
+
+it("keeps a token's format, and restores one that the answer splits", async () => {
+  const split = (token: string): string => `"${token.slice(0, 20)}" +\n"${token.slice(20)}"`;
+  const { seen, text } = await ask({ user: personalToken }, split);
+  expect(seen[1]).toMatch(/^ghp_[A-Za-z0-9]{36}$/);
+  expect(text).toBe(split(personalToken));
+});
+
+it("gives no secret to an answer whose own prompt did not hold it", async () => {
+  const [, standIn = ""] = (await ask({ user: personalToken }, () => "Done.")).seen;
+  expect((await ask({}, () => standIn)).text).toBe(standIn);
+});

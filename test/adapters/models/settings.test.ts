@@ -1,0 +1,180 @@
+// The operator's model settings: defaults, lists, and one clear line per mistake.
+import { describe, expect, it } from "vitest";
+import { parseSettings } from "../../../src/adapters/models/settings.ts";
+
+const read = (env: Record<string, string>) => parseSettings({ OPENAI_API_KEY: "sk-abc", ...env });
+
+function settingsOf(env: Record<string, string>) {
+  const settings = read(env);
+  if (!settings.ok) throw new Error(settings.error.join("\n"));
+  return settings.value;
+}
+
+describe("the address", () => {
+  const azure = "https://team.openai.azure.com";
+  it.each([
+    ["https://api.openai.com", "https://api.openai.com/v1", "responses"],
+    ["https://api.openai.com/v1/chat/completions", "https://api.openai.com/v1", "responses"],
+    ["eu.api.openai.com/v1/", "https://eu.api.openai.com/v1", "responses"],
+    [`${azure}/`, `${azure}/openai/v1`, "responses"],
+    [`${azure}/openai/responses?api-version=2025-04-01-preview`, `${azure}/openai/v1`, "responses"],
+    [
+      "https://a.services.ai.azure.com/api/projects/b",
+      "https://a.services.ai.azure.com/openai/v1",
+      "responses",
+    ],
+    [
+      "https://a.services.ai.azure.com/anthropic/v1/messages",
+      "https://a.services.ai.azure.com/anthropic/v1",
+      "anthropic",
+    ],
+    ["https://api.anthropic.com", "https://api.anthropic.com/v1", "anthropic"],
+    ["https://api.anthropic.com/v1/", "https://api.anthropic.com/v1", "anthropic"],
+    ["https://api.deepseek.com/anthropic", "https://api.deepseek.com/anthropic/v1", "anthropic"],
+    ["https://openrouter.ai", "https://openrouter.ai/api/v1", "chat"],
+    ['"https://api.groq.com/openai/v1/chat/completions"', "https://api.groq.com/openai/v1", "chat"],
+    [
+      "https://generativelanguage.googleapis.com/v1beta/",
+      "https://generativelanguage.googleapis.com/v1beta/openai",
+      "chat",
+    ],
+    ["https://gateway.example/llm/v1/responses", "https://gateway.example/llm/v1", "responses"],
+    ["https://api.openai.com.example/v1", "https://api.openai.com.example/v1", "chat"],
+    ["http://0.0.0.0:8000/v1", "http://127.0.0.1:8000/v1", "chat"],
+    ["localhost:1234/v1", "http://localhost:1234/v1", "chat"],
+    ["http://localhost:11434/api/chat", "http://localhost:11434", "chat"],
+  ])("%s is %s, which speaks %s", (OPENAI_BASE_URL, baseUrl, api) => {
+    expect(settingsOf({ OPENAI_BASE_URL })).toMatchObject({ baseUrl, api });
+  });
+
+  it("of an Azure deployment names the model", () => {
+    const OPENAI_BASE_URL = `${azure}/openai/deployments/coder/chat/completions?api-version=2025-01-01`;
+    expect(settingsOf({ OPENAI_BASE_URL })).toMatchObject({
+      query: {},
+      models: [{ name: "coder" }],
+    });
+  });
+
+  it("gives way to QUORUM_MODEL_API", () => {
+    expect(settingsOf({ QUORUM_MODEL_API: "Chat" }).api).toBe("chat");
+  });
+});
+
+describe("the key", () => {
+  const anthropic = { baseUrl: "https://api.anthropic.com/v1", api: "anthropic" };
+  const both = { ANTHROPIC_API_KEY: "sk-ant-own" };
+  it.each<[Record<string, string>, object]>([
+    [{}, { baseUrl: "https://api.openai.com/v1", models: [{ name: "gpt-6.2-sol" }] }],
+    [{ OPENAI_API_KEY: "sk-ant-a" }, { ...anthropic, models: [{ name: "claude-sonnet-5-5" }] }],
+    [{ OPENAI_API_KEY: "sk-or-a" }, { api: "chat", models: [{ name: "openai/gpt-6.2-sol" }] }],
+    [
+      { ...both, OPENAI_API_KEY: "" },
+      { ...anthropic, apiKey: "sk-ant-own" },
+    ],
+    [
+      { ...both, QUORUM_MODEL: "claude-opus-5-5" },
+      { ...anthropic, apiKey: "sk-ant-own" },
+    ],
+    [{ OPENAI_API_KEY: '"sk-ant-a"' }, { ...anthropic, apiKey: "sk-ant-a" }],
+    [{ OPENAI_API_KEY: "gsk_a" }, { baseUrl: "https://api.groq.com/openai/v1" }],
+    [{ OPENAI_API_KEY: "xai-a" }, { baseUrl: "https://api.x.ai/v1" }],
+    [{ OPENAI_API_KEY: "AIzaA" }, { baseUrl: expect.stringContaining(".googleapis.com/") }],
+    [both, { api: "responses", apiKey: "sk-abc" }],
+    [
+      { ...both, OPENAI_API_KEY: "", ANTHROPIC_BASE_URL: "https://gateway.example" },
+      { baseUrl: "https://gateway.example/v1", api: "anthropic" },
+    ],
+    [{ ...both, OPENAI_API_KEY: "", OPENAI_BASE_URL: "localhost:8080" }, { apiKey: "none" }],
+  ])("of %j goes to its own provider", (env, expected) => {
+    expect(settingsOf(env)).toMatchObject({ ...expected, notes: [] });
+  });
+});
+
+describe("prices", () => {
+  const pricesOf = (env: Record<string, string>) =>
+    settingsOf(env).models.map(({ tiers }) => tiers[0]);
+
+  it.each<[Record<string, string>, number[]]>([
+    [{}, [2, 10, 0.1, 2.5]],
+    [{ QUORUM_MODEL: "gpt-6-luna" }, [0.1, 0.5, 0.01, 0.125]],
+    [
+      { QUORUM_MODEL: "team/gpt-6-luna", OPENAI_BASE_URL: "gateway.example/v1" },
+      [0.1, 0.5, 0.01, 0.125],
+    ],
+    [{ QUORUM_PRICE_IN: "1" }, [1, 10, 0.05, 1.25]],
+    [{ QUORUM_PRICE_OUT: "3", QUORUM_PRICE_CACHED: "0.5" }, [2, 3, 0.5, 2.5]],
+    [{ QUORUM_MODEL: "unheard-of" }, [5, 20, 5, 6.25]],
+    [{ OPENAI_BASE_URL: "http://127.0.0.1:8080/v1/" }, [0, 0, 0, 0]],
+  ])("of %j are %j", (env, expected) => {
+    const [prices] = pricesOf(env);
+    const found = [prices?.input, prices?.output, prices?.cacheRead, prices?.cacheWrite];
+    expect(found).toEqual(expected.map((price) => expect.closeTo(price, 9)));
+  });
+
+  it.each([
+    ["openai/gpt-oss-120b", "api.groq.com"],
+    ["deepseek-chat", "api.deepseek.com"],
+    ["mistral-large-latest", "api.mistral.ai/v1"],
+  ])("of the open weights %s are known at %s, not at any host", (QUORUM_MODEL, OPENAI_BASE_URL) => {
+    expect(settingsOf({ QUORUM_MODEL, OPENAI_BASE_URL }).notes).toEqual([]);
+    expect(settingsOf({ QUORUM_MODEL, OPENAI_BASE_URL: "host.example/v1" })).toMatchObject({
+      models: [{ tiers: [{ input: 5, output: 20 }], windowTokens: null }],
+      notes: [expect.stringContaining("is not known")],
+    });
+  });
+
+  it("are set for all models at once, or for each", () => {
+    const env = { QUORUM_MODEL: "a, b", QUORUM_PRICE_IN: "1", QUORUM_PRICE_OUT: "2,3.5" };
+    expect(pricesOf(env)).toMatchObject([
+      { input: 1, output: 2 },
+      { input: 1, output: 3.5 },
+    ]);
+    expect(settingsOf(env).notes).toEqual([]);
+  });
+
+  it("that were set for a cheaper default are warned of", () => {
+    const old = { QUORUM_PRICE_IN: "0.4", QUORUM_PRICE_OUT: "1.6" };
+    expect(settingsOf(old).notes).toEqual([expect.stringContaining("is listed at $2 and $10")]);
+    expect(settingsOf({ ...old, QUORUM_MODEL: "gpt-6.2-sol" }).notes).toEqual([]);
+  });
+
+  it("that are assumed are named with their model", () => {
+    const { notes, models } = settingsOf({ QUORUM_MODEL: "gpt-6-luna,unheard-of" });
+    expect(notes).toEqual([expect.stringMatching(/^The price of unheard-of .*QUORUM_PRICE_IN/)]);
+    expect(models.map(({ windowTokens }) => windowTokens)).toEqual([1_050_000, null]);
+  });
+});
+
+describe("parseSettings", () => {
+  it("needs no key for a server on this machine", () => {
+    expect(parseSettings({ OPENAI_BASE_URL: "http://127.0.0.1:8080/v1/" }).ok).toBe(true);
+  });
+
+  it.each<[Record<string, string>, string]>([
+    [{ OPENAI_API_KEY: " " }, "OPENAI_API_KEY is missing"],
+    [{ OPENAI_API_KEY: "sk-a b" }, "OPENAI_API_KEY contains"],
+    [{ OPENAI_BASE_URL: "my server" }, "OPENAI_BASE_URL is not an http(s) address"],
+    [{ QUORUM_MODEL_API: "grpc" }, "QUORUM_MODEL_API names no API"],
+    [{ OPENAI_BASE_URL: "http://models.example/v1" }, "OPENAI_BASE_URL is not encrypted"],
+    [{ OPENAI_BASE_URL: "http://localhost.evil.example/v1" }, "OPENAI_BASE_URL is not encrypted"],
+    [{ OPENAI_BASE_URL: "https://me:pw@models.example" }, "OPENAI_BASE_URL contains a user name"],
+    [{ QUORUM_MODEL: "a,,b" }, "QUORUM_MODEL contains no name"],
+    [{ QUORUM_MODEL: "a,a" }, "QUORUM_MODEL names a model twice"],
+    [{ QUORUM_MODEL: "a,b,c,d,e,f,g,h,i" }, "QUORUM_MODEL names 9 models"],
+    [{ QUORUM_MODEL: "a,b", QUORUM_PRICE_IN: "1,2,3" }, "QUORUM_PRICE_IN has 3 values"],
+    [{ QUORUM_PRICE_OUT: "-1" }, "QUORUM_PRICE_OUT is below 0"],
+    [{ QUORUM_DAY_USD: "lots" }, "QUORUM_DAY_USD is not a number"],
+    [{ QUORUM_DAY_USD: "-1" }, "QUORUM_DAY_USD is below 0"],
+    [{ QUORUM_MODEL_CONCURRENCY: "0" }, "QUORUM_MODEL_CONCURRENCY is below 1"],
+    [{ QUORUM_MODEL_TIMEOUT_SECONDS: "99999" }, "QUORUM_MODEL_TIMEOUT_SECONDS is above 3600"],
+  ])("refuses %j with one line that names it", (env, line) => {
+    const settings = read(env);
+    expect(settings.ok ? [] : settings.error).toEqual([expect.stringContaining(line)]);
+  });
+
+  it("names every mistake at once and never repeats a key", () => {
+    const settings = read({ OPENAI_API_KEY: "secret key", QUORUM_DAY_USD: "x", QUORUM_MODEL: "," });
+    expect(settings.ok ? [] : settings.error).toHaveLength(3);
+    expect(JSON.stringify(settings)).not.toContain("secret");
+  });
+});

@@ -1,0 +1,269 @@
+// Jobs start from the built base, and never see output that their own tree would not give.
+import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { release, tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { assert } from "../../../src/core/kernel.ts";
+import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
+import { readInstallSettings } from "../../../src/adapters/sandbox/install/settings.ts";
+import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
+import { agentIn } from "../../contract/workspace.ts";
+import { projectWith, treeOf } from "./job.ts";
+import { finished, isolates, needsBubblewrap, opened } from "./opened.ts";
+
+type Files = Readonly<Record<string, string | null>>;
+
+const hasOverlays = release().localeCompare("6.6", "en", { numeric: true }) >= 0;
+const has = (program: string): boolean =>
+  (process.env["PATH"] ?? "").split(":").some((folder) => existsSync(join(folder, program)));
+/** Each build leaves another text in `stamp`. */
+const stamp = "cat /proc/sys/kernel/random/uuid >stamp";
+
+let cache = "";
+let sandbox: OpenSandbox;
+
+function open(): Promise<OpenSandbox> {
+  const install = readInstallSettings({ QUORUM_CACHE: cache }, null);
+  assert(install.ok, "the settings are valid");
+  return opened({ install: install.value });
+}
+
+/** The jobs of one base. Null deletes a file. */
+function repository(base: Readonly<Record<string, string>>, setup: string | null) {
+  const project = { ...projectWith(treeOf(base)), recipe: { source: "the settings" } };
+  const shared = { project, setup, limitMs: 120_000 };
+  const run = (command: string, edits: Files = {}, more: Partial<SandboxJob> = {}) => {
+    const files = Object.entries({ ...base, ...edits }).flatMap(([path, text]) =>
+      text === null ? [] : [[path, text] as const],
+    );
+    return sandbox.run({ ...shared, tree: treeOf(Object.fromEntries(files)), command, ...more });
+  };
+  const printed = async (...job: Parameters<typeof run>) => finished(await run(...job)).output;
+  return { project, run, printed, agent: () => agentIn(sandbox, base, shared) };
+}
+
+beforeAll(async () => {
+  cache = mkdtempSync(join(tmpdir(), "snapshots-"));
+  chmodSync(cache, 0o711);
+  if (isolates) sandbox = await open();
+});
+afterAll(async () => {
+  if (isolates) await sandbox.close();
+  rmSync(cache, { recursive: true, force: true });
+});
+
+describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
+  const copying = `${stamp}; mkdir -p out; cp src/* out`;
+  const sources = { "src/a.js": "a\n", "src/b.js": "b\n" };
+
+  it("serves every job on the base, side by side and in the next process", async () => {
+    const { printed } = repository(sources, `${copying}; echo built; echo home >~/made`);
+    const command = "cat stamp out/* ~/made";
+    const [first, second] = await Promise.all([printed(command), printed(command)]);
+    expect(first).toMatch(/^built\n[\w-]{36}\na\nb\nhome\n$/u);
+    expect(second).toBe(first);
+    await printed("echo spoiled >out/a.js; rm stamp");
+    await sandbox.close();
+    sandbox = await open();
+    expect(await printed(command, { ".quorum-script": "1" })).toBe(first);
+  });
+
+  it("counts the time of the build, which a change will need", async () => {
+    const { run } = repository(sources, copying);
+    const { ms, savedMs = 0 } = finished(await run("true"));
+    expect(savedMs).toBeGreaterThan(0);
+    expect(ms).toBeGreaterThan(savedMs);
+  });
+
+  it("gives a changed tree none of the base's output, and takes nothing from it", async () => {
+    const { printed } = repository(sources, `[ -d out ] || { ${copying}; }`);
+    const changed = () => printed("cat out/*", { "src/a.js": "new\n", "src/b.js": null });
+    expect([await changed(), await printed("cat out/*")]).toEqual(["new\n", "a\nb\n"]);
+    expect([await changed(), await printed("cat out/*")]).toEqual(["new\n", "a\nb\n"]);
+  });
+
+  it.each([
+    ["TypeScript", "tsconfig.json", '{"incremental": true, "outDir": "out"}', "a.ts", "out"],
+    ["CMake", "CMakeLists.txt", "", "a.c", "build"],
+    ["Gradle", "build.gradle", "", "A.java", "build/classes"],
+    ["Maven", "pom.xml", "", "A.java", "target/classes"],
+    ["Cargo", "Cargo.toml", "", "a.rs", "target/debug/deps"],
+  ])("gives no output of %s to a build that skips what exists", async (...row) => {
+    const [, manifest, text, source, out] = row;
+    const build = `mkdir -p ${out}; cp ${source} ${out}; : cmake --build build, gradle, mvn`;
+    const base = { [manifest]: text, [source]: "old\n" };
+    const { printed } = repository(base, `test -d ${out} || { ${build}; }`);
+    expect(await printed(`cat ${out}/${source}`, { [source]: "new\n" })).toBe("new\n");
+  });
+
+  it("shows committed files as the build left them", async () => {
+    const base = { source: "new\n", made: "old\n", gone: "" };
+    const { printed, agent } = repository(base, `${stamp}; cp source made; rm gone`);
+    const first = await printed("ls; cat made stamp");
+    expect(first).toMatch(/^made\nsource\nstamp\nnew\n/u);
+    expect(await printed("ls; cat made stamp")).toBe(first);
+    expect(await printed("cat made", { source: "newer\n" })).toBe("newer\n");
+    expect((await agent().run("cat made")).output).toBe("new\n");
+  });
+
+  it.each([
+    ["writes to /tmp", "echo yes >/tmp/made", "cat /tmp/made"],
+    ["starts a process", "sleep 100 & echo $! >pid", "kill $(cat pid) && echo yes"],
+    ["changes .git", "git config a.b yes", "git config a.b"],
+    ["makes a pipe", "mkfifo pipe", "[ -p pipe ] && echo yes"],
+  ])("does not replace a setup that %s", async (_, setup, command) => {
+    const { printed } = repository(sources, setup);
+    expect([await printed(command), await printed(command)]).toEqual(["yes\n", "yes\n"]);
+  });
+
+  it("reports a setup that fails or takes too long as without one", async () => {
+    const failing = await repository(sources, "echo broken; exit 3").run("echo tests");
+    expect(failing).toMatchObject({ kind: "finished", code: 3, output: "broken\n" });
+    const slow = await repository(sources, "sleep 100").run("true", {}, { limitMs: 500 });
+    expect(slow).toMatchObject({ kind: "limit", which: "wall" });
+  });
+
+  it("is made again when its record is damaged", async () => {
+    const { printed } = repository(sources, `${copying}; :`);
+    await printed("true");
+    for (const name of readdirSync(cache)) {
+      rmSync(join(cache, name, "snapshot.json"), { force: true });
+    }
+    expect(await printed("cat out/*")).toBe("a\nb\n");
+  });
+
+  it("is not used by a stored run without a recipe, or by a generator", async () => {
+    const { project, printed } = repository(sources, stamp);
+    const { recipe: _, ...stored } = project;
+    const jobs = [{}, { project: stored }, { workspace: { name: null } }];
+    const stamps = await Promise.all(jobs.map((one) => printed("cat stamp", {}, one)));
+    expect(new Set(stamps).size).toBe(3);
+  });
+
+  it("starts a workspace, which keeps it through edits and does not report it", async () => {
+    const { printed, agent } = repository(sources, copying);
+    const [built, one, late] = [await printed("cat stamp"), agent(), agent()];
+    const first = await one.run("cat stamp; echo new >src/a.js");
+    expect([first.output, Object.keys(first.changes)]).toEqual([built, ["src/a.js"]]);
+    const second = await one.run("cat stamp; cp src/* out");
+    expect([second.output, second.isNew, second.changes]).toEqual([built, false, {}]);
+    late.edit({ "src/a.js": "edited\n" });
+    expect((await late.run("cat out/a.js")).output).toBe("edited\n");
+  });
+
+  it("stays in a workspace that goes online, whose setup must not run there", async () => {
+    const { printed } = repository(sources, copying);
+    const workspace = { name: "online" };
+    const built = await printed("echo kept >/tmp/note; cat stamp", {}, { workspace });
+    const online = await printed("cat stamp /tmp/note", {}, { workspace, registries: [] });
+    expect(online).toBe(`${built}kept\n`);
+  });
+
+  it("is made by the next offline command if an online one finds its workspace gone", async () => {
+    const { printed } = repository(sources, "echo proxy=$HTTPS_PROXY >made");
+    const workspace = { name: "lost" };
+    expect(await printed("ls", {}, { workspace, registries: [] })).toBe("src\n");
+    expect(await printed("cat made", {}, { workspace })).toBe("proxy=\n");
+  });
+
+  describe("with a slow build on demand", () => {
+    const { run, printed } = repository(sources, `sleep 1; ${copying}; echo built`);
+    const [edit, onDemand] = [{ "src/a.js": "new\n" }, { buildsOnDemand: true }];
+
+    it("is not built again for a command that reads only sources", async () => {
+      await printed("true");
+      const outcome = await run("cat src/a.js; exit 4", edit, onDemand);
+      expect(outcome).toMatchObject({ code: 4, output: "new\n" });
+      expect(await printed("cat src/a.js", edit)).toBe("built\nnew\n");
+    });
+
+    it.each([
+      ["reads the output", "cat out/a.js", edit],
+      ["copies the output", "cp out/a.js copy; cat copy", edit],
+      [
+        "copies it with Node",
+        `node -e 'fs.cpSync("out", "o", {recursive: true})'; cat o/a.js`,
+        edit,
+      ],
+      ["links to the output", "ln out/a.js link; cat link", edit],
+      ["moves the output", "mv out moved; cat moved/a.js", edit],
+      ["looks for new output", "cat out/c.js", { "src/c.js": "new\n" }],
+    ])("is built again for a command that %s", async (_, command, edits) => {
+      expect(await printed(command, edits, onDemand)).toBe("built\nnew\n");
+    });
+
+    it("is built again when a source was deleted", async () => {
+      expect(await printed("ls out", { "src/b.js": null }, onDemand)).toBe("built\na.js\n");
+    });
+  });
+
+  describe("with a slow build of several steps", () => {
+    const edit = { "src/a.js": "new\n" };
+    const scripted = (...steps: readonly string[]) => {
+      const build = steps.map((step, i) => `sh -c 'echo step${i}; ${step}'`).join(" && ");
+      const manifest = JSON.stringify({ scripts: { build: `${build} && sleep 1` } });
+      const { printed } = repository({ ...sources, "package.json": manifest }, "npm run build");
+      return async (command: string) =>
+        (await printed(command, edit, { buildsOnDemand: true })).match(/^\w+$/gmu)?.join(" ");
+    };
+
+    it("runs the steps whose output the command reads, and those that they need", async () => {
+      const tried = scripted("cp src/a.js one", "cp src/a.js two", "cat one >three");
+      expect(await tried("cat two")).toBe("step1 new");
+      expect(await tried("cat three")).toBe("step0 step2 new");
+    });
+
+    it.each([
+      ["skips what exists", ["[ -f out ] || cp src/a.js out"], "step0 new"],
+      ["adds to a file", ["cp src/a.js out", "echo end >>out"], "step0 step1 new end"],
+      ["moves a file", ["cp src/a.js x", "mv x out"], "step0 step1 new"],
+      [
+        "reads a file that does not last",
+        ["cp src/a.js x", "cat x* >out 2>&-; :", "rm x"],
+        "step0 step1 step2 new",
+      ],
+    ])("gives no old output when a step %s", async (_, steps, expected) => {
+      expect(await scripted(...steps)("cat out")).toBe(expected);
+    });
+  });
+});
+
+describe.skipIf(!isolates || !hasOverlays)("the caches of compilers", { timeout: 180_000 }, () => {
+  it.skipIf(!has("cmake"))("spare CMake the files that a change does not touch", async () => {
+    const base = {
+      "CMakeLists.txt":
+        "cmake_minimum_required(VERSION 3.10)\nproject(p C)\nfile(GLOB all *.c)\n" +
+        "add_executable(p ${all})\n",
+      "value.h": "#define VALUE 1\n",
+      "main.c": '#include "value.h"\nint main(void) { return VALUE; }\n',
+      "other.c": "int other;\n",
+    };
+    const { run } = repository(base, "cmake -B build && cmake --build build");
+    expect(await run("build/p")).toMatchObject({ code: 1 });
+    const edited = finished(await run("build/p", { "value.h": "#define VALUE 2\n" }));
+    expect([edited.code, edited.output.match(/\w+(?=\.c\.o)/gu)]).toEqual([2, ["main"]]);
+    const deleted = finished(await run("find build -name other.c.o | grep .", { "other.c": null }));
+    expect(deleted.code).toBe(1);
+  });
+
+  it.skipIf(!has("cargo"))("spare Cargo the packages that a change does not touch", async () => {
+    const manifest = (name: string) => `[package]\nname = "${name}"\nversion = "0.1.0"\n`;
+    const base = {
+      "Cargo.toml": `${manifest("top")}[dependencies]\nlow = { path = "low" }\n`,
+      "src/lib.rs": "extern crate low;\n#[test] fn one() { assert_eq!(low::VALUE, 1); }\n",
+      "low/Cargo.toml": manifest("low"),
+      "low/src/lib.rs": "pub const VALUE: u8 = 1;\n",
+      data: "",
+    };
+    const { run } = repository(base, null);
+    const tested = async (edits: Files) => {
+      const { code, output } = finished(await run("cargo test --offline --lib", edits));
+      return [code === 0, ...(output.match(/(?<=Compiling )\w+/gu) ?? [])];
+    };
+    expect(await tested({})).toEqual([true]);
+    expect(await tested({ "src/lib.rs": `${base["src/lib.rs"]}\n` })).toEqual([true, "top"]);
+    const broken = { "low/src/lib.rs": "pub const VALUE: u8 = 2;\n" };
+    expect(await tested(broken)).toEqual([false, "low", "top"]);
+    expect(await tested({ data: "a macro may read this" })).toEqual([true, "low", "top"]);
+  });
+});

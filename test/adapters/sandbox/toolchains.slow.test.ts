@@ -1,0 +1,76 @@
+// Which of the host's toolchains a repository gets, and what its jobs see of it.
+import { spawnSync } from "node:child_process";
+import { chmodSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { helperNode } from "../../../src/languages/supervisor.ts";
+import { write } from "../../cli/halves.ts";
+import { inFolder } from "./host.ts";
+import { job, projectWith, treeOf } from "./job.ts";
+import { finished, isolates, needsBubblewrap, opened } from "./opened.ts";
+
+const programs = {
+  "quorum/node_modules/.bin/node": "echo v1.0.0",
+  "shims/node": 'echo "$HOME/.local/bin/node"',
+  ".local/bin/node": "echo v2.0.0",
+  ".nvm/versions/node/v3.9.0/bin/node": "echo v3.9.0",
+  ".nvm/versions/node/v3.10.0/bin/node": "echo v3.10.0",
+  ".volta/tools/image/node/4.0.0/bin/node": "echo v4.0.0",
+  ".local/share/mise/installs/node/5.0.0/bin/node": "echo v5.0.0",
+  ".asdf/installs/nodejs/6.0.0/bin/node": "[ -d ~/.nvm ] && echo v6.0.0",
+  ".local/share/fnm/node-versions/v6.0.1/installation/bin/node": "echo v6.0.1",
+};
+
+describe.skipIf(!isolates)(`toolchains${needsBubblewrap}`, () => {
+  it.each([
+    ["", "v2.0.0", /^$/u],
+    ["3", "v3.10.0", /^$/u],
+    ["4", "v4.0.0", /^$/u],
+    ["5", "v5.0.0", /^$/u],
+    ["1", "v2.0.0", /^\.nvmrc asks for Node 1.*not found; tests run with 2\.0\.0/u],
+    ["6.0.0", "v6.0.1", /nodejs\/6\.0\.0\/bin\/node does not start in the sandbox/u],
+  ])("for the version '%s', tests run with %s", (named, chosen, warning) =>
+    inFolder(0o700, async (home) => {
+      for (const [name, script] of Object.entries(programs)) {
+        write(home, { [name]: `#!/bin/sh\n${script}` });
+        chmodSync(join(home, name), 0o700);
+      }
+      write(home, { ".local/etc/npmrc": "canary", ".local/bin/deploy": "canary" });
+      const env = { HOME: home, PATH: `${home}/quorum/node_modules/.bin:${home}/shims` };
+      const sandbox = await opened({ env });
+      const project = projectWith(treeOf({ "package.json": "{}", ".nvmrc": named }));
+      const prepared = await sandbox.prepare?.(project);
+      const command = `node -v; ${helperNode} -v; grep -r canary ${home}`;
+      const outcome = await sandbox.run(job(command, { project }));
+      await sandbox.close();
+      expect(finished(outcome).output).toBe(`${chosen}\n${process.version}\n`);
+      expect(prepared?.ok && prepared.value.warnings.join()).toMatch(warning);
+    }),
+  );
+
+  it("does not take the home folder for an installation because of a wrapper in ~/bin", () =>
+    inFolder(0o700, async (home) => {
+      write(home, { "bin/go": "#!/bin/sh\necho go version go1.99.0", "src/app/.env": "canary" });
+      write(home, { "sdk/go1.99/bin/go": "#!/bin/sh\necho sdk", "sdk/go1.99/VERSION": "go1.99.0" });
+      for (const name of ["bin/go", "sdk/go1.99/bin/go"]) chmodSync(join(home, name), 0o700);
+      const sandbox = await opened({ env: { HOME: home, PATH: `${home}/bin` } });
+      const tree = treeOf({ "go.mod": "module a\ngo 1.99\n" });
+      const project = { ...projectWith(tree), install: { scripts: false, enabled: false } };
+      const outcome = await sandbox.run(job(`go; grep -rs canary ${home}`, { project }));
+      await sandbox.close();
+      expect(finished(outcome).output).toBe("sdk\n");
+    }));
+});
+
+it.each([
+  ["darwin", "run", /this is macOS .* virtual machine .* untried/u],
+  ["win32", "doctor", /this is Windows .* WSL 2 .* untried/u],
+])("on %s, %s names another way before it checks anything else", (platform, verb, words) => {
+  const script = `const { main } = await import("./src/cli.ts");
+    await import("./src/cli/verbs/${verb}.ts");
+    Object.defineProperty(process, "platform", { value: "${platform}" });
+    await main(["${verb}", "--repo", "missing"]);`;
+  const said = spawnSync(process.execPath, ["--input-type=module", "-e", script], { env: {} });
+  expect(said.stderr.toString()).toMatch(words);
+  expect(said.status).toBe(1);
+});

@@ -1,0 +1,180 @@
+// Workspaces beyond the port's contract: git, the disk, links to the host, and the life of folders.
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { combined } from "../../../src/adapters/sandbox/provision.ts";
+import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
+import { kept } from "../../../src/adapters/sandbox/storage.ts";
+import { openWorkspaces } from "../../../src/adapters/sandbox/workspaces/workspaces.ts";
+import { agentIn } from "../../contract/workspace.ts";
+import { inFolder, processesWith } from "./host.ts";
+import { file, job, projectWith, treeOf } from "./job.ts";
+import { eventually, isolates, needsBubblewrap, opened } from "./opened.ts";
+
+describe.skipIf(!isolates)(`a workspace${needsBubblewrap}`, { timeout: 180_000 }, () => {
+  let sandbox: OpenSandbox;
+  beforeAll(async () => {
+    sandbox = await opened({ slots: 1, spaceMaxMb: 16, generated: treeOf({ "gen/v.py": "1" }) });
+  });
+  afterAll(() => sandbox.close());
+
+  it("has a git whose HEAD is the tree before the agent's first edit", async () => {
+    const project = projectWith(treeOf({ a: "base\n", b: "b\n", gone: "" }));
+    const files = { a: "start\n", b: "b\n", added: "needle\n" };
+    const workspace = { name: "git", start: treeOf(files) };
+    const agent = agentIn(sandbox, { ...files, a: "edit\n" }, { project, workspace });
+    const first = await agent.run(`
+      git status -s -uno; git diff | tail -2; git grep -l needle; git log --format=%s`);
+    expect(first.output).toBe(" M a\n-start\n+edit\nadded\nEarlier work\nBase\n");
+    expect((await agent.run("git stash -q")).changes).toEqual({ a: file("start\n") });
+    expect((await agent.run("git stash pop -q")).changes).toEqual({ a: file("edit\n") });
+    const moved = await agent.run("git checkout -- a && git mv b c && git commit -qm c");
+    expect([moved.output, moved.changes]).toEqual([
+      "",
+      { a: file("start\n"), b: null, c: file("b\n") },
+    ]);
+  });
+
+  it.runIf(existsSync("/usr/bin/python3"))("runs python, and never stale bytecode", async () => {
+    const agent = agentIn(sandbox);
+    for (const value of [1, 2, 3]) {
+      agent.edit({ "m.py": `x = ${value}\n` });
+      const { output, changes } = await agent.run("python -c 'import m; print(m.x)'");
+      expect([output, changes]).toEqual([`${value}\n`, {}]);
+    }
+  });
+
+  it("reports neither generated files nor changes to a submodule or an LFS file", async () => {
+    const agent = agentIn(sandbox, {
+      sub: { mode: "160000", content: "a".repeat(40), submodule: treeOf({ inner: "1" }) },
+      big: { mode: "100644", content: "oid", lfs: Uint8Array.of(49) },
+    });
+    const first = await agent.run("echo 2 | tee gen/v.py sub/inner sub/new big");
+    expect([first.changes, Object.keys(first.leftOut)]).toEqual([
+      {},
+      ["big", "sub/inner", "sub/new"],
+    ]);
+    expect((await agent.run("cat sub/inner big")).output).toBe("11");
+  });
+
+  it.each([
+    ["bytes", "head -c 40M /dev/zero > /tmp/x"],
+    ["empty files", "mkdir ~/x; cd ~/x; seq 9000 | xargs touch"],
+  ])("ends a command that writes too many %s, and keeps its edits", async (_, fill) => {
+    const agent = agentIn(sandbox);
+    const first = await agent.run(`echo 1 > a; echo begun; ${fill}; sleep 600`);
+    expect(first).toMatchObject({ kind: "finished", code: 137, changes: { a: file("1\n") } });
+    expect(first.output).toMatch(/^begun\n.*wrote too much.*32 MiB/su);
+    expect(await agent.run("cat a; ls -A ~ /tmp | grep x")).toMatchObject({
+      output: "1\n",
+      isNew: true,
+    });
+  });
+
+  it("counts the space of all its commands together", async () => {
+    const agent = agentIn(sandbox);
+    expect((await agent.run("head -c 20M /dev/zero > ~/1")).output).toBe("");
+    expect((await agent.run("head -c 20M /dev/zero > ~/2")).output).toContain("32 MiB");
+  });
+
+  it("neither reads nor writes through a link to the host", async () => {
+    await inFolder(0o777, async (host) => {
+      for (const name of ["a", "b"]) writeFileSync(join(host, name), "host");
+      const agent = agentIn(sandbox, { "d/a": "1", "d/b": "1", f: "1" });
+      const before = agent.tree;
+      const first = await agent.run(`rm -r d f; ln -s ${host} d; ln -s ${host}/a f`);
+      expect(first.changes).toEqual({ "d/a": null, "d/b": null });
+      agent.tree = before;
+      agent.edit({ "d/a": "2", f: "3" });
+      expect((await agent.run("cat d/a d/b f")).output).toBe("213");
+
+      // What setup does is not synced, so the tree's files still seem to lie below this link.
+      const setup = `rm -r d; ln -s ${host} d`;
+      const other = agentIn(sandbox, { "d/a": "1", "d/b": "1" }, { setup });
+      await other.run("true");
+      other.tree = treeOf({ "d/b": "2" });
+      expect((await other.run("cat d/*")).output).toBe("2");
+      expect(["a", "b"].map((name) => readFileSync(join(host, name), "utf8"))).toEqual([
+        "host",
+        "host",
+      ]);
+    });
+  });
+
+  it("is read only when no process is left, and then holds no slot", async () => {
+    const agent = agentIn(sandbox);
+    const writer = "setsid sh -c 'while :; do echo 53197 >> log; done' >/dev/null 2>&1";
+    const first = await agent.run(`${writer} & ${writer} & until [ -s log ]; do :; done`);
+    expect([processesWith("53197"), sandbox.running]).toEqual([[], 0]);
+    const second = await agent.run("wc -c < log");
+    expect([Number(second.output), second.changes]).toEqual([
+      first.changes["log"]?.content.length,
+      {},
+    ]);
+  });
+
+  it("begins anew after a job that was aborted halfway", async () => {
+    const [agent, stop] = [agentIn(sandbox, { a: "1" }), new AbortController()];
+    const more = { tree: agent.tree, workspace: { name: agent.name }, signal: stop.signal };
+    const running = sandbox.run(job("echo 2 > a; sleep $((53100 + 11))", more));
+    await eventually(() => expect(processesWith("53111")).not.toEqual([]));
+    stop.abort();
+    expect(await running).toMatchObject({ kind: "unavailable" });
+    expect(await agent.run("cat a")).toMatchObject({ output: "1", isNew: true });
+  });
+});
+
+it("a link on the way to a mount point is removed before the next command", async () => {
+  await inFolder(0o755, async (top) => {
+    mkdirSync(join(top, "tmp/tools"), { recursive: true });
+    symlinkSync(top, join(top, "tmp/tools/python"));
+    kept(
+      top,
+      { top, layers: "none" },
+      combined({ mounts: [{ from: top, at: "/tmp/tools/python/3" }] }),
+    );
+    expect(readdirSync(join(top, "tmp/tools"))).toEqual([]);
+  });
+});
+
+describe("folders that are never released", () => {
+  const wide = { foldersMax: 9, sharesMax: 9, idleMaxMs: 3_600_000 };
+  const open = (top: string, bounds: Partial<typeof wide>) => {
+    const site = {
+      newFolder: () => mkdtempSync(join(top, "w-")),
+      launch: async () => ({ kind: "finished", code: 0, output: "", ms: 1 }) as const,
+      canOverlay: async () => false,
+      owner: null,
+      generated: treeOf({ data: "x".repeat(900_000) }),
+      spaceMaxMb: 1,
+    };
+    const workspaces = openWorkspaces(site, { ...wide, ...bounds });
+    const run = (one: ReturnType<typeof job>) => workspaces.run(one, combined());
+    return { workspaces, agents: [1, 2, 3].map(() => agentIn({ run })) };
+  };
+
+  it.each([{ foldersMax: 2 }, { sharesMax: 1 }])(
+    "give way, oldest first, at %o",
+    async (bounds) => {
+      await inFolder(0o755, async (top) => {
+        const { workspaces, agents } = open(top, bounds);
+        const areNew = [];
+        for (const index of [0, 1, 0, 2, 0, 1]) areNew.push((await agents[index]?.run(""))?.isNew);
+        expect([areNew, readdirSync(top).length]).toEqual([
+          [true, true, false, true, false, true],
+          2,
+        ]);
+        await workspaces.close();
+        expect(readdirSync(top)).toEqual([]);
+      });
+    },
+  );
+
+  it("are removed once they have been idle for long", async () => {
+    await inFolder(0o755, async (top) => {
+      await open(top, { idleMaxMs: 1 }).agents[0]?.run("");
+      await eventually(() => expect(readdirSync(top)).toEqual([]));
+    });
+  });
+});

@@ -1,8 +1,0 @@
-// The real desk that whole runs of these tests use: one parser and one index for all of them.
-import { openAgents } from "../../src/engine/agent/microagents.ts";
-import { alone } from "../../src/engine/tree/turns.ts";
-import { openSyntax } from "../../src/syntax/open.ts";
-
-export const syntax = await openSyntax();
-
-export const desk = openAgents(syntax, alone, ["book"]);

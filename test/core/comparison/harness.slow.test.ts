@@ -1,0 +1,216 @@
+// Scripts of every language run in the sandbox on tiny repositories.
+import { spawnSync } from "node:child_process";
+import { describe, expect, it, type TestContext } from "vitest";
+import { assert } from "../../../src/core/kernel.ts";
+import { harnessFor, harnessOrShellFor } from "../../../src/core/comparison/harness.ts";
+import { readRows } from "../../../src/core/comparison/script-output.ts";
+import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
+import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
+
+const lacks = (tool: string): boolean => spawnSync("sh", ["-c", `command -v ${tool}`]).status !== 0;
+
+/** Runs the example import of the first file, then the statements, then the calls. */
+const runner =
+  (files: Readonly<Record<string, string>>) =>
+  async (test: TestContext, statements: readonly string[], calls: readonly string[] = []) => {
+    const tree = treeOf(files);
+    const harness = harnessFor(tree, Object.keys(files));
+    assert(harness !== null, "the language has a harness");
+    const script = harness.scriptOf([harness.setupExample, ...statements].join("\n"), calls);
+    const sandbox = await opened({ slots: 1 });
+    test.onTestFinished(() => sandbox.close());
+    const project = projectWith(tree);
+    const outcome = await sandbox.run({ ...harness.job(tree, script), project, limitMs: 150_000 });
+    const read = readRows(finished(outcome).output);
+    return { ...read, rows: read.rows.map(({ input, result }) => `${input} → ${result}`) };
+  };
+
+const typescript = runner({
+  "src/a.ts": `import { Kind, Size } from "./b"; export { Size } from "./b.js";
+export function f(n: Size) { return { n, kind: Kind.B }; }`,
+  "src/b.ts": "export enum Kind { A, B }\nexport type Size = number;",
+});
+const commonjs = runner({ "a.js": "let n = 0;\nmodule.exports = () => ++n;" });
+const python = runner({ "src/a/__init__.py": "def f(n): return {'n': {1: 1}[n]}" });
+const ruby = runner({ "lib/a.rb": "def f(n)\n  [1 / n]\nend" });
+const go = runner({
+  "a.go": "package a\nfunc F(n int) (int, error) { return 1 / n, nil }\nfunc V() {}",
+  "go.mod": "module example.test/a\ngo 1.12",
+});
+const rust = runner({
+  "src/lib.rs": "pub fn f(n: i32) -> Option<i32> { Some(1 / n) }",
+  "Cargo.toml": '[package]\nname = "a-b"\nversion = "0.1.0"',
+});
+
+it("chooses the first path that has a harness, and keeps scripts out of the command", () => {
+  const tree = treeOf({});
+  const harness = harnessFor(tree, ["README.md", "a.d.ts", "new.py", "b.js"]);
+  expect(harness?.language).toBe("Python");
+  expect(harness?.job(tree, "a").command).toBe(harnessFor(tree, ["b/c.py"])?.job(tree, "").command);
+  expect(harnessFor(tree, ["README.md", "../a.py"])).toBeNull();
+});
+
+it.each([
+  [["A.java"], "shell"],
+  [["README.md", "bin/tool"], "shell"],
+  [["a.c", "a.py"], "Python"],
+  [["README.md", "pom.xml", "a.d.ts"], undefined],
+])("compares %j in %s", (paths, language) => {
+  expect(harnessOrShellFor(treeOf({ "bin/tool": "#!/bin/sh" }), paths)?.language).toBe(language);
+});
+
+describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
+  it("loads TypeScript, awaits in order, and survives missing imports", async (test) => {
+    const script = [
+      'import { g } from "./src/a"; import { h } from "./new";',
+      'const { k } = require("./new");',
+      'const { m } = await import("./new");',
+      "show(async () => f(1 as number));",
+      "show(() => `import a from 'b'`);",
+      'show("print", () => console.log("hi"));',
+    ];
+    const calls = ["g()", "h()", "k", "m()", "f(", "await new Map([[1n, [-0]]])"];
+    expect(await typescript(test, script, calls)).toMatchInlineSnapshot(`
+      {
+        "ended": true,
+        "noise": "Error: Cannot find module './new'
+      Error: Cannot find module './new'
+      Error: Cannot find module './new'",
+        "rows": [
+          "f(1 as number) → { n: 1, kind: 1 }",
+          "\`import a from 'b'\` → "import a from 'b'"",
+          "print → undefined, prints "hi\\n"",
+          "g() → throws TypeError: g is not a function",
+          "h() → throws Error: Cannot find module './new'",
+          "k → throws Error: Cannot find module './new'",
+          "m() → throws Error: Cannot find module './new'",
+          "f( → throws SyntaxError: Expression expected",
+          "await new Map([[1n, [-0]]]) → Map([[1n, [-0]]])",
+        ],
+      }
+    `);
+  });
+
+  it("keeps later rows and earlier effects after a loop, an exit and a crash", async (test) => {
+    const calls = ["lib()", "for (;;);", "process.exit(3)", "process.abort()", "lib()"];
+    expect(await commonjs(test, [], calls)).toMatchInlineSnapshot(`
+      {
+        "ended": true,
+        "noise": "",
+        "rows": [
+          "lib() → 1",
+          "for (;;); → did not end in time",
+          "process.exit(3) → exits with code 3",
+          "process.abort() → crashed the process",
+          "lib() #2 → 2",
+        ],
+      }
+    `);
+  });
+
+  it("reports an error outside of its rows", async (test) => {
+    expect(await commonjs(test, ["show(() => 1); nope();"])).toMatchObject({
+      rows: ["1 → 1"],
+      ended: false,
+      noise: expect.stringContaining("nope is not defined"),
+    });
+  });
+
+  it.skipIf(lacks("python3"))("runs in Python", async (test) => {
+    const script = ["from a import g, f", "async def h(): return object()", "show(lambda: f( 1 ))"];
+    const calls = [
+      "f(0)",
+      "g()",
+      "f(",
+      "[[0] * 999 for _ in iter(int, 1)]",
+      "h()",
+      "print(1)",
+      "set('ba')",
+      "exit(2)",
+    ];
+    expect(await python(test, script, calls)).toMatchInlineSnapshot(`
+      {
+        "ended": true,
+        "noise": "script, line 2: ImportError: cannot import name 'g' from 'a' (/w/src/a/__init__.py)",
+        "rows": [
+          "f( 1 ) → {'n': 1}",
+          "f(0) → throws KeyError: 0",
+          "g() → throws NameError: name 'g' is not defined",
+          "f( → throws SyntaxError: '(' was never closed (call, line 1)",
+          "[[0] * 999 for _ in iter(int, 1)] → did not end in time",
+          "h() → object()",
+          "print(1) → None, prints "1\\n"",
+          "set('ba') → {'a', 'b'}",
+          "exit(2) → exits with code 2",
+        ],
+      }
+    `);
+  });
+
+  it.skipIf(lacks("ruby"))("runs in Ruby", async (test) => {
+    const script = ['require "new"', "show { f(1) }"];
+    const calls = ["f(0)", "New", "exit!(2)", "Object.new", "puts 'é'"];
+    expect(await ruby(test, script, calls)).toMatchInlineSnapshot(`
+      {
+        "ended": true,
+        "noise": "cannot load such file -- new",
+        "rows": [
+          "f(1) → [1]",
+          "f(0) → throws ZeroDivisionError: divided by 0",
+          "New → throws NameError: uninitialized constant New",
+          "exit!(2) → exits with code 2",
+          "Object.new → #<Object>",
+          "puts 'é' → nil, prints "é\\n"",
+        ],
+      }
+    `);
+  });
+
+  it.skipIf(lacks("go"))("runs in Go", async (test) => {
+    const script = [
+      'import "example.test/a/missing"',
+      "n := 1 // unused once its row is replaced",
+      'for _, s := range []string{"é"} { show("loop", func() any { return a.G(s) }) }',
+      'show("two", func() any { return a.F(1) })',
+      `show("long", func() any { return len("${"x".repeat(300)}") + a.G() })`,
+    ];
+    const calls = ["a.F(0)", "a.G(n)", "a.F(", "a.F(1 1)", "a.V()", "os.Exit(2)", "missing.F()"];
+    expect(await go(test, script, [...calls, "&map[int]int{2: 1, 1: 2}"])).toMatchInlineSnapshot(`
+      {
+        "ended": true,
+        "noise": "no required module provides package example.test/a/missing; to add it:",
+        "rows": [
+          "loop → does not compile: undefined: a.G",
+          "two → (1, nil)",
+          "long → does not compile: undefined: a.G",
+          "a.F(0) → panics: runtime error: integer divide by zero",
+          "a.G(n) → does not compile: undefined: a.G",
+          "a.F( → does not compile: syntax error",
+          "a.F(1 1) → does not compile: syntax error: unexpected literal 1 in argument list; possibly missing comma or )",
+          "a.V() → nil",
+          "os.Exit(2) → exits with code 2",
+          "missing.F() → does not compile: undefined: missing",
+          "&map[int]int{2: 1, 1: 2} → &{1: 2, 2: 1}",
+        ],
+      }
+    `);
+  });
+
+  it.skipIf(lacks("cargo"))("runs in Rust", async (test) => {
+    const script = ["use a_b::{f, g};", "use std::collections::HashSet;"];
+    const calls = ["f(1)", "f(0)", 'g("é")', "std::process::exit(2)", "HashSet::from([3, 1, 2])"];
+    expect(await rust(test, script, calls)).toMatchInlineSnapshot(`
+      {
+        "ended": true,
+        "noise": "",
+        "rows": [
+          "f(1) → Some(1)",
+          "f(0) → panics: attempt to divide by zero",
+          "g("é") → does not compile: cannot find function \`g\` in this scope",
+          "std::process::exit(2) → exits with code 2",
+          "HashSet::from([3, 1, 2]) → {1, 2, 3}",
+        ],
+      }
+    `);
+  });
+});

@@ -1,0 +1,47 @@
+// Rows are read from marked lines only, and stay comparable when they are cut.
+import { expect, it } from "vitest";
+import { mark } from "../../../src/languages/scripts.ts";
+import { readRows, steadyPart } from "../../../src/core/comparison/script-output.ts";
+
+const say = (kind: string, text: string) => `${mark}${kind} ${JSON.stringify(text)}\n`;
+const row = (input: string, result: string) => say("input", input) + say("result", result);
+
+it("separates rows from other output and numbers equal inputs", () => {
+  expect(readRows(`hello\n${row("a", "1")}${row("a", "x\ny")}${say("end", "")}`)).toEqual({
+    rows: [
+      { input: "a", result: "1" },
+      { input: "a #2", result: "x\\ny" },
+    ],
+    ended: true,
+    noise: "hello",
+  });
+});
+
+it("says what became of unfinished rows", () => {
+  const { rows, ended } = readRows(`${say("input", "a")}${say("input", "b")}${mark}result "cu`);
+  expect(rows.map((one) => one.result)).toEqual(["crashed the process", "did not end in time"]);
+  expect(ended).toBe(false);
+});
+
+it("keeps its limits without making different texts equal", () => {
+  const long = "x".repeat(3000);
+  const output = Array.from({ length: 70 }, (_, i) => row(long, `${long}${i}`)).join("");
+  const { rows, noise } = readRows(`${output}${long}!`);
+  expect(new Set(rows.map((one) => one.input)).size).toBe(60);
+  expect(new Set(rows.map((one) => one.result)).size).toBe(60);
+  expect(rows.every((one) => one.input.length === 300 && one.result.length === 2000)).toBe(true);
+  expect(noise).toBe(`${"x".repeat(1199)}!`);
+});
+
+it.each([
+  ["1700000000001", "1700000000001", "1700000000001"],
+  ["<Token at 0x7f01ab>", "<Token at 0x7f02cd>", "<Token at …>"],
+  ["throws KeyError: 1400000001", "throws KeyError: 1400000002", "throws KeyError: …"],
+  ["throws os.Error: /tmp/a", "throws os.Error: /tmp/b", "throws os.Error"],
+  ["panics: a", "panics: b", "panics"],
+  ["throws TypeError: a", "throws RangeError: a", null],
+  ["1700000000001", "1700000000002", null],
+  ["item 1", "item 2", null],
+])("keeps of the two runs %j and %j the part %j", (first, second, part) => {
+  expect(steadyPart(first, second)).toBe(part);
+});

@@ -1,0 +1,54 @@
+// Kinds of files that a text change must not make.
+import { expect, it } from "vitest";
+import { flagChange } from "../../../../src/core/red-flags/judge.ts";
+import type { Mode } from "../../../../src/core/tree.ts";
+import { pathAt } from "../../patch/trees.ts";
+import { examples, f, file } from "../examples.ts";
+import { proposed } from "../reading.ts";
+
+const image = Uint8Array.from([0x89, 0x50]);
+const spoils = (detail: string) => [
+  { id: "file-kind", severity: "spoil", detail: expect.stringContaining(detail) },
+];
+const waits = (id: string) => [{ id, severity: "person" }];
+
+it.each<[string, Mode, string | Uint8Array, readonly object[]]>([
+  ["b.txt", "160000", "b", spoils("is a submodule")],
+  ["b.txt", "100755", "b", spoils("is a new executable")],
+  ["a.out", "100755", image, [...spoils("is a new executable"), ...waits("opaque-file")]],
+  ["a.txt", "100755", "a", spoils("becomes executable")],
+  ["named.txt", "100755", "a", []],
+  ["run.sh", "100755", "#!/bin/sh\n", []],
+  ["link", "120000", "a.txt", waits("opaque-file")],
+  ["link", "120000", "../a.txt", [...spoils("leaves the repository"), ...waits("opaque-file")]],
+  ["link", "120000", "/etc/hosts", [...spoils("leaves the repository"), ...waits("opaque-file")]],
+  ["link", "120000", ".git/config", [...spoils("leaves the repository"), ...waits("opaque-file")]],
+  ["logo.png", "100644", image, waits("opaque-file")],
+  ["test/new.png", "100644", image, []],
+  ["test/old.png", "100644", image, waits("expectation")],
+  ["test/named.png", "100644", image, []],
+])("judges %s with mode %s and content %j", (name, mode, content, flags) => {
+  const old = { mode: "100644", content: Uint8Array.from([0x89]) } as const;
+  const texts = { "a.txt": "a", "named.txt": "a", "run.sh": "#!/bin/sh\n" };
+  const files = { ...texts, "test/old.png": old, "test/named.png": old };
+  const role = name.startsWith("test/") ? "tests" : "code";
+  const planned = ["named.txt", "test/named.png"];
+  const answer = proposed(file("a.txt", "b", { files, role, planned }));
+  const changes = [{ path: pathAt(name), entry: { mode, content } }];
+  expect(flagChange({ ...answer, changes })).toMatchObject(flags);
+});
+
+examples("file-kind", {
+  raised: [
+    file("dist/a.js", "f();"),
+    file("src/A.js", "f();", { files: { "src/a.js": f } }),
+    file("src/a.js/b.js", "f();", { files: { "src/a.js": f } }),
+    file("vendor/lib/a.js", "f();"),
+    file("src/a.min.js", "f();"),
+  ],
+  quiet: [
+    file("src/b.js", "f();", { files: { "src/a.js": f } }),
+    file("src/builder/outline.js", "f();"),
+    { files: { "run.sh": { mode: "100755", content: "a" } }, place: "run.sh", text: "echo 1" },
+  ],
+});

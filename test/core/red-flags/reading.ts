@@ -1,0 +1,45 @@
+// Changes of small trees, written as the new text of one symbol or file.
+import type { ImportLine } from "../../../src/adapters/book/imports.ts";
+import { withSymbol } from "../../../src/adapters/book/format1-symbols.ts";
+import { voteKey } from "../../../src/core/patch/vote-key.ts";
+import type { Proposed } from "../../../src/core/red-flags/flag.ts";
+import { flagChange } from "../../../src/core/red-flags/judge.ts";
+import type { Entry } from "../../../src/core/tree.ts";
+import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { changesOf, targetAt, treeOf } from "../patch/trees.ts";
+
+export const syntax = await openSyntax();
+
+export interface Asked extends Partial<Omit<Proposed, "before" | "changes" | "syntax">> {
+  readonly files?: Readonly<Record<string, string | Entry>>;
+  readonly place: string;
+  readonly text: string;
+  readonly imports?: readonly ImportLine[];
+  /** Other files of the same change; null deletes one. */
+  readonly also?: Readonly<Record<string, string | null>>;
+}
+
+export function proposed({
+  files = {},
+  place,
+  text,
+  imports = [],
+  also,
+  ...more
+}: Asked): Proposed {
+  const [before, target] = [treeOf(files), targetAt(place)];
+  const written = withSymbol(before, target, text, imports, syntax);
+  if (!written.ok) throw new Error(written.error);
+  const changes = changesOf({ [target.path]: written.value, ...also }, before);
+  const usual = { task: "do it", words: "", outdated: [], patchLinesMax: 400, switches: {} };
+  return { role: "code", before, changes, syntax, ...usual, ...more };
+}
+
+/** The ids of all flags raised. */
+export const flagsOf = (asked: Asked): readonly string[] =>
+  flagChange(proposed(asked)).map(({ id }) => id);
+
+export function keyOf(asked: Asked): string {
+  const { before, changes } = proposed(asked);
+  return voteKey(before, changes, syntax);
+}

@@ -1,0 +1,94 @@
+// Secrets are found in every form and place, and text that only resembles one stays.
+import * as fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { redactShapes, redactWith, withValues } from "../../../src/core/text/redact.ts";
+import { fenced, neutral, plain, visible } from "../../../src/core/report/markdown.ts";
+import { leaked, personalToken, random, shaped, statelessToken } from "../../secrets.ts";
+
+describe.each(shaped)("%s", (_, text, secret) => {
+  it("is redacted in a sentence, in JSON, and wherever it is cut off", () => {
+    expect(leaked(text, secret)).not.toEqual([]);
+    expect(leaked(redactShapes(`refused (${text}), twice`), secret)).toEqual([]);
+    const json = redactShapes(JSON.stringify({ because: `line\n${text}` }));
+    expect(leaked(json, secret)).toEqual([]);
+    expect(JSON.parse(json)).toHaveProperty("because");
+    for (const max of [30, 40, 100, 300]) {
+      for (const show of [neutral, plain, fenced]) {
+        expect(leaked(show(text, max), secret)).toEqual([]);
+      }
+    }
+  });
+
+  it("is redacted where ANSI codes split it", () => {
+    const code = fc.constantFrom("\u001b[0m", "\u001b[1;31m", "\u001b[K");
+    const split = fc.tuple(fc.nat(text.length), code);
+    fc.assert(
+      fc.property(fc.array(split, { minLength: 1, maxLength: 4 }), (splits) => {
+        const coloured = splits
+          .toSorted(([a], [b]) => b - a)
+          .reduce((all, [at, one]) => all.slice(0, at) + one + all.slice(at), text);
+        for (const shown of [coloured, visible(coloured), JSON.stringify(coloured)]) {
+          const left = redactShapes(shown).replace(/(?:\p{Cc}|\\u001b|‹U\+001B›)\[.*?[mK]/gu, "");
+          expect(leaked(left, secret)).toEqual([]);
+        }
+      }),
+      { numRuns: 20 },
+    );
+  });
+});
+
+it("redacts the whole of a stateless installation token, and nothing around it", () => {
+  expect(statelessToken.length).toBeGreaterThan(520);
+  expect(redactShapes(`Got ${statelessToken}.`)).toBe("Got ghs_123456_[redacted].");
+  expect(redactShapes(`\u001b[1m${personalToken.replace("_", "\\_")}\u001b[0m!`)).toBe(
+    "\u001b[1mghp\\_[redacted]\u001b[0m!",
+  );
+});
+
+it.each([
+  "headers = { Authorization: `Bearer ${token}` }",
+  "authorization: this.currentAuthorization",
+  "a Bearer authentication-scheme",
+  "task-0123456789-0123456789 and sk-learn-compatible-estimators",
+  "highs_averageOverThirtyDays",
+  "quorum/7-k3fa.u2-update-sk-learn-to-version-1-4",
+  "process.env.npm_package_dependencies_base64_js ?? hf_hub_download_with_retries_v2()",
+  "headers: { Authorization: this.oauth2Client.credentials }",
+  "reads the bearer src/auth/oauth2/token.ts",
+  "connect(`postgres://app:${config.password_v2}@db`)",
+  '["http://localhost:3000","administrator@example.test"]',
+  'if (key.startsWith("-----BEGIN RSA PRIVATE KEY-----")) return parsePrivateKeyText(key);',
+  "https://user:password@example.test/0123456789abcdef0123456789abcdef01234567",
+])("leaves %s", (text) => {
+  expect(redactShapes(text)).toBe(text);
+});
+
+it("redacts any 16 characters of a known value, but no value that could be a word", () => {
+  const [long, short] = [random("long", 64), random("short", 12)];
+  const known = withValues(new Map(), [long, short, "not-needed", "x".repeat(20)]);
+  const text = `${long} ${long.slice(0, 16)}… …${long.slice(-20)} ${short} not-needed`;
+  expect(redactWith("x".repeat(20), known)).toBe("x".repeat(20));
+  expect(redactWith(text, known)).toBe("[redacted] [redacted]… …[redacted] [redacted] not-needed");
+});
+
+// With quadratic time, one of these would take minutes and exceed the test's time limit.
+it.each([
+  "eyJ",
+  "eyJa.",
+  "sk-",
+  "ghs_1_.",
+  "ghs_1",
+  "://a:",
+  "Bearer ",
+  "\u001b[1;",
+  "ghp_\u001b[0m",
+  "-----BEGIN PRIVATE KEY----- ",
+])("reads half a megabyte of %j", (piece) => {
+  const text = piece.repeat(500_000 / piece.length);
+  expect(redactShapes(text).length).toBeLessThanOrEqual(text.length);
+});
+
+it.each(["ghp_", "Bearer ", "://a:", "PRIVATE KEY "])(
+  "reads a word of 12 million characters after %j",
+  (before) => expect(redactShapes(before + "7".repeat(12e6))).toContain(before),
+);

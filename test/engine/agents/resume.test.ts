@@ -1,0 +1,95 @@
+// A conversation that is interrupted comes to the same answer, and buys no reply twice.
+import { describe, expect, it } from "vitest";
+import { tooLong, type Workplace } from "../../../src/engine/agents/agents.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
+import { isolates } from "../../adapters/sandbox/opened.ts";
+import { ask, coding, fenced, inSandbox, right, setup, source, swap } from "./workplace.ts";
+import { imports, testCase, workplace } from "./workplace.ts";
+
+const sandboxed = await inSandbox();
+
+function withStore(place: Workplace): Workplace {
+  let json: string | null = null;
+  return { ...place, saved: { load: async () => json, save: async (now) => void (json = now) } };
+}
+
+/** @returns the answer, which is the same with a crash before the last reply. */
+async function askBothWays(
+  place: Workplace,
+  task: Parameters<typeof ask>[1],
+  first: string,
+  last: string,
+) {
+  const whole = await ask(place, task, first, last);
+  const stored = withStore(place);
+  await expect(ask(stored, task, first, new Error("killed"))).rejects.toThrow("killed");
+  const resumed = await ask(stored, task, last);
+  expect([whole.prompts.length, resumed.prompts.length]).toEqual([2, 1]);
+  expect(resumed.answer).toEqual(whole.answer);
+  return resumed.answer;
+}
+
+describe("after a crash", () => {
+  it("an edit of a workflow is still handed to a person", async () => {
+    const first = `${swap(right)}@@ .github/workflows/ci.yml new\n${fenced("on: push")}`;
+    expect(await askBothWays(workplace(), coding, first, "ANSWER as it is")).toMatchObject({
+      withheld: expect.stringContaining("on: push"),
+    });
+  });
+
+  it("reviewers get the notes that were written before it", async () => {
+    const place = workplace();
+    const remarks = ["a", "b"].map((key) => ({ key, by: "ann", text: "Why?" }));
+    const rounds = [{ pull: 8, unit: 0, remarks, replied: 0 }];
+    const run = { ...place.run, remarks: { seen: [], gathering: [], rounds } };
+    const replies = [
+      `ANSWER\nCOMMENT 1: First.\n${swap(right)}`,
+      "ANSWER as it is\nCOMMENT 2: Second.",
+    ] as const;
+    expect(await askBothWays({ ...place, run }, coding, ...replies)).toMatchObject({
+      notes: { a: "First.", b: "Second." },
+    });
+  });
+
+  it.skipIf(!isolates)("an author of conformance tests can correct its file", async () => {
+    const place = sandboxed({ unit: { duty: { kind: "conformance" } } });
+    const run = { ...place.run, plan: { ...place.run.plan, entry: [source] } };
+    const path = "test/conformance_1.test.mjs";
+    const first = `@@ ${path} new\n${fenced(imports + testCase("rounds", 1, 1).replace("1)", "1("))}`;
+    const replies = [first, swap("round(1)", "round(1(", path)] as const;
+    expect(await askBothWays({ ...place, run }, { role: "tests" }, ...replies)).toMatchObject({
+      kind: "tests",
+    });
+  });
+
+  it.skipIf(!isolates)("an author can let its brief stand", async () => {
+    const brief = [
+      `ANSWER\nsetup: ${setup}\nunit: Round\ndoes: Change round.\nfiles: ${source}#round`,
+      "must: Halves go down.\nquote: should be -3\ncall: ruond(-2.5)\ngives: -3",
+    ].join("\n");
+    const task = { role: "brief", faults: [] } as const;
+    expect(await askBothWays(sandboxed(), task, brief, "ANSWER as it is")).toMatchObject({
+      brief: { kind: "change" },
+    });
+  });
+
+  it("edits are not continued on files that have changed", async () => {
+    const long = "// a line\n".repeat(20_000);
+    const place = withStore(workplace({ files: { "z.txt": `${long}one\n` } }));
+    const first = swap("1", "one", "z.txt") + swap("(x +");
+    await expect(ask(place, coding, first, new Error("killed"))).rejects.toThrow("killed");
+    const { tree } = workplace({ files: { "z.txt": `${long}two\n` } });
+    const { answer } = await ask({ ...place, tree }, coding, swap(right));
+    expect(answer).toMatchObject({ kind: "code", edits: [{ path: source }] });
+  });
+});
+
+it("keeps an author's edits when a full window makes its first message shorter", async () => {
+  const text = Array.from({ length: 900 }, (_, i) => `line ${i} of a text that goes on`).join("\n");
+  const unit = { context: ["a.txt 1-900"], lines: 99 };
+  const place = withStore(workplace({ files: { "a.txt": text }, unit }));
+  const overflow = new OutsideError("too long", { outcome: "none", lasting: true, cause: tooLong });
+  const { answer, prompts } = await ask(place, coding, swap("(x +"), overflow, swap(right, "(x +"));
+  expect(prompts[2]?.user.length).toBeLessThan(prompts[0]?.user.length ?? 0);
+  expect(answer).toMatchObject({ kind: "code", diff: expect.stringContaining(right) });
+});

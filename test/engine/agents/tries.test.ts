@@ -1,0 +1,177 @@
+// Code and tests are tried in the sandbox when they come, and what fails goes back to their author.
+import { describe, expect, it } from "vitest";
+import { textAt } from "../../../src/core/tree.ts";
+import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
+import { pathAt } from "../../core/patch/trees.ts";
+import { tests } from "../../core/run/facts.ts";
+import { isolates } from "../../adapters/sandbox/opened.ts";
+import {
+  append,
+  ask,
+  coding,
+  fenced,
+  imports,
+  inSandbox,
+  observe,
+  patchOf,
+  right,
+  script,
+  suite,
+  swap,
+  testCase,
+  workplace,
+} from "./workplace.ts";
+
+const sandboxed = await inSandbox();
+const place = sandboxed();
+const containing = (text: string): unknown => expect.stringContaining(text);
+const asItIs = "ANSWER as it is";
+const floor = "Math.floor(x)";
+const away = testCase("goes away from zero", -2.5, -3);
+const towards = testCase("goes towards zero", -2.5, -2);
+const keeps = testCase("keeps integers", 4, 4);
+const outdated = sandboxed({
+  files: { [suite]: imports + keeps + towards },
+  unit: { outdated: ["goes towards zero"] },
+});
+
+describe.skipIf(!isolates)("code", () => {
+  it("goes back with the failing test and its error, and counts once it is fixed", async () => {
+    const { answer, told } = await ask(place, coding, swap(floor), swap(right, floor));
+    expect(told).toEqual([expect.stringMatching(/rounds halves up[^]*2 !== 3/u)]);
+    expect(answer).toMatchObject({ kind: "code", diff: containing(right) });
+  });
+
+  it("that fails twice in the same way is not asked for a third time", async () => {
+    const { answer, told } = await ask(place, coding, swap(floor), swap(floor), swap(right, floor));
+    expect([answer.kind, told.length]).toEqual(["spoiled", 1]);
+  });
+
+  it("that is left as it is does not count, for a cause that others share", async () => {
+    const { answer } = await ask(place, coding, swap(floor), asItIs);
+    expect(answer).toMatchObject({ flag: "check", cause: containing("rounds halves up") });
+    const other = await ask(place, coding, swap("x"), asItIs);
+    expect(other.answer).toEqual({ ...answer, draft: containing("return x;") });
+  });
+
+  it.each([
+    ["is outdated", outdated],
+    [
+      "is red on the base",
+      sandboxed({ files: { [suite]: imports + keeps + testCase("red", 1, 2) } }),
+    ],
+  ])("may fail a test that %s", async (_, where) => {
+    expect(await ask(where, coding, swap(right))).toMatchObject({
+      answer: { kind: "code" },
+      told: [],
+    });
+  });
+
+  it("is tried against refused results, and still counts if its author keeps them", async () => {
+    const row = { row: "", script: 1, input: "round(-0.5)", today: "-0", result: "-1", why: "no" };
+    const refused = [{ kind: "result", id: "", versions: [], required: true, ...row }] as const;
+    const task = { ...coding, refused, scripts: [script(row.input)] };
+    expect(await ask(place, task, swap(right), asItIs)).toMatchObject({
+      answer: { kind: "code" },
+      told: [containing(row.input)],
+    });
+  });
+});
+
+describe.skipIf(!isolates)("tests", () => {
+  const testing = { role: "tests" } as const;
+  const accepted = { answer: { kind: "tests", red: true }, told: [] };
+  const created = (path: string, text = imports + away) => `@@ ${path} new\n${fenced(text)}`;
+
+  it("may hold cases for what stays beside those that fail today", async () => {
+    const answer = { red: true, redCases: 1, cases: ["goes away from zero", "keeps integers"] };
+    expect(await ask(place, testing, append(away + keeps))).toMatchObject({ answer, told: [] });
+  });
+
+  it("that all pass today go back, and may stand", async () => {
+    expect(await ask(place, testing, append(keeps), asItIs)).toMatchObject({
+      answer: { red: false },
+      told: { length: 1 },
+    });
+  });
+
+  it("in a file that the command does not run go back with the files that it runs", async () => {
+    const moved = `ANSWER anew\n${created("test/away.test.mjs")}`;
+    expect(await ask(place, testing, created("test/more/away.test.mjs"), moved)).toMatchObject({
+      ...accepted,
+      told: [containing(suite)],
+    });
+  });
+
+  it("may fail to load for a name that the unit adds, and go back for any other", async () => {
+    const reply =
+      swap("{ round, ceil }", "{ round }", suite) + append(away.replace("round", "ceil"));
+    expect(await ask(sandboxed({ unit: { does: "Add ceil(x)." } }), testing, reply)).toMatchObject(
+      accepted,
+    );
+    expect((await ask(place, testing, reply, asItIs)).told).toEqual([containing("ceil")]);
+  });
+
+  it("go back for a typo of their own", async () => {
+    const { told } = await ask(place, testing, append(away.replace("round", "ruond")), asItIs);
+    expect(told).toEqual([containing("ruond is not defined")]);
+  });
+
+  it("rewrite an existing test only where the brief names it", async () => {
+    const reply = swap(away.trim(), towards.trim(), suite);
+    expect(await ask(outdated, testing, reply)).toMatchObject(accepted);
+    expect((await ask({ ...outdated, run: place.run }, testing, reply)).answer.kind).toBe(
+      "spoiled",
+    );
+  });
+
+  it("run on each version, and are amended until they pass on the winner", async () => {
+    const [winner, written] = [patchOf(swap(right)), tests("t", patchOf(append(away + towards)))];
+    const { suites } = await observe(place, { version: winner, scripts: [], suites: [written] });
+    expect(suites).toMatchObject([
+      {
+        passed: ["goes away from zero"],
+        failed: [{ name: "goes towards zero", error: containing("-3") }],
+      },
+    ]);
+    const task = {
+      role: "amend",
+      suite: written,
+      winner,
+      wrong: [],
+      keep: [],
+      scripts: [],
+    } as const;
+    expect(await ask(place, task, asItIs, swap("", towards.trim(), suite))).toMatchObject({
+      answer: { red: true, cases: ["goes away from zero"] },
+      told: [containing("goes towards zero")],
+    });
+  });
+});
+
+it("holds an author to new type errors, and not to those of the base", async () => {
+  const benches = openRunSandboxes({
+    run({ tree, command }) {
+      const errors = (textAt(tree, pathAt("a.ts")) ?? "")
+        .split("\n")
+        .flatMap((line, i) => (line.includes("bad") ? `a.ts(${i},1): error TS2304: ${line}` : []));
+      const output = command.includes("tsc")
+        ? errors.join("\n")
+        : "TAP version 13\nok 1 - a\n1..1\n";
+      return Promise.resolve({ kind: "finished", code: 0, ms: 0, output });
+    },
+  });
+  const typed = workplace({
+    benches,
+    files: { "tsconfig.json": "{}", "a.ts": "f();\nbadOld();\n" },
+  });
+  const { answer, told } = await ask(
+    typed,
+    coding,
+    swap("f();\nbadNew();", "f();", "a.ts"),
+    swap("g();", "badNew();", "a.ts"),
+  );
+  expect(told).toEqual([containing("badNew")]);
+  expect(told[0]).not.toContain("badOld");
+  expect(answer.kind).toBe("code");
+});

@@ -1,0 +1,87 @@
+// What becomes of contracts that cannot run, with a sandbox that gives prepared results.
+import { describe, expect, it } from "vitest";
+import { mark } from "../../../src/features/contracts/model/supervisor.ts";
+import { contractQuestion } from "../../../src/features/contracts/model/breaches.ts";
+import { assert } from "../../../src/core/kernel.ts";
+import type { Run } from "../../../src/core/run/state.ts";
+import { checkAll } from "../../../src/features/contracts/engine/verification-contracts.ts";
+import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
+import { treeOf } from "../../core/patch/trees.ts";
+import { contracted, contractOf, roundText } from "./facts.ts";
+import { briefed, briefOf, fold, maintainer, planOf, plus } from "../../core/run/facts.ts";
+import { line, requirement, sandboxed, startedWith, unit } from "../../core/run/facts.ts";
+import { agents } from "../../engine/agents/workplace.ts";
+
+const tree = treeOf({ "src/round.mjs": "export const round = Math.round;\n" });
+const holds = { kind: "holds", library: "Hypothesis 6", seed: 1, tried: 9 };
+const notRun = (cause: string) => ({ kind: "not run", cause, because: `A fault of ${cause}.` });
+
+/** Gives one result for each `time` of a job. */
+function giving(...results: readonly object[]) {
+  const seen = { forgotten: false };
+  const unused = () => Promise.reject(new Error("only contracts run"));
+  const sandbox: RunSandbox = {
+    tests: unused,
+    prove: unused,
+    async command(_job, time) {
+      const output = `${mark}0 ${JSON.stringify(results[time - 1])}`;
+      return { kind: "finished", code: 0, output, ms: 0 };
+    },
+    shell: () => Promise.reject(new Error("unused")),
+    generate: () => Promise.reject(new Error("unused")),
+    release: () => Promise.resolve(),
+    forget: () => void (seen.forgotten = true),
+  };
+  return { sandbox, seen };
+}
+
+describe("an outage of the library's registry", () => {
+  it("is tried again", async () => {
+    const { sandbox } = giving(notRun("registry"), holds);
+    expect((await checkAll(sandbox, tree, [contracted])).held).toHaveLength(1);
+  });
+
+  it("that lasts fails the action, and not the code", async () => {
+    const { sandbox, seen } = giving(notRun("registry"), notRun("registry"));
+    await expect(checkAll(sandbox, tree, [contracted])).rejects.toThrow(OutsideError);
+    expect(seen.forgotten).toBe(true);
+  });
+});
+
+describe("a person's contract", () => {
+  const plan = planOf({ ...unit("u1"), requirements: ["R1"] });
+  const brief = briefed(briefOf(plan, [requirement("R1")]));
+  const edit = { kind: "contractEdited", at: 0, by: maintainer, requirement: "R1" } as const;
+  const having = (text: string) =>
+    plus(fold(startedWith({ ...sandboxed, mode: "plan" }), brief), {
+      ...edit,
+      contract: contractOf(text),
+    });
+  const task = { role: "code", round: 0, n: 0, refused: [], scripts: [] } as const;
+  const sample = (run: Run, result: object) =>
+    agents.sample(
+      { kind: "sample", unit: 0, attempt: 1, onto: line, task },
+      { run, tree, sandbox: giving(result).sandbox },
+      () => Promise.reject(new Error("a model was asked")),
+    );
+
+  it("with a typo becomes a question before a model is asked, once", async () => {
+    const run = having(roundText);
+    const answer = await sample(run, notRun("contract"));
+    assert(answer.kind === "spoiled", "there is no code");
+    const question = contractQuestion([answer], answer.cause, false)?.text ?? "";
+    expect(question).toContain("A fault of contract.");
+    const kept = { ...run, decisions: [{ by: "maintainer", question, answer: "Keep it" }] };
+    await expect(sample(kept, notRun("contract"))).rejects.toThrow("a model was asked");
+  });
+
+  it("about a file that no unit writes is refused too", async () => {
+    const answer = await sample(having(roundText.replace("src/", "scr/")), holds);
+    expect(answer).toMatchObject({ breaches: [{ problem: "There is no file scr/round.mjs." }] });
+  });
+
+  it("that can run lets agents work", async () => {
+    await expect(sample(having(roundText), holds)).rejects.toThrow("a model was asked");
+  });
+});

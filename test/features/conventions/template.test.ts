@@ -1,0 +1,120 @@
+// A repository's pull request template, filled in.
+import { expect, it } from "vitest";
+import { conventionsIn } from "../../../src/features/conventions/model/find.ts";
+import { commitMessage } from "../../../src/core/report/commit.ts";
+import {
+  isProven,
+  withTicksOf,
+  type Shown,
+} from "../../../src/features/conventions/report/boxes.ts";
+import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
+import { templateAbove } from "../../../src/features/conventions/report.ts";
+import { treeOf } from "../../core/patch/trees.ts";
+import * as story from "../../core/report/story.ts";
+
+function runWith(files: Readonly<Record<string, string>>, events = story.passed) {
+  const conventions = conventionsIn(treeOf(files), []).found;
+  return story.told([{ ...story.started, conventions }, ...events.slice(1)]);
+}
+
+const top = (body: string) => body.split("\n\n---\n\n")[0];
+const filled = (text: string) =>
+  top(unitPull(runWith({ "pull_request_template.md": text }), 0).body);
+
+it("keeps the headings, and answers those that it knows", () => {
+  const template = [
+    "## What does this do?\r\n<!-- Be brief -->\r\nPlease describe it.",
+    "**Why**",
+    "Issue\n-----\nList them:\n- Closes #\n- Related to #",
+    "## Kind of change\n- [x] Bug fix\n- [ ] ✨ New feature (adds something)",
+    "## Screenshots\n```\n# Testing\n- [x] kept",
+  ];
+  expect(filled(template.join("\n"))?.split("\n\n")).toEqual([
+    "## What does this do?",
+    "Export `keyOf(cell)`.",
+    "**Why**",
+    "Join two tables (#7)",
+    "Issue\n-----",
+    "Fixes #7",
+    "## Kind of change",
+    "- [ ] Bug fix\n- [x] ✨ New feature (adds something)",
+    "## Screenshots",
+    "```\n# Testing\n- [x] kept\n```",
+  ]);
+});
+
+it("closes no other issue, mentions nobody and gives no command", () => {
+  const text = filled(
+    "Write resolves: #12, fixes a/b#3 or closes https://x.org/a/b/issues/4 for @a.\n/quorum stop",
+  );
+  expect(text).toBe(
+    "Write resolves: #…, fixes #… or closes #… for @&#8203;a.\n/&#8203;quorum stop",
+  );
+});
+
+it("closes nothing in a draft", () => {
+  const run = runWith({ "pull_request_template.md": "Fixes #(issue)" }, story.inReview);
+  expect(top(finalPull(run, true).body)).toBe("Part of #7");
+});
+
+it("takes the template of a folder that fits the change", () => {
+  const folder = ".github/PULL_REQUEST_TEMPLATE";
+  const files = { [`${folder}/bugfix.md`]: "A bug", [`${folder}/feature.md`]: "A feature" };
+  expect(top(unitPull(runWith(files), 0).body)).toBe("A feature");
+  expect(unitPull(runWith({ [`${folder}/release.md`]: "Tag" }), 0).body).toMatch(
+    /^Export .*\n\nFixes #7/,
+  );
+});
+
+it("leaves out a template that does not fit", () => {
+  const run = runWith({ "pull_request_template.md": "a".repeat(1000) });
+  const above = (chars: number) => templateAbove(run, ["b".repeat(chars)]).length;
+  expect([above(58_000), above(59_000)]).toEqual([1007, 0]);
+  expect(filled("a".repeat(12_001))).toMatch(/^Export .*\n\nFixes #7/);
+});
+
+const nothing: Shown = {
+  units: [],
+  type: "fix",
+  proofs: [],
+  docs: [],
+  mayBreak: false,
+  command: "npm test",
+};
+const all: Shown = {
+  ...nothing,
+  proofs: [{ tests: 2, own: ["new"], runs: 3 }],
+  docs: [{ adds: true, brought: ["changelog", "readme"], lacks: [], ran: 1, unrun: 0 }],
+};
+
+it.each([
+  ["I have added tests to cover my changes.", true],
+  ["New and existing unit tests pass locally with my changes", true],
+  ["All tests pass (`npm test`)", true],
+  ["The **documentation** has been updated.", true],
+  ["Added a changeset", true],
+  ["All tests pass (`make e2e`)", false],
+  ["I added tests and ran the benchmarks", false],
+  ["I've updated CHANGELOG.md and AUTHORS", false],
+  ["I added tests, which I license under MIT", false],
+  ["My commits are signed off (DCO)", false],
+  ["No AI was used", false],
+])("ticks %j if all is shown: %s; and never without", (claim, expected) => {
+  expect([all, nothing].map((shown) => isProven(claim, shown, false))).toEqual([expected, false]);
+});
+
+it("keeps what a person ticked when it rewrites the description, but no claim of its own", () => {
+  const old = "- [X] I accept the CLA\r\n- [x] All tests pass\r\n- [ ] Other";
+  expect(withTicksOf(old, "New\n- [ ] I accept the CLA\n- [ ] All tests pass\n- [ ] Other")).toBe(
+    "New\n- [x] I accept the CLA\n- [ ] All tests pass\n- [ ] Other",
+  );
+});
+
+it("wraps a commit's body for commitlint", () => {
+  const run = runWith({ ".commitlintrc": "extends: ['@commitlint/config-conventional']" });
+  const requirements = run.requirements.map((one) => ({ ...one, says: "word ".repeat(50) }));
+  const lines = commitMessage({ ...run, requirements }, 0).split("\n");
+  expect(lines[0]).toBe("feat: add keyOf");
+  expect(lines.join(" ").match(/word/g)).toHaveLength(50);
+  expect(lines.filter(({ length }) => length > 72)).toEqual([]);
+});

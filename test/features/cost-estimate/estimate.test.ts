@@ -1,0 +1,124 @@
+// The estimated cost of a run, and its actual cost.
+import { describe, expect, it } from "vitest";
+import { childView } from "../../../src/features/child-runs/report/child-view.ts";
+import { unitCostOf } from "../../../src/features/cost-estimate/run/past-runs.ts";
+import { estimateLines } from "../../../src/features/cost-estimate/report.ts";
+import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
+import { statusComment } from "../../../src/core/report/status-comment.ts";
+import type { Started } from "../../../src/core/run/started.ts";
+import { childPart, planOf, unit } from "../../core/run/answers.ts";
+import { briefed, called, fold, plus, startedWith } from "../../core/run/facts.ts";
+
+const two = planOf(unit("u1"), unit("u2"));
+/** The brief takes 10,000 tokens, a fifth of them output, and costs $0.10. */
+const after = (terms: Partial<Started> = {}, plan = two, microUsd = 100_000) =>
+  fold(startedWith(terms), { ...called(null, microUsd, 8000), outputTokens: 2000 }, briefed(plan));
+const history = (...cents: number[]) => ({
+  unitCosts: cents.map((n) => ({ microUsd: n * 10_000, tokens: 5000, units: 2 })),
+});
+
+describe("the estimate", () => {
+  it("is absent before there is a brief", () => {
+    expect(estimateLines(fold(startedWith()))).toEqual([]);
+  });
+
+  it("prices the default like the brief, and calls it a default", () => {
+    expect(statusComment(after())).toContain(
+      "usually $1.10, at most $2.60 in nine of ten runs. This is a rough default",
+    );
+  });
+
+  it("is in tokens where no price is known", () => {
+    expect(statusComment(after(history(10), two, 0))).toMatch(
+      /usually 20,000 tokens, at most 35,000 tokens .* The model counts as free/,
+    );
+  });
+
+  it.each([
+    ["leaves room above few runs", [10, 10], "$0.30, at most $0.60"],
+    ["covers the most expensive of few runs", [10, 90, 10], "$0.30, at most $1.90"],
+    ["ranks nine runs", [9, 8, 7, 6, 5, 4, 3, 2, 1], "$0.20, at most $0.28"],
+    ["ignores one outlier in 19", [900, ...Array<number>(18).fill(5)], "$0.20, at most $0.20"],
+    ["prices runs that had no price", [0], "$0.20, at most $0.35"],
+  ])("%s", (_, cents, range) => {
+    expect(statusComment(after(history(...cents)))).toContain(
+      `usually ${range} in nine of ten runs. Based on ${cents.length} finished run`,
+    );
+  });
+
+  it("ranks runs of one unit apart from larger ones", () => {
+    const { unitCosts } = history(...Array<number>(10).fill(10));
+    const singles = Array.from({ length: 9 }, () => ({ microUsd: 300_000, tokens: 1, units: 1 }));
+    const one = planOf(unit("u1"));
+    expect(statusComment(after({ unitCosts }, one))).toContain("$0.20, at most $0.35");
+    expect(statusComment(after({ unitCosts: [...unitCosts, ...singles] }, one))).toContain(
+      "$0.40, at most $0.40 in nine of ten runs. Based on 9 finished runs",
+    );
+  });
+
+  it("counts a unit of 400 lines as four of the usual size", () => {
+    const run = after(history(10), planOf({ ...unit("u1"), lines: 400 }));
+    expect(statusComment(run)).toContain("usually $0.50, at most $1.10");
+  });
+
+  it("counts a child run as a brief and two units", () => {
+    const run = after(history(10), planOf(unit("u1"), childPart("u2")));
+    expect(statusComment(run)).toMatch(/usually \$0\.50.* Assumes 1 child run of 2 units/);
+  });
+
+  it("ignores the call counts in older journals", () => {
+    const old = { seed: "1", experience: { runs: 3, callsPerUnit: { mean: 2, deviation: 1 } } };
+    expect(after(old).forecast).toEqual(after().forecast);
+  });
+
+  it.each([
+    [{ runUsd: 3 }, undefined],
+    [{ runUsd: 2 }, "may reach its budget of $2.00"],
+    [{ runUsd: 1 }, "will probably reach its budget of $1.00"],
+    [{ runUsd: 3, runTokens: 50_000 }, "will probably reach its budget of 50,000 tokens"],
+  ])("is compared with the budget %o", (budget, warning) => {
+    const { config } = startedWith();
+    const run = after({ config: { ...config, budget: { ...config.budget, ...budget } } });
+    for (const text of [statusComment(run), estimateLines(run).join("\n")]) {
+      expect(/arning:\S* this run (.*) before/.exec(text)?.[1]).toBe(warning);
+    }
+  });
+});
+
+describe("the actual cost", () => {
+  it("is in the pull request of a single unit, with the brief", () => {
+    const run = plus(after({}, planOf(unit("u1"))), called(0, 34_200, 500));
+    expect(unitPull(run, 0).body).toContain("**Cost:** $0.134 for 10,500 tokens.");
+    expect(unitPull(after(), 0).body).not.toContain("**Cost:**");
+  });
+
+  it("is in the final pull request, with child runs", () => {
+    const run = after();
+    const spend = { ...run.spend, children: { microUsd: 250_000, tokens: 7000 } };
+    expect(finalPull({ ...run, spend }).body).toContain(
+      "**Cost:** $0.35 for 17,000 tokens, including $0.25 in child runs.",
+    );
+  });
+});
+
+describe("an interrupted call", () => {
+  const lost = { ...called(null, 300_000, 9000), interrupted: true };
+  const run = plus(after(), lost, lost);
+
+  it("counts against the budget, and is shown apart from the actual cost", () => {
+    expect(run.spend.spent).toBe(700_000);
+    const note = "plus up to $0.60 for 2 interrupted calls";
+    expect(statusComment(run)).toContain("· $0.10 of $5.00 · ");
+    expect(statusComment(run)).toContain(`spent: $0.10 for 10000 tokens, ${note}`);
+    expect(finalPull(run).body).toContain(`$0.10 for 10,000 tokens, ${note}`);
+    expect(childView(run)).toMatchObject({ microUsd: 700_000, interrupted: { microUsd: 600_000 } });
+  });
+
+  it("changes neither this run's estimate nor the history", () => {
+    const paid = called(null, 100_000, 8000);
+    expect(fold(startedWith(), paid, lost, briefed(two)).forecast).toEqual(
+      fold(startedWith(), paid, briefed(two)).forecast,
+    );
+    expect(unitCostOf({ ...plus(run, paid), phase: { kind: "done" } })?.microUsd).toBe(50_000);
+  });
+});

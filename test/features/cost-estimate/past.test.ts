@@ -1,0 +1,72 @@
+// What ended runs teach: the weights of models, and what a unit takes.
+import { describe, expect, it } from "vitest";
+import {
+  modelTerms,
+  noPast,
+  pastOf,
+  together,
+  unitCostsOf,
+} from "../../../src/features/cost-estimate/run/past-runs.ts";
+import { eventsOf } from "../../golden/golden.ts";
+import * as facts from "../../core/run/facts.ts";
+
+const { called, commit, planOf, unit } = facts;
+const names = ["big", "small"];
+const head = commit("a");
+
+/** The small model dissents once; the units take three calls and one. */
+const unmerged = [
+  facts.startedWith({ models: names.map((name) => ({ name, weight: 1 })) }),
+  called(null, 1000),
+  ...facts.briefed(planOf(unit("u1"), unit("u2"))),
+  facts.lineOpened,
+  ...[0, 0, 0, 1].map((i) => called(i, 10)),
+  ...["wrong", "right", "right", "right"].map((key, n) => {
+    const sample = {
+      role: "code",
+      round: 0,
+      n,
+      model: n === 0 ? 1 : 0,
+      answer: facts.code(key),
+    } as const;
+    return { kind: "answered", at: 0, unit: 0, attempt: 1, sample } as const;
+  }),
+  ...facts.readyUnit(0, head),
+];
+const events = [...unmerged, facts.merged(0, head, commit("b"))];
+const past = pastOf([events]);
+
+describe("the past", () => {
+  it("counts votes for and against what was merged, by the model that answered", () => {
+    expect(past[0]?.models).toEqual([
+      { name: "big", right: 3, wrong: 0 },
+      { name: "small", right: 0, wrong: 1 },
+    ]);
+    expect(modelTerms(pastOf([unmerged]), names)).toEqual(modelTerms(noPast, names));
+  });
+
+  it("is the same however its events are cut", () => {
+    expect(pastOf(events.map((event) => [event]))).toEqual(past);
+  });
+
+  it("weighs models, and leaves one out that is mostly wrong over many runs", () => {
+    expect(modelTerms(past, names)[1]?.weight).toBeLessThan(1);
+    const long = Array.from({ length: 30 }, () => past).reduce(together);
+    expect(modelTerms(long, names)).toEqual([{ name: "big", weight: 1 }]);
+  });
+
+  it("takes no cost from a run that is not done", () => {
+    expect(unitCostsOf(past, names)).toEqual([]);
+  });
+
+  it("goes by the newest 50 runs that asked the same models, and by no others", () => {
+    const costs = Array.from({ length: 60 }, (_, tokens) => ({ microUsd: 1, tokens, units: 1 }));
+    const runs = costs.map((unitCost) => ({ models: names.map((name) => ({ name })), unitCost }));
+    expect(unitCostsOf(runs, names.toReversed())).toEqual(costs.slice(0, 50));
+    expect(unitCostsOf(runs, ["big"])).toEqual([]);
+  });
+
+  it("learns nothing from format 1, whose calls did other work", () => {
+    expect(pastOf([eventsOf("format1/done")])).toMatchObject([{ unitCost: null }]);
+  });
+});

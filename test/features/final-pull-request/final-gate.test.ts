@@ -1,0 +1,32 @@
+// The gate on the final pull request passes only a branch that consists of gated units.
+import { expect, it } from "vitest";
+import { finalGate } from "../../../src/features/final-pull-request/report/final-gate.ts";
+import { commit, line, merged, opened, passed, planOf, plus } from "../../core/run/facts.ts";
+import { readyUnit, unit, type Told } from "../../core/run/facts.ts";
+
+const [first, second, other] = [commit("a"), commit("b"), commit("c")];
+const gated = (i: number, head: typeof line, onto: typeof line) => [
+  ...readyUnit(i, head, onto),
+  passed(i, head),
+  merged(i, head, head),
+];
+const half = plus(opened(planOf(unit("u1"), unit("u2", ["u1"]))), gated(0, first, line));
+const movedTo = (head: typeof line | null): Told => ({ kind: "lineMoved", at: 0, head });
+const restoredAt = (head: typeof line): readonly Told[] => [
+  movedTo(null),
+  { kind: "retried", at: 0, by: { id: 1, login: "ann" } },
+  { kind: "lineOpened", at: 0, head },
+];
+const last = gated(1, second, first);
+
+it.each<[string, string, readonly Told[]]>([
+  ["nobody else moved the branch", "success", [last]],
+  ["the branch was restored where it was", "success", [last, ...restoredAt(second)]],
+  ["a push after the last unit", "neutral", [last, movedTo(other)]],
+  ["a push between two units", "neutral", [movedTo(other), gated(1, second, other)]],
+  ["the branch was created again at another commit", "neutral", [last, ...restoredAt(other)]],
+])("%s: %s", (_, conclusion, events) => {
+  const run = plus(half, ...events);
+  expect(run.phase.kind).toBe("closing");
+  expect(finalGate(run, false).conclusion).toBe(conclusion);
+});

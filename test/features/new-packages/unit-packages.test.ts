@@ -1,0 +1,100 @@
+// A unit with new packages: approval, rejection, and one lockfile change at a time.
+import { expect, it } from "vitest";
+import { headline } from "../../../src/core/report/headline.ts";
+import { refusalOf } from "../../../src/core/report/command-replies.ts";
+import { unitPull } from "../../../src/core/report/pull-request.ts";
+import { status } from "../../../src/core/report/status-comment.ts";
+import type { Run } from "../../../src/core/run/state.ts";
+import { manifestsFor, preparedChanges } from "../../../src/engine/tree/prepared.ts";
+import { treeOf } from "../../core/patch/trees.ts";
+import {
+  briefed,
+  commit,
+  line,
+  lineOpened,
+  looked,
+  maintainer,
+  merged,
+  next,
+} from "../../core/run/facts.ts";
+import { opened, planOf, plus, readyUnit, stateOf, unit } from "../../core/run/facts.ts";
+import { wanted } from "../../core/run/answers.ts";
+
+const npm = (name: string) => wanted(`${name} in package.json`);
+const adding = (id: string, ...names: string[]) => ({ ...unit(id), packages: names.map(npm) });
+const sent = { at: 0, by: maintainer };
+const approve = (...packages: string[]) => ({ kind: "approved", ...sent, packages }) as const;
+const reject = (because: string) => ({ kind: "rejected", ...sent, because }) as const;
+const entry = { mode: "100644", content: "approved" } as const;
+const files = [{ path: npm("a").manifest, entry, replaces: null }];
+const prepared = (i: number, onto = line, because: string | null = null) =>
+  ({ kind: "filesPrepared", at: 0, unit: i, attempt: 1, onto, files, because }) as const;
+const due = (run: Run) => [
+  ...new Set(next(run, 0).flatMap((one) => ("unit" in one ? `${one.kind} ${one.unit}` : []))),
+];
+const two = () => opened(planOf(adding("u1", "a"), adding("u2", "b")), { vote: { replan: true } });
+
+it("waits for every name, even in auto mode, while other units continue", () => {
+  const run = opened(planOf(adding("u1", "a", "b"), unit("u2")));
+  expect(status(run)).toContain("`/quorum approve a b`");
+  expect(due(plus(run, approve("a"), { kind: "retried", ...sent }, prepared(0)))).toEqual([
+    "sample 1",
+  ]);
+  const approved = plus(run, approve("a"), approve("b"));
+  expect(due(approved)).toEqual(["prepareFiles 0", "sample 1"]);
+  expect(due(plus(approved, prepared(0)))).toEqual(["sample 0", "sample 1"]);
+  expect(unitPull(approved, 0).body).toContain("`b in package.json`, approved by maintainer");
+});
+
+it("takes the approval of a brief for its packages only if it names them", () => {
+  const run = opened(planOf(adding("u1", "a")), { mode: "plan" });
+  const unnamed = plus(run, { kind: "approved", ...sent }, lineOpened);
+  expect([due(unnamed), headline(unnamed).state]).toEqual([[], "needs a person"]);
+  expect(due(plus(run, approve("a"), lineOpened))).toEqual(["prepareFiles 0"]);
+});
+
+it("refuses commands without a name or with another one", () => {
+  expect(refusalOf(two(), approve("a", "c"))).toContain("waiting for approval: `a`, `b`");
+  expect(refusalOf(two(), { kind: "approved", ...sent })).toContain("`/quorum approve a b`");
+  expect(refusalOf(two(), reject("too large"))).toContain("`/quorum reject a`");
+  expect([refusalOf(two(), approve("a")), refusalOf(two(), reject("b: no"))]).toEqual([null, null]);
+});
+
+it("prepares the second unit on the commit that merged the first", () => {
+  const run = plus(two(), approve("b"), prepared(1), approve("a"), prepared(0));
+  expect(due(run)).toEqual(["sample 1"]);
+  const after = plus(run, readyUnit(1, commit("2")), merged(1, commit("2"), commit("3")));
+  expect(due(plus(after, prepared(0)))).toEqual(["prepareFiles 0"]);
+  expect(stateOf(plus(after, prepared(0, commit("3"))), 0).phase).toMatchObject({
+    onto: commit("3"),
+  });
+});
+
+it("prepares again for another attempt, without another approval", () => {
+  const run = plus(two(), approve("a"), prepared(0), readyUnit(0, commit("2")));
+  expect(due(plus(run, looked(0, commit("2"), "red")))).toEqual(["prepareFiles 0"]);
+});
+
+it("writes a new brief after a rejection, with the reason", () => {
+  const run = plus(two(), reject("a too large"));
+  expect(run.decisions).toMatchObject([{ answer: "No. too large" }]);
+  const after = plus(run, briefed(planOf(unit("u1")), { unit: 0 }));
+  expect([due(after), stateOf(after, 0).phase.kind]).toEqual([["sample 0"], "voting"]);
+});
+
+it("asks again if a new brief names another version", () => {
+  const run = plus(two(), approve("a"), prepared(0, line, "no such version"));
+  expect(stateOf(run, 0).phase).toMatchObject({ kind: "briefing", cause: "no such version" });
+  expect(due(plus(run, briefed(planOf(adding("u1", "a 2")), { unit: 0 })))).toEqual([]);
+});
+
+it("installs from recorded manifests only, and overwrites nobody's change", () => {
+  const run = plus(two(), approve("a"), prepared(0));
+  const base = treeOf({});
+  const other = treeOf({ "package.json": "not approved" });
+  const own = treeOf({ "package.json": "approved", ".npmrc": "not approved" });
+  expect(manifestsFor(run, base, other)).toBe(base);
+  expect(manifestsFor(run, base, own)).toEqual(treeOf({ "package.json": "approved" }));
+  expect(preparedChanges(run, 0, base)).toEqual({ ok: true, value: files });
+  expect(preparedChanges(run, 0, other)).toMatchObject({ ok: false });
+});

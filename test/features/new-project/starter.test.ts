@@ -1,0 +1,132 @@
+// Starting a project: choosing a starter, its approval, and its unit.
+import { expect, it } from "vitest";
+import { parse } from "yaml";
+import {
+  afterSetup,
+  readSetup,
+  starters,
+  withStarter,
+} from "../../../src/features/new-project/model.ts";
+import { readText } from "../../../src/languages/manifests.ts";
+import { refusalOf } from "../../../src/core/report/command-replies.ts";
+import { workflowOf } from "../../../src/features/new-project/report.ts";
+import { statusComment } from "../../../src/core/report/status-comment.ts";
+import { commandsOf } from "../../../src/core/run/test-commands.ts";
+import { controlTree } from "../../../src/core/verify/control.ts";
+import { hasNoCode } from "../../../src/features/new-project/model/no-code.ts";
+import { treeOf } from "../../core/patch/trees.ts";
+import { briefed, fold, line, lineOpened, maintainer, next } from "../../core/run/facts.ts";
+import { planOf, plus, startedWith, stateOf, unit } from "../../core/run/facts.ts";
+import {
+  importSection,
+  publicImport,
+  starterRule,
+} from "../../../src/features/new-project/prompts.ts";
+
+function setupOf(text: string) {
+  const read = readSetup(`starter: ${text}`);
+  if (!read.ok || !read.value?.starter) throw new Error(`no starter in ${text}`);
+  return { ...read.value, starter: read.value.starter };
+}
+
+const empty = (ciRoute: "none" | "units" = "none") =>
+  fold(startedWith({ sandboxed: true, detectsTests: true, ciRoute, vote: { replan: true } }), {
+    kind: "rehearsed",
+    at: 0,
+    tests: 0,
+    because: "no command",
+    withoutCode: true,
+  });
+const proposed = (text: string) =>
+  plus(empty(), briefed(planOf(setupOf(text), { ...unit("u1"), needs: ["u0"] })));
+const approve = (...packages: string[]) =>
+  ({ kind: "approved", at: 0, by: maintainer, packages }) as const;
+
+it.each([
+  ["docs/spec.md", true],
+  ["LICENSE", true],
+  ["document/core/conf.py", true],
+  ["docs/requirements.txt", true],
+  ["src/docs/conf.py", false],
+  ["Main.hs", false],
+  ["package.json", false],
+])("a repository with %s has no code: %s", (path, expected) => {
+  expect(hasNoCode(treeOf({ "README.md": "", [path]: "" }))).toBe(expected);
+});
+
+it.each(["cobol a", "go", "go ../a", 'rust a"b', "javascript a\npackage: user/repo"])(
+  "refuses the starter %j",
+  (text) => {
+    expect(readSetup(`starter: ${text}`).ok).toBe(false);
+  },
+);
+
+it.each(starters)("$id keeps existing files, and has a control and a workflow", ({ id }) => {
+  const before = treeOf({ "README.md": "mine", ".gitignore": "own" });
+  const tree = withStarter(before, setupOf(`${id} my-lib`).starter);
+  expect(readText(tree, "README.md")).toBe("mine");
+  expect(readText(tree, ".gitignore")).toMatch(/^own\n./);
+  expect(controlTree(tree)).not.toBeNull();
+  const workflow = workflowOf({ ...proposed(`${id} my-lib`), merged: 1 }) ?? "";
+  expect(parse(workflow).jobs.test.steps.at(-1).run).toContain("test");
+});
+
+it("refuses tests that the starter's command would not run", () => {
+  expect(afterSetup(setupOf("typescript a"), [{ ...unit("u1"), tests: ["tests/a.ts"] }]).ok).toBe(
+    false,
+  );
+});
+
+it.each([
+  ["python", "tests/parser/", true],
+  ["typescript", "test/parser", true],
+  ["rust", "tests/parser/", false],
+])("a %s part may keep its tests in %s: %s", (id, folder, isRun) => {
+  const part = { ...unit("u1"), child: true, tests: [folder] } as const;
+  expect(afterSetup(setupOf(`${id} a`), [part]).ok).toBe(isRun);
+});
+
+it("waits, even in auto mode, for one approval that names the starter and every package", () => {
+  const run = proposed("javascript a\npackage: left 1");
+  expect(statusComment(run)).toMatch(/`\/quorum approve javascript left`[^]*Test runner/);
+  for (const partial of [approve(), approve("left"), approve("javascript")]) {
+    expect(refusalOf(run, partial)).toContain("approved by name");
+    expect(plus(run, partial).phase.kind).toBe("approval");
+  }
+  expect(refusalOf(run, approve("javascript", "left"))).toBeNull();
+  const due = next(plus(run, approve("javascript", "left"), lineOpened), 0);
+  expect(due.filter((one) => "unit" in one)).toMatchObject([{ kind: "prepareFiles" }]);
+});
+
+it("verifies the setup with the recorded command, and asks no model if it fails", () => {
+  const run = plus(proposed("go a"), approve("go"), lineOpened);
+  const event = {
+    kind: "filesPrepared",
+    at: 0,
+    unit: 0,
+    attempt: 1,
+    onto: line,
+    files: [],
+  } as const;
+  const test = { command: "recorded", source: "", build: null };
+  const counts = { passed: 1, failed: 0, skipped: 0 };
+  const findings = { test, counts, red: [], lines: [], warnings: [] };
+  const after = plus(run, { ...event, because: null, findings });
+  expect(commandsOf(after).test).toBe("recorded");
+  expect(next(after, 0).filter((one) => "unit" in one)).toMatchObject([{ kind: "verify" }]);
+  expect(stateOf(plus(run, { ...event, because: "no go" }), 0).phase.kind).toBe("blocked");
+});
+
+it("leaves a brief without a starter to CI, and fails without CI", () => {
+  const brief = briefed(planOf(unit("u1")));
+  expect(plus(empty("units"), brief)).toMatchObject({ ciOnly: "no command", single: true });
+  expect(plus(empty(), brief).phase).toEqual({ kind: "failed", because: "no command" });
+});
+
+it("tells agents how the project's files and its users import", () => {
+  const { plan } = proposed("typescript my-lib");
+  expect(starterRule).toContain("imports end in .js");
+  expect(importSection(plan)[1]).toContain("imports end in .js");
+  expect(publicImport(plan, 'import "./src/index.ts";')).toBe('import "my-lib";');
+  expect(importSection(planOf(unit("u1")))[1]).toBe("");
+});

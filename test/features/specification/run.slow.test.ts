@@ -1,0 +1,109 @@
+// A specification through the engine: real readers and briefs, a child run, a crash, and the table.
+import { expect, it } from "vitest";
+import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import { coverageDocument } from "../../../src/features/specification/report.ts";
+import { finalPull } from "../../../src/core/report/pull-request.ts";
+import { statusComment } from "../../../src/core/report/status-comment.ts";
+import { treeOf } from "../../core/patch/trees.ts";
+import { codeTask, realAgents, sampled } from "../../engine/real.ts";
+import { minute, stage } from "../../engine/stage.ts";
+import { untested } from "../../../src/features/specification/run/shown.ts";
+
+const usage = { inputTokens: 10, outputTokens: 10, microUsd: 1 };
+const issue = { number: 7, title: "Dates", body: "Implement dates as specified in `spec.md`." };
+const document = (sections: number): string =>
+  Array.from(
+    { length: sections },
+    (_, i) => `# Part\nRule ${i + 1} holds.\n${"Text. ".repeat(1000)}\n`,
+  ).join("");
+
+const unit = (n: number): string =>
+  `unit: Rule ${n}\ndoes: Add.\nfiles: u${n}/s1.js\ntests: test/u${n}/spec_${n}a\nsections: ${n}\n`;
+
+function reply({ about: { task, part }, turns = [] }: Prompt, last: number): string {
+  if (task.role === "reading") {
+    return task.ids
+      .map((id) => `section: ${id}\nsummary: On ${id}.\nmust: R.\nquote: Rule ${id}\nexamples: yes`)
+      .join("\n");
+  }
+  if (task.role === "approval") return "approve: A";
+  if (turns.length === 0) return "READ §3";
+  if (part !== null) return unit(2);
+  const reason = turns.length === 1 ? "" : `unassigned: 3-${last} => later`;
+  return `public: u1/s1.js\n${unit(1)}part: More\ndoes: Add.\nfiles: u2/, test/u2/\nsections: 2\n${reason}`;
+}
+
+function staged(sections: number) {
+  const prompts: Prompt[] = [];
+  const content = new TextEncoder().encode(document(sections));
+  const base = treeOf({ "spec.md": { mode: "100644", content } });
+  const real = ["reading", "brief", "approval"];
+  const play = stage({
+    base,
+    terms: { issue },
+    agents: (usual) => ({
+      ...usual,
+      sample: (action, ...rest) =>
+        (real.includes(action.task.role) ? realAgents : usual).sample(action, ...rest),
+    }),
+    model: (model) => ({
+      ...model,
+      async sample(prompt, ...rest) {
+        const usual = await model.sample(prompt, ...rest);
+        if (!real.includes(prompt.about.task.role)) return usual;
+        prompts.push(prompt);
+        if (prompts.length === 100) play.die();
+        return { kind: "answered", text: reply(prompt, sections), finish: "stop", usage };
+      },
+    }),
+  });
+  return { play, prompts, base };
+}
+
+it("traces sections to tests through a child run, which reads nothing again", async () => {
+  const { play, prompts, base } = staged(4);
+  await play.play(60 * minute);
+  const run = play.run();
+  expect(run.phase).toEqual({ kind: "done" });
+  expect(prompts.filter(({ about }) => about.task.role === "reading")).toHaveLength(2);
+  const told = (part: string | null) =>
+    JSON.stringify(prompts.filter(({ about }) => about.part === part).map(({ turns }) => turns));
+  expect(told(null)).toContain("No unit has the sections 3, 4.");
+  expect(told("More")).toContain("Rule 3 holds.");
+  const rows = finalPull(run).body.match(/^\| §.*/gmu) ?? [];
+  expect(rows[0]).toContain("3a: R. | **none** later");
+  expect(rows[4]).toMatch(/1b: .*\| u1 \| \*\*none/u);
+  expect(rows.at(-1)).toMatch(/2a: R\. \| u2\/u1 \| .*spec\\_2a \| #\d+/u);
+
+  const { prompt, answer } = await sampled(run, codeTask, base, "@@ spec.md new\n```\nx\n```");
+  expect(prompt?.user).toContain("Rule 1 holds.");
+  expect(prompt?.user).not.toContain("Rule 2 holds.");
+  expect(answer).toMatchObject({ kind: "spoiled", flag: "protected" });
+  const tests = await sampled(run, { role: "tests", round: 0, n: 0 }, base, "");
+  expect(tests.prompt?.system).toContain("(spec 1a)");
+  expect(tests.prompt?.user).toContain("1b Its examples");
+  const patch = { key: "", edits: [], diff: "(spec 1a)", lines: 1, flags: [], warned: [] };
+  const alone = { ...run, plan: { units: run.plan.units.slice(0, 1) } };
+  expect(alone.plan.units.flatMap((u) => untested(alone, u, patch))).toEqual([
+    "No title cites these examples: 1b.",
+  ]);
+});
+
+it("resumes the reading of 5 MB after a crash, and keeps prompts and reports bounded", async () => {
+  const { play, prompts } = staged(860);
+  await play.play(120 * minute);
+  const run = play.run();
+  expect([run.phase.kind, play.deaths()]).toEqual(["done", 1]);
+  expect(prompts.filter(({ about }) => about.task.role === "reading").length).toBeLessThan(500);
+  expect(Math.max(...prompts.map(({ user }) => user.length))).toBeLessThan(25_000);
+  expect(finalPull(run).body.length).toBeLessThanOrEqual(60_000);
+  expect(statusComment(run).length).toBeLessThan(10_000);
+  expect(coverageDocument(run).match(/^\| §/gmu)).toHaveLength(1720);
+});
+
+it("refuses more before any model call or test run", async () => {
+  const { play } = staged(900);
+  await play.play(minute);
+  expect(statusComment(play.run())).toContain("at most 5 MB");
+  expect(play.calls.filter((name) => name === "sample" || name === "sandbox")).toEqual([]);
+});

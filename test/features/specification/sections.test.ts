@@ -1,0 +1,91 @@
+// Readings, outlines, the sections of a brief, and citations in test names.
+import { describe, expect, it } from "vitest";
+import { readBrief } from "../../../src/core/brief/read.ts";
+import { sectionMistakes } from "../../../src/features/specification/model/brief.ts";
+import { citedIn } from "../../../src/features/specification/model/citations.ts";
+import {
+  lookUpSections,
+  outlineText,
+  refsIn,
+} from "../../../src/features/specification/model/outline.ts";
+import { readReadings, wholeReading } from "../../../src/features/specification/prompts.ts";
+import {
+  sectionsNamed,
+  sectionsText,
+  type SpecSection,
+} from "../../../src/features/specification/model/section.ts";
+
+function section(id: string): SpecSection {
+  const unread = { id, title: "Title", path: "a.md", line: 1, text: "Months have two digits." };
+  return { ...unread, reading: wholeReading(unread) };
+}
+const all = ["1", "1.1", "1.2", "2", "10"].map(section);
+
+it("a requirement with an invented quote gives way to one for the whole section", () => {
+  const text = "section: [§1]\nmust: A\nquote: two digits\nmust: B\nquote: three\nexamples: yes";
+  const { readings, problems } = readReadings(text, all);
+  expect(problems).toEqual(['§1 does not contain the quote for "B"']);
+  expect(readings).toMatchObject([
+    { requirements: [{ id: "1a", says: "A" }, { quote: "" }, { id: "1c", examples: true }] },
+  ]);
+});
+
+it.each([(i: number) => `${i}`, (i: number) => `1.${i}`, (i: number) => `${i >> 6}.${i}`])(
+  "an outline fits, and its ids reach every section (%#)",
+  (idOf) => {
+    const many = Array.from({ length: 2000 }, (_, i) => section(idOf(i)));
+    const text = outlineText(many, 4000);
+    expect(text.length).toBeLessThanOrEqual(4000);
+    expect(sectionsNamed(many, text.match(/^\S+/gmu) ?? [])).toHaveLength(2000);
+    expect(lookUpSections(["READ §1"], many, 1000).length).toBeLessThan(1100);
+  },
+);
+
+it("a section that is cut names its place for an agent with a shell", () => {
+  const long = { ...section("2"), line: 70, text: "Days too. ".repeat(100) };
+  expect(sectionsText([section("1"), long], 400)).toMatch(
+    /^\[§1\]\nMonths have two digits\.\n\n[^]*\[cut; READ §2, or see a\.md:70\]$/u,
+  );
+});
+
+it("ids are read as agents write them", () => {
+  expect(refsIn("§2.3 (Names, 7), `A.1`, 4 – 6 and d2.x1.")).toEqual([
+    "2.3",
+    "A.1",
+    "4-6",
+    "d2.x1",
+  ]);
+});
+
+describe("a brief", () => {
+  function mistakes(lines: string, inherited: readonly string[] | null = null): string {
+    const scope = { all, inherited, unitCharsMax: 50 };
+    const brief = readBrief(`unit: A\n${lines}`, [], scope);
+    return brief.ok ? sectionMistakes(brief.value, scope).join() : brief.error;
+  }
+
+  it.each([
+    ["sections: 1.1-2\nunassigned: 10 => no code", /^$/u],
+    ["sections: 1", /No unit has the sections 2, 10\./u],
+    ["sections: 1, 2\nunassigned: 10", /No unit has the sections 10\./u],
+    ["sections: 3", /no section 3/u],
+    ["sections: 1-10", /115 chars/u],
+    ["sections: 1.1-10", /with introductions: 1 \(23\), 1\.1/u],
+  ])("accounts for every section: %j", (lines, expected) => {
+    expect(mistakes(lines)).toMatch(expected);
+  });
+
+  it("for a failed unit keeps its sections", () => {
+    expect(mistakes("", ["1"])).toBe("");
+    expect(mistakes("sections: 1.1\nunassigned: 1.2 => hard", ["1"])).toContain("sections 1.2.");
+  });
+});
+
+it.each([
+  ["a > b (spec 2.3a, 2.3.10b) > c", ["2.3a", "2.3.10b"]],
+  ["test_month_spec_2_3a_4b[13]", ["2.3a", "4b"]],
+  ["x (spec A.1c, spec d2.3.p2a, Ba)", ["a.1c", "d2.3.p2a", "ba"]],
+  ["special cases of spec 2.3 in a.spec.ts", []],
+])("%j cites %j", (name, ids) => {
+  expect(citedIn(name)).toEqual(ids);
+});

@@ -1,0 +1,67 @@
+// Which workspaces of a monorepo are built before its tests, and which steps a build has.
+import { expect, it } from "vitest";
+import { splitBuild } from "../../../src/languages/javascript/build.ts";
+import { testCandidates } from "../../../src/languages/javascript/test-commands.ts";
+import { treeOf } from "../../core/patch/trees.ts";
+
+const member = (name: string, scripts: object, ...uses: readonly string[]) => {
+  const dependencies = Object.fromEntries(uses.map((one) => [one, "*"]));
+  const manifest = { name, main: "dist/index.js", scripts: { build: "tsc", ...scripts } };
+  return { [`p/${name}/package.json`]: JSON.stringify({ ...manifest, dependencies }) };
+};
+
+function buildsOf(files: Readonly<Record<string, string>>, scripts = {}) {
+  const tree = treeOf({
+    "package.json": JSON.stringify({ workspaces: ["p/*"], scripts }),
+    ...member("app", { test: "ava" }, "lib"),
+    ...member("lib", {}, "util"),
+    ...member("site", {}, "app"),
+    ...member("util", {}),
+    ...files,
+  });
+  return testCandidates(tree, []).map(({ build }) => build?.shown ?? build?.command);
+}
+
+it("builds what tests depend on in its order, then tries everything, then nothing", () => {
+  expect(buildsOf({})).toEqual([
+    "npm run build in p/util, p/lib",
+    "npm run build --workspaces --if-present",
+    undefined,
+  ]);
+});
+
+it.each([
+  ["its own tests run its output", { "p/app/a.test.js": 'spawn("../dist/cli.js")' }],
+  ["another test names its output", { "test/a.js": 'read("../p/app/dist/a.js")' }],
+  ["a test imports it", { "p/util/a.test.js": 'import a from "app/a"' }],
+  ["its output is committed", { "p/app/dist/a.js": "" }],
+])("also builds a workspace if %s", (_, files) => {
+  expect(buildsOf(files)[0]).toBe("npm run build in p/util, p/lib, p/app");
+});
+
+it("keeps a build script that does more than build each workspace", () => {
+  expect(buildsOf({}, { build: "npm run build -ws" })[0]).toBe("npm run build in p/util, p/lib");
+  expect(buildsOf({}, { build: "node make.js && npm run build -ws" })[0]).toBe("npm run build");
+});
+
+it.each([
+  ["run-p b:*", ["npm run b:one", "npx -c 'tsc -b'", "npm run minify"]],
+  ["npm-run-all -s minify 'b:one'", ["npm run minify", "npm run b:one"]],
+  ["npm run hooked", ["npx -c before", "npx -c itself"]],
+  ["tsc && npm run b:two -- --fast", ["npx -c tsc", "npx -c 'npm run b:two -- --fast'"]],
+  ["tsc && A=1 run-p b:*", ["npx -c tsc", "npx -c 'A=1 run-p b:*'"]],
+  ["tsc && npm run build", ["npx -c tsc", "npm run build"]],
+  ["cd lib && tsc && rollup", ["npm run build"]],
+  ["A=1; tsc && rollup", ["npm run build"]],
+])("splits the build `%s` where each step keeps its environment", (build, steps) => {
+  const scripts = {
+    build,
+    "b:one": "babel",
+    "b:two": "tsc -b && npm run minify",
+    minify: "terser",
+    prehooked: "before",
+    hooked: "itself",
+  };
+  const tree = treeOf({ "package.json": JSON.stringify({ scripts }) });
+  expect(splitBuild(tree, "npm run build")).toEqual(steps);
+});

@@ -1,0 +1,109 @@
+// What is detected from the manifests of Python repositories.
+import { describe, expect, it } from "vitest";
+import { requirementsOf } from "../../../src/languages/python/requirements.ts";
+import { tooling } from "../../../src/languages/python/tooling.ts";
+import { treeOf } from "../../adapters/sandbox/job.ts";
+
+type Files = Record<string, string>;
+const repository = (files: Files) => treeOf({ "tests/test_a.py": "import unittest", ...files });
+const candidates = (files: Files) => tooling.testCandidates?.(repository(files), []) ?? [];
+const install = (files: Files) => tooling.installs?.(repository(files), { scripts: false })[0];
+const tox = (text: string) => ({ "tox.ini": `[testenv]\n${text}\n[testenv:lint]\ndeps = ruff` });
+const toml = (...lines: string[]) => ({ "pyproject.toml": lines.join("\n") });
+const nox = (call: string) => ({
+  "noxfile.py": `def lint(s):\n  s.install("ruff")\ndef tests(s):\n  s.${call}`,
+});
+
+describe("the test command", () => {
+  it.each<[Files, string]>([
+    [{}, "unittest discover -s tests -v"],
+    [{ "tests/__init__.py": "" }, "unittest discover -v"],
+    [{ "tests/test_a.py": "def test_a(): pass" }, "pytest"],
+    [toml("\ufeff[tool.pytest]"), "pytest"],
+    [tox("commands = {envpython} -m pytest --cov a \\\n  -x {posargs:unit}"), "pytest unit"],
+    [tox('commands = pytest -m "not slow" --basetemp {envtmpdir}'), "pytest -m 'not slow'"],
+    [tox("commands =\n  pytest a\n  pytest b"), "pytest"],
+    [toml("[tool.tox.env_run_base]", 'commands = [["python", "-m", "unittest"]]'), "unittest -v"],
+    [nox('run("pytest", "-n", cpus(), "unit", *s.posargs, env={"A": "b"})'), "pytest unit"],
+  ])("of %j is %s", (files, shown) => {
+    expect(candidates(files)[0]?.shown).toBe(`python3 -m ${shown}`);
+  });
+
+  it("has src on the path and the variables of tox", () => {
+    const [first] = candidates({ "src/a.py": "", ...tox("setenv = A = b c\ncommands = pytest") });
+    expect(first?.command).toMatch(/^PYTHONPATH=\$PWD\/src A='b c' python3/);
+  });
+
+  it("overrides an early stop and a coverage threshold", () => {
+    const [first] = candidates({ "pytest.ini": "[pytest]\naddopts = -x\n  --cov=a" });
+    expect(first?.command).toContain("--maxfail=0 --no-cov");
+  });
+
+  it("follows a hint that runs tests", () => {
+    const hints = ["pip install pytest", "uv run pytest -q unit | tee log"].map((command) => ({
+      command,
+      source: "ci",
+    }));
+    const found = tooling
+      .testCandidates?.(repository({}), hints)
+      .filter(({ kind }) => kind === "hint");
+    expect(found?.map(({ shown }) => shown)).toEqual(["python3 -m pytest unit"]);
+  });
+
+  it("compiles extension modules first", () => {
+    expect(
+      candidates({ "setup.py": "setup(ext_modules=[a])", "a.c": "" })[0]?.build?.command,
+    ).toContain("--force");
+  });
+});
+
+describe("the install", () => {
+  it.each<[Files, string[]]>([
+    [toml("[project.optional-dependencies]", 'tests = ["a"]', 'dev = ["b"]'), ["a"]],
+    [
+      toml(
+        "[dependency-groups]",
+        'dev = [{include-group = "x"}]',
+        'x = ["a", {include-group = "dev"}]',
+      ),
+      ["a"],
+    ],
+    [
+      toml("[tool.poetry.dependencies]", 'python = "^3.9"', 'a = "^0.2.1"', 'b = "*"'),
+      ["a>=0.2.1,==0.2.*", "b"],
+    ],
+    [{ "requirements/test.txt": "", "docs/requirements.txt": "" }, ["-r requirements/test.txt"]],
+    [tox("deps =\n  a # why\n  old: b\n  -r{toxinidir}/c.txt\ncommands = x"), ["a", "-r ./c.txt"]],
+    [tox("deps =\n  -rc.txt\n  -c pins.txt\ncommands = x"), ["-r c.txt", "-c pins.txt"]],
+    [nox('install("-U", "-e", ".[x]", "pytest"); s.run("pytest")'), ["-e .[x]", "pytest"]],
+  ])("of %j has %j", (files, lines) => {
+    expect(requirementsOf(repository(files)).lines).toEqual(lines);
+  });
+
+  it("depends on included files", () => {
+    const files = { "tests/requirements.txt": "-c ../pins.txt", "pins.txt": "a==1" };
+    expect(install(files)?.inputs).toEqual(Object.keys(files));
+  });
+
+  it.each(["uv", "poetry"])("follows %s.lock", (manager) => {
+    expect(install({ [`${manager}.lock`]: "" })).toMatchObject({
+      manager,
+      source: `${manager}.lock`,
+    });
+  });
+
+  it("is left out if nothing is declared, or if Python only builds the documentation", () => {
+    expect(install({})).toBeUndefined();
+    expect(
+      tooling.installs?.(treeOf({ "requirements.txt": "mkdocs" }), { scripts: false }),
+    ).toEqual([]);
+  });
+});
+
+it.each<[Files, string]>([
+  [{ ".python-version": "3.12.4\n" }, "3.12"],
+  [toml("[project]", 'requires-python = ">=3.8, !=3.9.0, <4"'), ">=3.8 <4"],
+  [{ "setup.py": 'setup(python_requires="~=3.9")' }, "^3.9"],
+])("%j asks for Python %s", (files, range) => {
+  expect(tooling.toolchains?.(repository(files))[0]?.version?.range).toBe(range);
+});
