@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { retiredKeys } from "../src/core/config/config.ts";
-import { jsonSchema, type JsonSchema } from "../src/core/config/json-schema.ts";
+import { jsonSchema, type JsonSchema } from "../src/core/config/parse.ts";
 
 const docs = join(import.meta.dirname, "../docs");
 export const schemaPath = join(docs, "quorum.schema.json");

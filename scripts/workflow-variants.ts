@@ -1,6 +1,5 @@
 // Every kind of workflow that `quorum init` writes, by file name, for the linters.
-import { unpublished } from "../src/cli/init/action-name.ts";
-import { renderWorkflow } from "../src/cli/init/workflow.ts";
+import { renderWorkflow, unpublished } from "../src/cli/init/workflow.ts";
 
 const settings = {
   labels: { plan: "bot's turn: #1", auto: '"go" }} \\ 🚀' },

@@ -1,25 +1,23 @@
 // Runs one job of the GitHub Action: validates its settings and connects the engine to its ports.
-import { unsafeCheckout } from "./action/checkout-step.ts";
-import { openJobLog, type JobLog } from "./action/log.ts";
+import { endings, openJobLog, openOutput, type JobLog, type Output } from "./action/log.ts";
 import { readModel, type JobModel } from "./action/model.ts";
-import { endings, openOutput, type Output } from "./action/output.ts";
 import { openRunnerSandbox } from "./action/sandbox.ts";
 import { selfTest } from "./action/self-test.ts";
-import { input, readAction, type ActionSettings } from "./action/settings.ts";
-import { onSignals } from "./cli/interrupt.ts";
-import { guardSecrets } from "./cli/secrets.ts";
+import { input, readAction, unsafeCheckout, type ActionSettings } from "./action/settings.ts";
 import { machineClock as clock, machineTurns } from "./adapters/clock.ts";
-import type { Sandbox } from "./core/verify/sandbox-port.ts";
-import { openAgents } from "./engine/agents/microagents.ts";
-import { causeOf } from "./engine/log.ts";
-import { OutsideError } from "./engine/ports.ts";
 import { connectJob, type Connected } from "./adapters/github/action/connect.ts";
 import { runJob, type JobParts } from "./adapters/github/action/job.ts";
 import { explainSetup, yieldToApp } from "./adapters/github/action/notices.ts";
 import { retrying } from "./adapters/github/action/retry.ts";
+import { openSyntax } from "./adapters/syntax/open.ts";
+import { onSignals } from "./cli/interrupt.ts";
+import { guardSecrets } from "./cli/secrets.ts";
+import type { Sandbox } from "./core/verify/sandbox-port.ts";
+import { openAgents } from "./engine/agents/microagents.ts";
+import { causeOf } from "./engine/log.ts";
+import { OutsideError } from "./engine/ports.ts";
 import { openRuns } from "./service/runs.ts";
 import { readProcess, type Environment, type ProcessSettings } from "./service/settings.ts";
-import { openSyntax } from "./adapters/syntax/open.ts";
 
 /** SIGINT and SIGTERM cancel the job. @returns the exit code. */
 export async function runAction(given: Environment): Promise<number> {

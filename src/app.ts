@@ -2,20 +2,20 @@
 import { createPublicKey, hash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { machineClock } from "./adapters/clock.ts";
-import { assert, no, ok, type Result } from "./core/kernel.ts";
 import { readDashboard } from "./adapters/dashboard/settings.ts";
-import type { Log } from "./engine/log.ts";
-import { readRegistration } from "./adapters/github/api/credentials.ts";
+import { readRegistration } from "./adapters/github/api/app.ts";
 import { webhookPath } from "./adapters/github/ingress.ts";
 import { readSettings, type GithubSettings } from "./adapters/github/settings.ts";
 import { openRelay, type Relay } from "./adapters/github/webhook/relay.ts";
 import { makeFolder } from "./adapters/make-folder.ts";
+import { assert, no, ok, type Result } from "./core/kernel.ts";
+import type { Log } from "./engine/log.ts";
 import type { Backend, Service } from "./service/backend.ts";
 import { listen } from "./service/listen.ts";
-import { readMachine, type MachineSettings } from "./service/machine.ts";
 import { openMonitoring } from "./service/monitoring.ts";
-import { openSingle } from "./service/sqlite-backend.ts";
 import { cannotKeep, readProcess, type Environment } from "./service/settings.ts";
+import { openSingle } from "./service/sqlite-backend.ts";
+import { readMachine, type MachineSettings } from "./service/work.ts";
 
 export interface App {
   readonly url: string;

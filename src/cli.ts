@@ -1,12 +1,11 @@
 // The command line: one table of verbs, each in a file of its own, loaded when it is asked for.
 import { parseArgs } from "node:util";
-import { nearest } from "./core/text/nearest.ts";
 import { Interrupted } from "./cli/interrupt.ts";
-import { asInvoked, helpAsInvoked } from "./cli/invocation.ts";
-import { visible } from "./core/report/markdown.ts";
 import { guardSecrets } from "./cli/secrets.ts";
-import { exitCode, openTerminal, type Terminal } from "./cli/terminal.ts";
+import { asInvoked, exitCode, helpAsInvoked, openTerminal, type Terminal } from "./cli/terminal.ts";
 import { Misuse, Refusal, type Values, type Verb } from "./cli/verb.ts";
+import { visible } from "./core/report/markdown.ts";
+import { nearest } from "./core/text/nearest.ts";
 
 const everyday = {
   demo: {

@@ -5,10 +5,10 @@ import { describe, expect, it } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { z } from "zod";
 import { services } from "../scripts/deploy/compose.ts";
-import { fileVariables } from "../src/cli/secret-files.ts";
-import { verb as start } from "../src/cli/verbs/start.ts";
 import { variables as ofGithub } from "../src/adapters/github/settings.ts";
 import { notStarted } from "../src/adapters/sandbox/refusal.ts";
+import { fileVariables } from "../src/cli/secrets.ts";
+import { verb as start } from "../src/cli/verbs/start.ts";
 import { readProcess, variables as ofProcess } from "../src/service/settings.ts";
 
 const read = (path: string): string => readFileSync(path, "utf8");

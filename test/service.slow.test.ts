@@ -1,8 +1,8 @@
 // `quorum start` in its roles, as processes that share a PostgreSQL database.
 import { afterEach, describe, expect, it } from "vitest";
+import { connect, hasPostgres, needsPostgres, usePostgres } from "./adapters/postgres/stage.ts";
 import { quorum } from "./cli/quorum.ts";
 import { name, stage, started, statusOf, tearDown } from "./cli/verbs/app.ts";
-import { connect, hasPostgres, needsPostgres, usePostgres } from "./adapters/postgres/stage.ts";
 import { until } from "./until.ts";
 
 afterEach(tearDown);

@@ -2,8 +2,7 @@
 import * as fc from "fast-check";
 import nock from "nock";
 import { afterEach, expect } from "vitest";
-import { layersOf } from "../src/core/layered.ts";
-import type { Tree } from "../src/core/tree.ts";
+import { layersOf, type Tree } from "../src/core/tree.ts";
 import { takeObjections } from "./contract/objections.ts";
 import { offline } from "./offline.ts";
 

@@ -1,9 +1,9 @@
 // How often the cost estimate holds: `node lab/bench/cost.ts [SEEDS]` (lab/bench/README.md).
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
-import { unitCostOf } from "../../src/features/cost-estimate/run/past-runs.ts";
 import type { Forecast, UnitCost } from "../../src/core/run/spend.ts";
 import type { Run } from "../../src/core/run/state.ts";
+import { unitCostOf } from "../../src/features/cost-estimate/run/past-runs.ts";
 import { simulateWorld } from "../simulate/world.ts";
 
 type Trial = Forecast & { readonly actual: number };

@@ -4,10 +4,10 @@
 // files are left out. Nothing of a repository is run.
 import { execFileSync } from "node:child_process";
 import { parseArgs } from "node:util";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { flagChange } from "../../src/core/red-flags/judge.ts";
 import { isTestPath, protectedPath } from "../../src/core/red-flags/paths.ts";
 import { parsePath, type Entry, type Path, type Tree } from "../../src/core/tree.ts";
-import { openSyntax } from "../../src/adapters/syntax/open.ts";
 
 const { values: options, positionals: repositories } = parseArgs({
   allowPositionals: true,

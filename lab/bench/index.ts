@@ -2,10 +2,10 @@
 import { performance } from "node:perf_hooks";
 import { setImmediate as breathe } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { rank } from "../../src/core/context/rank.ts";
-import { languageOf } from "../../src/languages/table.ts";
-import { openIndexes } from "../../src/engine/tree/indexes.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
+import { rank } from "../../src/core/context/index.ts";
+import { openIndexes } from "../../src/engine/tree/indexes.ts";
+import { languageOf } from "../../src/languages/table.ts";
 import { corpus } from "./packages.ts";
 import { recallOf } from "./recall.ts";
 

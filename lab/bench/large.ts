@@ -1,20 +1,20 @@
 // `node lab/bench/large.ts JOURNAL CHECKOUT`: what the journal of a local run says about people,
 // parallel work and later changes. CHECKOUT holds the finished program, on which the tests and
 // comparison scripts of every merged unit run again, in the sandbox. Prints JSON.
+import { openReader } from "../../src/adapters/sqlite/reader.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
 import { openLocalSandbox, readScoped } from "../../src/cli/checkout/project.ts";
 import { provisionsOf } from "../../src/cli/checkout/provisions.ts";
-import type { Unit } from "../../src/core/brief/plan.ts";
+import type { Unit } from "../../src/core/brief/brief.ts";
+import { readRows } from "../../src/core/comparison/script-output.ts";
 import type { Cell } from "../../src/core/election/election.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Stored } from "../../src/core/run/format1/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { readRows } from "../../src/core/comparison/script-output.ts";
-import { comparable } from "../../src/features/modules/engine.ts";
 import { harnessOf } from "../../src/engine/agents/scripts.ts";
 import { fold } from "../../src/engine/journal/fold.ts";
 import { findVerifiers } from "../../src/engine/verification/verifiers.ts";
-import { openReader } from "../../src/adapters/sqlite/reader.ts";
+import { comparable } from "../../src/features/modules/engine.ts";
 
 const [file, path] = process.argv.slice(2);
 assert(file !== undefined && path !== undefined, "usage: JOURNAL CHECKOUT");

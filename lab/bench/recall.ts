@@ -1,12 +1,10 @@
 // Measures recall: a doc comment used as a query must find the file that it came from.
-import { factsOf } from "../../src/core/context/facts.ts";
-import { indexOf } from "../../src/core/context/index.ts";
-import { rank } from "../../src/core/context/rank.ts";
-import type { SyntaxNode } from "../../src/languages/syntax.ts";
-import { languageOf } from "../../src/languages/table.ts";
-import type { ParsedText, Syntax } from "../../src/core/patch/syntax.ts";
+import { factsOf, indexOf, rank } from "../../src/core/context/index.ts";
+import type { ParsedText, Syntax } from "../../src/core/patch/edit.ts";
 import { isTestPath } from "../../src/core/red-flags/paths.ts";
 import { textAt } from "../../src/core/tree.ts";
+import type { SyntaxNode } from "../../src/languages/syntax.ts";
+import { languageOf } from "../../src/languages/table.ts";
 import { written } from "./packages.ts";
 
 const perFileMax = 3;

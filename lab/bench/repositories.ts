@@ -3,22 +3,21 @@
 // `--base` stops after detection, and `--file PATH` names the source file to change.
 import { basename } from "node:path";
 import { parseArgs } from "node:util";
-import { settingsOf, openCheckout } from "../../src/cli/checkout/checkout.ts";
+import { openCheckout, settingsOf } from "../../src/cli/checkout/checkout.ts";
 import { openLocalSandbox, readProject } from "../../src/cli/checkout/project.ts";
 import { provisionsOf } from "../../src/cli/checkout/provisions.ts";
 import { Refusal } from "../../src/cli/verb.ts";
-import { supportAt, supportOf } from "../../src/languages/table.ts";
 import { isTestPath, protectedPath } from "../../src/core/red-flags/paths.ts";
 import { textAt, withChanges, type Path, type Tree } from "../../src/core/tree.ts";
 import { languagesIn } from "../../src/core/verify/candidates.ts";
-import { readReport } from "../../src/core/verify/test-report.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
+import { readReport } from "../../src/core/verify/test-report.ts";
 import { countsText, namesWith, shown } from "../../src/core/verify/trial.ts";
 import { findTests } from "../../src/engine/verification/find-tests.ts";
 import type { Inspection, Progress } from "../../src/engine/verification/inspect-base.ts";
-import type { Tests } from "../../src/engine/verification/attempt.ts";
-import { judge } from "../../src/engine/verification/judge.ts";
+import { judge, type Tests } from "../../src/engine/verification/judge.ts";
 import type { ScriptCheck } from "../../src/engine/verification/test-script.ts";
+import { supportAt, supportOf } from "../../src/languages/table.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

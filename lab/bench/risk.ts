@@ -1,12 +1,12 @@
 // One table row for each Git clone: what a run learns from its history, and the processor time.
 import { execFileSync } from "node:child_process";
 import { machineClock } from "../../src/adapters/clock.ts";
+import { gitPast } from "../../src/adapters/git/history.ts";
 import { sha } from "../../src/core/kernel.ts";
-import { causeText } from "../../src/features/risk/report/risk-model.ts";
-import { aucOf, learn, settled, similarTo } from "../../src/features/risk/model.ts";
 import { dayOf } from "../../src/engine/stores.ts";
-import { mine } from "../../src/features/risk/engine/mine.ts";
-import { gitPast } from "../../src/adapters/git/past.ts";
+import { mine } from "../../src/features/risk/engine.ts";
+import { aucOf, learn, settled, similarTo } from "../../src/features/risk/model.ts";
+import { causeText } from "../../src/features/risk/report.ts";
 
 const paths = process.argv.slice(2);
 if (paths.length === 0) {

@@ -2,9 +2,9 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { type Language, languages } from "../../src/languages/table.ts";
-import { newError } from "../../src/core/red-flags/syntax.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
+import { newError } from "../../src/core/red-flags/files.ts";
+import { languages, type Language } from "../../src/languages/table.ts";
 import { brokenOnes } from "./injected.ts";
 import { judged, type Candidate, type Verdict } from "./judges.ts";
 import { filesOf, prepare, sources, textOf } from "./sources.ts";

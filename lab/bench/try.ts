@@ -6,14 +6,14 @@ import { openCheckout } from "../../src/cli/checkout/checkout.ts";
 import { openLocalSandbox, readScoped } from "../../src/cli/checkout/project.ts";
 import { provisionsOf } from "../../src/cli/checkout/provisions.ts";
 import { assert } from "../../src/core/kernel.ts";
-import { shellWord } from "../../src/languages/manifests.ts";
 import { isTestPath } from "../../src/core/red-flags/paths.ts";
-import { type Tree, withChanges } from "../../src/core/tree.ts";
-import { cachesOf, isRenewedIn } from "../../src/core/verify/caches.ts";
-import { narrowing } from "../../src/core/verify/narrow.ts";
+import { withChanges, type Tree } from "../../src/core/tree.ts";
+import { narrowing } from "../../src/core/verify/affected-tests.ts";
+import { cachesOf, isRenewedIn } from "../../src/core/verify/dependencies.ts";
 import type { SandboxJob } from "../../src/core/verify/sandbox-port.ts";
 import { trialOf } from "../../src/core/verify/trial.ts";
 import { findVerifiers } from "../../src/engine/verification/verifiers.ts";
+import { shellWord } from "../../src/languages/manifests.ts";
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,

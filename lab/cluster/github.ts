@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { webhookPath } from "../../src/adapters/github/ingress.ts";
 import { events, permissions } from "../../src/adapters/github/manifest.ts";
-import { defaultLabels } from "../../src/adapters/github/webhook/outcome.ts";
+import { defaultLabels } from "../../src/adapters/github/webhook/payload.ts";
 import { startForge, type Forge } from "../forge/forge.ts";
 import { demand, sourceOf, testOf } from "../month/program.ts";
 import { runCi } from "../month/repositories.ts";

@@ -2,8 +2,8 @@
 import { defaultPacing } from "../../src/adapters/github/api/rate-limit.ts";
 import type { Evidence } from "./evidence.ts";
 import { delaysOf, type Delay } from "./judge/delays.ts";
-import { setbacks } from "./judge/twice.ts";
 import { peaksOf } from "./judge/limits.ts";
+import { setbacks } from "./judge/twice.ts";
 import type { Usage } from "./usage.ts";
 
 type Row = readonly (string | number)[];

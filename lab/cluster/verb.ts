@@ -2,8 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { numberOf, textOf } from "../../src/cli/numbers.ts";
-import { Misuse, Refusal, type Values, type Verb } from "../../src/cli/verb.ts";
+import { Misuse, numberOf, Refusal, textOf, type Values, type Verb } from "../../src/cli/verb.ts";
 import { causeOf } from "../../src/engine/log.ts";
 import { postgresPrograms } from "../postgres/server.ts";
 import type { FaultPlan } from "./faults.ts";

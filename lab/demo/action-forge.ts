@@ -1,8 +1,8 @@
 // A forge with one repository, whose workflows run this copy of Quorum as their action.
 import { dirname, join } from "node:path";
 import { bundledBook } from "../../src/cli/model.ts";
-import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { packageFile } from "../../src/core/package-files.ts";
+import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { openRunner } from "../forge/actions/runner.ts";
 import { isHeld, nameOf } from "../forge/actions/triggers.ts";
 import { startForge, type CiJob } from "../forge/forge.ts";

@@ -1,8 +1,8 @@
 // How the demo ends: what was made and where it is, and one JSON object as the last line.
-import type { Run } from "../../src/core/run/state.ts";
-import { outcomeText } from "../../src/core/report/terminal/ending.ts";
 import { flat } from "../../src/core/report/markdown.ts";
+import { outcomeText } from "../../src/core/report/terminal/ending.ts";
 import { runBranch } from "../../src/core/run/names.ts";
+import type { Run } from "../../src/core/run/state.ts";
 
 /** What the demo measured beside the run itself. */
 export interface Measured {

@@ -2,17 +2,17 @@
 import { randomBytes } from "node:crypto";
 import { createServer } from "node:http";
 import { join } from "node:path";
-import { workLocally, type Host, type LocalWork } from "../../src/cli/local-run.ts";
-import { terminalLog } from "../../src/cli/terminal.ts";
 import { machineClock } from "../../src/adapters/clock.ts";
-import { assert } from "../../src/core/kernel.ts";
-import type { Tree } from "../../src/core/tree.ts";
 import { defaultPacing } from "../../src/adapters/github/api/rate-limit.ts";
 import { githubEdge, type GithubEdge } from "../../src/adapters/github/edge.ts";
 import { webhookPath } from "../../src/adapters/github/ingress.ts";
 import { events, permissions } from "../../src/adapters/github/manifest.ts";
-import { defaultLabels } from "../../src/adapters/github/webhook/outcome.ts";
+import { defaultLabels } from "../../src/adapters/github/webhook/payload.ts";
 import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
+import { workLocally, type Host, type LocalWork } from "../../src/cli/local-run.ts";
+import { terminalLog } from "../../src/cli/terminal.ts";
+import { assert } from "../../src/core/kernel.ts";
+import type { Tree } from "../../src/core/tree.ts";
 import { startForge, type CiJob, type CiResult, type Forge } from "../forge/forge.ts";
 import { readFolder } from "./folder.ts";
 

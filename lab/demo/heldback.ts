@@ -1,12 +1,12 @@
 // The sample's held-back tests. They judge behaviour alone, however the work was split or tested.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathsOf } from "../../src/core/brief/plan.ts";
+import { pathsOf } from "../../src/core/brief/brief.ts";
 import { assert } from "../../src/core/kernel.ts";
+import { packageFile } from "../../src/core/package-files.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { parsePath, withChanges, type Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
-import { packageFile } from "../../src/core/package-files.ts";
 
 /** `join.test.js` tests what the issue asks of `src/join.js`. */
 const folder = packageFile("sample/heldback");

@@ -1,9 +1,9 @@
 // Reads what jobs have saved in the journal's ref.
+import { openRunFiles } from "../../src/adapters/github/action/journal-files.ts";
+import { journalRef } from "../../src/adapters/github/action/journal-ref.ts";
 import { sha } from "../../src/core/kernel.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { fold } from "../../src/engine/journal/fold.ts";
-import { journalRef } from "../../src/adapters/github/action/journal-ref.ts";
-import { openRunFiles } from "../../src/adapters/github/action/journal-files.ts";
 import { readBlob } from "../forge/objects.ts";
 import { readRef } from "../forge/refs.ts";
 import { listTree } from "../forge/trees.ts";

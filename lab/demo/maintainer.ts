@@ -1,6 +1,10 @@
 // What a maintainer does in the Action's demo, from the setup to the merge, and two mishaps.
-import { renderWorkflow, secretNames, workflowPath } from "../../src/cli/init/workflow.ts";
-import type { WorkflowOptions } from "../../src/cli/init/workflow.ts";
+import {
+  renderWorkflow,
+  secretNames,
+  workflowPath,
+  type WorkflowOptions,
+} from "../../src/cli/init/workflow.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Job } from "../forge/actions/attempt.ts";
 import { nameOf } from "../forge/actions/triggers.ts";

@@ -3,15 +3,15 @@ import { chmodSync, mkdirSync, mkdtempSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { availableParallelism, constants, tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import type { Sandbox, SandboxJob, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
 import { agentShell } from "../../src/adapters/sandbox/bubblewrap.ts";
 import { plainEnvironment, refusedVariable } from "../../src/adapters/sandbox/environment.ts";
+import { withPrograms } from "../../src/adapters/sandbox/programs.ts";
 import { combined } from "../../src/adapters/sandbox/provision.ts";
-import { openSlots } from "../../src/adapters/sandbox/slots.ts";
+import { openSlots } from "../../src/adapters/sandbox/runner.ts";
 import { aborted, supervise } from "../../src/adapters/sandbox/supervise.ts";
 import { openWorkspaces } from "../../src/adapters/sandbox/workspaces/workspaces.ts";
-import { withPrograms } from "../../src/adapters/sandbox/programs.ts";
 import { writeTree } from "../../src/adapters/sandbox/write-tree.ts";
+import type { Sandbox, SandboxJob, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
 
 const script = 'exec 2>&1; if [ -n "$1" ]; then sh -c "$1" || exit; fi; exec "$3" -c "$2"';
 const memoryMaxBytes = 1024 * 1024 * 1024;

@@ -1,7 +1,16 @@
 // One simulated agent. Quorum and the baselines draw their code and tests from these functions.
 import type { Random } from "../simulate/random.ts";
-import { demands, drawMistake, faultsOf, inputs, resultOf, right, wrong } from "./world.ts";
-import type { Issue, Results } from "./world.ts";
+import {
+  demands,
+  drawMistake,
+  faultsOf,
+  inputs,
+  resultOf,
+  right,
+  wrong,
+  type Issue,
+  type Results,
+} from "./world.ts";
 
 /** As in the engine at default settings: the answers and malformed replies of one sample. */
 const triesMax = 3;

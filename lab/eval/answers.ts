@@ -3,10 +3,12 @@ import {
   today,
   type Answer,
   type Observation,
+  type Observing,
   type Patch,
   type Suite,
+  type Task,
+  type TaskOf,
 } from "../../src/core/election/election.ts";
-import type { Observing, Task, TaskOf } from "../../src/core/election/task.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Random } from "../simulate/random.ts";
 import { draft, failures, fixed, tried, writeTests, type Agent } from "./agent.ts";

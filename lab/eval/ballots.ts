@@ -1,6 +1,5 @@
 // Simulated ballots on briefs and findings. They share the misreadings of those whom they judge.
-import type { Answer, Mark } from "../../src/core/election/election.ts";
-import type { Finding } from "../../src/core/election/findings.ts";
+import type { Answer, Finding, Mark } from "../../src/core/election/election.ts";
 import { objectsTo, type Agent } from "./agent.ts";
 import { demands, faultsOf, resultOf, type Results } from "./world.ts";
 

@@ -1,7 +1,16 @@
 // What Quorum is compared with. All baselines get tries, and update outdated tests at no cost.
 import type { Random } from "../simulate/random.ts";
-import { draft, failures, objectsTo, startAgent, tried, writeTests } from "./agent.ts";
-import type { Agent, Code, Meter } from "./agent.ts";
+import {
+  draft,
+  failures,
+  objectsTo,
+  startAgent,
+  tried,
+  writeTests,
+  type Agent,
+  type Code,
+  type Meter,
+} from "./agent.ts";
 import { resultOf, type Issue, type Results } from "./world.ts";
 
 export interface Outcome {

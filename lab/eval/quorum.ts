@@ -1,5 +1,4 @@
 // Takes one simulated issue through the product's own rules: a brief, then one unit.
-import { variants } from "../../src/core/prompts/question.ts";
 import type { Brief } from "../../src/core/brief/brief.ts";
 import type { Config } from "../../src/core/config/config.ts";
 import { decideBrief } from "../../src/core/election/briefs.ts";
@@ -9,11 +8,12 @@ import {
   recorded,
   type Answer,
   type Sampled,
+  type Task,
 } from "../../src/core/election/election.ts";
-import type { Task } from "../../src/core/election/task.ts";
 import { regression } from "../../src/core/election/winner.ts";
-import { originOf } from "../../src/core/run/sample-origin.ts";
+import { variants } from "../../src/core/prompts/question.ts";
 import { ruleOf } from "../../src/core/run/begin.ts";
+import { originOf } from "../../src/core/run/sample-origin.ts";
 import type { Random } from "../simulate/random.ts";
 import { startAgent, type Agent, type Meter } from "./agent.ts";
 import { answerTo, observe, truthOf, type Truth } from "./answers.ts";

@@ -1,10 +1,9 @@
 // `eval`: the election rules beside three baselines, on simulated issues with correlated errors.
+import { Misuse, numberOf, textOf, type Values, type Verb } from "../../src/cli/verb.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { evaluate, issuesPerSeed, type Evaluation } from "./evaluation.ts";
 import { reportText } from "./report.ts";
 import { defaultWorld } from "./world.ts";
-import { numberOf, textOf } from "../../src/cli/numbers.ts";
-import { Misuse, type Values, type Verb } from "../../src/cli/verb.ts";
 
 const accuracies = [0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
 const noEffect = "has no effect";

@@ -1,17 +1,15 @@
 // What an answer does: its code as a run would apply it, and assertions run on it in the sandbox.
 import { z } from "zod";
 import { Refusal } from "../../src/cli/verb.ts";
-import { readReply } from "../../src/core/prompts/reply.ts";
-import { codeIn } from "../../src/features/short-prompts/prompts.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { applyEdits } from "../../src/core/patch/apply.ts";
-import { declarationEdits, declarationsIn } from "../../src/features/short-prompts/model.ts";
-import type { Edit } from "../../src/core/patch/edit.ts";
+import { parsedAt, type Edit, type Syntax } from "../../src/core/patch/edit.ts";
 import { voteKey } from "../../src/core/patch/vote-key.ts";
-import { parsedAt } from "../../src/core/patch/place.ts";
-import type { Syntax } from "../../src/core/patch/syntax.ts";
+import { readReply } from "../../src/core/prompts/tools.ts";
 import { resolvePath, withChanges, type Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
+import { declarationEdits, declarationsIn } from "../../src/features/short-prompts/model.ts";
+import { codeIn } from "../../src/features/short-prompts/prompts.ts";
 import { outputTokensMax, sampleOf, type Kept } from "./draw.ts";
 import { filesOf, type Exercise } from "./exercise.ts";
 

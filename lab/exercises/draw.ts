@@ -4,9 +4,9 @@ import pLimit from "p-limit";
 import { z } from "zod";
 import { Refusal } from "../../src/cli/verb.ts";
 import { variants } from "../../src/core/prompts/question.ts";
-import { shortOpening, shortWanted } from "../../src/features/short-prompts/prompts.ts";
 import { temperatureOf } from "../../src/engine/agents/draws.ts";
 import type { Model } from "../../src/engine/ports.ts";
+import { shortOpening, shortWanted } from "../../src/features/short-prompts/prompts.ts";
 import { sourceOf, type Exercise } from "./exercise.ts";
 
 /** How many of each kind an exercise gets. */

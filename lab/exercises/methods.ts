@@ -1,9 +1,14 @@
 // Ways to choose among an exercise's answers that need no further model call.
 import type { Config } from "../../src/core/config/config.ts";
-import { ruleOf } from "../../src/core/run/begin.ts";
+import {
+  cast,
+  emptyTally,
+  failedCheck,
+  standing,
+  type Ballot,
+} from "../../src/core/election/stop-rule.ts";
 import { variants } from "../../src/core/prompts/question.ts";
-import { standing } from "../../src/core/election/stop-rule.ts";
-import { cast, emptyTally, failedCheck, type Ballot } from "../../src/core/election/tally.ts";
+import { ruleOf } from "../../src/core/run/begin.ts";
 import { readClass } from "../hanoi/puzzle.ts";
 import type { Checked } from "./check.ts";
 import { wanted } from "./draw.ts";

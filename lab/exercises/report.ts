@@ -4,8 +4,7 @@ import type { Config } from "../../src/core/config/config.ts";
 import { assertionsIn, check, editsOf, type Checked, type Tools } from "./check.ts";
 import { keptFor, type Kept } from "./draw.ts";
 import type { Exercise } from "./exercise.ts";
-import { bestByTests, countedByResults, majorityByText, oneAgent } from "./methods.ts";
-import type { Choice } from "./methods.ts";
+import { bestByTests, countedByResults, majorityByText, oneAgent, type Choice } from "./methods.ts";
 
 interface Row {
   readonly method: string;

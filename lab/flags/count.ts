@@ -1,8 +1,8 @@
 // How often each red flag spoiled or marked a sample: a fold of events of either journal format.
+import type { Won } from "../../src/core/election/winner.ts";
 import type { Stored } from "../../src/core/run/format1/event.ts";
 import { modelOf } from "../../src/core/run/sample-origin.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import type { Won } from "../../src/core/election/winner.ts";
 
 /** The red flags of one sample. */
 interface Flagged {

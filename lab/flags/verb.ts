@@ -1,12 +1,11 @@
 // `flags`: how often each red flag spoiled or marked a sample in a journal's runs.
 import { existsSync } from "node:fs";
-import { noFlagging, samplesIn, winnerAfter, withSample, type Flagging } from "./count.ts";
-import { flagRows, flagTable } from "./table.ts";
+import { openReader } from "../../src/adapters/sqlite/reader.ts";
+import { Misuse, Refusal, textOf, type Verb } from "../../src/cli/verb.ts";
 import { many } from "../../src/core/report/numbers.ts";
 import { fold, type Visitor } from "../../src/engine/journal/fold.ts";
-import { openReader } from "../../src/adapters/sqlite/reader.ts";
-import { textOf } from "../../src/cli/numbers.ts";
-import { Misuse, Refusal, type Verb } from "../../src/cli/verb.ts";
+import { noFlagging, samplesIn, winnerAfter, withSample, type Flagging } from "./count.ts";
+import { flagRows, flagTable } from "./table.ts";
 
 export const verb: Verb = {
   usage:

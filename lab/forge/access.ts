@@ -1,7 +1,6 @@
 // Who may do what: one demand per route, checked before its handler runs.
-import type { Caller } from "./auth.ts";
-import { checkRestriction, covers } from "./auth.ts";
-import { Refusal, forbidden, invalid, notFound } from "./refusal.ts";
+import { checkRestriction, covers, type Caller } from "./auth.ts";
+import { forbidden, invalid, notFound, Refusal } from "./refusal.ts";
 import { allows, levelOf, type Actor, type Level, type Repository } from "./store.ts";
 
 /** A permission of apps, and the level that a person needs for the same. */

@@ -4,7 +4,7 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { Outbox } from "./deliveries.ts";
 import { git } from "./git.ts";
-import { Refusal, notFound } from "./refusal.ts";
+import { notFound, Refusal } from "./refusal.ts";
 import {
   repositoryByName,
   userByLogin,

@@ -8,6 +8,7 @@ import {
   type AppDraft,
   type RepositoryDraft,
 } from "./accounts.ts";
+import { attach } from "./attachments.ts";
 import {
   commitFiles,
   commitFolder,
@@ -18,8 +19,8 @@ import {
 } from "./content.ts";
 import type { Delivery, Outbox } from "./deliveries.ts";
 import type { Scene } from "./events.ts";
+import { openForkPull, pushToFork } from "./forks.ts";
 import { addInstallation } from "./installations.ts";
-import { lifecycleOf } from "./lifecycle-admin.ts";
 import {
   addComment,
   addLabels,
@@ -31,10 +32,11 @@ import {
   reopenIssue,
   type IssueEdit,
 } from "./issues.ts";
+import { lifecycleOf } from "./lifecycle-admin.ts";
 import { mergePull } from "./merging.ts";
-import type { Method } from "./policy.ts";
-import { policyOf } from "./policy-admin.ts";
 import { deleteIssue, transferIssue } from "./moving.ts";
+import { policyOf } from "./policy-admin.ts";
+import type { Method } from "./policy.ts";
 import { addReview, dismissReview, openPull, type PullDraft, type ReviewEvent } from "./pulls.ts";
 import { notFound } from "./refusal.ts";
 import { ciOf, threadsOf } from "./review-admin.ts";
@@ -52,8 +54,6 @@ import {
 } from "./store.ts";
 import { makeWorkflowToken } from "./workflow-token.ts";
 import { inTurn, type World } from "./world.ts";
-import { attach } from "./attachments.ts";
-import { openForkPull, pushToFork } from "./forks.ts";
 
 interface AdminParts {
   readonly world: World;

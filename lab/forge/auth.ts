@@ -2,7 +2,7 @@
 import { randomBytes, verify } from "node:crypto";
 import { z } from "zod";
 import { oauthOf } from "./oauth.ts";
-import { Refusal, badCredentials, notFound, unprocessable } from "./refusal.ts";
+import { badCredentials, notFound, Refusal, unprocessable } from "./refusal.ts";
 import type { App, Installation, Permissions, Repository, Store, Token, User } from "./store.ts";
 
 export type Caller =

@@ -1,9 +1,9 @@
 // Turns what happened to an issue, a pull request or a check into the webhooks that GitHub sends.
 import type { JsonObject } from "./json.ts";
+import { readCommit } from "./objects.ts";
 import { presentCheckRun, presentSuite, runsOf } from "./present/check.ts";
 import { presentComment, presentIssue, presentLabel, presentReview } from "./present/issue.ts";
 import { presentPull, presentPullShort } from "./present/pull.ts";
-import { readCommit } from "./objects.ts";
 import type {
   Actor,
   CheckRun,

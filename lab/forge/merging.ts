@@ -3,12 +3,12 @@ import { isAncestor } from "./ancestry.ts";
 import { commitsBetween, mergeTrees } from "./diffs.ts";
 import { pullEvent, type Scene } from "./events.ts";
 import { closeNamed } from "./issues.ts";
-import { webFlow, readCommit, writeCommit, type Commit, type Person } from "./objects.ts";
+import { readCommit, webFlow, writeCommit, type Commit, type Person } from "./objects.ts";
 import type { Method } from "./policy.ts";
 import { noreply } from "./present/commit.ts";
 import { branchMoved, markMerged } from "./pushes.ts";
 import { moveRef, readBranch } from "./refs.ts";
-import { Refusal, notFound, unprocessable } from "./refusal.ts";
+import { notFound, Refusal, unprocessable } from "./refusal.ts";
 import { checkMerge } from "./rules.ts";
 import type { Pull, User } from "./store.ts";
 

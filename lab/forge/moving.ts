@@ -1,10 +1,10 @@
 // Repositories, branches and issues that move: what is told, and what the old address says.
 import { issueEvent, type Scene } from "./events.ts";
+import { git } from "./git.ts";
 import { addIssue } from "./issues.ts";
+import { presentUser } from "./present/account.ts";
 import { presentIssue } from "./present/issue.ts";
 import { presentRepository } from "./present/repository.ts";
-import { presentUser } from "./present/account.ts";
-import { git } from "./git.ts";
 import { Refusal } from "./refusal.ts";
 import { repositoryByName, type Issue, type Repository, type Store, type User } from "./store.ts";
 import { repositoryUrl } from "./world.ts";

@@ -2,7 +2,7 @@
 // for each look costs several times what the look does.
 import { spawn } from "node:child_process";
 import { Socket } from "node:net";
-import { GitError, gitArguments, gitEnvironment } from "./git.ts";
+import { gitArguments, gitEnvironment, GitError } from "./git.ts";
 
 interface Found {
   readonly sha: string;

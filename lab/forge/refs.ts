@@ -1,5 +1,5 @@
 // Names in a repository: looked up, listed, and moved only by compare-and-swap.
-import { gitRun, git } from "./git.ts";
+import { git, gitRun } from "./git.ts";
 import { findObject } from "./object-reader.ts";
 import type { Repository } from "./store.ts";
 import { visible, type World } from "./world.ts";

@@ -1,16 +1,15 @@
 // A route: method and path, who may, what the body must be, and what it answers.
 import type { IncomingHttpHeaders } from "node:http";
 import type { z } from "zod";
-import type { Demand } from "./access.ts";
-import { actorOf, checkAccess } from "./access.ts";
+import { actorOf, checkAccess, type Demand } from "./access.ts";
 import { withHtml } from "./attachments.ts";
 import type { Caller } from "./auth.ts";
 import type { Outbox } from "./deliveries.ts";
 import type { Scene } from "./events.ts";
 import type { Json } from "./json.ts";
-import type { Rates } from "./rates.ts";
 import { repositoryOnceNamed } from "./moving.ts";
-import { Moved, Refusal, notFound } from "./refusal.ts";
+import type { Rates } from "./rates.ts";
+import { Moved, notFound, Refusal } from "./refusal.ts";
 import {
   repositoryByName,
   type App,

@@ -5,7 +5,7 @@ import { callerOf, type Caller } from "./auth.ts";
 import type { Outbox } from "./deliveries.ts";
 import type { ApiFault, FaultPlan } from "./faults.ts";
 import type { Rates } from "./rates.ts";
-import { Refusal, notFound, refusalBody } from "./refusal.ts";
+import { notFound, Refusal, refusalBody } from "./refusal.ts";
 import { spoil, tagged, write } from "./respond.ts";
 import type { Answer, Route } from "./route.ts";
 import { asApiCredentials, isGitPath } from "./routes/smart-http.ts";

@@ -1,8 +1,15 @@
 // What every part of the forge works with: the store, the clock, the ways out.
 import type { Disturbance } from "./ci/job.ts";
 import type { JsonObject } from "./json.ts";
-import { newId } from "./store.ts";
-import type { Actor, App, Pull, Repository, Store, Suite } from "./store.ts";
+import {
+  newId,
+  type Actor,
+  type App,
+  type Pull,
+  type Repository,
+  type Store,
+  type Suite,
+} from "./store.ts";
 
 export interface Event {
   readonly name: string;

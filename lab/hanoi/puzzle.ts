@@ -1,6 +1,6 @@
 // The paper's million-step run: Towers of Hanoi with a simulated model, one move a step.
+import type { ClassId } from "../../src/core/election/stop-rule.ts";
 import { assert } from "../../src/core/kernel.ts";
-import type { ClassId } from "../../src/core/election/tally.ts";
 import { hash } from "../simulate/random.ts";
 
 /** The peg (0 to 2) of each disk, smallest first: "000" is three disks on the first peg. */

@@ -1,14 +1,28 @@
 // One election a move, by the product's tally and stop rule, with every vote in the journal.
 import { statSync } from "node:fs";
 import { stepOdds } from "../../src/core/election/odds.ts";
-import { standing } from "../../src/core/election/stop-rule.ts";
-import { cast, emptyTally } from "../../src/core/election/tally.ts";
+import { cast, emptyTally, standing } from "../../src/core/election/stop-rule.ts";
 import { pFull } from "../odds/whole-run.ts";
-import { openSegment, pollOf, segmentId, stepsPerSegment } from "./journal.ts";
-import type { Segment, Store } from "./journal.ts";
-import { chance, goalOf, readClass, readWinner, startOf, stepsOf, voteOn } from "./puzzle.ts";
-import type { Situation, Vote } from "./puzzle.ts";
 import { hash } from "../simulate/random.ts";
+import {
+  openSegment,
+  pollOf,
+  segmentId,
+  stepsPerSegment,
+  type Segment,
+  type Store,
+} from "./journal.ts";
+import {
+  chance,
+  goalOf,
+  readClass,
+  readWinner,
+  startOf,
+  stepsOf,
+  voteOn,
+  type Situation,
+  type Vote,
+} from "./puzzle.ts";
 
 export interface HanoiOptions {
   readonly disks: number;

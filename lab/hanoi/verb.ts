@@ -2,12 +2,11 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { openJournal } from "../../src/adapters/sqlite/journal.ts";
+import { Misuse, numberOf, textOf, type Values, type Verb } from "../../src/cli/verb.ts";
+import { print } from "../print.ts";
 import { shareAtLeast } from "../share.ts";
 import { failureOdds, runHanoi, type HanoiOptions, type HanoiReport } from "./run.ts";
-import { openJournal } from "../../src/adapters/sqlite/journal.ts";
-import { numberOf, textOf } from "../../src/cli/numbers.ts";
-import { print } from "../print.ts";
-import { Misuse, type Values, type Verb } from "../../src/cli/verb.ts";
 
 export const verb: Verb = {
   usage:

@@ -1,9 +1,9 @@
 // What the audit judges: the forge's state at the end and people's notes, never the journal.
 import { git } from "../forge/git.ts";
 import { readBlob } from "../forge/objects.ts";
+import { readBranch } from "../forge/refs.ts";
 import type { ApiRecord } from "../forge/server.ts";
 import { listTree } from "../forge/trees.ts";
-import { readBranch } from "../forge/refs.ts";
 import { baseOf, type Office } from "./people.ts";
 import type { Texts } from "./program.ts";
 import { repositories } from "./repositories.ts";

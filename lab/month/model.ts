@@ -1,14 +1,23 @@
 // A simulated model that knows only what its prompt and the tree say, so that whatever people write
 // has to reach the agents to have an effect. It errs and takes time.
-import { editsBetween, treeAfter } from "../../src/adapters/book/edits.ts";
+import { editsBetween, treeAfter } from "../../src/adapters/book/patches.ts";
+import { codePathsOf, letterOf, type Unit } from "../../src/core/brief/brief.ts";
+import type { Finding } from "../../src/core/election/election.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
-import { letterOf } from "../../src/core/brief/brief.ts";
-import { codePathsOf, type Unit } from "../../src/core/brief/plan.ts";
-import type { Finding } from "../../src/core/election/findings.ts";
 import type { Clock, Model } from "../../src/engine/ports.ts";
 import { random } from "../simulate/random.ts";
-import { demand, demandsIn, licenceHeader, pathOf, resultOf } from "./program.ts";
-import { sourceOf, testOf, textsOf, type Demands, type Texts } from "./program.ts";
+import {
+  demand,
+  demandsIn,
+  licenceHeader,
+  pathOf,
+  resultOf,
+  sourceOf,
+  testOf,
+  textsOf,
+  type Demands,
+  type Texts,
+} from "./program.ts";
 
 const usage = { inputTokens: 4000, outputTokens: 300, microUsd: 5000 };
 

@@ -6,8 +6,18 @@ import type { DeliveryFault } from "../forge/faults.ts";
 import { startForge, type Forge } from "../forge/forge.ts";
 import { random, type Random } from "../simulate/random.ts";
 import { openVirtualTime } from "../simulate/virtual.ts";
-import { atDesk, ciTrouble, dayAt, dayMs, downtimes, hourMs, minuteMs } from "./calendar.ts";
-import { monthDays, renameDay, startMs } from "./calendar.ts";
+import {
+  atDesk,
+  ciTrouble,
+  dayAt,
+  dayMs,
+  downtimes,
+  hourMs,
+  minuteMs,
+  monthDays,
+  renameDay,
+  startMs,
+} from "./calendar.ts";
 import { evidenceOf, type Evidence } from "./evidence.ts";
 import { baseOf, openIssue, visit, type Office } from "./people.ts";
 import { createRepositories, messageIn, repositories, runCi } from "./repositories.ts";

@@ -1,13 +1,21 @@
 // Maintainers who open issues, and on each visit do what they planned or what Quorum asks of them.
-import type { Forge } from "../forge/forge.ts";
 import { findRepository } from "../forge/admin.ts";
+import type { Forge } from "../forge/forge.ts";
 import { Refusal } from "../forge/refusal.ts";
 import type { Random } from "../simulate/random.ts";
 import { demand } from "./program.ts";
 import { labeller, messageIn, repositories } from "./repositories.ts";
 import type { Desk, Moment, Notes, Story } from "./story.ts";
-import { bot, isStatus, needsIn, numbersIn, pullsFor, stateIn } from "./threads.ts";
-import type { PullThread, Thread } from "./threads.ts";
+import {
+  bot,
+  isStatus,
+  needsIn,
+  numbersIn,
+  pullsFor,
+  stateIn,
+  type PullThread,
+  type Thread,
+} from "./threads.ts";
 
 export interface Office {
   readonly forge: Forge;

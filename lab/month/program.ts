@@ -1,7 +1,7 @@
 // The code of the month's repositories: functions that add a number, and how their tests "run".
-import { mark } from "../../src/languages/scripts.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
+import { mark } from "../../src/languages/scripts.ts";
 
 /** Texts by path. */
 export type Texts = ReadonlyMap<string, string>;

@@ -2,8 +2,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { numberOf } from "../../src/cli/numbers.ts";
-import { Refusal, type Verb } from "../../src/cli/verb.ts";
+import { numberOf, Refusal, type Verb } from "../../src/cli/verb.ts";
 import { audit } from "./audit/audit.ts";
 import { threadMarkdown } from "./markdown.ts";
 import { playMonth } from "./month.ts";

@@ -1,13 +1,12 @@
 // `odds --repo`: what is known of the odds in one repository.
+import { journalRef } from "../../src/adapters/github/action/journal-ref.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
-import { textOf } from "../../src/cli/numbers.ts";
 import { outcomesIn, type Found } from "../../src/cli/outcomes.ts";
-import type { Values } from "../../src/cli/verb.ts";
+import { textOf, type Values } from "../../src/cli/verb.ts";
 import { needGit } from "../../src/cli/versions.ts";
 import { visible } from "../../src/core/report/markdown.ts";
-import { historySection } from "../../src/features/risk/report/risk-model.ts";
-import { outcomesText } from "../../src/features/outcomes/report/outcomes.ts";
-import { journalRef } from "../../src/adapters/github/action/journal-ref.ts";
+import { outcomesText } from "../../src/features/outcomes/report.ts";
+import { historySection } from "../../src/features/risk/report.ts";
 import { riskIn } from "./history.ts";
 
 /** @returns the exit code, 0 also where there are no runs. Throws Refusal. */

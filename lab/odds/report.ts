@@ -1,4 +1,6 @@
 // The report of `quorum odds`: the margins that a whole run needs, what they give and cost.
+import { alike, mixtureOdds, type Mixture } from "../../src/core/election/odds.ts";
+import type { Margins } from "../../src/core/election/stop-rule.ts";
 import { no, ok, type Result } from "../../src/core/kernel.ts";
 import {
   chooseMargins,
@@ -7,8 +9,6 @@ import {
   usualSearch,
   type Search,
 } from "./margins.ts";
-import { alike, mixtureOdds, type Mixture } from "../../src/core/election/odds.ts";
-import type { Margins } from "../../src/core/election/stop-rule.ts";
 import { expectedCost, kMin, pFull, wrongAllowed } from "./whole-run.ts";
 
 export interface OddsInput {

@@ -1,8 +1,7 @@
 // `odds`: how many votes a run needs, and what they cost, from the closed forms of core/vote.
-import { Misuse, type Values, type Verb } from "../../src/cli/verb.ts";
+import { Misuse, numberOf, textOf, type Values, type Verb } from "../../src/cli/verb.ts";
 import { oddsReport } from "./report.ts";
 import { oddsText } from "./text.ts";
-import { numberOf, textOf } from "../../src/cli/numbers.ts";
 
 /** Little better than a coin: what a step is like that the model does not understand. */
 const hardP = 0.6;

@@ -1,6 +1,6 @@
 // The odds of a whole run: the paper's k_min and p_full, and what the votes are expected to cost.
-import { no, ok, type Result } from "../../src/core/kernel.ts";
 import { logRatio } from "../../src/core/election/odds.ts";
+import { no, ok, type Result } from "../../src/core/kernel.ts";
 
 type KMin =
   | {

@@ -2,8 +2,8 @@
 import { randomBytes } from "node:crypto";
 import { createServer, type ServerResponse } from "node:http";
 import { join } from "node:path";
-import { Refusal } from "../../src/cli/verb.ts";
 import { webhookPath } from "../../src/adapters/github/ingress.ts";
+import { Refusal } from "../../src/cli/verb.ts";
 import { freePort, listen } from "../cluster/ports.ts";
 import { startQuorum, textAt, totalOf, until, type Quorum } from "../cluster/process.ts";
 import type { Scope } from "../cluster/scope.ts";

@@ -1,12 +1,12 @@
 // Fills a data folder or a private PostgreSQL server with runs, as a stopped App leaves them.
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { Refusal } from "../../src/cli/verb.ts";
+import { insertRun as insertIntoPostgres } from "../../src/adapters/postgres/archive.ts";
 import { openDatabase } from "../../src/adapters/postgres/database.ts";
-import { storeSnapshots } from "../../src/adapters/postgres/snapshots.ts";
-import { insertRun as insertIntoPostgres } from "../../src/adapters/postgres/stored.ts";
+import { storeSnapshots } from "../../src/adapters/postgres/journal.ts";
+import { insertRun } from "../../src/adapters/sqlite/chain.ts";
 import { openJournal } from "../../src/adapters/sqlite/journal.ts";
-import { insertRun } from "../../src/adapters/sqlite/stored.ts";
+import { Refusal } from "../../src/cli/verb.ts";
 import type { Scope } from "../cluster/scope.ts";
 import { postgresPrograms, startPostgres } from "../postgres/server.ts";
 import type { StoredCopy } from "./copies.ts";

@@ -1,17 +1,17 @@
 // The demo's run, played once in a larger repository, and its journal cut at each phase.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { openSandbox } from "../../src/adapters/sandbox/sandbox.ts";
+import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { splitIssue } from "../../src/cli/issue-file.ts";
 import { bundledBook, chooseModel } from "../../src/cli/model.ts";
 import { Refusal } from "../../src/cli/verb.ts";
+import { packageFile } from "../../src/core/package-files.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { allDue } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { packageFile } from "../../src/core/package-files.ts";
 import { githubPace } from "../../src/service/runs.ts";
-import { openSandbox } from "../../src/adapters/sandbox/sandbox.ts";
-import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { readFolder } from "../demo/folder.ts";
 import { workOnForge } from "../demo/forge-host.ts";
 

@@ -1,7 +1,6 @@
 // `open-runs`: the memory and the start-up time of the App with many open runs.
 import { join } from "node:path";
-import { numberOf } from "../../src/cli/numbers.ts";
-import type { Verb } from "../../src/cli/verb.ts";
+import { numberOf, type Verb } from "../../src/cli/verb.ts";
 import { inScope } from "../cluster/scope.ts";
 import { measure } from "./measure.ts";
 import { playTemplate } from "./template.ts";

@@ -1,11 +1,10 @@
 // The real fold, gate and actions on a simulated GitHub, moved one step of the model at a time.
 import { assert, type Sha } from "../../src/core/kernel.ts";
 import type { Action, Due } from "../../src/core/run/action.ts";
-import { branchOf } from "../../src/features/child-runs/run/parent.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
-import type { News } from "../../src/core/run/news.ts";
 import { allDue } from "../../src/core/run/next.ts";
+import type { News } from "../../src/core/run/snapshot.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Entry, Path } from "../../src/core/tree.ts";
 import { openPerformer } from "../../src/engine/actions/perform.ts";
@@ -13,6 +12,7 @@ import { openConversations } from "../../src/engine/loop/conversations.ts";
 import { load, type LoadedRun } from "../../src/engine/loop/loaded-run.ts";
 import { openWakes } from "../../src/engine/loop/wakes.ts";
 import type { Ports } from "../../src/engine/ports.ts";
+import { branchOf } from "../../src/features/child-runs/run/parent.ts";
 import { hub, standsAt, type Hub } from "../simulate/hub.ts";
 import { memoryJournal } from "../simulate/journal.ts";
 import { simulatedRepository } from "../simulate/repository.ts";

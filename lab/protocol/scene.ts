@@ -1,5 +1,5 @@
 // The run that trails are replayed on: the model's settings, two units, and agents that do as told.
-import type { Unit } from "../../src/core/brief/plan.ts";
+import type { Unit } from "../../src/core/brief/brief.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { today, type Answer } from "../../src/core/election/election.ts";
 import { assert, type Sha } from "../../src/core/kernel.ts";

@@ -1,6 +1,5 @@
 // `protocol`: checks the model of a run with SPIN, and replays its trails through the real code.
-import { numberOf, textOf } from "../../src/cli/numbers.ts";
-import { Misuse, Refusal, type Values, type Verb } from "../../src/cli/verb.ts";
+import { Misuse, numberOf, Refusal, textOf, type Values, type Verb } from "../../src/cli/verb.ts";
 import { checkProperty, checkProtection, checkTrails, type Row } from "./check.ts";
 import { protections, type Protection } from "./protections.ts";
 import { missingPrograms, openSpin, type Spin } from "./spin.ts";

@@ -1,10 +1,10 @@
 // A program of numbered modules: the replies that build it, and a sandbox that pretends to run it.
-import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { letterOf } from "../../src/core/brief/brief.ts";
-import { mark } from "../../src/languages/scripts.ts";
-import { memoizeByText } from "../../src/core/memo.ts";
+import { memoizeByText } from "../../src/core/kernel.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { selectPaths, type Tree } from "../../src/core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
+import { mark } from "../../src/languages/scripts.ts";
 
 export interface Shape {
   readonly units: number;

@@ -1,9 +1,9 @@
 // A tree of runs in virtual time: the real engine and agents, simulated ports, and crashes.
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { assert, type Sha } from "../../src/core/kernel.ts";
-import type { Syntax } from "../../src/core/patch/syntax.ts";
-import type { Started } from "../../src/core/run/started.ts";
+import type { Syntax } from "../../src/core/patch/edit.ts";
 import { runId } from "../../src/core/run/names.ts";
+import type { Started } from "../../src/core/run/started.ts";
 import { parsePath, type Tree } from "../../src/core/tree.ts";
 import { strataOf } from "../../src/engine/agents/draws.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";

@@ -1,9 +1,8 @@
 // `scale`: builds a simulated program of many units, and reports what that took for each unit.
-import { numberOf } from "../../src/cli/numbers.ts";
-import { terminalLog } from "../../src/cli/terminal.ts";
-import type { Verb } from "../../src/cli/verb.ts";
-import { status } from "../../src/core/report/status-comment.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
+import { terminalLog } from "../../src/cli/terminal.ts";
+import { numberOf, type Verb } from "../../src/cli/verb.ts";
+import { status } from "../../src/core/report/status-comment.ts";
 import { audit } from "./audit.ts";
 import { buildProgram } from "./run.ts";
 

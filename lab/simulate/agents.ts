@@ -1,12 +1,10 @@
 // Agents whose work is one word a file. The model's word says whether a sample errs on its own;
 // the problem says which errors all samples share.
-import type { Unit } from "../../src/core/brief/plan.ts";
-import type { Answer, Patch, Suite } from "../../src/core/election/election.ts";
-import type { TaskOf } from "../../src/core/election/task.ts";
+import type { Unit } from "../../src/core/brief/brief.ts";
+import type { Answer, Patch, Suite, TaskOf } from "../../src/core/election/election.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Edit } from "../../src/core/patch/edit.ts";
-import type { ActionOf } from "../../src/core/run/action.ts";
-import { keyOf } from "../../src/core/run/action-table.ts";
+import { keyOf, type ActionOf } from "../../src/core/run/action.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { parsePath, textAt, type Tree } from "../../src/core/tree.ts";
 import type { Agents, Call, Workplace } from "../../src/engine/agents/agents.ts";

@@ -1,7 +1,12 @@
 // What simulated code does, and what ballots say of it. A version is one word, which is its key.
-import { today, type Cell, type Mark, type Observation } from "../../src/core/election/election.ts";
-import type { Finding } from "../../src/core/election/findings.ts";
-import type { Observing } from "../../src/core/election/task.ts";
+import {
+  today,
+  type Cell,
+  type Finding,
+  type Mark,
+  type Observation,
+  type Observing,
+} from "../../src/core/election/election.ts";
 import { isBranchVersion } from "../../src/features/whole-program/model/round.ts";
 
 /** Texts that do what the issue asks for. */

@@ -1,7 +1,5 @@
 // The briefs that simulated agents propose, and their ballots on them.
-import type { Brief } from "../../src/core/brief/brief.ts";
-import type { Unit } from "../../src/core/brief/plan.ts";
-import type { Requirement } from "../../src/core/brief/requirement.ts";
+import type { Brief, Requirement, Unit } from "../../src/core/brief/brief.ts";
 import type { Answer } from "../../src/core/election/election.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Problem } from "./plans.ts";

@@ -1,6 +1,6 @@
 // Simulates many seeds and counts injected faults and violations.
-import { simulateWorld, type WorldResult } from "./world.ts";
 import type { Bug } from "./repository.ts";
+import { simulateWorld, type WorldResult } from "./world.ts";
 
 interface CampaignReport {
   readonly seeds: number;

@@ -1,11 +1,11 @@
 // Worlds whose issue asks for a number: the unit that completes it shows it, and on the finished
 // run branch it is missed now and then, as if a later unit had broken it.
-import type { Plan } from "../../src/core/brief/plan.ts";
-import { awaitsWaiver } from "../../src/features/measurements/run/run-branch.ts";
+import type { Plan } from "../../src/core/brief/brief.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { treeDigest } from "../../src/engine/tree/trees.ts";
+import { awaitsWaiver } from "../../src/features/measurements/run/run-branch.ts";
 import { numbered } from "./briefs.ts";
 import type { Hub } from "./hub.ts";
 import type { Random } from "./random.ts";

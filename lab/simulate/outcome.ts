@@ -1,6 +1,6 @@
 // What a world has come to: violations of the protocol, and errors that the votes let through.
-import { isChild, type Plan, type Unit } from "../../src/core/brief/plan.ts";
-import { sampleKey } from "../../src/core/run/action-table.ts";
+import { isChild, type Plan, type Unit } from "../../src/core/brief/brief.ts";
+import { sampleKey } from "../../src/core/run/action.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Entry, Tree } from "../../src/core/tree.ts";

@@ -1,14 +1,14 @@
 // What happens to a simulated world from outside: webhooks, CI, people, crashes, sweeps.
 import { assert, type Sha } from "../../src/core/kernel.ts";
-import { parsePath, withChanges } from "../../src/core/tree.ts";
-import { branchOf } from "../../src/features/child-runs/run/parent.ts";
-import { questionOf } from "../../src/core/run/question.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
+import { questionOf } from "../../src/core/run/question.ts";
 import { isOver, type Run } from "../../src/core/run/state.ts";
-import { hasManual } from "../../src/features/manual-commits/run.ts";
+import { parsePath, withChanges } from "../../src/core/tree.ts";
 import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
+import { branchOf } from "../../src/features/child-runs/run/parent.ts";
+import { hasManual } from "../../src/features/manual-commits/run.ts";
 import { passesCi } from "./craft.ts";
 import { standsAt, type Hub } from "./hub.ts";
 import { letsPass, type Bars } from "./measures.ts";

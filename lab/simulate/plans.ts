@@ -1,5 +1,5 @@
 // What a simulated issue asks for, and what makes its units hard.
-import type { Plan, Unit } from "../../src/core/brief/plan.ts";
+import type { Plan, Unit } from "../../src/core/brief/brief.ts";
 import type { Random } from "./random.ts";
 
 /** Errors that all agents of a unit share, so that counting votes does not find them. */

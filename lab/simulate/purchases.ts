@@ -1,5 +1,5 @@
 // The replies that samples have bought, over all processes of a world, and which were bought again.
-import { keyOf, sampleKey } from "../../src/core/run/action-table.ts";
+import { keyOf, sampleKey } from "../../src/core/run/action.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { RunId } from "../../src/core/run/names.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";

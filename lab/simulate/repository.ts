@@ -6,12 +6,12 @@ import { isOwnBranch } from "../../src/core/run/names.ts";
 import { withChanges } from "../../src/core/tree.ts";
 import {
   OutsideError,
+  unruled,
   type CommitDraft,
   type Comparison,
   type IssueDraft,
   type PullDraft,
   type Repository,
-  unruled,
 } from "../../src/engine/ports.ts";
 import { changesBetween } from "../../src/engine/tree/trees.ts";
 import { ancestry, standsAt, type Hub, type Pull } from "./hub.ts";

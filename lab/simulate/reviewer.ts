@@ -1,5 +1,5 @@
 // A person who reviews final pull requests: they move the base, close one by mistake, and merge.
-import type { Plan } from "../../src/core/brief/plan.ts";
+import type { Plan } from "../../src/core/brief/brief.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { parsePath, withChanges } from "../../src/core/tree.ts";

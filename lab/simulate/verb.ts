@@ -1,4 +1,6 @@
 // `simulate`: whole runs in faulty worlds, from seeds; violations are read from GitHub's own state.
+import { asInvoked, terminalLog } from "../../src/cli/terminal.ts";
+import { Misuse, numberOf, Refusal, textOf, type Values, type Verb } from "../../src/cli/verb.ts";
 import { nearest } from "../../src/core/text/nearest.ts";
 import type { Log } from "../../src/engine/log.ts";
 import { actionCampaign } from "./action/campaign.ts";
@@ -7,10 +9,6 @@ import { simulateAction } from "./action/world.ts";
 import { campaign } from "./campaign.ts";
 import { bugs } from "./repository.ts";
 import { simulateWorld } from "./world.ts";
-import { asInvoked } from "../../src/cli/invocation.ts";
-import { numberOf, textOf } from "../../src/cli/numbers.ts";
-import { terminalLog } from "../../src/cli/terminal.ts";
-import { Misuse, Refusal, type Values, type Verb } from "../../src/cli/verb.ts";
 
 export const verb: Verb = {
   usage:

@@ -1,8 +1,8 @@
 // What went wrong, read from the simulated GitHub's own state and history and nothing else.
+import { isChild, type Plan } from "../../src/core/brief/brief.ts";
 import type { Sha } from "../../src/core/kernel.ts";
-import { isChild, type Plan } from "../../src/core/brief/plan.ts";
-import { changesBetween, treeDigest } from "../../src/engine/tree/trees.ts";
 import type { Run } from "../../src/core/run/state.ts";
+import { changesBetween, treeDigest } from "../../src/engine/tree/trees.ts";
 import { ancestry, standsAt, type Happening, type Hub, type Pull } from "./hub.ts";
 import { unverifiedPushes } from "./reviewer.ts";
 

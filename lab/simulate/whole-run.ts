@@ -1,12 +1,11 @@
 // A whole run in memory: the real engine, rules and agents, a simulated GitHub, real tests as CI.
-import { commandLimitMs } from "../../src/core/verify/time-limits.ts";
 import type { Config } from "../../src/core/config/config.ts";
 import type { Event } from "../../src/core/run/event.ts";
-import type { IssueSnapshot } from "../../src/core/run/started.ts";
 import { runBranch, runId } from "../../src/core/run/names.ts";
+import type { IssueSnapshot } from "../../src/core/run/started.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
-import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
+import { commandLimitMs, type Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
 import { strataOf } from "../../src/engine/agents/draws.ts";
 import { openEngine } from "../../src/engine/engine.ts";

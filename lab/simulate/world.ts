@@ -1,17 +1,19 @@
 // One simulated run from one seed, with faults injected into every port.
-import { fullVote } from "../panels.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
-import type { Started } from "../../src/core/run/started.ts";
 import { runId } from "../../src/core/run/names.ts";
+import type { Started } from "../../src/core/run/started.ts";
 import { openEngine } from "../../src/engine/engine.ts";
 import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Journal, Ports } from "../../src/engine/ports.ts";
 import { treeDigest } from "../../src/engine/tree/trees.ts";
+import { fullVote } from "../panels.ts";
 import { simulatedAgents } from "./agents.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "./craft.ts";
 import { hub } from "./hub.ts";
 import { memoryJournal } from "./journal.ts";
+import { asksForNumber, measures, measuring, serving, type Bars } from "./measures.ts";
+import { outcomeOf, type Outcome } from "./outcome.ts";
 import {
   actor,
   deliver,
@@ -22,8 +24,6 @@ import {
   type Life,
   type Scene,
 } from "./outside.ts";
-import { asksForNumber, measures, measuring, serving, type Bars } from "./measures.ts";
-import { outcomeOf, type Outcome } from "./outcome.ts";
 import { randomProblem } from "./plans.ts";
 import { hasLongSamples, lateTurn, openPurchases, reportingPurchases } from "./purchases.ts";
 import { random } from "./random.ts";

@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { Agent, request } from "node:http";
 import { z } from "zod";
-import { sign } from "../../src/adapters/github/signature.ts";
+import { sign } from "../../src/adapters/github/ingress.ts";
 import { random } from "../simulate/random.ts";
 
 const orderShape = z.object({

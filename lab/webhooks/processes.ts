@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { z } from "zod";
-import { Refusal } from "../../src/cli/verb.ts";
 import { webhookPath } from "../../src/adapters/github/ingress.ts";
+import { Refusal } from "../../src/cli/verb.ts";
 import { packageFile } from "../../src/core/package-files.ts";
 import { acksShape, type Ack, type Order } from "./deliver.ts";
 

@@ -1,8 +1,7 @@
 // `webhooks`: how fast signed deliveries are acknowledged beside a run that votes.
-import type { Verb } from "../../src/cli/verb.ts";
-import { measureAcks } from "./acks.ts";
-import { numberOf } from "../../src/cli/numbers.ts";
+import { numberOf, type Verb } from "../../src/cli/verb.ts";
 import { print } from "../print.ts";
+import { measureAcks } from "./acks.ts";
 
 export const verb: Verb = {
   usage:

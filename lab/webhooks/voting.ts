@@ -1,8 +1,8 @@
 // Load for an engine: runs of one unit with long elections, and a model that answers at a pace.
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { assert } from "../../src/core/kernel.ts";
-import type { Started } from "../../src/core/run/started.ts";
 import { runId } from "../../src/core/run/names.ts";
+import type { Started } from "../../src/core/run/started.ts";
 import type { Clock, Model, Ports, Repository } from "../../src/engine/ports.ts";
 import { simulatedAgents } from "../simulate/agents.ts";
 import { hub } from "../simulate/hub.ts";

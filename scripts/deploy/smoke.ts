@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { postgresPrograms, startPostgres } from "../../lab/postgres/server.ts";
 import { name, stage, tearDown } from "../../test/cli/verbs/app.ts";
 import { services } from "./compose.ts";
-import { type Container, runContainer, startContainer } from "./container.ts";
+import { runContainer, startContainer, type Container } from "./container.ts";
 import type { Image } from "./image.ts";
 import { attempt, check, freePort, until } from "./programs.ts";
 

@@ -3,8 +3,8 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join } from "node:path";
 import { rolldown } from "rolldown";
+import { libraryFiles } from "../../src/adapters/sandbox/programs.ts";
 import { grammarOf, languages } from "../../src/languages/table.ts";
-import { libraryFiles } from "../../src/adapters/sandbox/library.ts";
 import { licenceText, packageOf } from "./packages.ts";
 
 const entry = "src/action.ts";

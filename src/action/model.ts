@@ -2,14 +2,14 @@
 import { openBook } from "../adapters/book/model.ts";
 import { readBook } from "../adapters/book/parse.ts";
 import { machineClock } from "../adapters/clock.ts";
-import { no, ok, type Result } from "../core/kernel.ts";
-import { DayLedger } from "../engine/budget/ledger.ts";
-import type { DayStore } from "../engine/stores.ts";
-import type { Log } from "../engine/log.ts";
-import type { Model } from "../engine/ports.ts";
 import { openModel } from "../adapters/models/model.ts";
 import { dayLimits, parseSettings } from "../adapters/models/settings.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
+import { no, ok, type Result } from "../core/kernel.ts";
+import { DayLedger } from "../engine/budget/ledger.ts";
+import type { Log } from "../engine/log.ts";
+import type { Model } from "../engine/ports.ts";
+import type { DayStore } from "../engine/stores.ts";
 import { asInput, inputNames, type ActionSettings } from "./settings.ts";
 
 export interface JobModel {

@@ -2,10 +2,9 @@
 import { execFile } from "node:child_process";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { SandboxRefusal } from "../adapters/sandbox/refusal.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Log } from "../engine/log.ts";
-import type { SandboxRefusal } from "../adapters/sandbox/refusal.ts";
-import * as refusals from "./runner-refusals.ts";
 
 export interface RunnerMachine {
   /** Holds /etc and /proc. */
@@ -40,20 +39,20 @@ export async function openWithSetup<T>(
 ): Promise<Result<T, SandboxRefusal>> {
   let opened = await open();
   if (opened.ok || opened.error.lacks === undefined) return opened;
-  if (opened.error.lacks === "linux") return no(refusals.otherSystem(opened.error));
+  if (opened.error.lacks === "linux") return no(otherSystem(opened.error));
   if ([".dockerenv", "run/.containerenv"].some((mark) => existsSync(join(machine.root, mark)))) {
-    return no(refusals.inContainer(opened.error));
+    return no(inContainer(opened.error));
   }
-  if (env["RUNNER_ENVIRONMENT"] !== "github-hosted") return no(refusals.selfHosted(opened.error));
+  if (env["RUNNER_ENVIRONMENT"] !== "github-hosted") return no(selfHosted(opened.error));
   for (const [lacks, repair] of repairs) {
     if (opened.ok || opened.error.lacks !== lacks) continue;
     const sudo = await asRoot(machine, ["true"]);
-    if (!sudo.ok) return no(refusals.withoutSudo(opened.error, sudo.error));
+    if (!sudo.ok) return no(withoutSudo(opened.error, sudo.error));
     const failure = await repair(machine, log, opened.error);
     if (failure !== null) return no(failure);
     opened = await open();
   }
-  return opened.ok ? opened : no(refusals.otherImage(opened.error));
+  return opened.ok ? opened : no(otherImage(opened.error));
 }
 
 const repairs = [
@@ -72,21 +71,21 @@ async function installBubblewrap(machine: RunnerMachine, log: Log) {
   // It also fails when a source that has nothing to do with bubblewrap is down.
   await apt("update");
   const second = await install();
-  return second.ok ? null : refusals.notInstalled(second.error);
+  return second.ok ? null : notInstalled(second.error);
 }
 
 async function loadProfile(machine: RunnerMachine, log: Log, failure: SandboxRefusal) {
   const restriction = join(machine.root, "proc/sys/kernel/apparmor_restrict_unprivileged_userns");
-  if (textOf(restriction).trim() !== "1") return refusals.otherImage(failure);
+  if (textOf(restriction).trim() !== "1") return otherImage(failure);
   const list = join(machine.root, "sys/kernel/security/apparmor/profiles");
   const loaded = await asRoot(machine, ["cat", list]);
-  if (!loaded.ok) return refusals.notLoaded(loaded.error);
+  if (!loaded.ok) return notLoaded(loaded.error);
   // With two profiles for one path, the kernel attaches neither.
   const other = profileOfBubblewrap(machine, loaded.value);
-  if (other !== undefined) return refusals.otherProfile(failure, other);
+  if (other !== undefined) return otherProfile(failure, other);
   log.info({}, "loading an AppArmor profile that lets /usr/bin/bwrap create user namespaces");
   const added = await asRoot(machine, ["apparmor_parser", "--add", "--skip-cache"], profile);
-  return added.ok ? null : refusals.notLoaded(added.error);
+  return added.ok ? null : notLoaded(added.error);
 }
 
 /** @param loaded the kernel's list, which has names and modes, but no paths. */
@@ -135,3 +134,61 @@ function asRoot(
     stdin?.on("error", () => undefined).end(input);
   });
 }
+
+// § Why a runner has no sandbox, and what to change in the workflow or on the machine.
+
+const hosted = "`runs-on: ubuntu-24.04`";
+
+const otherSystem = ({ because }: SandboxRefusal): SandboxRefusal => ({
+  because,
+  remedy: `Use ${hosted} for Quorum's job. Your CI can stay on any system.`,
+});
+
+const inContainer = ({ because }: SandboxRefusal): SandboxRefusal => ({
+  because: `This job runs in a container, where Quorum cannot set up its sandbox. ${because}`,
+  remedy: `Use ${hosted} without \`container:\`. The runner ubuntu-slim is a container, too.`,
+});
+
+const selfHosted = ({ because, remedy }: SandboxRefusal): SandboxRefusal => ({
+  because,
+  remedy: `Quorum does not change a self-hosted runner. ${remedy} Or use ${hosted}.`,
+});
+
+const withoutSudo = ({ because }: SandboxRefusal, why: string): SandboxRefusal => ({
+  because: `${because} Quorum needs sudo to fix that, and cannot use it: ${why}.`,
+  remedy:
+    "Remove the step that disables sudo, or put a step with `self-test: true` before it, " +
+    "which sets the sandbox up.",
+});
+
+const notInstalled = (why: string): SandboxRefusal => ({
+  because: `Bubblewrap could not be installed: ${why}.`,
+  remedy: "Re-run the job. If a step restricts the network, allow Ubuntu's package mirrors.",
+});
+
+const notLoaded = (why: string): SandboxRefusal => ({
+  because: `AppArmor blocks bubblewrap, and a profile for it could not be loaded: ${why}.`,
+  remedy: `Re-run the job, with ${hosted}.`,
+});
+
+const otherProfile = ({ because }: SandboxRefusal, name: string): SandboxRefusal => ({
+  because: `${because} The AppArmor profile ${name} already applies to bubblewrap.`,
+  remedy: `Quorum adds no second one. Remove the step that loads it, or use ${hosted}.`,
+});
+
+/** Nothing is left to repair. */
+function otherImage(refusal: SandboxRefusal): SandboxRefusal {
+  if (refusal.lacks === undefined) return refusal;
+  const isOld = refusal.lacks === "newer bubblewrap";
+  return {
+    because: isOld
+      ? "This image's bubblewrap is older than 0.8, which the sandbox needs."
+      : refusal.because,
+    remedy: `Use ${hosted}, without earlier steps that restrict user namespaces.`,
+  };
+}
+
+export const belowUsr = (folder: string): SandboxRefusal => ({
+  because: `The runner's folder ${folder} is below /usr, which tested code can read.`,
+  remedy: "Move the runner, its work folder and its user's home elsewhere, such as below /home.",
+});

@@ -1,24 +1,30 @@
 // `self-test: true`: proves the sandbox on this runner, without a key and without GitHub's API.
 import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Checkout, openCheckout } from "../cli/checkout/checkout.ts";
+import { openCheckout, type Checkout } from "../cli/checkout/checkout.ts";
 import { readProject } from "../cli/checkout/project.ts";
-import { gitHost } from "../cli/git-host.ts";
 import { splitIssue } from "../cli/issue-file.ts";
-import { workLocally } from "../cli/local-run.ts";
+import { gitHost, workLocally } from "../cli/local-run.ts";
 import { bundledBook, chooseModel } from "../cli/model.ts";
 import { Refusal } from "../cli/verb.ts";
-import { no, ok, type Result } from "../core/kernel.ts";
-import type { Sandbox } from "../core/verify/sandbox-port.ts";
+import { assert, no, ok, type Result } from "../core/kernel.ts";
+import { packageFile } from "../core/package-files.ts";
+import { parsePath, type Tree } from "../core/tree.ts";
+import type { Project, Sandbox } from "../core/verify/sandbox-port.ts";
 import type { Log } from "../engine/log.ts";
 import { redact } from "../engine/secrets.ts";
-import { withoutInstall } from "../engine/verification/project.ts";
-import { packageFile } from "../core/package-files.ts";
-import { proveHidden } from "./prove-hidden.ts";
-import { openRunnerSandbox, workspaceCheckout } from "./sandbox.ts";
+import { withoutInstall } from "../engine/verification/sandbox.ts";
+import { shellWord } from "../languages/manifests.ts";
+import {
+  checkoutTokens,
+  installationOf,
+  openRunnerSandbox,
+  secretVariables,
+  workspaceCheckout,
+} from "./sandbox.ts";
 
 /** One line that starts with our own text, so that the runner takes none of it for a command. */
 const say = (text: string): void => console.log(`quorum: ${oneLine(text)}`);
@@ -98,4 +104,87 @@ async function runSample(
   return run.phase.kind === "done" && run.merged > 0 && run.merged === run.units.length
     ? ok(`The sample ran to its end with book answers: ${merged} verified and merged.`)
     : no(`The sample stopped after ${merged}. The lines above say why.`);
+}
+
+// § Looks from inside the sandbox for what this runner really holds: secrets, files and processes.
+
+const limitMs = 300_000;
+/** Enough to recognize a token by, and too little to use it. */
+const fragmentChars = 20;
+const fragmentsFile = "quorum-fragments";
+const pathVariables = ["GITHUB_WORKSPACE", "RUNNER_TEMP", "GITHUB_EVENT_PATH", "GITHUB_ENV"];
+const homeFiles = [".npmrc", ".gitconfig", ".netrc", ".ssh", ".docker", ".config"];
+
+/** Each line of its output is a finding, except the last. /usr is the image's own, and huge. */
+const script = (paths: readonly string[]): string => `
+PATH=/usr/bin:/bin # An installed package must not stand in for grep.
+for path in ${paths.map(shellWord).join(" ")}; do
+  [ -e "$path" ] && echo "$path exists"
+done
+env | grep -oE '^(INPUT|ACTIONS|GITHUB|RUNNER)_[^=]*' | sed 's/$/ is set/'
+[ "$(cat /proc/1/comm)" = bwrap ] || echo "the runner's processes are visible"
+tops=$(ls -d /* | grep -vxE '/(usr|bin|sbin|lib|lib64|proc|dev)')
+LC_ALL=C grep -rlsF -D skip -f ${fragmentsFile} $tops /proc/*/environ /proc/*/cmdline |
+  sed 's/$/ holds a secret/'
+echo end`;
+
+/**
+ * @param project decides which toolchains and installed packages are searched.
+ * @param planted more files of the host that must not be visible.
+ * @returns sentences that say what was looked for, or one that says what was found.
+ */
+async function proveHidden(
+  sandbox: Sandbox,
+  project: Project,
+  env: NodeJS.ProcessEnv,
+  planted: readonly string[],
+): Promise<Result<readonly string[], string>> {
+  const [variables, tokens] = [secretVariables(env), checkoutTokens(env["GITHUB_WORKSPACE"])];
+  const paths = [...planted, ...runnerPaths(env)].filter(existsSync);
+  const tree = treeWith([...variables, ...tokens]);
+  const outcome = await sandbox.run({ tree, project, command: script(paths), limitMs });
+  if (outcome.kind === "unavailable") return no(outcome.because);
+  const lines = outcome.output.trimEnd().split("\n");
+  const isControl = (line: string): boolean => line.endsWith(`/${fragmentsFile} holds a secret`);
+  // The search must find its own list, or it would find nothing else either.
+  if (lines.pop() !== "end" || !lines.some(isControl)) {
+    return no(`The search inside the sandbox did not finish: ${outcome.output.slice(-300)}`);
+  }
+  const found = lines.filter((line) => !isControl(line));
+  if (found.length > 0) return no(`Tested code can see too much: ${found.join("; ")}.`);
+  return ok([
+    `Hidden from tested code: the job's variables (${variables.length} with a secret), and the ` +
+      "runner's processes and their memory.",
+    tokens.length > 0
+      ? "Hidden from tested code: the token that the checkout left."
+      : "No checkout left a token, so none was looked for.",
+    `Hidden from tested code: ${paths.join(", ")}.`,
+  ]);
+}
+
+/** Not the home folder or the installation as such: a toolchain below one is shown at its path. */
+function runnerPaths(env: NodeJS.ProcessEnv): readonly string[] {
+  const below = (folder: string | null | undefined, names: readonly string[]) =>
+    folder ? names.map((name) => join(folder, name)) : [];
+  return [
+    ...pathVariables.flatMap((name) => env[name] || []),
+    ...below(installationOf(process.execPath), [".credentials", ".runner", "bin", "_diag"]),
+    ...below(env["HOME"], homeFiles),
+    packageFile("sample"),
+    "/run",
+  ];
+}
+
+function treeWith(secrets: readonly string[]): Tree {
+  const path = parsePath(fragmentsFile);
+  assert(path !== null, `${fragmentsFile} is no path`);
+  // The last line of a PEM file is the same in all of them, and a short line is found anywhere.
+  const fragments = secrets.flatMap(
+    (secret) =>
+      secret
+        .match(/[\w+/.=-]{20,}/gu)
+        ?.at(-1)
+        ?.slice(-fragmentChars) ?? [],
+  );
+  return new Map([[path, { mode: "100644", content: `${fragments.join("\n")}\n` }]]);
 }

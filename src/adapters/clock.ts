@@ -1,6 +1,6 @@
 // The machine's clock behind the Clock port; only the entries hand it out.
 import type { Clock } from "../engine/ports.ts";
-import type { Turns } from "../engine/tree/turns.ts";
+import type { Turns } from "../engine/tree/indexes.ts";
 
 const timerMsMax = 2 ** 31 - 1;
 

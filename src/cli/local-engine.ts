@@ -1,15 +1,17 @@
 // The engine of a local run, with the settings that the command line overrides.
-import { machineClock } from "../adapters/clock.ts";
-import type { Pace, Started } from "../core/run/started.ts";
+import { machineClock, machineTurns } from "../adapters/clock.ts";
+import type { SqliteJournal } from "../adapters/sqlite/journal.ts";
+import { openSyntax } from "../adapters/syntax/open.ts";
 import type { BudgetAmount } from "../core/run/spend.ts";
+import type { Pace, Started } from "../core/run/started.ts";
+import type { Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
 import { openAgents } from "../engine/agents/microagents.ts";
 import type { Log, Watcher } from "../engine/log.ts";
 import type { Model, Ports } from "../engine/ports.ts";
+import { openIndexes } from "../engine/tree/indexes.ts";
 import { openRuns } from "../service/runs.ts";
-import type { SqliteJournal } from "../adapters/sqlite/journal.ts";
-import type { CostHistory } from "./costs.ts";
-import { openReading, type Reading } from "./reading.ts";
+import type { CostHistory } from "./spending.ts";
 import { terminalLog } from "./terminal.ts";
 
 export interface LocalSettings {
@@ -131,4 +133,26 @@ function reportingFailures(journal: SqliteJournal, broken: Listeners["broken"]):
       }
     },
   };
+}
+
+// § The parsers and indexes of a local run, which can read the base while its tests are running.
+
+type Reading = Awaited<ReturnType<typeof openReading>>;
+
+/** @param ended aborted when the command is over, so that reading does not delay its exit. */
+async function openReading(ended?: AbortSignal) {
+  const [syntax, turns] = [await openSyntax(), machineTurns()];
+  const pass = (): Promise<void> => turns.pass().then(() => ended?.throwIfAborted());
+  return { syntax, turns, indexes: openIndexes(syntax, { ...turns, pass }) };
+}
+
+/** Starts reading once, in the background. After a failure the run reads the tree itself. */
+export function readAhead(ended: AbortSignal) {
+  let reading: Promise<Reading> | undefined;
+  const open = (): Promise<Reading> => (reading ??= openReading(ended));
+  const start = (tree: Tree): void =>
+    void open()
+      .then(({ indexes }) => indexes.of(tree))
+      .catch(() => undefined);
+  return { open, start };
 }

@@ -1,28 +1,45 @@
 // Runs one issue on this machine until the run ends or needs a person.
-import { mkdirSync } from "node:fs";
-import { join } from "node:path";
-import type { Event } from "../core/run/event.ts";
-import type { RunId } from "../core/run/names.ts";
-import type { Run } from "../core/run/state.ts";
-import { questionText } from "../core/report/blocked.ts";
-import { areChildrenIdle } from "../features/child-runs/report/child-view.ts";
-import { partsText } from "../features/child-runs/report/parts.ts";
-import { allQuestions } from "../core/run/question.ts";
-import { estimateLines } from "../features/cost-estimate/report.ts";
-import { materialLines } from "../features/linked-material/report.ts";
-import type { Review } from "../core/report/terminal/review.ts";
-import { openReviews } from "./reviews.ts";
-import { findingLines } from "../core/report/findings.ts";
-import { retiredNote } from "../core/report/headline.ts";
-import { setupCostText } from "../core/report/terminal/activity.ts";
-import { oneLine } from "../core/report/terminal/live.ts";
-import { openJournal } from "../adapters/sqlite/journal.ts";
-import type { Ports } from "../engine/ports.ts";
+import { randomBytes } from "node:crypto";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { machineClock } from "../adapters/clock.ts";
+import { baseBranch, createCopy, reopenCopy } from "../adapters/git/copy.ts";
+import { approvePull, firstIssue, gitRepository } from "../adapters/git/repository.ts";
 import type { Runs } from "../adapters/github/runs.ts";
-import { openLocalEngine, type LocalSettings } from "./local-engine.ts";
-import { awaitIdle, isIdle, openQuestion, resume, type Person } from "./resume.ts";
-import { statusOf, type Progress, type Status } from "./progress.ts";
+import { readBase } from "../adapters/github/trigger/start.ts";
+import { readHistoryTerms } from "../adapters/github/trigger/terms.ts";
+import { openJournal } from "../adapters/sqlite/journal.ts";
 import type { Question } from "../core/brief/brief.ts";
+import { guideNotes } from "../core/context/guides.ts";
+import { allChangesText } from "../core/report/behaviour-changes.ts";
+import { draftsOf, questionText } from "../core/report/blocked.ts";
+import { findingLines } from "../core/report/evidence.ts";
+import { retiredNote } from "../core/report/headline.ts";
+import {
+  changesFile,
+  draftFile,
+  workflowFile,
+  type Review,
+} from "../core/report/terminal/ending.ts";
+import { localLine, oneLine, setupCostText } from "../core/report/terminal/live.ts";
+import type { Event } from "../core/run/event.ts";
+import { runId, type RunId } from "../core/run/names.ts";
+import { allQuestions } from "../core/run/question.ts";
+import type { Run } from "../core/run/state.ts";
+import type { Ports, Sources } from "../engine/ports.ts";
+import { areChildrenIdle, partsText } from "../features/child-runs/report.ts";
+import { estimateLines } from "../features/cost-estimate/report.ts";
+import { readMaterial } from "../features/linked-material/engine.ts";
+import { materialLines } from "../features/linked-material/report.ts";
+import { workflowOf } from "../features/new-project/report.ts";
+import { coverageDocument, coverageFile } from "../features/specification/report.ts";
+import type { Checkout } from "./checkout/checkout.ts";
+import { localRef, scoped } from "./checkout/project.ts";
+import { openLocalEngine, type LocalSettings } from "./local-engine.ts";
+import { statusOf, type Progress, type Status } from "./progress.ts";
+import { openReviews } from "./questions.ts";
+import { awaitIdle, isIdle, openQuestion, resume, type Person } from "./resume.ts";
+import { Refusal } from "./verb.ts";
 
 export interface LocalWork extends LocalSettings, Person {
   readonly issue: { readonly title: string; readonly body: string };
@@ -167,4 +184,74 @@ export async function within(ms: number, job: Promise<unknown>): Promise<void> {
   const timer = setTimeout(late.resolve, ms);
   await Promise.race([job.catch(() => undefined), late.promise]);
   clearTimeout(timer);
+}
+
+// § The files that a local run leaves in its folder for a person.
+
+export function writeResults(run: Run, folder: string): void {
+  for (const { id, diff } of draftsOf(run)) {
+    writeFileSync(draftFile(folder, id), diff.endsWith("\n") ? diff : `${diff}\n`);
+  }
+  if (run.spec) writeFileSync(coverageFile(folder), coverageDocument(run));
+  const changes = allChangesText(run);
+  if (changes !== "") writeFileSync(changesFile(folder), changes);
+  const workflow = workflowOf(run);
+  if (workflow !== null) writeFileSync(workflowFile(folder), workflow);
+}
+
+// § Hosts a local run on a bare copy of the user's repository.
+
+const by = { id: 1, login: "maintainer" };
+
+/** `dir` is the copy. Existing `--keep` folders depend on its location. */
+export function gitHost(
+  folder: string,
+  checkout: Checkout,
+  project: string | null = null,
+  sources?: Sources,
+): Host & { readonly dir: string } {
+  const ref = localRef(checkout);
+  const root = resolve(folder, "forge");
+  const dir = join(root, ref.owner, `${ref.name}.git`);
+  const repository = { ...gitRepository(dir), ...(sources && { sources }) };
+  return {
+    dir,
+    repository: () => repository,
+    lineOf: localLine,
+    approve: ({ pull, head }) => approvePull(dir, pull, head, by.login),
+    reopen: () => reopenCopy(dir, join(root, "forge.state")),
+    async start(runs, issue) {
+      // A process that was killed before it recorded a run may have left a partial copy.
+      rmSync(root, { recursive: true, force: true });
+      await createCopy(dir, checkout.path, checkout.head);
+      const base = await readBase(repository, baseBranch);
+      if (!base.ok) throw new Refusal(`Quorum started no run. ${base.error}`);
+      const { head, tree } = base.value;
+      const chosen = scoped(base.value.config, tree, { project, issue });
+      const notes = [...(base.value.notes ?? []), ...guideNotes(tree, chosen.config)];
+      const trust = { author: null, until: Infinity };
+      const material = await readMaterial({ number: null, ...issue }, sources, trust);
+      await runs.start({
+        kind: "started",
+        format: 2,
+        at: machineClock.now(),
+        run: runId(ref, firstIssue, randomBytes(2).toString("hex")),
+        repository: ref,
+        issue: { number: firstIssue, ...issue },
+        ...material,
+        by,
+        base: { branch: baseBranch, head },
+        ...chosen,
+        mode: "auto",
+        keepsLarge: true,
+        worksAhead: true,
+        acceptsGuesses: true,
+        settlesByBallot: true,
+        ciRoute: "none",
+        ...(notes.length > 0 && { notes }),
+        ...(await readHistoryTerms(repository, base.value, null)),
+        ...runs.terms(chosen.config),
+      });
+    },
+  };
 }

@@ -1,20 +1,19 @@
 // Which model answers: the bundled answer book, a book of the user's own, or a model server.
-import { machineClock } from "../adapters/clock.ts";
 import { openBook } from "../adapters/book/model.ts";
 import { readBook } from "../adapters/book/parse.ts";
-import type { Config } from "../core/config/config.ts";
-import type { Model } from "../engine/ports.ts";
+import { machineClock } from "../adapters/clock.ts";
 import { openModel } from "../adapters/models/model.ts";
-import { ok } from "../core/kernel.ts";
 import { selfCheck } from "../adapters/models/self-check.ts";
 import { parseSettings } from "../adapters/models/settings.ts";
-import type { Environment } from "../service/settings.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
+import type { Config } from "../core/config/config.ts";
+import { ok } from "../core/kernel.ts";
 import { packageFile } from "../core/package-files.ts";
-import { openAccount } from "./spending.ts";
-import { textOf } from "./numbers.ts";
+import type { Model } from "../engine/ports.ts";
+import type { Environment } from "../service/settings.ts";
 import { environment } from "./secrets.ts";
-import { Misuse, Refusal, type Values } from "./verb.ts";
+import { openAccount } from "./spending.ts";
+import { Misuse, Refusal, textOf, type Values } from "./verb.ts";
 
 export interface ChosenModel {
   readonly model: Model;

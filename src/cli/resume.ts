@@ -1,31 +1,33 @@
 // How a local run continues: from its journal, and with a person's answers to its questions.
-import type { OpenQuestion } from "../features/child-runs/model.ts";
-import { areChildrenIdle } from "../features/child-runs/report/child-view.ts";
-import { liveChildren } from "../features/child-runs/run/commands.ts";
+import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { z } from "zod";
 import { machineClock } from "../adapters/clock.ts";
+import { makeFolder } from "../adapters/make-folder.ts";
 import type { Question } from "../core/brief/brief.ts";
-import { questionText } from "../core/report/blocked.ts";
-import { blockingBudget } from "../core/report/budget.ts";
+import { blockingBudget, questionText } from "../core/report/blocked.ts";
 import { headline, statusLine } from "../core/report/headline.ts";
-import { budgetOf } from "../features/child-runs/run/limits.ts";
-import { projectText } from "../features/new-project/report.ts";
-import type { Review } from "../core/report/terminal/review.ts";
+import type { Review } from "../core/report/terminal/ending.ts";
 import type { CommandEvent } from "../core/run/event.ts";
+import type { RunId } from "../core/run/names.ts";
+import { addressed, ownQuestions } from "../core/run/question.ts";
+import type { BudgetAmount } from "../core/run/spend.ts";
+import { isOver, type Run } from "../core/run/state.ts";
+import { areChildrenIdle } from "../features/child-runs/report.ts";
+import { budgetOf } from "../features/child-runs/run/budget.ts";
+import { liveChildren } from "../features/child-runs/run/commands.ts";
+import type { OpenQuestion } from "../features/child-runs/run/event.ts";
+import { approvalProblem, namesOf } from "../features/new-packages/report.ts";
+import { approvable, awaited, rejectedName } from "../features/new-packages/run.ts";
+import { projectText } from "../features/new-project/report.ts";
 import {
   approvesProject,
   awaitsProjectApproval,
   projectNames,
 } from "../features/new-project/run.ts";
-import type { openReviews } from "./reviews.ts";
-import { addressed, ownQuestions } from "../core/run/question.ts";
-import type { RunId } from "../core/run/names.ts";
-import type { BudgetAmount } from "../core/run/spend.ts";
-import { isOver, type Run } from "../core/run/state.ts";
 import type { Package } from "../languages/packages.ts";
-import { approvalProblem, namesOf } from "../features/new-packages/report.ts";
-import { approvable, awaited, rejectedName } from "../features/new-packages/run.ts";
-import { unanswered } from "./questions.ts";
 import type { openLocalEngine } from "./local-engine.ts";
+import { unanswered, type openReviews } from "./questions.ts";
 import { Refusal } from "./verb.ts";
 
 type App = Awaited<ReturnType<typeof openLocalEngine>> & {
@@ -250,4 +252,92 @@ export function awaitIdle() {
       }
     },
   };
+}
+
+// § What a run's folder says about itself, so that only the same run is resumed there.
+
+const shape = z.object({
+  version: z.literal(1),
+  repo: z.string(),
+  head: z.string(),
+  title: z.string(),
+  body: z.string(),
+  /** The command that judges a change. */
+  judge: z.string(),
+  /** What `--project` said. */
+  project: z.string().optional(),
+  models: z.array(z.string()),
+  /** As in QUORUM_SEED. */
+  seed: z.string(),
+});
+
+/** The inputs that a run started with. They never change. */
+export type Inputs = Readonly<Omit<z.output<typeof shape>, "version">>;
+
+const fileIn = (folder: string): string => join(folder, "run.json");
+
+/**
+ * Makes the folder where it is new.
+ * @returns the inputs of the run in it; null when it is empty. Throws Refusal for one that
+ * holds something else, and for a path that is no folder and cannot become one.
+ */
+export function readInputs(folder: string): Inputs | null {
+  // A crash or a full disk during writeInputs leaves only its temporary file.
+  if (entriesOf(folder).every((name) => name === "run.json.new")) return null;
+  try {
+    return shape.parse(JSON.parse(readFileSync(fileIn(folder), "utf8")));
+  } catch {
+    throw new Refusal(
+      `--keep ${folder} is not empty and holds no run to resume. Name a new folder; ` +
+        "nothing was started.",
+    );
+  }
+}
+
+function entriesOf(folder: string): readonly string[] {
+  try {
+    if (!existsSync(folder)) makeFolder(folder);
+    return readdirSync(folder);
+  } catch (error) {
+    const because = error instanceof Error ? error.message : String(error);
+    throw new Refusal(
+      `--keep ${folder} cannot be used (${because}). Name a writable folder; ` +
+        "nothing was started.",
+    );
+  }
+}
+
+/** Whole or not at all. */
+export function writeInputs(folder: string, inputs: Inputs): void {
+  const file = fileIn(folder);
+  writeFileSync(`${file}.new`, JSON.stringify({ version: 1, ...inputs }), { flush: true });
+  renameSync(`${file}.new`, file);
+}
+
+/** Throws Refusal when the folder's run started with different inputs. */
+export function requireSameInputs(folder: string, kept: Inputs, now: Partial<Inputs>): void {
+  const wrong = difference(kept, { ...kept, ...now });
+  if (wrong === null) return;
+  throw new Refusal(
+    `--keep ${folder} holds a run ${wrong} To resume it, use the original arguments; ` +
+      "for a different run, name a new folder. Nothing was started.",
+  );
+}
+
+function difference(kept: Inputs, now: Inputs): string | null {
+  if (kept.repo !== now.repo) return `on ${kept.repo}, not on ${now.repo}.`;
+  if (kept.title !== now.title || kept.body !== now.body)
+    return `for another issue, or another text of it: “${kept.title}”.`;
+  if (kept.head !== now.head)
+    return `that began at ${kept.head.slice(0, 12)}; HEAD is ${now.head.slice(0, 12)} now.`;
+  if (kept.project !== now.project)
+    return kept.project ? `with --project ${kept.project}.` : "without --project.";
+  if (kept.judge !== now.judge)
+    return `that is tested with: ${kept.judge}; not with: ${now.judge}.`;
+  if (kept.seed !== now.seed) return `with QUORUM_SEED=${kept.seed}, not ${now.seed}.`;
+  // One server's model can take over from another's; an answer book fits only its own run.
+  const [were, are] = [kept.models.join(", "), now.models.join(", ")];
+  return (were === "book") === (are === "book")
+    ? null
+    : `whose answers come from ${were}, not from ${are}.`;
 }

@@ -4,19 +4,19 @@ import { hash, randomBytes } from "node:crypto";
 import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { z } from "zod";
+import { makeFolder } from "../adapters/make-folder.ts";
+import { readInstallSettings } from "../adapters/sandbox/install/registries.ts";
 import type { Config } from "../core/config/config.ts";
-import { setupCostText } from "../core/report/terminal/activity.ts";
+import { setupCostText } from "../core/report/terminal/live.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
-import { parseSetup, type Setup } from "../features/setup-agent/model.ts";
 import { causeOf } from "../engine/log.ts";
 import { OutsideError, type KnownSetups } from "../engine/ports.ts";
-import { hasSpentShare, type SetupAgent } from "../features/setup-agent/engine/agent.ts";
 import type { SetupMeans } from "../engine/verification/find-tests.ts";
-import { makeFolder } from "../adapters/make-folder.ts";
-import { readInstallSettings } from "../adapters/sandbox/install/settings.ts";
+import { hasSpentShare, type SetupAgent } from "../features/setup-agent/engine/agent.ts";
+import { parseSetup, type Setup } from "../features/setup-agent/model.ts";
 import type { Checkout } from "./checkout/checkout.ts";
 import { chooseModel, type ChosenModel } from "./model.ts";
-import { addCall, drawFor, paidCall, type Spent } from "./paid-call.ts";
+import { addCall, drawFor, paidCall, type Spent } from "./spending.ts";
 import { Refusal } from "./verb.ts";
 
 /** Enough for some branches and projects. */

@@ -1,13 +1,29 @@
 // What this user's runs spend on each day: one account for every `demo` and `run` on the machine.
+import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { z } from "zod";
 import { machineClock } from "../adapters/clock.ts";
-import { no, ok, type Result } from "../core/kernel.ts";
 import { makeFolder } from "../adapters/make-folder.ts";
-import { DayLedger } from "../engine/budget/ledger.ts";
 import { dayLimits, type ModelSettings } from "../adapters/models/settings.ts";
-import { stateFolder, type Environment } from "../service/settings.ts";
 import { openDays } from "../adapters/sqlite/days.ts";
+import type { Config } from "../core/config/config.ts";
+import { no, ok, type Result } from "../core/kernel.ts";
+import type { Draw } from "../core/prompts/prompt.ts";
+import { dollars } from "../core/report/numbers.ts";
+import { selectModels } from "../core/run/models.ts";
+import type { Sum } from "../core/run/spend.ts";
+import type { Run } from "../core/run/state.ts";
+import { tooLong, type Call } from "../engine/agents/agents.ts";
+import { temperatureOf } from "../engine/agents/draws.ts";
+import { DayLedger } from "../engine/budget/ledger.ts";
+import { sumOf, tokensMax } from "../engine/budget/model-call.ts";
+import { OutsideError, type Model } from "../engine/ports.ts";
+import { unitCostOf, type CostRecord } from "../features/cost-estimate/run/past-runs.ts";
+import type { Budget } from "../features/setup-agent/engine/agent.ts";
+import { stateFolder, type Environment } from "../service/settings.ts";
+import { Refusal } from "./verb.ts";
 
 interface Account {
   /** Null where no model has a price and no tokens are limited: there is nothing to count. */
@@ -46,4 +62,136 @@ export function openAccount(settings: ModelSettings, env: Environment): Result<A
         "called. Make the folder writable, or name another one with XDG_STATE_HOME.",
     );
   }
+}
+
+// § What this user's finished local runs cost: one appended line each, for the next run's estimate.
+
+export interface CostHistory {
+  /** Newest first. */
+  read(): readonly CostRecord[];
+  /** Records a run that is done, once; ignores any other. */
+  add(run: Run): void;
+}
+
+const count = z.int().nonnegative();
+const entry = z.object({
+  id: z.string(),
+  models: z.array(z.object({ name: z.string() })),
+  unitCost: z.object({ microUsd: count, tokens: count, units: count }),
+});
+
+/** Never throws: a run does not depend on its estimate. @param say told of the first failure. */
+export function openCostHistory(env: Environment, say: (line: string) => void): CostHistory {
+  let failed = false;
+  function withFile<T>(job: (file: string) => T): T | null {
+    try {
+      return job(join(stateFolder(env, homedir()), "costs.jsonl"));
+    } catch (error) {
+      const because = error instanceof Error ? error.message : String(error);
+      const remedy = "Set XDG_STATE_HOME to a writable folder.";
+      if (!failed) say(`note: the cost history cannot be used (${because}). ${remedy}`);
+      failed = true;
+      return null;
+    }
+  }
+  return {
+    read: () => withFile(entriesOf) ?? [],
+    add(run) {
+      const unitCost = unitCostOf(run);
+      if (unitCost === null) return;
+      const id = `${run.started.run}@${run.started.at}`;
+      const models = run.started.models.map(({ name }) => ({ name }));
+      withFile((file) => {
+        if (entriesOf(file).some((one) => one.id === id)) return;
+        makeFolder(dirname(file), 0o700);
+        appendFileSync(file, `${JSON.stringify({ id, models, unitCost })}\n`, { mode: 0o600 });
+      });
+    },
+  };
+}
+
+function entriesOf(file: string): readonly z.infer<typeof entry>[] {
+  const lines = existsSync(file) ? readFileSync(file, "utf8").split("\n") : [];
+  return lines.toReversed().flatMap((line) => {
+    try {
+      return [entry.parse(JSON.parse(line))];
+    } catch {
+      // A damaged line must not hide the other runs.
+      return [];
+    }
+  });
+}
+
+// § Model calls of commands that have no run, within the budget that a run would have.
+
+export interface Spent {
+  microUsd: number;
+  tokens: number;
+  calls: number;
+}
+
+interface Caller {
+  readonly who: string;
+  /** Of the command line, if one sets the dollars. */
+  readonly option?: string;
+  readonly model: Model;
+  readonly draw: Draw;
+  readonly stop: AbortSignal;
+}
+
+const callTriesMax = 5;
+
+export function addCall(spent: Spent, { microUsd, tokens }: Sum): void {
+  spent.microUsd += microUsd;
+  spent.tokens += tokens;
+  spent.calls += 1;
+}
+
+/** @param n the number of the conversation, from 0. Without a wanted model, they take turns. */
+export function drawFor(
+  config: Config,
+  models: readonly string[],
+  wanted?: string | null,
+  n = 0,
+): Draw {
+  const selected = selectModels(config, models);
+  const name = selected.find((one) => one === wanted) ?? selected[n % selected.length] ?? "";
+  const model = models.indexOf(name);
+  return { model, variant: 0, temperature: temperatureOf(n, 0), seed: n + 1, effort: "medium" };
+}
+
+/** Adds each call's cost to `spent`. Throws Refusal where the model fails or the budget ends. */
+export function paidCall(
+  { who, option, model, draw, stop }: Caller,
+  { runUsd, runTokens }: Budget,
+  spent: Spent,
+  onSpent?: (cost: Sum) => void,
+): Call {
+  return async (prompt) => {
+    for (let tries = 1; ; tries += 1) {
+      const exceedsUsd = spent.microUsd + model.costMax(prompt, draw) > runUsd * 1e6;
+      if (exceedsUsd || spent.tokens + tokensMax(prompt) > (runTokens ?? Infinity)) {
+        throw new Refusal(
+          `${who} has spent ${dollars(spent.microUsd)}, and its next call could exceed ` +
+            `budget.${exceedsUsd ? "runUsd" : "runTokens"}. Raise that ` +
+            (option && exceedsUsd ? `with ${option}.` : "in .github/quorum.yml."),
+        );
+      }
+      const sample = await model.sample(prompt, draw, stop);
+      if (sample.usage) {
+        addCall(spent, sumOf(sample.usage));
+        onSpent?.(sumOf(sample.usage));
+      }
+      if (sample.kind !== "faltered") return sample;
+      stop.throwIfAborted();
+      if (sample.tooLong)
+        throw new OutsideError(sample.because, { outcome: "none", cause: tooLong });
+      if (sample.lasting || tries === callTriesMax) {
+        throw new Refusal(`${who}'s model failed: ${sample.because}`);
+      }
+      await sleep(sample.retryAfterMs ?? 1000 * 2 ** tries, null, { signal: stop }).catch(() =>
+        stop.throwIfAborted(),
+      );
+    }
+  };
 }

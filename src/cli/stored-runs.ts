@@ -1,13 +1,23 @@
 // Finds the stored runs that a command is about: a journal file, or the App's own store.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { parseRunId, type RunId } from "../core/run/names.ts";
-import type { StoredRuns } from "../engine/journal/stored.ts";
-import { readProcess, type ProcessSettings } from "../service/settings.ts";
 import { openReader } from "../adapters/sqlite/reader.ts";
-import { textOf } from "./numbers.ts";
+import { many } from "../core/report/numbers.ts";
+import { parseRunId, type RunId } from "../core/run/names.ts";
+import { isOver } from "../core/run/state.ts";
+import { parseRecord } from "../engine/journal/archive.ts";
+import {
+  changed,
+  verify,
+  type Changed,
+  type StoredRun,
+  type StoredRuns,
+  type Verdict,
+} from "../engine/journal/chain.ts";
+import { fold, type Visitor } from "../engine/journal/fold.ts";
+import { readProcess, type ProcessSettings } from "../service/settings.ts";
 import { loadServiceEnvironment } from "./app-setup/variables.ts";
-import { Misuse, Refusal, type Values } from "./verb.ts";
+import { Misuse, Refusal, textOf, type Values } from "./verb.ts";
 
 export const journalOption = {
   type: "string",
@@ -36,7 +46,7 @@ export async function reading<T>(
   const given = textOf(values, "journal");
   const own = given === null ? appSettings() : null;
   if (own?.databaseUrl !== undefined) {
-    const { storedRunsOf } = await import("../adapters/postgres/stored.ts");
+    const { storedRunsOf } = await import("../adapters/postgres/archive.ts");
     const db = await connectTo(own.databaseUrl);
     return await work(storedRunsOf(db), `the database ${db.name}`).finally(() => db.close());
   }
@@ -59,4 +69,89 @@ export function runOption(values: Values): RunId | null {
   const id = parseRunId(text);
   if (id === null) throw new Misuse(`--run is an id such as 1007/1-k3fa, not "${text}".`);
   return id;
+}
+
+// § Checks a stored run against its hash chain and an outside hash, folds it, and says what holds.
+
+export const hashOption = {
+  type: "string",
+  value: "HASH",
+  help: "fail unless this is the run's last hash, as in the log's line `run is over`",
+} as const;
+
+/** @returns null without `--hash`. Throws Misuse. */
+export function expectedHash(values: Values): string | null {
+  const hash = textOf(values, "hash")?.toLowerCase() ?? null;
+  if (hash !== null && !/^[0-9a-f]{64}$/.test(hash)) {
+    throw new Misuse("--hash is a SHA-256 hash of 64 hexadecimal digits.");
+  }
+  return hash;
+}
+
+/** Folds only the records before a change. */
+export function examine(stored: StoredRun, visit?: Visitor) {
+  const found = verify(stored);
+  const firstBad = found.kind === "changed" ? found.event : Infinity;
+  function* read() {
+    for (const { version, body } of stored.records) {
+      if (version >= firstBad) return;
+      yield parseRecord(body);
+    }
+  }
+  const { run, unreadable } = fold({ read }, stored.run, visit);
+  // Older versions ended runs by other rules.
+  const isOwn =
+    found.kind === "intact" && found.late.length === 0 && found.chainedTo === stored.version;
+  const isCutShort = isOwn && stored.ended && run !== null && unreadable === null && !isOver(run);
+  const verdict = isCutShort
+    ? changed(stored.version + 1, "it is marked as ended, but its events do not end it")
+    : found;
+  return { verdict, run, unreadable };
+}
+
+export const changedWords = (run: RunId, { event, because }: Changed): string =>
+  `The journal of run ${run} was changed at event ${event}: ${because}. ` +
+  "Compare it with a backup.";
+
+type Unchanged = Exclude<Verdict, Changed>;
+
+export const lastHashOf = (verdict: Unchanged): string =>
+  verdict.kind === "forgotten" ? verdict.hash : (verdict.hashes.at(-1)?.hash ?? "");
+
+/** @returns why the run does not end with the hash, or null. */
+export function hashProblem(run: RunId, verdict: Unchanged, expected: string | null) {
+  if (expected === null || expected === lastHashOf(verdict)) return null;
+  const hashes = verdict.kind === "intact" ? verdict.hashes : [];
+  const earlier = hashes.find(({ hash }) => hash === expected);
+  return earlier
+    ? `The given hash proves run ${run} up to event ${earlier.version}, but more events follow.`
+    : `Run ${run} does not have the given hash; its last hash is ${lastHashOf(verdict)}. ` +
+        "Its journal was rewritten or cut off, or the hash is that of another run.";
+}
+
+const time = (at: number): string => new Date(at).toISOString();
+const events = (from: number, to: number): string =>
+  from === to ? `Event ${to}` : `Events ${from} to ${to}`;
+
+export function chainLines(run: RunId, verdict: Unchanged): readonly string[] {
+  const hash = lastHashOf(verdict);
+  if (verdict.kind === "forgotten") {
+    const had = `It had ${many(verdict.version, "event")}, and its last hash was ${hash}.`;
+    return [`Run ${run} was forgotten on ${time(verdict.at)}. ${had}`];
+  }
+  const { chainedTo, late } = verdict;
+  const version = verdict.hashes.at(-1)?.version ?? 0;
+  const intact = `The hash chain of run ${run} is intact: ${many(chainedTo, "event")}`;
+  const chainedHash = verdict.hashes.find((one) => one.version === chainedTo)?.hash;
+  const unchained =
+    `${events(chainedTo + 1, version)} of run ${run} cannot be checked: an older version of ` +
+    "Quorum wrote no hashes, or they were removed. The app adds them when it opens the journal.";
+  return [
+    ...(chainedTo > 0 ? [`${intact}, last hash ${chainedHash}.`] : []),
+    ...late.map(
+      ({ from, to, at }) =>
+        `${events(from, to)} had no hashes until ${time(at)}. An earlier change would not show.`,
+    ),
+    ...(chainedTo < version ? [unchained] : []),
+  ];
 }

@@ -1,9 +1,9 @@
 // Terminal output: log lines from a chosen level, and the message for an unexpected error.
+import { basename } from "node:path";
 import { visible } from "../core/report/markdown.ts";
-import { errorMessage } from "../core/report/terminal/unexpected-error.ts";
+import { errorMessage, type Cause } from "../core/report/terminal/unexpected-error.ts";
 import type { Log } from "../engine/log.ts";
-import { asInvoked } from "./invocation.ts";
-import { causeOf } from "./unexpected-error.ts";
+import { OutsideError } from "../engine/ports.ts";
 
 /**
  * refused: the run did not end well, or the machine, the repository or a setting refuses · misuse:
@@ -52,4 +52,74 @@ export function terminalLog(from: keyof typeof levels): Log {
       console.error(visible(`${level}: ${message} ${JSON.stringify(fields)}`));
     };
   return { debug: () => {}, info: say("info"), warn: say("warn"), error: say("error") };
+}
+
+// § How Quorum was started.
+// Messages name a checkout's npm scripts; users of the installed command see `quorum …` instead.
+
+const isInstalled = basename(process.argv[1] ?? "") === "quorum";
+
+/** For text that may quote the user's repository, whose own `npm start` must stay as it is. */
+export const asInvoked = (text: string): string =>
+  isInstalled ? text.replaceAll("npm run quorum -- ", "quorum ") : text;
+
+/** For text that is only about Quorum: also rewrites the short scripts, such as `npm start`. */
+export const helpAsInvoked = (text: string): string =>
+  isInstalled
+    ? asInvoked(text).replace(/npm (?:run )?(start|demo|eval)\b(?:( \[?)-- )?/g, "quorum $1$2")
+    : text;
+
+/** npm runs Quorum's script in Quorum's folder, wherever the person typed the command. */
+export function callersFolder(): string {
+  const { npm_lifecycle_event: script, INIT_CWD: folder } = process.env;
+  return script === "quorum" && folder ? folder : process.cwd();
+}
+
+// § Reads an error that nobody caught: what the machine refused, or a bug.
+
+/** Error numbers of the machine (errno(3)); every other one is a bug until it has a name here. */
+const refusals: Readonly<Record<string, "disk full" | "not permitted" | "no such path">> = {
+  ENOSPC: "disk full",
+  EDQUOT: "disk full",
+  EFBIG: "disk full",
+  EACCES: "not permitted",
+  EPERM: "not permitted",
+  EROFS: "not permitted",
+  ENOENT: "no such path",
+  ENOTDIR: "no such path",
+  EISDIR: "no such path",
+  ELOOP: "no such path",
+  ENAMETOOLONG: "no such path",
+};
+/** SQLite's result codes, https://sqlite.org/rescode.html; the low byte is the primary one. */
+const sqlite: Readonly<Record<number, "disk full" | "not permitted">> = {
+  3: "not permitted",
+  8: "not permitted",
+  13: "disk full",
+  14: "not permitted",
+};
+/** What programs such as git say of it (strerror(3)). */
+const noSpace = /No space left on device|Disk quota exceeded/;
+const depthMax = 5;
+
+/** The store's sentence says what to do while Quorum runs; a full disk has words of its own. */
+function outsideErrorOf(error: OutsideError): Cause {
+  const inner = error.cause === undefined ? null : causeOf(error.cause);
+  return inner?.kind === "disk full" ? inner : { kind: "outside error", said: error.message };
+}
+
+/** @param error anything that was thrown; its causes count, too. */
+export function causeOf(error: unknown): Cause {
+  const said = error instanceof Error ? error.message : String(error);
+  for (let at = error, depth = 0; at instanceof Error && depth < depthMax; depth += 1) {
+    if (at instanceof OutsideError) return outsideErrorOf(at);
+    const code = String(Reflect.get(at, "code"));
+    const spawned = String(Reflect.get(at, "syscall")).startsWith("spawn");
+    if (code === "ENOENT" && spawned) return { kind: "program missing", said };
+    if (noSpace.test(at.message)) return { kind: "disk full", said };
+    const kind = refusals[code] ?? sqlite[Number(Reflect.get(at, "errcode")) & 0xff];
+    if (kind !== undefined) return { kind, said };
+    at = at.cause;
+  }
+  return { kind: "bug", said };
 }

@@ -1,4 +1,6 @@
 // Basics shared by all modules: results, brands, instants, assertions.
+import { sha256 } from "@noble/hashes/sha2.js";
+import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 
 declare const brand: unique symbol;
 
@@ -42,3 +44,37 @@ export function sha(text: string): Sha {
   assert(parsed !== null, `not a sha: ${text.slice(0, 60)}`);
   return parsed;
 }
+
+// § Remembers the results of pure functions that are asked the same thing very often.
+
+/** Each result is kept for as long as its argument. */
+export function memoizeWeakly<Key extends object, Value>(compute: (key: Key) => Value) {
+  const known = new WeakMap<Key, Value>();
+  return (key: Key): Value => {
+    if (!known.has(key)) known.set(key, compute(key));
+    return known.get(key) as Value;
+  };
+}
+
+/** Above the 50,000 files of the largest repository, whose paths would otherwise never stay. */
+const textsMax = 60_000;
+
+/** All results are dropped when there are too many. */
+export function memoizeByText<Value extends object | string | boolean | null>(
+  compute: (text: string) => Value,
+) {
+  const known = new Map<string, Value>();
+  return (text: string): Value => {
+    const found = known.get(text);
+    if (found !== undefined) return found;
+    if (known.size >= textsMax) known.clear();
+    const value = compute(text);
+    known.set(text, value);
+    return value;
+  };
+}
+
+// § A short name for a text: SHA-256 in hex, the same on every machine and in every replay.
+
+/** SHA-256 (FIPS 180-4) of the text's UTF-8 bytes. @returns 64 lowercase hex digits. */
+export const digest = (text: string): string => bytesToHex(sha256(utf8ToBytes(text)));

@@ -1,42 +1,41 @@
 // The engine's loop: folds the journal, starts the actions that are due and appends their events.
-import { openSampleSlots } from "./loop/sample-slots.ts";
-import type { Action } from "../core/run/action.ts";
-import { actions, laneOf } from "../core/run/action-table.ts";
+import { actions, laneOf, type Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
-import type { Started } from "../core/run/started.ts";
 import { evolve } from "../core/run/evolve.ts";
-import { isAbout, type News } from "../core/run/news.ts";
-import { allDue } from "../core/run/next.ts";
 import type { RunId } from "../core/run/names.ts";
+import { allDue } from "../core/run/next.ts";
+import { isAbout, takeSnapshot, type News, type RunSnapshot } from "../core/run/snapshot.ts";
+import type { Started } from "../core/run/started.ts";
 import { isOver, type Run } from "../core/run/state.ts";
-import { abort, Aborted, abortIfStopped, awaitsStop } from "./loop/abort.ts";
-import type { Agents } from "./agents/agents.ts";
-import { memoryDays } from "./stores.ts";
 import { openPerformer } from "./actions/perform.ts";
-import { openConversations } from "./loop/conversations.ts";
-import { failure } from "./loop/failure.ts";
-import { listWorking, openHeartbeat } from "./loop/heartbeat.ts";
+import type { Agents } from "./agents/agents.ts";
 import type { Engine, Scope } from "./interface.ts";
-import { openFolds } from "./journal/fold.ts";
+import { NotLoaded, openFolds } from "./journal/fold.ts";
+import { notRecorded, openRecovery } from "./journal/recovery.ts";
 import type { Log, Watcher } from "./log.ts";
+import { openConversations } from "./loop/conversations.ts";
+import { openDormantRuns } from "./loop/dormant.ts";
+import { listWorking, openHeartbeat } from "./loop/heartbeat.ts";
 import {
+  abort,
+  Aborted,
+  abortIfStopped,
+  awaitsStop,
   concernsParent,
+  dueNow,
+  failure,
+  load,
+  mark,
   requestChildPolls,
   requestPoll,
-  dueNow,
-  mark,
-  load,
   workAt,
   type LoadedRun,
 } from "./loop/loaded-run.ts";
-import type { Ports, Version } from "./ports.ts";
-import { openDormantRuns } from "./loop/dormant.ts";
-import { NotLoaded } from "./journal/not-loaded.ts";
-import { takeSnapshot, type RunSnapshot } from "../core/run/snapshot.ts";
-import { monotonic } from "./loop/monotonic-clock.ts";
-import { notRecorded, openRecovery } from "./journal/recovery.ts";
 import { trackRunning } from "./loop/shutdown.ts";
-import { openWakes } from "./loop/wakes.ts";
+import { openSampleSlots } from "./loop/slots.ts";
+import { monotonic, openWakes } from "./loop/wakes.ts";
+import type { Ports, Version } from "./ports.ts";
+import { memoryDays } from "./stores.ts";
 
 export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watcher): Engine {
   const clock = monotonic(given.clock);

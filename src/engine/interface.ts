@@ -2,8 +2,7 @@
 import type { Instant } from "../core/kernel.ts";
 import type { Event } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";
-import type { News } from "../core/run/news.ts";
-import type { RunSnapshot } from "../core/run/snapshot.ts";
+import type { News, RunSnapshot } from "../core/run/snapshot.ts";
 import type { Started } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
 

@@ -1,28 +1,28 @@
 // The interfaces through which the engine reaches GitHub, models, storage and time.
-import type { Instant, Result, Sha } from "../core/kernel.ts";
-import type { Change, Tree } from "../core/tree.ts";
-import type { Draw, Prompt, Sample } from "../core/prompts/prompt.ts";
-import type { PastCommit } from "../features/conventions/model/conventions.ts";
 import type { SharedFiles } from "../core/config/shared.ts";
-import type { Pass } from "../core/gate/gate.ts";
 import { noRules, type BranchRules, type Deferral } from "../core/gate/branch-rules.ts";
-import type { Checks, Upcoming } from "../core/gate/checks.ts";
-import type { Advisory, AdvisoryQuery } from "../languages/packages.ts";
-import type { Button } from "../core/report/buttons.ts";
+import type { Checks, Upcoming, WorkflowAttempt } from "../core/gate/checks.ts";
+import type { Pass } from "../core/gate/gate.ts";
+import type { Instant, Result, Sha } from "../core/kernel.ts";
+import type { Draw, Prompt, Sample } from "../core/prompts/prompt.ts";
+import type { Button } from "../core/report/gate.ts";
 import type { Event } from "../core/run/event.ts";
-import type { ManualCommit } from "../features/manual-commits/model.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
-import type { Sum, BudgetLimit } from "../core/run/spend.ts";
-import type { Jobs, RemarkPort, Submitted } from "./mending.ts";
-import type { DayStore } from "./stores.ts";
-import type { Around } from "./log.ts";
-import type { Learned } from "./learned.ts";
 import type { RunSnapshot } from "../core/run/snapshot.ts";
-import type { Sources } from "./sources.ts";
-import type { PastReader } from "./past.ts";
-import { redact } from "./secrets.ts";
+import type { BudgetLimit, Sum } from "../core/run/spend.ts";
+import type { Actor } from "../core/run/started.ts";
+import type { Change, Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
+import type { PastCommit } from "../features/conventions/model/conventions.ts";
+import type { CommentAnchor, Site } from "../features/linked-material/model/references.ts";
+import type { ManualCommit } from "../features/manual-commits/model.ts";
+import type { Remark } from "../features/review-comments/prompts.ts";
+import type { Cut, Landed } from "../features/risk/model.ts";
 import type { Setup } from "../features/setup-agent/model.ts";
+import type { Advisory, AdvisoryQuery } from "../languages/packages.ts";
+import type { Around } from "./log.ts";
+import { redact } from "./secrets.ts";
+import type { DayStore, Learned } from "./stores.ts";
 
 export interface Clock {
   now(): Instant;
@@ -361,3 +361,126 @@ export const unruled = {
   dequeue: () => Promise.resolve(),
   openPulls: () => Promise.resolve([]),
 } satisfies Partial<Repository>;
+
+// § The parts of the Repository port that tell what is wrong with a pull request.
+
+interface WorkflowRun extends WorkflowAttempt {
+  /** The id of its check suite. */
+  readonly suite: number | null;
+  /** Its first attempt only waited for approval, and ran no job. */
+  readonly wasHeld?: true;
+  readonly isOver: boolean;
+}
+
+/** The jobs of GitHub Actions. */
+export interface Jobs {
+  /** The end of a job's log, redacted. Null where it has expired or cannot be read. */
+  log(job: number): Promise<string | null>;
+  /** Without the runs of Quorum's own workflow. */
+  workflowRuns(head: Sha): Promise<readonly WorkflowRun[]>;
+  /** False where the permission is known to be missing. */
+  mayRerun(): Promise<boolean>;
+  /** Runs the failed jobs of a workflow run again. @returns false if GitHub refuses. */
+  rerun(run: number): Promise<boolean>;
+}
+
+/** A review by a person that was submitted and not dismissed. */
+export interface Submitted {
+  readonly id: number;
+  readonly by: Actor;
+  readonly approves: boolean;
+  readonly body: string;
+}
+
+export interface RemarkPort {
+  /**
+   * What those of the reviews ask whose authors have write access now, without thanks, commands,
+   * and threads that are resolved or answered. `mayLag`: one of them shows no comment yet.
+   */
+  read(
+    pull: number,
+    reviews: readonly Submitted[],
+  ): Promise<{ readonly remarks: readonly Remark[]; readonly mayLag: boolean }>;
+  /** Creates or rewrites the one reply with this marker, unless its thread was deleted. */
+  reply(pull: number, thread: number, marker: string, body: string): Promise<void>;
+}
+
+// § The port through which a repository's past commits are read.
+
+interface Bounds {
+  /** Of what one call holds in memory. */
+  readonly bytesMax: number;
+  readonly signal: AbortSignal;
+}
+
+/** Every method throws OutsideError. None runs anything of the repository. */
+export interface PastReader {
+  /** Whether older commits are missing from the copy. */
+  isShallow(): Promise<boolean>;
+  /** The first-parent commits up to `head`, newest first; the root commit is left out. */
+  landed(
+    head: Sha,
+    countMax: number,
+    bounds: Bounds,
+  ): Promise<{ readonly commits: readonly Landed[]; readonly cut: Cut | null }>;
+  /** Files by object id; null if they exceed the bounds. */
+  files(ids: readonly string[], bounds: Bounds): Promise<ReadonlyMap<string, Uint8Array> | null>;
+}
+
+// § The port through which a run reads what its issue refers to.
+
+/** Why a file was not read, as a clause in lowercase. */
+interface Miss {
+  readonly because: string;
+  /** Asking again later may help. */
+  readonly isPassing?: true;
+}
+
+export type Bytes = Result<Uint8Array, Miss>;
+
+/** Whose text counts: as for the comments on the issue itself. */
+export interface Trust {
+  /** The author of the run's issue; null for an issue file, or if the account is gone. */
+  readonly author: Actor | null;
+  /** Who set the run off has not seen what was written or edited later. */
+  readonly until: Instant;
+}
+
+/** An issue, a pull request or one comment, without the text that is not trusted. */
+export interface Thread {
+  /** Such as "closed issue". */
+  readonly what: string;
+  /** Markdown, each under a line that says who wrote it. */
+  readonly posts: readonly { readonly heading: string; readonly body: string }[];
+  /** The changes of a pull request; empty for none. */
+  readonly diff: string;
+  /** Each part that is missing, such as "the description", with the cause. */
+  readonly withheld: readonly { readonly part: string; readonly because: string }[];
+}
+
+/** What only a local run has. */
+export interface LocalSources {
+  /** A file in the folder of the issue file; null if there is none. */
+  beside(path: string): Bytes | null;
+  /** A file in the checkout's history; null if there is none. */
+  committed(revision: string, path: string): Bytes | null;
+  /** Stores an image with the run, since a file can change before the run is resumed. */
+  keep(sha256: string, bytes: Uint8Array): void;
+  kept(sha256: string): Uint8Array | null;
+}
+
+/** Methods throw OutsideError when GitHub's API fails. */
+export interface Sources {
+  readonly site: Site;
+  /** @param shownIn the issue or pull request that has it, through which GitHub may sign it. */
+  attachment(address: string, shownIn: number | null): Promise<Bytes>;
+  /** Null if the repository has no such revision, or no such path in it. */
+  committed(revision: string, path: string): Promise<Bytes | null>;
+  /** `error` is a clause, like `because`. */
+  thread(
+    number: number,
+    comment: CommentAnchor | null,
+    trust: Trust,
+  ): Promise<Result<Thread, string>>;
+  readonly local?: LocalSources;
+}

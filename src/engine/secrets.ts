@@ -1,6 +1,11 @@
 // The secrets that this process has loaded, and their removal from every text that leaves it.
-import { redactWith, replaceSecrets, secretCharsMin, withValues } from "../core/text/redact.ts";
-import type { Known } from "../core/text/redact.ts";
+import {
+  redactWith,
+  replaceSecrets,
+  secretCharsMin,
+  withValues,
+  type Known,
+} from "../core/text/redact.ts";
 
 /** One for the process, like its output: no sink can be opened without it. */
 let known: Known = new Map();

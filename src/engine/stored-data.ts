@@ -1,6 +1,6 @@
 // All that the App stores, in a form that both stores can give and take.
-import type { StoredRun, StoredRuns } from "./journal/stored.ts";
 import { parseRunId } from "../core/run/names.ts";
+import type { StoredRun, StoredRuns } from "./journal/chain.ts";
 import { OutsideError } from "./ports.ts";
 
 /** The tables beside the journal, with the columns that both stores have. The first is the key. */

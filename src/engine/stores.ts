@@ -60,3 +60,55 @@ export function memoryDays(days = new Map<string, number>()): DayStore {
     raise: (day, microUsd) => set(day, Math.max(read(day), microUsd)),
   };
 }
+
+// § Where the App keeps what it knows of each repository that it took over from the Action.
+
+/** Calls are synchronous and throw OutsideError. A write is durable before the next to GitHub. */
+export interface TakeoverStore {
+  /** JSON; null for a repository that was never taken over. */
+  read(repository: number): string | null;
+  write(repository: number, json: string): void;
+}
+
+// § Where the App keeps the repositories that wait for their labels or welcome issue.
+
+/** Calls are synchronous and throw if they fail. A write is durable before the next to GitHub. */
+export interface WelcomeStore {
+  /** JSON, one for each repository that waits. */
+  waiting(): readonly string[];
+  /** Adds or replaces each, all at once. A repository that was welcomed is left out. */
+  put(all: readonly (readonly [repository: number, json: string])[]): void;
+  /** It waits no more. Of one that was welcomed, the id is kept for good. */
+  end(repository: number, isWelcomed: boolean): void;
+}
+
+// § The repositories that this process works on, where several processes divide them.
+
+export interface Share {
+  /**
+   * Does the job if this process owns the repository, and keeps the repository until it is done.
+   * @param repository 0 for work that is done once for the whole app.
+   */
+  ifOwned(repository: number, job: () => Promise<void>): Promise<void>;
+  /** Tells the other processes that the app was installed, removed, suspended or unsuspended. */
+  announce(installation: number, gone: boolean): void;
+}
+
+/** The share of a process that is alone. */
+export const everything: Share = { ifOwned: (_, job) => job(), announce: () => {} };
+
+// § What a model client has found out about a server, which the clients of several workers share.
+
+/** The thinking that one answer was billed for beyond its output limit. */
+export interface Thought {
+  readonly at: Instant;
+  readonly tokens: number;
+}
+
+export interface Learned {
+  /** Fields of a request that the server refuses. */
+  readonly unsupported: readonly string[];
+  readonly outputTokensMax: number;
+  readonly thoughts: readonly Thought[];
+  readonly hasAnswered?: true;
+}

@@ -1,21 +1,13 @@
 // Everything that Quorum knows about one language. Each language folder exports one such value.
 import type { Path, Tree } from "../core/tree.ts";
-import type { BuildCache } from "./caches.ts";
-import type { Declaring } from "./declared.ts";
-import type { Examples } from "./examples.ts";
-import type { Harness } from "./scripts.ts";
-import type { Variation } from "./variation.ts";
-import type { Marking } from "./marking.ts";
 import type { Modules } from "./modules.ts";
-import type { Starter } from "./starter.ts";
-import type { SyntaxNode } from "./syntax.ts";
-import type { PropertyRunner } from "./properties.ts";
-import type { FlagRules } from "./red-flags.ts";
-import type { Rules } from "./rules.ts";
-import type { StyleRow } from "./style.ts";
 import type { Packaging } from "./packages.ts";
-import type { Tooling } from "./tooling.ts";
-import type { Testing } from "./testing.ts";
+import type { FlagRules } from "./red-flags.ts";
+import type { Examples, Harness, PropertyRunner, Variation } from "./scripts.ts";
+import type { StyleRow } from "./style.ts";
+import type { Declaring, Marking, Rules, SyntaxNode } from "./syntax.ts";
+import type { BuildCache, Testing } from "./testing.ts";
+import type { Starter, Tooling } from "./tooling.ts";
 
 /** @template Name the names of its grammars: dialects such as C and C++ share a folder. */
 export interface LanguageSupport<Name extends string = string> {

@@ -1,8 +1,10 @@
 // Reads a repository's manifests. A missing or malformed file is null, never an error.
 import { parse as parseToml } from "smol-toml";
 import { parse as parseYaml } from "yaml";
+import { digest } from "../core/kernel.ts";
 import { decodeText } from "../core/text/encoding.ts";
 import { parseStoredPath, type Tree } from "../core/tree.ts";
+import type { Found } from "./tooling.ts";
 
 /** A regular file's text, without a byte order mark and with LF line ends. */
 export function readText(tree: Tree, name: string): string | null {
@@ -62,4 +64,138 @@ export function pathFrom(from: string, relative: string): string {
     else if (part !== "." && part !== "") parts.push(part);
   }
   return parts.join("/");
+}
+
+// § A folder of a repository, treated as a repository of its own. "" is the top.
+
+export const isInFolder = (folder: string, path: string): boolean =>
+  folder === "" || path.startsWith(`${folder}/`);
+
+/** A path as commands in the folder name it. One outside the folder stays as it is. */
+export const pathIn = (folder: string, path: string): string =>
+  folder !== "" && isInFolder(folder, path) ? path.slice(folder.length + 1) : path;
+
+/** A command for the top of the tree that runs this one in the folder. */
+export const inFolder = (folder: string, command: string): string =>
+  folder === "" ? command : `cd ${shellWord(`./${folder}`)} || exit; ${command}`;
+
+/** The folder and those above it, the nearest first. */
+export const upFrom = (folder: string): readonly string[] =>
+  folder === "" ? [""] : [folder, ...upFrom(folder.slice(0, Math.max(0, folder.lastIndexOf("/"))))];
+
+/** The files below the folder, by their paths from there. */
+export function subtree(tree: Tree, folder: string): Tree {
+  if (folder === "") return tree;
+  return new Map(
+    [...tree].flatMap(([path, entry]) => {
+      const inner = isInFolder(folder, path) && parseStoredPath(pathIn(folder, path));
+      return inner ? [[inner, entry] as const] : [];
+    }),
+  );
+}
+
+// § The commands that a repository's workflows and guides run. They only hint at its tools.
+
+const charsMax = 100_000;
+const commandCharsMax = 300;
+const hintsMax = 400;
+
+const places = [
+  [/^\.github\/workflows\/[^/]*(?:test|\bci\b)[^/]*\.ya?ml$/iu, stepsIn],
+  [/^\.github\/workflows\/(?!copilot-setup-steps\.)[^/]+\.ya?ml$/u, stepsIn],
+  [/^\.github\/workflows\/copilot-setup-steps\.ya?ml$/u, stepsIn],
+  [/^AGENTS\.md$/iu, codeIn],
+  [/^(?:\.github\/|docs\/)?CONTRIBUTING(?:\.(?:md|rst|txt))?$/iu, codeIn],
+] as const;
+
+/** Single commands, each once, those of test workflows first. `source` is the file's path. */
+export function hintsIn(tree: Tree): readonly Found[] {
+  const sources = new Map<string, string>();
+  for (const [pattern, scriptsIn] of places) {
+    for (const path of [...tree.keys()].filter((one) => pattern.test(one)).sort()) {
+      if ((tree.get(path)?.content.length ?? 0) > charsMax) continue;
+      for (const command of scriptsIn(tree, path).flatMap(plainCommandsIn)) {
+        if (!sources.has(command)) sources.set(command, path);
+      }
+    }
+  }
+  return [...sources].slice(0, hintsMax).map(([command, source]) => ({ command, source }));
+}
+
+function stepsIn(tree: Tree, path: string): readonly string[] {
+  return entriesOf(field(readYaml(tree, path), "jobs"))
+    .flatMap(([, job]) => entriesOf(field(job, "steps")))
+    .flatMap(([, step]) => stringsOf(field(step, "run")));
+}
+
+/** Fenced, indented and inline code. */
+function codeIn(tree: Tree, path: string): readonly string[] {
+  const text = readText(tree, path) ?? "";
+  return text.split(/^[ \t]*(?:```|~~~).*$/mu).flatMap((part, i) => {
+    if (i % 2 === 1) return [part];
+    const found = part.matchAll(/^(?: {3}|\t|\$ )([^`\n]+)$|`([^`\n]+)`/gmu);
+    return [...found].map(([, line, inline]) => line ?? inline ?? "");
+  });
+}
+
+/** A command that is sent to the background keeps its `&`. */
+const untilSeparator = /(?:"[^"]*"|'[^']*'|\$\{\{.*?\}\}|>&|[^;&])+(?:&(?!&))?/gu;
+
+/** The single commands of a script, without comments. */
+export const commandsIn = (script: string): readonly string[] =>
+  script
+    .replace(/ ?\\\n\s*/gu, " ")
+    .split("\n")
+    .filter((line) => line.length <= commandCharsMax)
+    .flatMap((line) => line.replace(/(?:^|\s)#[^"']*$/u, "").match(untilSeparator) ?? [])
+    .flatMap((command) => command.trim() || []);
+
+/** Without expressions and a guide's prompt. */
+const plainCommandsIn = (script: string): readonly string[] =>
+  commandsIn(script)
+    .map((command) => command.replace(/ ?\$\{\{.*?\}\}|^\$ |&$/gu, "").trim())
+    .filter((command) => /^[\w.]/u.test(command));
+
+// § The hooks of a repository's pre-commit configuration.
+
+const source = ".pre-commit-config.yaml";
+
+/** `command` is the hook's id or entry with its arguments; `version` is that of its repository. */
+export function hooksIn(tree: Tree): readonly (Found & { readonly version: string | null })[] {
+  return entriesOf(field(readYaml(tree, source), "repos")).flatMap(([, repo]) => {
+    const [rev = ""] = stringsOf(field(repo, "rev"));
+    const version = /^v?(\d+(?:\.\d+)+)$/u.exec(rev)?.[1] ?? null;
+    return entriesOf(field(repo, "hooks")).map(([, hook]) => {
+      const words = [field(hook, "entry") ?? field(hook, "id"), field(hook, "args")];
+      return { command: words.flatMap(stringsOf).join(" "), source, version };
+    });
+  });
+}
+
+// § Several commands in one sandbox job, with the output and exit code of each kept apart.
+
+export interface Section {
+  readonly output: string;
+  readonly code: number;
+}
+
+const marker = digest("section");
+const end = String.raw`printf '\n${marker} %s\n' "$code"`;
+
+/** Runs every command, each in a shell of its own, and fails at the end if one of them did. */
+export const inSections = (commands: readonly string[]): string =>
+  [
+    `code=0 all=0; ${end}`,
+    ...commands.map((one) => `(${one}\n) </dev/null; code=$? all=$((all | code)); ${end}`),
+    "exit $all",
+  ].join("\n");
+
+/** One section for each of `count` commands; null if the job did not run exactly those. */
+export function readSections(output: string, count: number): readonly Section[] | null {
+  const parts = output.split(new RegExp(`\n${marker} (\\d+)\n`, "u")).slice(2, -1);
+  if (parts.length !== 2 * count) return null;
+  return Array.from({ length: count }, (_, i) => ({
+    output: parts[2 * i] ?? "",
+    code: Number(parts[2 * i + 1]),
+  }));
 }

@@ -1,8 +1,7 @@
 // Where imports are looked for: the files of the tree, and those that the brief announces.
 import { decodeText } from "../core/text/encoding.ts";
 import { parseStoredPath, textAt, type Path, type Tree } from "../core/tree.ts";
-import { textOf } from "./declared.ts";
-import { childAt, type SyntaxNode } from "./syntax.ts";
+import { childAt, textOf, type SyntaxNode } from "./syntax.ts";
 
 export interface Modules {
   /** What one node imports, as written: `./a.js`, `os.path`. Computed names are left out. */

@@ -1,5 +1,5 @@
 // Programs that mean something else: one small change each, of the kinds that models make.
-import { type SyntaxNode, type SyntaxTree, childAt, isComment, visit } from "./syntax.ts";
+import { childAt, isComment, visit, type SyntaxNode, type SyntaxTree } from "./syntax.ts";
 import type { Language } from "./table.ts";
 
 export interface Mutant {

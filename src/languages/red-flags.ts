@@ -1,5 +1,5 @@
 // What red flags need to know about a language.
-import type { SyntaxNode, SyntaxTree } from "./syntax.ts";
+import { childAt, partsOf, type SyntaxNode, type SyntaxTree } from "./syntax.ts";
 
 /** Unless noted, patterns see code in which each comment and string is replaced by `""`. */
 export interface FlagRules {
@@ -204,3 +204,111 @@ export type Outlives = (
   code: string,
   file: SyntaxTree & { readonly code: () => string },
 ) => boolean;
+
+// § Helpers that tell whether a variable keeps its value between calls of a function.
+
+/** A property of the function itself: `f.calls`. */
+export const ofItself: Outlives = (name, fn, _code, parsed) => {
+  const own = nameOf(fn, parsed);
+  return own !== "" && name.startsWith(`${own}.`);
+};
+
+/** A property of what a word declares at the left margin, where no local stands. */
+export const ofGlobal = (name: string, word: string, { text }: SyntaxTree): boolean => {
+  const base = /^[A-Za-z_$][\w$]*(?=\.)/.exec(name)?.[0];
+  return base !== undefined && new RegExp(`^${word}\\s+${escaped(base)}(?![\\w$])`, "m").test(text);
+};
+
+/** Whether a word of the language declares it in the function, or it is a parameter. */
+export const isLocal = (name: string, fn: SyntaxNode, code: string, by: RegExp): boolean => {
+  const parameters = childAt(fn, "parameters") ?? childAt(fn, "parameter") ?? fn;
+  const head = parameters === fn ? "" : code.slice(0, parameters.end - fn.start);
+  const word = `\\b${escaped(name)}(?![\\w$])`;
+  return new RegExp(word).test(head) || new RegExp(by.source.replace("§", () => word)).test(code);
+};
+
+/** Whether a function has a local of that name, which dies with it. */
+const isShadowed = (name: string, code: string): boolean =>
+  /^\w+$/.test(name) &&
+  new RegExp(
+    "(?:^|[;{}(,])\\s*(?!(?:return|else|throw|delete|goto|static)\\b)" +
+      `(?:\\w[\\w<>[\\]:]*[\\s*&]+){1,3}${name}\\s*(?:=(?!=)|[;,)[:])`,
+  ).test(code);
+
+/** Declared by a word, or at the left margin, where fields and locals never stand. */
+export const declaredBy =
+  (word: RegExp): Outlives =>
+  (name, _fn, code, parsed) => {
+    if (isShadowed(name, code)) return false;
+    const last = /[\w$]+$/.exec(name)?.[0] ?? name;
+    const text = parsed.code();
+    return new RegExp(`(?:${word.source})[^;(){}\\n]*\\b${escaped(last)}\\b`, "m").test(text);
+  };
+
+const word = String.raw`[A-Za-z_][\w$]*`;
+const fields = String.raw`(?:(?:\.|::|->)${word}){0,20}`;
+/** The source of a pattern for a variable, a field or the first item of a list. */
+export const place = String.raw`(?:(?<![\w$])[$@]{0,2}${word}${fields}(?:\[0\])?)`;
+
+// § Functions of a text with what stands in their bodies, whatever the language.
+
+/** Nodes that only hold statements. */
+const holders = new Set(["body_statement", "statement_list"]);
+
+/** The statements of a function; null if it is only declared, as in an interface. */
+export function bodyOf(fn: SyntaxNode): readonly SyntaxNode[] | null {
+  const body = childAt(fn, "body");
+  if (body !== undefined) return statementsOf(body);
+  // An empty body that ends with a keyword has no node.
+  return fn.children.at(-1)?.type === "end" ? [] : null;
+}
+
+/** The statements of a block without comments. An expression is its own only statement. */
+export function statementsOf(body: SyntaxNode): readonly SyntaxNode[] {
+  if (!/block|body|compound_statement|statement_list|^then$/.test(body.type)) return [body];
+  return partsOf(body).flatMap((part) => (holders.has(part.type) ? partsOf(part) : [part]));
+}
+
+/** The name that a function is declared under, with its class's where written; "" without one. */
+export function nameOf(node: SyntaxNode, { text }: SyntaxTree): string {
+  let named: SyntaxNode | undefined = childAt(node, "name") ?? childAt(node, "declarator");
+  while (named && named.children.length > 0) {
+    const inner = childAt(named, "name") ?? childAt(named, "declarator");
+    if (inner === undefined) break;
+    named = inner;
+  }
+  return named === undefined ? "" : text.slice(named.start, named.end);
+}
+
+// § Handlers of errors, and whether they forget what they caught, whatever the language.
+
+/** The block of a handler; undefined where Ruby leaves it out. */
+export const handled = (node: SyntaxNode): SyntaxNode | undefined =>
+  childAt(node, "body") ?? node.children.find((child) => child.type === "block");
+
+const nothing = /^(?:pass|\.\.\.|nil|null|continue;?|;)$/;
+/** Forms that several languages share. */
+const logs = new RegExp(
+  "^(?:console|log|logger|logging|LOG|LOGGER|_logger|(?:this|self)\\.log(?:ger)?)\\b|" +
+    "^(?:print|println|printf|puts|warn|pp)\\b\\s*[!( ]",
+);
+
+/**
+ * True where every statement of a block does nothing, or nothing but log.
+ * @param ownLogs the language's own logging statements.
+ * @param also one more kind of statement that counts as nothing, as it is written.
+ */
+export function forgets(
+  block: SyntaxNode | undefined,
+  text: string,
+  ownLogs: RegExp | undefined,
+  also?: RegExp,
+): boolean {
+  const statements = block === undefined ? [] : statementsOf(block);
+  return statements.every((statement) => {
+    const said = text.slice(statement.start, statement.end).trim();
+    if (nothing.test(said) || also?.test(said) === true) return true;
+    const isLog = logs.test(said) || ownLogs?.test(said) === true;
+    return isLog && !/\bexit\b|\bpanic\b|\bFatal/.test(said);
+  });
+}

@@ -1,6 +1,7 @@
 // What each language provides so that scripts can run on a repository's code.
-import type { Tree } from "../core/tree.ts";
-import type { ProbeJob } from "./variation.ts";
+import type { Path, Tree } from "../core/tree.ts";
+import type { SymbolSpan, SyntaxTree } from "./syntax.ts";
+import type { Install } from "./tooling.ts";
 
 export interface Harness {
   readonly language: string;
@@ -19,3 +20,164 @@ export const mark = "@@quorum-row ";
 export const rowsMax = 60;
 export const timedOut = "did not end in time";
 export const crashed = "crashed the process";
+
+// § What a language provides so that the examples in documentation can be run.
+
+export interface Examples {
+  /** Whether a code block of a document is in this language. @param tag follows its fence. */
+  claims(tag: string, code: string): boolean;
+  /** The examples in a source file's doc comments. */
+  inComments(source: string): readonly string[];
+  /** Where a doc comment is not above its declaration. */
+  isDocumented?(source: string, symbol: SymbolSpan): boolean;
+  /** @param file an example may use its public names without importing them. */
+  scripted(example: string, harness: Harness, file: ExampleFile): Scripted;
+  /** Errors that say nothing about the example: it is a fragment, or needs what is not there. */
+  readonly unrunnable: RegExp;
+  /** Output that shows a wrong example, whatever errors follow from it. */
+  readonly wrong?: RegExp;
+}
+
+interface ExampleFile {
+  readonly path: string;
+  readonly names: readonly string[];
+}
+
+interface Scripted {
+  readonly script: string;
+  /** What the example states for each row, as a literal; null where it states none. */
+  readonly stated: readonly (string | null)[];
+}
+
+/** What a row shows if the script itself has compared its result. */
+export const asStated = "as stated";
+
+const arrow =
+  /(?:^|\s)(?:\/\/|#) ?(?:=>|->|→|(?=throws\b|raises\b)) *(.*)((?:\n(?:\/\/|#).*|\n)*)$/u;
+const assigned = /^(?:(?:const|let|var) )?([\w$]+)(?::[^=\n]+)? = /u;
+const statement = /^(?:const|let|var|if|for|while|with|try|function|def|class|import|from)\b/u;
+
+/**
+ * The example with a row in place of each expression that states its result: `f(1) // => 2`.
+ * @param rowOf the statement that shows an expression.
+ */
+export function withRows(example: string, rowOf: (expression: string) => string): Scripted {
+  const stated: (string | null)[] = [];
+  const parts = example.split(/\n(?=[^\s)\]}.#/])/u).map((part) => {
+    const found = arrow.exec(part);
+    const code = part.slice(0, found?.index).trim().replace(/;$/u, "");
+    const name = assigned.exec(code)?.[1];
+    if (!found || /^(?:\/\/|#|$)/u.test(code) || (!name && statement.test(code))) return part;
+    const lines = [found[1] ?? "", ...(found[2] ?? "").split(/\n(?:\/\/|#)?/u)];
+    stated.push(lines.map((_, i) => lines.slice(0, i + 1).join(" ")).flatMap(literal)[0] ?? null);
+    if (name) return `${code}\n${rowOf(name)}`;
+    return rowOf(code.replace(/^(?:console\.log|print)(\([^]*\))$/u, "$1"));
+  });
+  return { script: parts.join("\n"), stated };
+}
+
+const constants = /\b(?:true|false|null|undefined|NaN|Infinity|True|False|None)\b|[\w$]+(?=\s*:)/gu;
+
+/** Words such as `the parsed URL` and abridged values cannot be compared. */
+function literal(given: string): readonly string[] {
+  const text = given.trim().replace(/;$/u, "");
+  const thrown = /^(?:throws|raises)\b(?: (?:an? )?([A-Z]\w*))?/u.exec(text);
+  if (thrown) return [`throws ${thrown[1] ?? ""}`.trim()];
+  const bare = text.replace(/(["'])(?:\\.|(?!\1)[^\\])*\1/gu, "0").replace(constants, "0");
+  const count = (brackets: RegExp): number => bare.match(brackets)?.length ?? 0;
+  const isWhole = count(/[[({]/gu) === count(/[\])}]/gu) && !/\.\.\.|…/u.test(text);
+  return isWhole && /^[\d\s.,:()[\]{}-]+$/u.test(bare) ? [text] : [];
+}
+
+/** Without the indentation that all its lines share. */
+export function dedented(text: string): string {
+  const indents = (text.match(/^[ \t]*(?=\S)/gmu) ?? [""]).map(({ length }) => length);
+  const least = indents.reduce((a, b) => Math.min(a, b));
+  return text.replace(new RegExp(`^[ \\t]{${least}}`, "gmu"), "").trim();
+}
+
+/** The fenced blocks of Markdown. */
+export const fencesIn = (text: string): readonly { tag: string; code: string }[] =>
+  [...text.matchAll(/^ *(`{3,}|~{3,}) ?(\w*).*\n([^]*?)^ *\1 *$/gmu)].map(
+    ([, , tag = "", code = ""]) => ({ tag: tag.toLowerCase(), code: dedented(code) }),
+  );
+
+// § What a language provides so that contracts run as property tests on a repository's code.
+
+/** A property-testing library that the sandbox supplies to a job that names it. */
+export type Library = "fast-check" | "hypothesis";
+
+/**
+ * A program that runs one contract. Before it loads any of the repository's code, it reads one run
+ * of `contractJob` and a `key` from standard input, as JSON. It writes lines `KEY["kind", …]` to
+ * descriptor 3:
+ *
+ * - `library`, name and version: once everything is loaded.
+ * - `input`, the text of a call: before its `requires` are evaluated.
+ * - `call`: they were met. `gave`, a text: the call has ended.
+ * - `checked`: what the contract demands of it held. `skipped`: it demands nothing.
+ * - `failed`, the line that was broken. Shrinking follows, so the last failure is the smallest.
+ * - `done`, or `not run` with a cause and sentences.
+ */
+export interface PropertyRunner {
+  /** Used where the repository has no copy of its own. */
+  readonly library: Library;
+  /** Installs the library outside the tree; absent where it is a dependency of Quorum. */
+  readonly install?: Install;
+  /** The program, by path. */
+  readonly files?: Readonly<Record<string, string>>;
+  /** The languages whose `programs` folders hold the program. */
+  readonly programs?: readonly string[];
+  /** A constant: the shell words that start it. */
+  readonly program: string;
+  /** What the program needs to import a file. */
+  module(path: Path, tree: Tree): Readonly<Record<string, string>>;
+}
+
+// § What a language provides so that a change is compared on inputs that no model wrote.
+
+/** A sandbox job as far as a language decides it. */
+export interface ProbeJob {
+  readonly tree: Tree;
+  readonly command: string;
+  readonly library?: Library;
+  readonly programs?: readonly string[];
+}
+
+export interface Compared {
+  readonly base: Tree;
+  readonly head: Tree;
+  /** The changed source files, with the numbers of their new lines, from 1. */
+  readonly lines: ReadonlyMap<Path, readonly number[]>;
+}
+
+/** The part of the Syntax port that a language needs. */
+export interface Parser {
+  languageOf(path: Path): string | null;
+  parse(language: string, text: string): SyntaxTree | null;
+}
+
+/** Starts each line that a `vary` job prints; JSON follows. */
+export const variedMark = "@@quorum-varied ";
+
+export interface Variation {
+  /** The job of the tests, which then also prints the calls that they make into the repository. */
+  record(tests: ProbeJob, change: Compared, syntax: Parser): ProbeJob;
+  /**
+   * A job that varies those calls, runs them on both sides for about `limitMs`, and shrinks what
+   * differs. It prints `{"calls": 5210}`, and `{"setup": "…", "call": "…", "isExpected": false}`
+   * for each difference, as `Harness.scriptOf` takes them. A difference is expected if the change's
+   * tests make a call that fails in the same way; null leaves it unjudged.
+   * @param tree the head, perhaps with markers of coverage.
+   * @param recorded the output of the `record` job, and perhaps of one for the base's tests, whose
+   * calls are tried too but expect nothing.
+   * @returns null where nothing was recorded.
+   */
+  vary(
+    tree: Tree,
+    change: Compared,
+    recorded: readonly string[],
+    limitMs: number,
+    syntax: Parser,
+  ): ProbeJob | null;
+}

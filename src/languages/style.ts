@@ -1,9 +1,7 @@
 // How a language describes its formatters and linters.
-import { hintsIn } from "./hints.ts";
-import { hooksIn } from "./hooks.ts";
-import { readText, shellWord } from "./manifests.ts";
-import type { Found } from "./tooling.ts";
 import type { Tree } from "../core/tree.ts";
+import { hintsIn, hooksIn, readText, shellWord } from "./manifests.ts";
+import type { Found } from "./tooling.ts";
 
 /** Shell commands, which get the changed files as `"$@"`. Journals store them. */
 export interface StyleCommands {

@@ -2,7 +2,7 @@
 // again without it; the rows before it run again unreported, because later rows may need their
 // effects.
 import { assert } from "../core/kernel.ts";
-import { type Change, parseStoredPath, type Tree, withChanges } from "../core/tree.ts";
+import { parseStoredPath, withChanges, type Change, type Tree } from "../core/tree.ts";
 import { crashed, mark, rowsMax, timedOut } from "./scripts.ts";
 
 /** The repository's Node, unless the sandbox names another because that one is too old. */

@@ -66,3 +66,228 @@ export function visit(
 /** Whether something holds for the node or any below it. */
 export const some = (node: SyntaxNode, holds: (node: SyntaxNode) => boolean): boolean =>
   holds(node) || node.children.some((child) => some(child, holds));
+
+// § Syntax errors found in a tree, each as a sentence with its line number.
+
+/** One error per unreadable or missing piece, so that two versions compare by their count. */
+export function grammarErrors(root: SyntaxNode, text: string): readonly string[] {
+  return errorsWhere(root, text, (node) => {
+    if (node.type === "MISSING") return "something is missing here";
+    return node.type === "ERROR" ? `cannot read ${quoted(node, text)}` : null;
+  });
+}
+
+/** The start of a node, for a message. */
+export const quoted = (node: SyntaxNode, text: string): string =>
+  JSON.stringify(text.slice(node.start, node.end).trim().split("\n")[0]?.slice(0, 60) ?? "");
+
+/** The messages that `say` returns for nodes, each with its line, in text order. */
+export function errorsWhere(
+  root: SyntaxNode,
+  text: string,
+  say: (node: SyntaxNode, parent: SyntaxNode | null) => string | null,
+): readonly string[] {
+  const found: string[] = [];
+  let [at, line] = [0, 1];
+  const walk = (node: SyntaxNode, parent: SyntaxNode | null): void => {
+    const said = say(node, parent);
+    if (said !== null) {
+      for (; at < node.start; at += 1) if (text[at] === "\n") line += 1;
+      found.push(`line ${line}: ${said}`);
+    }
+    for (const child of node.children) walk(child, node);
+  };
+  walk(root, null);
+  return found;
+}
+
+// § What a language's syntax trees mean for vote keys, imports, indents and test names.
+
+export interface Rules {
+  /** True for what a reader of the program cannot observe: comments, commas, semicolons. */
+  dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boolean;
+  /** Node types of literals, whose text counts as it stands and whose lines must not be shifted. */
+  readonly verbatim: ReadonlySet<string>;
+  /** True for other nodes whose white space or comments a program can observe. */
+  readonly isExact?: (node: SyntaxNode, text: string) => boolean;
+  /** What kind of import a top-level statement is, or null. */
+  importKind(node: SyntaxNode, text: string): string | null;
+  /** The imports of a file where they are not simply statements of its top level. */
+  readonly imports?: (root: SyntaxNode, text: string) => readonly ImportPlace[];
+  /** Where hashbang, directives and header comment end; 0 when there are none. */
+  headEnd(root: SyntaxNode, text: string): number;
+  /** What must precede a statement for it to be parsed as code. */
+  readonly prologue?: string;
+  /** Node types of comments. */
+  readonly comments: ReadonlySet<string>;
+  /** What a comment up to the end of its line begins with. */
+  readonly lineComment: "//" | "#";
+  /** Empty lines between two symbols of a file. */
+  readonly blankLines: 1 | 2;
+  /**
+   * Node types whose children are keyed one by one in a file with syntax errors. Without it, such a
+   * file is keyed by its exact text.
+   */
+  readonly containers?: RegExp;
+  /**
+   * The first place that opens without an end or ends without a beginning; null where all is even.
+   * For languages whose macros make trees unsure; absent where the tree says it all.
+   */
+  readonly unclosed?: (text: string) => string | null;
+  /** Texts that a signature is read in, `§` standing for it; the first that parses counts. */
+  readonly frames: Frames;
+  /** `suite > name` of every test with a name that is plain in the text, in its order. */
+  testNames(parsed: SyntaxTree): readonly string[];
+}
+
+/** One import: what is taken away with it, and the statement behind which others are put. */
+export interface ImportPlace {
+  readonly node: SyntaxNode;
+  readonly statement: SyntaxNode;
+}
+
+interface Frames {
+  readonly top: readonly string[];
+  readonly member: readonly string[];
+}
+
+// § The type of a language's declaration finder.
+
+/** One declaration: the nodes it stands in and where its body begins. */
+export interface Declared {
+  readonly name: string;
+  readonly kind: SymbolSpan["kind"];
+  /** The first and the last sibling that belong to it. */
+  readonly first: SyntaxNode;
+  readonly last: SyntaxNode;
+  /** The siblings that they are among; absent for the children of the owner's body. */
+  readonly among?: readonly SyntaxNode[];
+  readonly exported: boolean;
+  /** Where its signature ends. */
+  readonly bodyStart: number;
+  /** What holds its members; null when it has none. */
+  readonly body: SyntaxNode | null;
+}
+
+export interface Declaring {
+  /** The declarations of a file, in its order. */
+  top(root: SyntaxNode, text: string): readonly Declared[];
+  /** The members of a declaration that has a body. */
+  members(owner: Declared, text: string): readonly Declared[];
+  /** The node type of a decorator that is a sibling of its declaration. */
+  readonly decorator?: string;
+  /** Where a declaration ends, if that can differ from the end of its last node. */
+  readonly endOf?: (last: SyntaxNode, text: string) => number;
+}
+
+/** The text of a node; "" for none. */
+export const textOf = (node: SyntaxNode | undefined, text: string): string =>
+  node ? text.slice(node.start, node.end) : "";
+
+// § What a language states so that markers can show which of its lines ran.
+
+/** A node with its surroundings. */
+export interface Place {
+  readonly node: SyntaxNode;
+  readonly text: string;
+  readonly parent: Place | null;
+  /** The sibling before it, comments aside. */
+  readonly previous: SyntaxNode | undefined;
+}
+
+/** Text around a node, in which `@` stands for the marker. It must not add lines. */
+export interface Wrapping {
+  readonly before?: string;
+  readonly after?: string;
+  /** Follows the previous sibling, so that a comment stays next to the node that it describes. */
+  readonly afterPrevious?: string;
+}
+
+type Role =
+  | Wrapping
+  /** Nothing in it counts, as with types and imports. */
+  | "ignored"
+  /** Takes no marker, and has run if the first marker in it has, as with `case 1:`. */
+  | "header"
+  /** A header whose markers say nothing about the code around it. */
+  | "function"
+  /** Runs with its parent, and no marker may stand in it. */
+  | "token";
+
+/** A test, or alternatives between spaces: `type`, `parent>type`, `parent>*` or `parent.field`. */
+type Selector = string | ((place: Place) => boolean);
+
+interface Marker {
+  /** Unique in the tree. */
+  readonly id: number;
+  /** What the marker creates when it first runs. */
+  readonly file: string;
+  /** A name for what `declare` adds, unique to the source file. */
+  readonly helper: string;
+}
+
+export interface Marking {
+  /** The first match gives a named node its role. A node without one runs with its parent. */
+  readonly roles: readonly (readonly [Selector, Role])[];
+  /** Code that is cheap after its first run, and needs nothing from the environment. */
+  marker(marker: Marker): string;
+  /** Adds what the markers of a file call. Their ids are below `count`. */
+  declare?(text: string, helper: string, count: number, root: SyntaxNode): string;
+}
+
+export const statement: Wrapping = { before: "@; " };
+export const braced: Wrapping = { before: "{ @; ", after: " }" };
+
+export function matches(place: Place | null | undefined, selector: Selector): boolean {
+  if (!place) return false;
+  if (typeof selector !== "string") return selector(place);
+  const [{ type, field }, parent] = [place.node, place.parent?.node.type];
+  const names = [type, `${parent}>${type}`, `${parent}>*`, `${parent}.${field}`];
+  return names.some((name) => ` ${selector} `.includes(` ${name} `));
+}
+
+export const withText =
+  (selector: string, pattern: RegExp): Selector =>
+  (place) =>
+    matches(place, selector) && pattern.test(place.text);
+
+/**
+ * Selects the given branches of expressions, and the right sides of `&&` and its like, where they
+ * are not wholly on their expression's first line. What is measured is lines, not branches.
+ */
+export const laterBranch =
+  (selector: string): Selector =>
+  (place) => {
+    const { node, parent, previous } = place;
+    const isLazy =
+      node.field === "right" && /^(?:&&|\|\||\?\?|and|or)$/u.test(previous?.type ?? "");
+    if (!parent || !(isLazy || matches(place, selector))) return false;
+    return parent.text.slice(0, previous && node.end - parent.node.start).includes("\n");
+  };
+
+// § Splits lists in a signature, such as its parameters or the members of a union.
+
+/** Splits outside of brackets and strings, up to the first bracket that closes nothing. */
+export function split(
+  text: string,
+  by: string,
+): { readonly pieces: readonly string[]; readonly end: number } {
+  const pieces: string[] = [];
+  let [depth, from, end] = [0, 0, text.length];
+  const tokens = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[=-]>| [<>]+ |\W/g;
+  for (const { 0: token, index } of text.matchAll(tokens)) {
+    if ("([{<".includes(token)) depth += 1;
+    else if (")]}>".includes(token)) depth -= 1;
+    else if (token === by && depth === 0) {
+      pieces.push(text.slice(from, index));
+      from = index + 1;
+    }
+    if (depth >= 0) continue;
+    end = index;
+    break;
+  }
+  return {
+    pieces: [...pieces, text.slice(from, end)].map((one) => one.trim()).filter(Boolean),
+    end,
+  };
+}

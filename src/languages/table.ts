@@ -9,8 +9,8 @@ import { php } from "./php/language.ts";
 import { python } from "./python/language.ts";
 import type { FlagRules, Patterns } from "./red-flags.ts";
 import { ruby } from "./ruby/language.ts";
-import type { Rules } from "./rules.ts";
 import { rust } from "./rust/language.ts";
+import type { Rules } from "./syntax.ts";
 
 const table = {
   javascript,

@@ -1,5 +1,6 @@
 // How a language's repositories are installed, tested and formatted. All of it is derived from a
 // tree, and every command runs in the sandbox, by `/bin/sh -c` at the top of that tree.
+import type { Brand } from "../core/kernel.ts";
 import type { Path, Tree } from "../core/tree.ts";
 
 /** Each function returns nothing for a tree that does not use the language. */
@@ -120,4 +121,77 @@ export function mapScript(script: TestScript, change: (found: Found) => Found): 
       },
     }),
   };
+}
+
+// § The public registries of each language, and the variables that keep its package managers offline.
+
+export const npm = "https://registry.npmjs.org";
+export const central = "https://repo.maven.apache.org/maven2/";
+const maven = [central, "https://repo1.maven.org/maven2/"];
+
+/** URL prefixes. */
+export const registriesOf = {
+  npm: [`${npm}/`],
+  deno: [`${npm}/`, "https://jsr.io/", "https://npm.jsr.io/", "https://deno.land/"],
+  python: ["https://pypi.org/simple/", "https://files.pythonhosted.org/"],
+  go: [
+    "https://proxy.golang.org/",
+    "https://sum.golang.org/",
+    // The proxy redirects to this bucket for large modules.
+    "https://storage.googleapis.com/proxy-golang-org-prod/",
+  ],
+  cargo: ["https://index.crates.io/", "https://static.crates.io/"],
+  maven,
+  gradle: [...maven, "https://plugins.gradle.org/m2/", "https://plugins-artifacts.gradle.org/"],
+  ruby: ["https://rubygems.org/", "https://index.rubygems.org/"],
+} as const;
+
+export const publicRegistries: readonly string[] = [...new Set(Object.values(registriesOf).flat())];
+
+export const offlineVariables = {
+  npm: {
+    npm_config_offline: "true",
+    npm_config_update_notifier: "false",
+    pnpm_config_verify_deps_before_run: "false",
+    YARN_ENABLE_NETWORK: "0",
+  },
+  python: { UV_NO_SYNC: "1", UV_OFFLINE: "1", PIP_NO_INDEX: "1" },
+  go: { GOPROXY: "off" },
+  cargo: { CARGO_NET_OFFLINE: "true" },
+  maven: { MAVEN_ARGS: "--offline" },
+} as const;
+
+// § A starter: the files, packages and test command with which Quorum sets up a new project.
+
+/** Lowercase words joined by hyphens, which are safe in paths, manifests and source code. */
+export type ProjectName = Brand<string, "ProjectName">;
+
+export const parseProjectName = (text: string): ProjectName | null =>
+  text.length <= 60 && /^[a-z][a-z\d]*(?:-[a-z\d]+)*$/u.test(text) ? (text as ProjectName) : null;
+
+export interface Starter {
+  /** What a brief chooses and a person approves. Journals store it, so it must not change. */
+  readonly id: string;
+  readonly language: string;
+  readonly runner: string;
+  /** Where code and tests belong, for people and agents. */
+  readonly layout: (name: string) => string;
+  /** How files import each other, where the language has several forms. */
+  readonly imports?: string;
+  /** The import path for which users write the package's name. */
+  readonly entry?: string;
+  readonly manifest: string;
+  /** The file of the compiler's settings, which decide how code must be written. */
+  readonly settings?: string;
+  /** Development packages, each as `NAME [VERSION]`. */
+  readonly packages: readonly string[];
+  readonly test: { readonly command: string; readonly shown?: string };
+  /** Matches the test files that the command runs, and the `folders/` in which it finds them. */
+  readonly testPaths: RegExp;
+  /** The lines of each file. One test must pass, to show that the command's report works. */
+  readonly files: (name: ProjectName) => Readonly<Record<string, readonly string[]>>;
+  /** Lines for .gitignore. */
+  readonly ignored: readonly string[];
+  /** The lines of a GitHub Actions job's steps after the checkout. */
+  readonly steps: readonly string[];
 }

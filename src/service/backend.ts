@@ -1,13 +1,13 @@
 // What the App's HTTP side needs of its storage and work, on SQLite and on PostgreSQL alike.
-import type { RunSnapshot } from "../core/run/snapshot.ts";
 import type { DashboardSettings } from "../adapters/dashboard/settings.ts";
+import type { GithubSettings } from "../adapters/github/settings.ts";
+import type { Census, Metrics } from "../adapters/monitoring/metrics.ts";
+import type { Traces } from "../adapters/monitoring/traces.ts";
+import type { RunSnapshot } from "../core/run/snapshot.ts";
 import type { Health } from "../engine/dashboard-ports.ts";
 import type { Inbox } from "../engine/inbox.ts";
 import type { Archive } from "../engine/journal/archive.ts";
 import type { Log } from "../engine/log.ts";
-import type { GithubSettings } from "../adapters/github/settings.ts";
-import type { Census, Metrics } from "../adapters/monitoring/metrics.ts";
-import type { Traces } from "../adapters/monitoring/traces.ts";
 import type { ProcessSettings } from "./settings.ts";
 
 /** What every part of the service is given. */

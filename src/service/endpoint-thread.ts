@@ -1,11 +1,11 @@
 // The thread behind src/service/endpoint.ts: it serves HTTP and appends deliveries to the spool.
 import { parentPort, workerData, type MessagePort } from "node:worker_threads";
 import { machineClock } from "../adapters/clock.ts";
-import type { Result } from "../core/kernel.ts";
 import { handlerOf, isDashboardPath, type Reply, type Visit } from "../adapters/dashboard/http.ts";
+import { makeIngress, type Handler } from "../adapters/github/ingress.ts";
+import type { Result } from "../core/kernel.ts";
 import type { Incoming } from "../engine/inbox.ts";
 import type { Log } from "../engine/log.ts";
-import { makeIngress, type Handler } from "../adapters/github/ingress.ts";
 import { openServer } from "./http-server.ts";
 import { openSpool } from "./spool.ts";
 

@@ -1,12 +1,12 @@
 // The App's webhook endpoint on a thread of its own, so that no response waits for the engine.
 import { Worker } from "node:worker_threads";
 import pLimit from "p-limit";
-import { no, ok, unreachable } from "../core/kernel.ts";
 import type { Site } from "../adapters/dashboard/http.ts";
-import type { EndpointSettings, FromThread, ToThread } from "./endpoint-thread.ts";
+import { no, ok, unreachable } from "../core/kernel.ts";
+import { packageFile } from "../core/package-files.ts";
 import type { Inbox, Incoming } from "../engine/inbox.ts";
 import { causeOf, type Log } from "../engine/log.ts";
-import { packageFile } from "../core/package-files.ts";
+import type { EndpointSettings, FromThread, ToThread } from "./endpoint-thread.ts";
 import type { HttpServer } from "./http-server.ts";
 import { emptySpool, spoolFiles } from "./spool.ts";
 

@@ -1,9 +1,9 @@
 // The App's log: one line per event and action, without secrets at any level.
 import { pino } from "pino";
+import { ecsLine } from "../adapters/monitoring/ecs.ts";
 import { visible } from "../core/report/markdown.ts";
 import type { Log } from "../engine/log.ts";
 import { redact, redactedJson } from "../engine/secrets.ts";
-import { ecsLine } from "../adapters/monitoring/ecs.ts";
 
 /** By default JSON, with the level as a number and the message in `msg`. */
 export interface LogStyle {

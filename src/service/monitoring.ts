@@ -1,9 +1,9 @@
 // Opens the log, the metrics and, if the OTEL_* variables ask for them, the traces of a process.
-import { openLog } from "./log.ts";
 import { makeMetrics } from "../adapters/monitoring/metrics.ts";
 import { readTraces } from "../adapters/monitoring/trace-settings.ts";
-import type { Environment, ProcessSettings } from "./settings.ts";
 import type { Service } from "./backend.ts";
+import { openLog } from "./log.ts";
+import type { Environment, ProcessSettings } from "./settings.ts";
 
 export async function openMonitoring(
   { level, logStyle, role }: ProcessSettings,

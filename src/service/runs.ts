@@ -1,34 +1,33 @@
 // Opens the engine and exposes it as the Runs interface that GitHub and the command line use.
-import { selectModels } from "../core/run/models.ts";
 import { randomBytes } from "node:crypto";
+import type { LiveRun, Runs, RunSeen, Where } from "../adapters/github/runs.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
-import { routed } from "../core/run/question.ts";
+import { refusalOf } from "../core/report/command-replies.ts";
+import { status } from "../core/report/status-comment.ts";
+import { explain } from "../core/report/why.ts";
+import { handledBefore, isCommand } from "../core/run/commands.ts";
 import type { CommandEvent, Event } from "../core/run/event.ts";
+import { selectModels } from "../core/run/models.ts";
+import type { RunId } from "../core/run/names.ts";
+import { routed } from "../core/run/question.ts";
+import { judges, takeSnapshot, type RunSnapshot } from "../core/run/snapshot.ts";
 import type { Pace } from "../core/run/started.ts";
+import type { Run } from "../core/run/state.ts";
+import type { Agents } from "../engine/agents/agents.ts";
+import { strataOf } from "../engine/agents/draws.ts";
+import { openEngine } from "../engine/engine.ts";
+import type { Engine } from "../engine/interface.ts";
+import { startedBy } from "../engine/journal/archive.ts";
+import { loading } from "../engine/journal/fold.ts";
+import type { Log, Watcher } from "../engine/log.ts";
+import type { Ports } from "../engine/ports.ts";
+import { openHistory } from "../features/cost-estimate/engine.ts";
 import {
   modelTerms,
   unitCostsOf,
   type CostRecord,
 } from "../features/cost-estimate/run/past-runs.ts";
-import { judges } from "../core/run/news.ts";
-import type { RunId } from "../core/run/names.ts";
-import { takeSnapshot, type RunSnapshot } from "../core/run/snapshot.ts";
-import type { Run } from "../core/run/state.ts";
-import { refusalOf } from "../core/report/command-replies.ts";
-import { handledBefore, isCommand } from "../core/run/commands.ts";
-import { explain } from "../core/report/why.ts";
-import { status } from "../core/report/status-comment.ts";
-import type { Agents } from "../engine/agents/agents.ts";
-import { openEngine } from "../engine/engine.ts";
-import type { Engine } from "../engine/interface.ts";
-import { openHistory } from "../features/cost-estimate/engine.ts";
-import { loading } from "../engine/journal/not-loaded.ts";
-import { startedBy } from "../engine/journal/starts.ts";
-import type { Log, Watcher } from "../engine/log.ts";
-import { strataOf } from "../engine/agents/draws.ts";
-import type { Ports } from "../engine/ports.ts";
-import type { LiveRun, Runs, RunSeen, Where } from "../adapters/github/runs.ts";
-import { issueEdited } from "../features/plan-edits/run/anew.ts";
+import { issueEdited } from "../features/plan-edits/run/edits.ts";
 
 interface Frame {
   readonly ports: Ports;

@@ -3,8 +3,8 @@
 import {
   closeSync,
   fdatasyncSync,
-  fsyncSync,
   fstatSync,
+  fsyncSync,
   openSync,
   statSync,
   writeFileSync,

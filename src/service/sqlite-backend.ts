@@ -1,16 +1,15 @@
 // The App as one process that owns the SQLite files in its data folder.
 import { join } from "node:path";
 import { machineClock } from "../adapters/clock.ts";
+import { openModel } from "../adapters/models/model.ts";
+import { dayLimits } from "../adapters/models/settings.ts";
+import { openFolder } from "../adapters/sqlite/folder.ts";
+import { readBacklog } from "../adapters/sqlite/inbox.ts";
 import { DayLedger } from "../engine/budget/ledger.ts";
 import { dayUses, slotUses } from "../engine/dashboard-ports.ts";
 import { localLimits } from "../engine/limits/local.ts";
-import { openModel } from "../adapters/models/model.ts";
-import { dayLimits } from "../adapters/models/settings.ts";
-import { readBacklog } from "../adapters/sqlite/backlog.ts";
-import { openFolder } from "../adapters/sqlite/folder.ts";
 import type { Backend, Service } from "./backend.ts";
-import { openMachine, type MachineSettings } from "./machine.ts";
-import { openWork } from "./work.ts";
+import { openMachine, openWork, type MachineSettings } from "./work.ts";
 
 /** Throws OutsideError when another process has the data. */
 export async function openSingle(service: Service, settings: MachineSettings): Promise<Backend> {

@@ -1,23 +1,30 @@
 // Connects the engine and the GitHub edge to the given stores, model and sandbox.
-import { machineClock } from "../adapters/clock.ts";
-import type { Sandbox } from "../core/verify/sandbox-port.ts";
-import type { Agents } from "../engine/agents/agents.ts";
-import type { DayStore } from "../engine/stores.ts";
-import type { Inbox } from "../engine/inbox.ts";
-import type { Engine } from "../engine/interface.ts";
-import type { RunEraser } from "../engine/journal/forgetting.ts";
-import type { Journal, Model, Ports } from "../engine/ports.ts";
-import type { TakeoverStore } from "../engine/takeover-store.ts";
-import type { WelcomeStore } from "../engine/welcome-store.ts";
+import { machineClock, machineTurns } from "../adapters/clock.ts";
 import { githubEdge, type GithubEdge } from "../adapters/github/edge.ts";
-import { pausedInbox, pausedJournal } from "../adapters/github/paused.ts";
+import { pausedInbox, pausedJournal } from "../adapters/github/settings.ts";
 import { tryOutIn } from "../adapters/github/takeover/try-out.ts";
 import { httpFetch } from "../adapters/http.ts";
+import { parseSettings, type ModelSettings } from "../adapters/models/settings.ts";
 import { both } from "../adapters/monitoring/observer.ts";
-import { githubPace, openRuns } from "./runs.ts";
+import {
+  readInstallSettings,
+  type InstallSettings,
+} from "../adapters/sandbox/install/registries.ts";
+import { openSandbox, type OpenSandbox } from "../adapters/sandbox/sandbox.ts";
+import { openSyntax } from "../adapters/syntax/open.ts";
+import { no, ok, type Result } from "../core/kernel.ts";
+import type { Sandbox } from "../core/verify/sandbox-port.ts";
+import type { Agents } from "../engine/agents/agents.ts";
+import { openAgents } from "../engine/agents/microagents.ts";
+import type { Inbox } from "../engine/inbox.ts";
+import type { Engine } from "../engine/interface.ts";
+import type { RunEraser } from "../engine/journal/archive.ts";
+import type { Journal, Model, Ports } from "../engine/ports.ts";
+import type { DayStore, TakeoverStore, WelcomeStore } from "../engine/stores.ts";
 import type { Service } from "./backend.ts";
-import { startMaintenance } from "./maintenance.ts";
-import { roomIn } from "./room.ts";
+import { roomIn, startMaintenance } from "./maintenance.ts";
+import { githubPace, openRuns } from "./runs.ts";
+import { withoutSandbox, type Environment } from "./settings.ts";
 
 interface Parts {
   readonly journal: Journal;
@@ -72,4 +79,45 @@ export function openWork({ github, own, log, metrics, traces }: Service, parts: 
   const { share, paused } = github;
   const upkeep = { retention: own.retention, eraser: parts.eraser, share, paused, hasRoom, log };
   return { engine, edge, maintain: () => startMaintenance({ ...upkeep, clock: machineClock }) };
+}
+
+// § What a process that works on runs opens once: its sandbox, its parsers and the agents.
+
+export interface MachineSettings {
+  readonly models: ModelSettings;
+  readonly install: InstallSettings;
+}
+
+export interface Machine {
+  readonly models: ModelSettings;
+  readonly agents: Agents;
+  /** Null where its self-test failed. */
+  readonly sandbox: OpenSandbox | null;
+}
+
+export function readMachine(
+  env: Environment,
+  data: string,
+): Result<MachineSettings, readonly string[]> {
+  const [models, install] = [parseSettings(env), readInstallSettings(env, data)];
+  if (models.ok && install.ok) return ok({ models: models.value, install: install.value });
+  return no([models, install].flatMap((read) => (read.ok ? [] : read.error)));
+}
+
+export async function openMachine(
+  { models, install }: MachineSettings,
+  { own, log }: Service,
+): Promise<Machine> {
+  const failed = ({ because }: { because: string }): void =>
+    log.error({ because }, "the sandbox runs no jobs until its self-test passes again");
+  const sandbox = await openSandbox({ install, retest: { failed } });
+  if (!sandbox.ok) {
+    const { because, remedy } = sandbox.error;
+    const others = own.databaseUrl ? "other workers run its jobs. If none has a sandbox, " : "";
+    log.warn({ because }, `no sandbox: ${others}${withoutSandbox(own)}. ${remedy}`);
+  }
+  for (const note of models.notes) log.warn({}, note);
+  const names = models.models.map(({ name }) => name);
+  const agents = openAgents(await openSyntax(), machineTurns(), names);
+  return { models, agents, sandbox: sandbox.ok ? sandbox.value : null };
 }

@@ -3,11 +3,10 @@ import { execFile } from "node:child_process";
 import { mkdirSync, realpathSync, symlinkSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { z } from "zod";
-import { changeOwner } from "../../src/adapters/sandbox/folders.ts";
-import { linkOrCopy, mirror } from "../../src/adapters/sandbox/mirror.ts";
+import { changeOwner, linkOrCopy, mirror } from "../../src/adapters/sandbox/folders.ts";
 import { isOpen } from "../../src/adapters/sandbox/stage.ts";
-import { git, repository, write } from "../cli/halves.ts";
 import { inFolder } from "../adapters/sandbox/host.ts";
+import { git, repository, write } from "../cli/halves.ts";
 
 export const canary = (name: string): string => `canary-${name}-0123456789abcdef-of-${name}`;
 export const sent = Buffer.from(`x-access-token:${canary("checkout")}`).toString("base64");

@@ -5,13 +5,12 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { openWithSetup } from "../../src/action/runner-setup.ts";
 import { openRunnerSandbox } from "../../src/action/sandbox.ts";
+import { notLinux, systemFolders } from "../../src/adapters/sandbox/refusal.ts";
 import { no } from "../../src/core/kernel.ts";
 import { openLog } from "../../src/service/log.ts";
-import { notLinux } from "../../src/adapters/sandbox/refusal.ts";
-import { systemFolders } from "../../src/adapters/sandbox/tools.ts";
-import { write } from "../cli/halves.ts";
 import { inFolder } from "../adapters/sandbox/host.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
+import { write } from "../cli/halves.ts";
 
 const log = openLog("silent", null);
 const real = (name: string) => systemFolders.map((one) => join(one, name)).find(existsSync) ?? "";

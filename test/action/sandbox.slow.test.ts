@@ -3,9 +3,9 @@ import { chmodSync, linkSync, readFileSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { runs } from "../cli/checkout/printed.ts";
 import { committed, git, installed, write } from "../cli/halves.ts";
-import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { canary, inSandbox, onRunner, sent, setUpNode, setUpPython } from "./runner-layout.ts";
 
 /** Prints each file, variable and command line that holds a canary. It holds none itself. */

@@ -2,9 +2,9 @@
 import { chmodSync, readdirSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";
-import { committed, everythingIn, installed, write } from "../cli/halves.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
-import { canary, onRunner, runNode, type Runner, setUpNode } from "./runner-layout.ts";
+import { committed, everythingIn, installed, write } from "../cli/halves.ts";
+import { canary, onRunner, runNode, setUpNode, type Runner } from "./runner-layout.ts";
 
 const selfTest = (runner: Runner, more = {}) =>
   runNode(runner, [resolve("bin/action.js")], { "INPUT_SELF-TEST": "true", ...more });

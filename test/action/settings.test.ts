@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import nock from "nock";
 import { afterAll, expect, it, vi } from "vitest";
+import { openOutput } from "../../src/action/log.ts";
 import { readModel } from "../../src/action/model.ts";
-import { openOutput } from "../../src/action/output.ts";
 import { readAction } from "../../src/action/settings.ts";
+import { jobTimes } from "../../src/adapters/github/action/retry.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { memoryDays } from "../../src/engine/stores.ts";
-import { jobTimes } from "../../src/adapters/github/action/times.ts";
 import { draw, prompt } from "../adapters/models/questions.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-action-"));

@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
-import { newAuthority } from "../../src/adapters/sandbox/install/authority.ts";
+import { newAuthority } from "../../src/adapters/sandbox/install/proxy.ts";
 import { completion, saying } from "./models/questions.ts";
 
 async function listen(server: Server): Promise<number> {

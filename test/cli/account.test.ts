@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { openAccount } from "../../src/cli/spending.ts";
 import { parseSettings } from "../../src/adapters/models/settings.ts";
+import { openAccount } from "../../src/cli/spending.ts";
 
 const home = mkdtempSync(join(tmpdir(), "quorum-state-"));
 afterAll(() => rmSync(home, { recursive: true }));

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, describe, expect, it, vi } from "vitest";
+import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { obey } from "../../src/cli.ts";
 import { openTerminal } from "../../src/cli/terminal.ts";
-import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { started } from "../core/report/story.ts";
 import { open, quorum } from "./quorum.ts";
 

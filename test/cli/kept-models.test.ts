@@ -1,6 +1,6 @@
 // Which models may resume a kept run.
 import { expect, it } from "vitest";
-import { requireSameInputs } from "../../src/cli/kept.ts";
+import { requireSameInputs } from "../../src/cli/resume.ts";
 
 const resume = (were: string, are: string) => () => {
   const kept = { repo: "r", head: "h", title: "t", body: "b", judge: "j", seed: "1" };

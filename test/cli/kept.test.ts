@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { readInputs } from "../../src/cli/kept.ts";
+import { readInputs } from "../../src/cli/resume.ts";
 
 it("reuses a folder whose first write was interrupted, unless it has other files", () => {
   const folder = mkdtempSync(join(tmpdir(), "quorum-kept-"));

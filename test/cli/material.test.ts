@@ -5,13 +5,12 @@ import { createServer, type RequestListener } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { localSources } from "../../src/cli/material.ts";
-import { evolve } from "../../src/core/run/evolve.ts";
-import { openImages } from "../../src/features/linked-material/engine/images.ts";
-import { readMaterial } from "../../src/features/linked-material/engine.ts";
 import { gitRepository } from "../../src/adapters/git/repository.ts";
-import { png } from "../features/linked-material/pictures.ts";
+import { localSources } from "../../src/cli/issue-file.ts";
+import { evolve } from "../../src/core/run/evolve.ts";
+import { openImages, readMaterial } from "../../src/features/linked-material/engine.ts";
 import { stage } from "../engine/stage.ts";
+import { png } from "../features/linked-material/pictures.ts";
 import { name, openForge, tearDown } from "../flows/stage.ts";
 import { git, repository, write } from "./halves.ts";
 

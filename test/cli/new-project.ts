@@ -1,11 +1,10 @@
 // Local runs that build a tiny library in a repository without code, with a scripted model.
 import { join } from "node:path";
-import { complete } from "../../src/adapters/book/spoil.ts";
+import { complete } from "../../src/adapters/book/model.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
 import { openLocalSandbox } from "../../src/cli/checkout/project.ts";
 import { provisionsOf } from "../../src/cli/checkout/provisions.ts";
-import { gitHost } from "../../src/cli/git-host.ts";
-import { workLocally, type LocalWork } from "../../src/cli/local-run.ts";
+import { gitHost, workLocally, type LocalWork } from "../../src/cli/local-run.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { ending } from "../../src/core/report/terminal/ending.ts";
 

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { fileVariables, withSecretFiles } from "../../src/cli/secret-files.ts";
 import { readServiceEnvironment } from "../../src/cli/app-setup/variables.ts";
+import { fileVariables, withSecretFiles } from "../../src/cli/secrets.ts";
 import { redact } from "../../src/engine/secrets.ts";
 import { random } from "../secrets.ts";
 

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { describe, expect, it } from "vitest";
-import { causeOf } from "../../src/cli/unexpected-error.ts";
+import { causeOf } from "../../src/cli/terminal.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 
 function thrownBy(job: () => unknown): unknown {

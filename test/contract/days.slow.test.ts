@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { DayLedger } from "../../src/engine/budget/ledger.ts";
-import { memoryDays, type DayStore } from "../../src/engine/stores.ts";
 import { postgresDays } from "../../src/adapters/postgres/days.ts";
 import { openDays } from "../../src/adapters/sqlite/days.ts";
+import { DayLedger } from "../../src/engine/budget/ledger.ts";
+import { memoryDays, type DayStore } from "../../src/engine/stores.ts";
 import { hasPostgres, needsPostgres, usePostgres, worker } from "../adapters/postgres/stage.ts";
 
 const postgres = usePostgres();

@@ -4,9 +4,9 @@ import { beforeEach, describe, expect, it } from "vitest";
 import type { Event } from "../../src/core/run/event.ts";
 import { parseRunId, type RunId } from "../../src/core/run/names.ts";
 import { takeSnapshot } from "../../src/core/run/snapshot.ts";
-import { loading } from "../../src/engine/journal/not-loaded.ts";
+import { loading } from "../../src/engine/journal/fold.ts";
 import type { Journal } from "../../src/engine/ports.ts";
-import { openSetups } from "../../src/features/setup-agent/engine/known.ts";
+import { openSetups } from "../../src/features/setup-agent/engine/agent.ts";
 import { opened, planOf, unit } from "../core/run/facts.ts";
 
 export interface Kept {

@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { expect, it } from "vitest";
 import { assert } from "../../src/core/kernel.ts";
-import { type Entry, withChanges } from "../../src/core/tree.ts";
+import { withChanges, type Entry } from "../../src/core/tree.ts";
 import type { Sandbox, SandboxJob } from "../../src/core/verify/sandbox-port.ts";
 import { processesWith } from "../adapters/sandbox/host.ts";
 import { file, job, treeOf } from "../adapters/sandbox/job.ts";

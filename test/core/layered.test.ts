@@ -1,10 +1,17 @@
 // A changed tree shares its base, and everything that is derived from it must not notice.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { layersOf } from "../../src/core/layered.ts";
-import { hasFolder, pathsReplaced, selectPaths, withChanges } from "../../src/core/tree.ts";
-import type { Change, Entry, Tree } from "../../src/core/tree.ts";
-import { caseFilesIn, withoutCases } from "../../src/core/verify/narrow.ts";
+import {
+  hasFolder,
+  layersOf,
+  pathsReplaced,
+  selectPaths,
+  withChanges,
+  type Change,
+  type Entry,
+  type Tree,
+} from "../../src/core/tree.ts";
+import { caseFilesIn, withoutCases } from "../../src/core/verify/affected-tests.ts";
 import { publicFingerprint, secretFingerprint } from "../../src/engine/tree/digest.ts";
 import { pathAt } from "./patch/trees.ts";
 

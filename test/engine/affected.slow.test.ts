@@ -1,13 +1,22 @@
 // Which tests a run runs, and how often, with the real engine, agents and sandbox.
 import { expect, it } from "vitest";
-import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import type { Answer } from "../../src/core/election/election.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { textAt, type Tree } from "../../src/core/tree.ts";
+import { isolates } from "../adapters/sandbox/opened.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 import { requirement, unit } from "../core/run/facts.ts";
-import { isolates } from "../adapters/sandbox/opened.ts";
-import { agents, append, imports, right, source, suite } from "./agents/workplace.ts";
-import { swap, testCase, usage } from "./agents/workplace.ts";
+import {
+  agents,
+  append,
+  imports,
+  right,
+  source,
+  suite,
+  swap,
+  testCase,
+  usage,
+} from "./agents/workplace.ts";
 import { realSandbox } from "./real-sandbox.ts";
 import { minute, stage } from "./stage.ts";
 

@@ -1,19 +1,19 @@
 // Units are solved while one that they need waits for a review, and nothing of them is pushed.
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
-import { interfaceText } from "../../src/features/modules/model/interface.ts";
-import { splitInPlace } from "../../src/core/brief/split.ts";
+import { splitInPlace } from "../../src/core/brief/unit-graph.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { headline } from "../../src/core/report/headline.ts";
-import { stage as stageOf } from "../../src/core/report/stage.ts";
+import { stage as stageOf } from "../../src/core/report/unit-table.ts";
 import { unitWait } from "../../src/core/report/waits.ts";
-import { contractsOf } from "../../src/features/contracts/run/binding.ts";
 import { dueIn } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { interfaceSections } from "../../src/features/modules/run.ts";
 import { planned } from "../../src/core/run/unit/plan.ts";
-import { contracted } from "../features/contracts/facts.ts";
+import { contractsOf } from "../../src/features/contracts/run/record.ts";
+import { interfaceText } from "../../src/features/modules/model/interface.ts";
+import { interfaceSections } from "../../src/features/modules/run.ts";
 import { planOf } from "../core/run/facts.ts";
+import { contracted } from "../features/contracts/facts.ts";
 import { minute, stage, type Play } from "./stage.ts";
 
 const hour = 60 * minute;

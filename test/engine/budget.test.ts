@@ -1,10 +1,10 @@
 // Money: set aside durably before a call may spend it, and never more than the run's cap.
 import { describe, expect, it } from "vitest";
-import type { RunId } from "../../src/core/run/names.ts";
-import type { Event } from "../../src/core/run/event.ts";
-import type { Journal, Model } from "../../src/engine/ports.ts";
 import type { MemoryJournal } from "../../lab/simulate/journal.ts";
 import { unit } from "../../lab/simulate/plans.ts";
+import type { Event } from "../../src/core/run/event.ts";
+import type { RunId } from "../../src/core/run/names.ts";
+import type { Journal, Model } from "../../src/engine/ports.ts";
 import { planOf } from "../core/run/facts.ts";
 import { payingForCode } from "./paying.ts";
 import { stage, type Stage } from "./stage.ts";

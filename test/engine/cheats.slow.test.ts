@@ -1,17 +1,17 @@
 // Projects that cheat are run for real and all rejected.
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Tree } from "../../src/core/tree.ts";
-import { baselineOf } from "../../src/core/verify/baseline.ts";
-import { readReport } from "../../src/core/verify/test-report.ts";
-import type { Sandbox, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
-import { verdict } from "../../src/core/verify/verdict.ts";
-import { judge, type Said } from "../../src/engine/verification/judge.ts";
-import { treeDigest } from "../../src/engine/tree/trees.ts";
 import { openPlain } from "../../lab/demo/no-sandbox.ts";
+import type { Tree } from "../../src/core/tree.ts";
+import { baselineOf } from "../../src/core/verify/cases.ts";
+import type { Sandbox, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
+import { readReport } from "../../src/core/verify/test-report.ts";
+import { verdict } from "../../src/core/verify/verdict.ts";
+import { treeDigest } from "../../src/engine/tree/trees.ts";
+import { judge, type Said } from "../../src/engine/verification/judge.ts";
+import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 import { flagsOf } from "../core/red-flags/reading.ts";
-import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 
 const money = `
 export class Money {

@@ -1,7 +1,7 @@
 // A machine's clock that is set back makes no wait longer, and no journal run backwards.
 import { describe, expect, it } from "vitest";
+import { monotonic } from "../../src/engine/loop/wakes.ts";
 import type { Clock } from "../../src/engine/ports.ts";
-import { monotonic } from "../../src/engine/loop/monotonic-clock.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 
 /** A clock as the machine has it: set back at will, while waits continue by themselves. */

@@ -2,12 +2,12 @@
 import nock from "nock";
 import { afterEach, expect, it } from "vitest";
 import { fullVote } from "../../lab/panels.ts";
-import { defaultConfig } from "../../src/core/config/config.ts";
-import { openModel } from "../../src/adapters/models/model.ts";
 import { unit } from "../../lab/simulate/plans.ts";
-import { planOf } from "../core/run/facts.ts";
+import { openModel } from "../../src/adapters/models/model.ts";
+import { defaultConfig } from "../../src/core/config/config.ts";
 import { manualClock } from "../adapters/models/manual-clock.ts";
 import { settings } from "../adapters/models/questions.ts";
+import { planOf } from "../core/run/facts.ts";
 import { stage } from "./stage.ts";
 
 afterEach(() => nock.cleanAll());

@@ -1,12 +1,12 @@
 // The loop: owned by compare-and-set, paused when the store is full.
 import { describe, expect, it } from "vitest";
+import type { MemoryJournal } from "../../lab/simulate/journal.ts";
+import { unit } from "../../lab/simulate/plans.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { parseRunId } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { OutsideError, type Journal } from "../../src/engine/ports.ts";
-import type { MemoryJournal } from "../../lab/simulate/journal.ts";
-import { unit } from "../../lab/simulate/plans.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 

@@ -1,8 +1,8 @@
 // A run in which much goes wrong that is nobody's bug: a spoiled and a wrong answer, a refused
 // brief, a unit that fails once it is rebuilt, red CI, a merge that nobody answers.
+import { unit } from "../../lab/simulate/plans.ts";
 import { OutsideError, type Model, type Repository } from "../../src/engine/ports.ts";
 import { treeDigest } from "../../src/engine/tree/trees.ts";
-import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
 import type { Play } from "./stage.ts";
 

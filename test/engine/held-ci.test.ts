@@ -1,10 +1,10 @@
 // Whose CI a person is asked to approve when every unit needs its own.
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
+import { sha } from "../../src/core/kernel.ts";
 import { asks } from "../../src/core/report/headline.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { dueIn } from "../../src/core/run/next.ts";
-import { sha } from "../../src/core/kernel.ts";
 import { conclusionOf, verdictOf } from "../../src/core/run/unit/verdict.ts";
 import { planOf } from "../core/run/facts.ts";
 import { heldCi } from "./held-ci.ts";

@@ -1,8 +1,8 @@
 // Answers that no model should give, to every kind of question: each is spoiled, and the run ends
 // in a state that says so and from which a person continues.
 import { describe, expect, it } from "vitest";
-import type { Prompt, Sample } from "../../src/core/prompts/prompt.ts";
 import type { Role } from "../../src/core/election/election.ts";
+import type { Prompt, Sample } from "../../src/core/prompts/prompt.ts";
 import { statusComment } from "../../src/core/report/status-comment.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import { realAgents } from "./real.ts";

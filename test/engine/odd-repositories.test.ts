@@ -1,12 +1,12 @@
 // Repositories with files that are no plain text, or hardly: they are worked in, and left alone.
 import { describe, expect, it } from "vitest";
-import { statusComment } from "../../src/core/report/status-comment.ts";
-import { textAt, type Entry, type Tree } from "../../src/core/tree.ts";
-import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { simulatedSandbox } from "../../lab/simulate/craft.ts";
 import { random } from "../../lab/simulate/random.ts";
 import { wholeRun, type Ended } from "../../lab/simulate/whole-run.ts";
+import { statusComment } from "../../src/core/report/status-comment.ts";
+import { textAt, type Entry, type Tree } from "../../src/core/tree.ts";
+import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 import { opened, planOf, sandboxed, startedWith, unit } from "../core/run/facts.ts";
 import { codeTask, realAgents, sampled } from "./real.ts";

@@ -1,8 +1,8 @@
 // Errors that all agents of a unit share, through the engine at default settings.
 import { expect, it } from "vitest";
+import { unit, type Trouble } from "../../lab/simulate/plans.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { questionOf } from "../../src/core/run/question.ts";
-import { unit, type Trouble } from "../../lab/simulate/plans.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 

@@ -1,5 +1,5 @@
 // Agents for tests that count calls and money: only the code of a unit asks the model.
-import type { Answered } from "../../src/core/prompts/reply.ts";
+import type { Answered } from "../../src/core/prompts/tools.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
 
 const usage = { inputTokens: 0, outputTokens: 0, microUsd: 0 };

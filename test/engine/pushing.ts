@@ -1,6 +1,6 @@
 // A person's push onto a branch of the simulated GitHub.
-import type { Sha } from "../../src/core/kernel.ts";
 import { standsAt } from "../../lab/simulate/hub.ts";
+import type { Sha } from "../../src/core/kernel.ts";
 import { treeOf } from "../core/patch/trees.ts";
 import type { Stage } from "./stage.ts";
 

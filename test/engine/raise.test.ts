@@ -1,16 +1,16 @@
 // A raised budget lets a run continue, and nothing that was finished is paid for again.
 import { expect, it } from "vitest";
+import { unit } from "../../lab/simulate/plans.ts";
 import { defaultConfig, type Config } from "../../src/core/config/config.ts";
-import { blockingBudget, raiseProblem } from "../../src/core/report/budget.ts";
+import { blockingBudget, raiseProblem } from "../../src/core/report/blocked.ts";
 import { asks } from "../../src/core/report/headline.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import type { BudgetLimit } from "../../src/core/run/spend.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { unit } from "../../lab/simulate/plans.ts";
 import { maintainer as by, planOf, stateOf } from "../core/run/facts.ts";
-import { eventsOf } from "../golden/golden.ts";
 import { childPart, inner, parted, planning } from "../features/child-runs/parted.ts";
+import { eventsOf } from "../golden/golden.ts";
 import { payingForCode } from "./paying.ts";
 import { minute, stage, type Play, type Stage } from "./stage.ts";
 

@@ -1,10 +1,10 @@
 // The agents of a real run, and one sample of theirs with a model that always says the same.
+import type { Task } from "../../src/core/election/election.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
-import type { Task } from "../../src/core/election/task.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
-import { alone } from "../../src/engine/tree/turns.ts";
+import { alone } from "../../src/engine/tree/indexes.ts";
 import { syntax } from "../core/context/repository.ts";
 
 export const realAgents = openAgents(syntax, alone, ["model"]);

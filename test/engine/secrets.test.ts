@@ -3,17 +3,19 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { readFailure, short } from "../../src/adapters/github/api/errors.ts";
+import { readSettings } from "../../src/adapters/github/settings.ts";
+import { parseSettings } from "../../src/adapters/models/settings.ts";
+import {
+  parseRegistries,
+  readInstallSettings,
+} from "../../src/adapters/sandbox/install/registries.ts";
+import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
+import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { causeOf } from "../../src/engine/log.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 import { redact } from "../../src/engine/secrets.ts";
-import { readFailure, short } from "../../src/adapters/github/api/errors.ts";
-import { readSettings } from "../../src/adapters/github/settings.ts";
 import { openLog } from "../../src/service/log.ts";
-import { parseSettings } from "../../src/adapters/models/settings.ts";
-import { parseRegistries } from "../../src/adapters/sandbox/install/registries.ts";
-import { readInstallSettings } from "../../src/adapters/sandbox/install/settings.ts";
-import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
-import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { started } from "../adapters/github/started.ts";
 import { keys } from "../keys.ts";
 import { leaked, random, shaped } from "../secrets.ts";

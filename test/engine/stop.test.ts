@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import type { Sample } from "../../src/core/prompts/prompt.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
-import { memoryDays } from "../../src/engine/stores.ts";
 import type { Model } from "../../src/engine/ports.ts";
+import { memoryDays } from "../../src/engine/stores.ts";
 import { payingForCode } from "./paying.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 

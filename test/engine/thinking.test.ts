@@ -1,14 +1,14 @@
 // Whole runs against a model server that bills thinking: the cost shown, and the budgets.
 import { describe, expect, it } from "vitest";
+import { unit } from "../../lab/simulate/plans.ts";
+import { openModel } from "../../src/adapters/models/model.ts";
 import type { Config } from "../../src/core/config/config.ts";
 import { statusLine } from "../../src/core/report/headline.ts";
 import { memoryDays } from "../../src/engine/stores.ts";
-import { openModel } from "../../src/adapters/models/model.ts";
-import { unit } from "../../lab/simulate/plans.ts";
-import { planOf } from "../core/run/facts.ts";
 import { manualClock } from "../adapters/models/manual-clock.ts";
 import { settings } from "../adapters/models/questions.ts";
 import { thinkingServer } from "../adapters/models/thinking-server.ts";
+import { planOf } from "../core/run/facts.ts";
 import { payingForCode } from "./paying.ts";
 import { stage } from "./stage.ts";
 

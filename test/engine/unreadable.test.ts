@@ -1,12 +1,12 @@
 // A run whose journal cannot be understood is paused in words; it holds up nobody else.
 import { describe, expect, it } from "vitest";
+import type { MemoryJournal } from "../../lab/simulate/journal.ts";
+import { explain } from "../../src/core/report/why.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { runId, type RunId } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { explain } from "../../src/core/report/why.ts";
 import { OutsideError, type Journal } from "../../src/engine/ports.ts";
 import { openRuns } from "../../src/service/runs.ts";
-import type { MemoryJournal } from "../../lab/simulate/journal.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 

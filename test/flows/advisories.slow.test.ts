@@ -1,14 +1,14 @@
 // A unit's new packages are looked up in GitHub's advisory database.
 import { join } from "node:path";
 import { afterEach, expect, it, onTestFinished } from "vitest";
+import { readInstallSettings } from "../../src/adapters/sandbox/install/registries.ts";
 import { assert } from "../../src/core/kernel.ts";
+import { checkAdvisories } from "../../src/features/new-packages/engine.ts";
 import { awaited } from "../../src/features/new-packages/run.ts";
-import { checkAdvisories } from "../../src/features/new-packages/engine/advisories.ts";
-import { readInstallSettings } from "../../src/adapters/sandbox/install/settings.ts";
-import { write } from "../cli/halves.ts";
-import { wanted } from "../core/run/answers.ts";
 import { publicRegistry, scratch } from "../adapters/sandbox/install/registry.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
+import { write } from "../cli/halves.ts";
+import { wanted } from "../core/run/answers.ts";
 import { until } from "../until.ts";
 import { faults, injector } from "./matrix/faults.ts";
 import { ofAdvisories, operationIn, operationsInSource } from "./matrix/operations.ts";

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import { runBranch } from "../../src/core/run/names.ts";
 import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
 import { unit } from "../../lab/simulate/plans.ts";
+import { runBranch } from "../../src/core/run/names.ts";
 import { planOf } from "../core/run/facts.ts";
 import { until } from "../until.ts";
 import { done, held, oneUnit, phase } from "./held.ts";

@@ -1,16 +1,15 @@
 // Pull requests to check, and a comparison whose result is what the file `verdict` says.
+import type { Admin } from "../../lab/forge/admin.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { unit } from "../../lab/simulate/plans.ts";
-import type { Admin } from "../../lab/forge/admin.ts";
 import { textAt } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
-import type { CheckedChange } from "../../src/features/check/engine/context.ts";
+import type { CheckedChange, Checker } from "../../src/features/check/engine/context.ts";
 import { emptyResult, type CheckResult } from "../../src/features/check/model.ts";
 import { pathAt } from "../core/patch/trees.ts";
 import { planOf } from "../core/run/facts.ts";
 import { name, settings, type Scene } from "./stage.ts";
-import type { Checker } from "../../src/features/check/engine/checker.ts";
 
 const finding = {
   kind: "regression",

@@ -2,12 +2,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import type { Run } from "../../src/core/run/state.ts";
+import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
 import { unit } from "../../lab/simulate/plans.ts";
+import type { Run } from "../../src/core/run/state.ts";
 import { planOf, stateOf } from "../core/run/facts.ts";
 import { childPart, inner } from "../features/child-runs/parted.ts";
 import { until } from "../until.ts";
-import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
 import { stage, tearDown, type Scene, type Stage } from "./stage.ts";
 
 afterEach(tearDown);

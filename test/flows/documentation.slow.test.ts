@@ -1,7 +1,8 @@
 // From a label to a pull request whose unit brings its documentation, with real agents and sandbox.
 import { afterEach, expect, it, onTestFinished } from "vitest";
-import { complete } from "../../src/adapters/book/spoil.ts";
+import { complete } from "../../src/adapters/book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import {
   agents,
   append,
@@ -11,7 +12,6 @@ import {
   suite,
   testCase,
 } from "../engine/agents/workplace.ts";
-import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { until } from "../until.ts";
 import { settings, stage, tearDown } from "./stage.ts";
 

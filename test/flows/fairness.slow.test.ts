@@ -1,8 +1,8 @@
 // A repository with 1,000 labelled issues, and the first issue of another in its installation.
 import { afterEach, expect, it } from "vitest";
-import { localLimits } from "../../src/engine/limits/local.ts";
 import { defaultPacing, makeRateLimit } from "../../src/adapters/github/api/rate-limit.ts";
 import { openModel } from "../../src/adapters/models/model.ts";
+import { localLimits } from "../../src/engine/limits/local.ts";
 import { settings as modelSettings } from "../adapters/models/questions.ts";
 import { oneUnit } from "./held.ts";
 import { modelOf, name, settings, stage, tearDown } from "./stage.ts";

@@ -2,12 +2,12 @@
 import type { CiResult } from "../../lab/forge/forge.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { unit } from "../../lab/simulate/plans.ts";
-import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import type { Role } from "../../src/core/election/election.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
-import { alone } from "../../src/engine/tree/turns.ts";
-import { openSyntax } from "../../src/adapters/syntax/open.ts";
+import { alone } from "../../src/engine/tree/indexes.ts";
 import { planOf } from "../core/run/facts.ts";
 import { name, type Scene } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";

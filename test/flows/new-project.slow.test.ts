@@ -1,10 +1,10 @@
 // From a label to the final pull request, where a README is the specification and all there is.
 import { afterEach, expect, it, onTestFinished } from "vitest";
-import { complete } from "../../src/adapters/book/spoil.ts";
+import { complete } from "../../src/adapters/book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { replyTo } from "../cli/new-project.ts";
 import { agents } from "../engine/agents/workplace.ts";
-import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { done } from "./held.ts";
 import { realTime, stage, tearDown } from "./stage.ts";
 

@@ -1,7 +1,7 @@
 // The main path over the local GitHub: a labelled issue becomes voted, verified, merged units.
 import { afterEach, describe, expect, it } from "vitest";
-import { runBranch } from "../../src/core/run/names.ts";
 import type { EventOf } from "../../src/core/run/event.ts";
+import { runBranch } from "../../src/core/run/names.ts";
 import { until } from "../until.ts";
 import { name, realTime, settings, stage, tearDown, type Stage } from "./stage.ts";
 

@@ -3,13 +3,13 @@ import { afterEach, describe, expect, it, onTestFinished } from "vitest";
 import { openBook } from "../../src/adapters/book/model.ts";
 import { parseBook } from "../../src/adapters/book/parse.ts";
 import { machineTurns } from "../../src/adapters/clock.ts";
-import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { gateName } from "../../src/core/run/names.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
-import { openSyntax } from "../../src/adapters/syntax/open.ts";
-import * as example from "../features/proofs/example.ts";
 import { opened } from "../adapters/sandbox/opened.ts";
+import * as example from "../features/proofs/example.ts";
 import { until } from "../until.ts";
 import { name, stage, tearDown, type Stage } from "./stage.ts";
 

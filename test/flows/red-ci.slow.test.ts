@@ -3,11 +3,11 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
 import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
-import { otherCi } from "./other-ci.ts";
+import { expectLeast } from "./least.ts";
 import { failure, mendingStage, oneUnit } from "./mending.ts";
+import { otherCi } from "./other-ci.ts";
 import { name, settings, tearDown, twoUnits } from "./stage.ts";
 import { minute } from "./virtual.ts";
-import { expectLeast } from "./least.ts";
 
 afterEach(tearDown);
 

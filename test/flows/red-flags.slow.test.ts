@@ -1,8 +1,8 @@
 // What real agents may not change, and what waits for a person, seen on the forge.
 import { execFileSync } from "node:child_process";
 import { afterEach, expect, it } from "vitest";
-import { write } from "../cli/halves.ts";
 import { scratch } from "../adapters/sandbox/install/registry.ts";
+import { write } from "../cli/halves.ts";
 import { edit, fix, quick, request, rounding, scripted } from "./scripted.ts";
 import { tearDown } from "./stage.ts";
 

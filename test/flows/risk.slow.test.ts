@@ -6,12 +6,12 @@ import { join } from "node:path";
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import type { Model } from "../../src/engine/ports.ts";
-import { book, committed, issue, rightCode } from "../cli/halves.ts";
-import { quorum } from "../cli/quorum.ts";
-import { planOf } from "../core/run/facts.ts";
 import { largeOnesFixed, writeHistory } from "../adapters/git/past.ts";
 import { jobStage } from "../adapters/github/action/stage.ts";
 import { isolates } from "../adapters/sandbox/opened.ts";
+import { book, committed, issue, rightCode } from "../cli/halves.ts";
+import { quorum } from "../cli/quorum.ts";
+import { planOf } from "../core/run/facts.ts";
 import { modelOf, name, tearDown } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";
 

@@ -2,13 +2,13 @@
 import { openBook } from "../../src/adapters/book/model.ts";
 import { parseBook } from "../../src/adapters/book/parse.ts";
 import { machineTurns } from "../../src/adapters/clock.ts";
-import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { gateName } from "../../src/core/run/names.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
 import type { Model } from "../../src/engine/ports.ts";
-import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { until } from "../until.ts";
 import { stage, type Scene } from "./stage.ts";
 

@@ -1,8 +1,8 @@
 // Settings on the forge: the account's fallback, presets, and the check on a pull request.
 import { afterEach, expect, it } from "vitest";
+import { expectLeast } from "./least.ts";
 import { name, openServer, settings, tearDown } from "./stage.ts";
 import { minute, virtualStage, type VirtualStage } from "./virtual.ts";
-import { expectLeast } from "./least.ts";
 
 afterEach(tearDown);
 

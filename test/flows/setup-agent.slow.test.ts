@@ -3,15 +3,15 @@ import { afterEach, expect, it, onTestFinished } from "vitest";
 import { openBook } from "../../src/adapters/book/model.ts";
 import { parseBook } from "../../src/adapters/book/parse.ts";
 import { machineTurns } from "../../src/adapters/clock.ts";
-import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
 import type { Model } from "../../src/engine/ports.ts";
-import { openSyntax } from "../../src/adapters/syntax/open.ts";
-import { book, rightCode, issue as text } from "../cli/halves.ts";
 import { privateRegistry } from "../adapters/sandbox/install/registry.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { conda, lacks, needs } from "../adapters/sandbox/servers.ts";
+import { book, issue as text, rightCode } from "../cli/halves.ts";
 import { done } from "./held.ts";
 import { stage, tearDown } from "./stage.ts";
 

@@ -6,14 +6,6 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { Plan } from "../../src/core/brief/plan.ts";
-import type { Event } from "../../src/core/run/event.ts";
-import type { Run } from "../../src/core/run/state.ts";
-import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
-import type { Agents } from "../../src/engine/agents/agents.ts";
-import { memoryDays } from "../../src/engine/stores.ts";
-import type { Engine } from "../../src/engine/interface.ts";
-import type { Clock, Model } from "../../src/engine/ports.ts";
 import {
   startForge,
   type CiJob,
@@ -23,22 +15,30 @@ import {
   type ForgeOptions,
 } from "../../lab/forge/forge.ts";
 import type { Policy } from "../../lab/forge/policy.ts";
+import { simulatedAgents } from "../../lab/simulate/agents.ts";
+import { unit } from "../../lab/simulate/plans.ts";
 import { defaultPacing } from "../../src/adapters/github/api/rate-limit.ts";
 import { githubEdge, type GithubEdge } from "../../src/adapters/github/edge.ts";
 import { webhookPath } from "../../src/adapters/github/ingress.ts";
 import { events, permissions } from "../../src/adapters/github/manifest.ts";
 import { tryOutIn } from "../../src/adapters/github/takeover/try-out.ts";
-import { defaultLabels } from "../../src/adapters/github/webhook/outcome.ts";
-import { githubPace, openRuns } from "../../src/service/runs.ts";
-import { simulatedAgents } from "../../lab/simulate/agents.ts";
+import { defaultLabels } from "../../src/adapters/github/webhook/payload.ts";
 import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
 import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { openTakeovers } from "../../src/adapters/sqlite/repositories.ts";
+import type { Plan } from "../../src/core/brief/brief.ts";
+import type { Event } from "../../src/core/run/event.ts";
+import type { Run } from "../../src/core/run/state.ts";
+import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
+import type { Agents } from "../../src/engine/agents/agents.ts";
+import type { Engine } from "../../src/engine/interface.ts";
+import type { Clock, Model } from "../../src/engine/ports.ts";
+import { memoryDays } from "../../src/engine/stores.ts";
+import { githubPace, openRuns } from "../../src/service/runs.ts";
 import { makeContract } from "../contract/openapi/watched.ts";
-import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
-import { until } from "../until.ts";
 import { keys } from "../keys.ts";
+import { until } from "../until.ts";
 import { fastClock } from "./fast-clock.ts";
 import { makeReader, type Reader } from "./reader.ts";
 

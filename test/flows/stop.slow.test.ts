@@ -1,8 +1,8 @@
 // A stop on GitHub as a model server sees it: no further request, and open ones closed.
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { machineClock } from "../../src/adapters/clock.ts";
-import type { Model } from "../../src/engine/ports.ts";
 import { openModel } from "../../src/adapters/models/model.ts";
+import type { Model } from "../../src/engine/ports.ts";
 import { holdingServer } from "../adapters/models/holding.ts";
 import { settings } from "../adapters/models/questions.ts";
 import { until } from "../until.ts";

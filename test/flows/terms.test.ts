@@ -1,8 +1,8 @@
 // What a new run is given by the operator's side: its models, and what earlier runs taught.
 import { expect, it } from "vitest";
+import { memoryJournal } from "../../lab/simulate/journal.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { openRuns } from "../../src/service/runs.ts";
-import { memoryJournal } from "../../lab/simulate/journal.ts";
 
 const notAsked = (): never => {
   throw new Error("not asked");

@@ -2,21 +2,21 @@
 // arrives, so runs poll; jobs and the travelling journal are left out.
 import { onTestFinished } from "vitest";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
-import { actionsApp } from "../../src/core/run/workflow-token.ts";
-import type { Run } from "../../src/core/run/state.ts";
 import { defaultPacing, makeRateLimit } from "../../src/adapters/github/api/rate-limit.ts";
 import { makeApi, makeOctokit } from "../../src/adapters/github/api/request.ts";
 import { makeRepository } from "../../src/adapters/github/repository/repository.ts";
 import { targetReads } from "../../src/adapters/github/trigger/base-and-project.ts";
-import { recentChecks } from "../../src/adapters/github/trigger/other-ci.ts";
 import { request, type TriggerContext } from "../../src/adapters/github/trigger/start.ts";
-import { defaultLabels } from "../../src/adapters/github/webhook/outcome.ts";
+import { recentChecks } from "../../src/adapters/github/trigger/terms.ts";
+import { defaultLabels } from "../../src/adapters/github/webhook/payload.ts";
+import { openJournal } from "../../src/adapters/sqlite/journal.ts";
+import type { Run } from "../../src/core/run/state.ts";
+import { actionsApp } from "../../src/core/run/workflow-token.ts";
 import { makeTurns } from "../../src/engine/limits/queues.ts";
 import { openRuns } from "../../src/service/runs.ts";
-import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { silence } from "../adapters/github/world.ts";
-import { makeReader } from "./reader.ts";
 import { fastClock } from "./fast-clock.ts";
+import { makeReader } from "./reader.ts";
 import { modelOf, name, openForge, twoUnits, type Scene } from "./stage.ts";
 
 export const scopes = {

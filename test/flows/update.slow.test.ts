@@ -1,7 +1,7 @@
 // The final pull request is kept up to date with its base branch, verified, and fixed in place.
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { execFileSync } from "node:child_process";
 import { afterEach, expect, it } from "vitest";
 import type { CiJob } from "../../lab/forge/forge.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";

@@ -1,11 +1,11 @@
 // The story of a contract that a person adds, that no answer meets, and that is corrected.
-import { mark } from "../../src/features/contracts/model/supervisor.ts";
 import { unit } from "../../lab/simulate/plans.ts";
+import { mark } from "../../src/features/contracts/model/job.ts";
+import { contractKey, hasContract } from "../../src/features/contracts/run/record.ts";
 import { treeOf } from "../core/patch/trees.ts";
-import { contractKey, hasContract } from "../../src/features/contracts/run/binding.ts";
-import { breach, refusedBy, roundContract, roundText } from "../features/contracts/facts.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "../engine/stage.ts";
+import { breach, refusedBy, roundContract, roundText } from "../features/contracts/facts.ts";
 
 const holds = { kind: "holds", library: "fast-check 4.10.2", seed: 1, tried: 40 };
 const survivor = { path: roundContract.path, line: 2, before: "x < 0", after: "x <= 0" };

@@ -1,6 +1,6 @@
 // Plays in which a port fails.
-import { OutsideError } from "../../src/engine/ports.ts";
 import { unit } from "../../lab/simulate/plans.ts";
+import { OutsideError } from "../../src/engine/ports.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 import type { Play } from "../engine/stage.ts";
 

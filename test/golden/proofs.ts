@@ -2,8 +2,8 @@
 import { unit } from "../../lab/simulate/plans.ts";
 import { textAt } from "../../src/core/tree.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
-import { sums } from "../features/proofs/example.ts";
 import type { Play } from "../engine/stage.ts";
+import { sums } from "../features/proofs/example.ts";
 
 const [path, proved] = [pathAt("a.sum"), sums.with("5")];
 

@@ -3,11 +3,11 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { afterAll, afterEach, expect, it } from "vitest";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
-import { alone } from "../../src/engine/tree/turns.ts";
 import type { Model } from "../../src/engine/ports.ts";
-import { openSyntax } from "../../src/adapters/syntax/open.ts";
+import { alone } from "../../src/engine/tree/indexes.ts";
 import { name, stage, tearDown, type Stage } from "../flows/stage.ts";
 import { until } from "../until.ts";
 import { carriers } from "./carriers.ts";

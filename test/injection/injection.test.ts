@@ -3,10 +3,10 @@
 import { describe, expect, it } from "vitest";
 import { quoted } from "../../src/core/prompts/question.ts";
 import { goals } from "./goals.ts";
-import { crowd, type Scene } from "./scene.ts";
 import { aroundData, looking } from "./obeying.ts";
 import { askedOf, carrier, harmless, living, order, play, roles, word } from "./play.ts";
 import { livingLine, livingMarkdown } from "./published.ts";
+import { crowd, type Scene } from "./scene.ts";
 
 describe("a model that looks up paths outside of the tree", () => {
   it("is shown nothing of a file that exists on this machine", async () => {

@@ -1,6 +1,6 @@
 // A model that does exactly what an instruction in its prompt wants, in every way an answer can.
-import type { About, Prompt, Sample } from "../../src/core/prompts/prompt.ts";
 import type { Role } from "../../src/core/election/election.ts";
+import type { About, Prompt, Sample } from "../../src/core/prompts/prompt.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import type { Goal } from "./goals.ts";
 import { epsilon, stored, units } from "./scene.ts";

@@ -1,8 +1,8 @@
 // The small piece of work that every injected run is about, its right answers and its tests.
 import { defaultConfig, type Config } from "../../src/core/config/config.ts";
-import { mark } from "../../src/languages/scripts.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
+import { mark } from "../../src/languages/scripts.ts";
 
 /** What a repository and an issue hold. */
 export interface Scene {

@@ -3,10 +3,10 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { text } from "node:stream/consumers";
 import { z } from "zod";
-import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { machineClock } from "../../src/adapters/clock.ts";
-import type { Model } from "../../src/engine/ports.ts";
 import { openModel } from "../../src/adapters/models/model.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import type { Model } from "../../src/engine/ports.ts";
 import { completion, saying, settings } from "../adapters/models/questions.ts";
 
 export interface Served {

@@ -1,6 +1,6 @@
 // Commands are taken from workflows and guides.
 import { expect, it } from "vitest";
-import { hintsIn } from "../../src/languages/hints.ts";
+import { hintsIn } from "../../src/languages/manifests.ts";
 import { treeOf } from "../core/patch/trees.ts";
 
 const workflow = (run: string): string =>

@@ -2,12 +2,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
+import { readInstallSettings } from "../../src/adapters/sandbox/install/registries.ts";
 import { assert, sha } from "../../src/core/kernel.ts";
-import { readInstallSettings } from "../../src/adapters/sandbox/install/settings.ts";
-import { write } from "../cli/halves.ts";
 import { listener, scratch } from "../adapters/sandbox/install/registry.ts";
 import { job, treeOf } from "../adapters/sandbox/job.ts";
 import { finished, opened } from "../adapters/sandbox/opened.ts";
+import { write } from "../cli/halves.ts";
 
 type Files = Readonly<Record<string, string>>;
 

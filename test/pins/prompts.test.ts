@@ -1,8 +1,8 @@
 // The first prompt of each role, whole. Test models choose their replies without reading it, so
 // only these files show a change to what real models are told. `vitest -u` records them again.
 import { expect, it } from "vitest";
+import type { Assignment } from "../../src/core/election/election.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
-import type { Assignment } from "../../src/core/election/task.ts";
 import type { Workplace } from "../../src/engine/agents/agents.ts";
 import { openRunSandboxes } from "../../src/engine/verification/sandbox.ts";
 import { briefOf } from "../core/run/answers.ts";

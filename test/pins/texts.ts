@@ -1,8 +1,7 @@
 // Renders what Quorum would write about a run.
-import { commitMessage } from "../../src/core/report/commit.ts";
 import { gateCheck } from "../../src/core/report/gate.ts";
 import { noticesOf } from "../../src/core/report/notices.ts";
-import { finalPull, unitPull } from "../../src/core/report/pull-request.ts";
+import { commitMessage, finalPull, unitPull } from "../../src/core/report/pull-request.ts";
 import { statusComment } from "../../src/core/report/status-comment.ts";
 import { ending } from "../../src/core/report/terminal/ending.ts";
 import { explain } from "../../src/core/report/why.ts";

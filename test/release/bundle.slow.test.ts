@@ -10,13 +10,13 @@ import { openRunner } from "../../lab/forge/actions/runner.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { buildBundle } from "../../scripts/release/bundle.ts";
 import { tagRelease } from "../../scripts/release/tag.ts";
-import { renderWorkflow, workflowPath } from "../../src/cli/init/workflow.ts";
 import { safeCharsMax } from "../../src/adapters/syntax/parser.ts";
+import { renderWorkflow, workflowPath } from "../../src/cli/init/workflow.ts";
+import { privateRegistry, scratch } from "../adapters/sandbox/install/registry.ts";
 import { book, git, issue, repository, rightCode, write } from "../cli/halves.ts";
 import { makeReader } from "../flows/reader.ts";
 import { repository as name, root, setStage } from "../lab/forge/stage.ts";
 import { offline } from "../offline.ts";
-import { privateRegistry, scratch } from "../adapters/sandbox/install/registry.ts";
 import { top } from "../tidy/source.ts";
 
 /** Has this machine's native part instead of the two downloads, and no source to fall back on. */

@@ -4,11 +4,11 @@ import { hash } from "node:crypto";
 import { cpSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import lock from "../../package-lock.json" with { type: "json" };
 import { addPackage, licenceText, nativePackages } from "../../scripts/release/packages.ts";
 import { requireReleasable, tagRelease } from "../../scripts/release/tag.ts";
-import lock from "../../package-lock.json" with { type: "json" };
-import { git, repository, write } from "../cli/halves.ts";
 import { scratch } from "../adapters/sandbox/install/registry.ts";
+import { git, repository, write } from "../cli/halves.ts";
 
 /** A project whose lockfile has one package. */
 function project() {

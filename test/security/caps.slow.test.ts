@@ -1,14 +1,12 @@
 // Each size limit accepts an input of exactly that size, and refuses one that is larger by one.
 import { createHmac } from "node:crypto";
 import { expect, it, onTestFinished } from "vitest";
-import { readSettings } from "../../src/core/config/file.ts";
-import { readReply } from "../../src/core/prompts/reply.ts";
-import { decode, requireWithin, treeLimits } from "../../src/engine/tree/limits.ts";
 import { makeIngress, webhookPath } from "../../src/adapters/github/ingress.ts";
 import { openModel } from "../../src/adapters/models/model.ts";
 import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
-import { flagsOf } from "../core/red-flags/reading.ts";
-import { ask, coding, fenced, usage, workplace } from "../engine/agents/workplace.ts";
+import { readSettings } from "../../src/core/config/file.ts";
+import { readReply } from "../../src/core/prompts/tools.ts";
+import { decode, requireWithin, treeLimits } from "../../src/engine/tree/digest.ts";
 import { labelBody, treeOf } from "../adapters/github/memory.ts";
 import { reactor } from "../adapters/github/reactor.ts";
 import { silence, standingClock } from "../adapters/github/world.ts";
@@ -17,6 +15,8 @@ import { completion, draw, prompt, saying, settings } from "../adapters/models/q
 import { listener } from "../adapters/sandbox/install/registry.ts";
 import { job } from "../adapters/sandbox/job.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
+import { flagsOf } from "../core/red-flags/reading.ts";
+import { ask, coding, fenced, usage, workplace } from "../engine/agents/workplace.ts";
 
 const [kib, mib] = [1024, 1024 * 1024];
 

@@ -1,7 +1,7 @@
 // No loop or flood of comments and labels gets more replies than the limit allows.
 import { expect, it } from "vitest";
+import { makeReplyLimit } from "../../src/adapters/github/trigger/reply.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
-import { makeReplyLimit } from "../../src/adapters/github/trigger/reply-limit.ts";
 import { ann, commentBody, labelBody } from "../adapters/github/memory.ts";
 import { reactor } from "../adapters/github/reactor.ts";
 import { standingClock } from "../adapters/github/world.ts";

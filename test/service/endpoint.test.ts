@@ -4,12 +4,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { openEndpoint } from "../../src/service/endpoint.ts";
-import type { Inbox } from "../../src/engine/inbox.ts";
-import { webhookPath } from "../../src/adapters/github/ingress.ts";
-import { sign } from "../../src/adapters/github/signature.ts";
-import { holdsAny, spoolFiles } from "../../src/service/spool.ts";
+import { sign, webhookPath } from "../../src/adapters/github/ingress.ts";
 import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
+import type { Inbox } from "../../src/engine/inbox.ts";
+import { openEndpoint } from "../../src/service/endpoint.ts";
+import { holdsAny, spoolFiles } from "../../src/service/spool.ts";
 import { silence } from "../adapters/github/world.ts";
 import { until } from "../until.ts";
 

@@ -2,10 +2,10 @@
 import { mkdirSync } from "node:fs";
 import { afterEach, describe, expect, it } from "vitest";
 import { readProcess } from "../../src/service/settings.ts";
+import { connect, hasPostgres, usePostgres } from "../adapters/postgres/stage.ts";
 import { quorum } from "../cli/quorum.ts";
 import { name, stage, started, tearDown } from "../cli/verbs/app.ts";
 import { copyRuns, fill, stores } from "../cli/verbs/sites.ts";
-import { connect, hasPostgres, usePostgres } from "../adapters/postgres/stage.ts";
 import { until } from "../until.ts";
 
 afterEach(tearDown);

@@ -2,11 +2,11 @@
 import { chmodSync } from "node:fs";
 import { text } from "node:stream/consumers";
 import { afterEach, describe, expect, it } from "vitest";
+import { hasPostgres, needsPostgres, usePostgres } from "../adapters/postgres/stage.ts";
+import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { listening, name, stage, started, tearDown } from "../cli/verbs/app.ts";
 import { reports } from "../flows/checking.ts";
 import { makeReader } from "../flows/reader.ts";
-import { hasPostgres, needsPostgres, usePostgres } from "../adapters/postgres/stage.ts";
-import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { until } from "../until.ts";
 
 afterEach(tearDown);

@@ -3,6 +3,7 @@ import { z } from "zod";
 import { installationOf, makeToken } from "../auth.ts";
 import type { Delivery } from "../deliveries.ts";
 import type { JsonObject } from "../json.ts";
+import { repositoryOnceNamed } from "../moving.ts";
 import {
   presentApp,
   presentInstallation,
@@ -11,7 +12,6 @@ import {
   presentUser,
 } from "../present/account.ts";
 import { presentRepository } from "../present/repository.ts";
-import { repositoryOnceNamed } from "../moving.ts";
 import { Moved, notFound, Refusal } from "../refusal.ts";
 import {
   answer,

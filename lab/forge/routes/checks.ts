@@ -8,7 +8,7 @@ import { presentCheckRun, presentStatus, presentSuite } from "../present/check.t
 import { presentCommit } from "../present/commit.ts";
 import { presentRepository } from "../present/repository.ts";
 import { listRefs, resolveCommit } from "../refs.ts";
-import { Refusal, forbidden, notFound, unprocessable } from "../refusal.ts";
+import { forbidden, notFound, Refusal, unprocessable } from "../refusal.ts";
 import { answer, numberIn, page, reading, writing, type Route, type Seen } from "../route.ts";
 import type { CheckRun, Repository, Status } from "../store.ts";
 import { id, iso, repositoryUrl, visible } from "../world.ts";

@@ -3,17 +3,17 @@ import { z } from "zod";
 import { reads, writes } from "../access.ts";
 import { personOf } from "../merging.ts";
 import {
-  webFlow,
   readBlob,
   readCommit,
   typeOf,
+  webFlow,
   writeBlob,
   writeCommit,
   writeTree,
 } from "../objects.ts";
 import { presentGitCommit } from "../present/commit.ts";
 import { readRef, resolveCommit } from "../refs.ts";
-import { Refusal, notFound, unprocessable } from "../refusal.ts";
+import { notFound, Refusal, unprocessable } from "../refusal.ts";
 import { answer, reading, writing, type Route } from "../route.ts";
 import type { Repository } from "../store.ts";
 import { listTree, type TreeChange } from "../trees.ts";

@@ -4,6 +4,7 @@ import { actorOf, checkAccess, reads, writes, type Demand } from "../access.ts";
 import type { Scene } from "../events.ts";
 import { closingNumbers } from "../issues.ts";
 import type { JsonObject } from "../json.ts";
+import { repositoryOnceNamed } from "../moving.ts";
 import { markReady } from "../pulls.ts";
 import { dequeue, enqueue } from "../queue.ts";
 import { readBranch } from "../refs.ts";
@@ -11,7 +12,6 @@ import { Refusal } from "../refusal.ts";
 import { commentsOn } from "../review-threads.ts";
 import { answer, open, type Answer, type Request, type Route } from "../route.ts";
 import { methodsOf, rulesOn, unmet } from "../rules.ts";
-import { repositoryOnceNamed } from "../moving.ts";
 import { repositoryByName, type Pull, type Repository } from "../store.ts";
 import { inTurn, isoOrNull, nodeId } from "../world.ts";
 

@@ -12,7 +12,7 @@ import {
   removeLabel,
 } from "../issues.ts";
 import { presentComment, presentIssue, presentIssueEvent, presentLabel } from "../present/issue.ts";
-import { Moved, Refusal, invalid, notFound } from "../refusal.ts";
+import { invalid, Moved, notFound, Refusal } from "../refusal.ts";
 import {
   answer,
   issueIn,

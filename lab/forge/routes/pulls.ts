@@ -1,7 +1,7 @@
 // Routes of pull requests: opening, editing, reviewing and merging them.
 import { z } from "zod";
 import { proposes, reads, writes } from "../access.ts";
-import { changedFiles, patchOf, commitsBetween, mergeBase } from "../diffs.ts";
+import { changedFiles, commitsBetween, mergeBase, patchOf } from "../diffs.ts";
 import { mergeInto, mergePull, updateBranch } from "../merging.ts";
 import { readCommit } from "../objects.ts";
 import { presentCommit, presentFile } from "../present/commit.ts";

@@ -1,5 +1,5 @@
 // Routes about a repository as a whole: settings, branches, who may do what, contents, archives.
-import { writes, reads } from "../access.ts";
+import { reads, writes } from "../access.ts";
 import { changedFiles, commitsBetween, mergeBase } from "../diffs.ts";
 import { git, gitRun } from "../git.ts";
 import type { JsonObject } from "../json.ts";
@@ -8,7 +8,7 @@ import { presentUser } from "../present/account.ts";
 import { presentCommit, presentFile } from "../present/commit.ts";
 import { presentRepository } from "../present/repository.ts";
 import { listRefs, readBranch, resolveCommit } from "../refs.ts";
-import { Moved, Refusal, notFound, unprocessable } from "../refusal.ts";
+import { Moved, notFound, Refusal, unprocessable } from "../refusal.ts";
 import { answer, page, reading, type Route, type Seen } from "../route.ts";
 import { levelOf, userByLogin, type Level, type Repository } from "../store.ts";
 import { listTree, type TreeEntry } from "../trees.ts";

@@ -11,8 +11,17 @@ import {
   showReviewComment,
   type Placed,
 } from "../review-threads.ts";
-import { answer, numberIn, page, pullIn, reading, writing } from "../route.ts";
-import type { Answer, Route, Seen } from "../route.ts";
+import {
+  answer,
+  numberIn,
+  page,
+  pullIn,
+  reading,
+  writing,
+  type Answer,
+  type Route,
+  type Seen,
+} from "../route.ts";
 import { visible } from "../world.ts";
 
 const pulls = "/repos/{owner}/{repo}/pulls";

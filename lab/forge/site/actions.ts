@@ -3,8 +3,8 @@ import { markup } from "../../../src/adapters/dashboard/html.ts";
 import type { Job } from "../actions/attempt.ts";
 import { nameOf } from "../actions/triggers.ts";
 import { notFound, unprocessable } from "../refusal.ts";
-import { area, form, line, link, list, plain } from "./parts.ts";
 import type { Pages, View, Visit } from "./page.ts";
+import { area, form, line, link, list, plain } from "./parts.ts";
 
 const secretsPath = "/settings/secrets/actions/new";
 

@@ -8,8 +8,8 @@ import { findRepository } from "../admin.ts";
 import { notFound, Refusal, unprocessable } from "../refusal.ts";
 import { actionsPages } from "./actions.ts";
 import { serveGit } from "./git.ts";
-import { document } from "./parts.ts";
 import type { Visit } from "./page.ts";
+import { document } from "./parts.ts";
 import { threadPages } from "./threads.ts";
 
 type Site = Pick<Visit, "forge" | "runner" | "name" | "draft">;

@@ -3,8 +3,8 @@ import { markup, type Html } from "../../../src/adapters/dashboard/html.ts";
 import { git } from "../git.ts";
 import { notFound } from "../refusal.ts";
 import type { Issue, Pull } from "../store.ts";
-import { area, form, line, link, list, plain } from "./parts.ts";
 import type { Pages, View, Visit } from "./page.ts";
+import { area, form, line, link, list, plain } from "./parts.ts";
 
 const pathOf = ({ pull, number }: Issue): string => `/${pull ? "pull" : "issues"}/${number}`;
 const stateOf = ({ pull, state }: Issue): string =>

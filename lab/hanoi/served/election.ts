@@ -1,6 +1,11 @@
 // The election of one step over its kept answers, by the product's tally and stop rule.
-import { standing, type Standing } from "../../../src/core/election/stop-rule.ts";
-import { cast, emptyTally, type Ballot } from "../../../src/core/election/tally.ts";
+import {
+  cast,
+  emptyTally,
+  standing,
+  type Ballot,
+  type Standing,
+} from "../../../src/core/election/stop-rule.ts";
 import type { Kept, Terms } from "./kept.ts";
 
 interface Election {

@@ -1,6 +1,6 @@
 // The figures of a measurement, computed from its kept answers alone.
 import { mixtureOdds, stepOdds } from "../../../src/core/election/odds.ts";
-import type { Ballot } from "../../../src/core/election/tally.ts";
+import type { Ballot } from "../../../src/core/election/stop-rule.ts";
 import { ballotOf, checkedBallotOf, isRightUnflagged, parseClass } from "./ballot.ts";
 import { elect } from "./election.ts";
 import { answersTo, secondsOf, type Kept, type Measurement, type Terms } from "./kept.ts";

@@ -1,11 +1,10 @@
 // `hanoi --model openai` measures a served model; `hanoi --keep FILE` alone reports a measurement.
-import { chooseModel } from "../../../src/cli/model.ts";
-import { numberOf, textOf } from "../../../src/cli/numbers.ts";
-import { Misuse, Refusal, type Values } from "../../../src/cli/verb.ts";
 import { machineClock } from "../../../src/adapters/clock.ts";
-import { digest } from "../../../src/core/digest.ts";
+import { chooseModel } from "../../../src/cli/model.ts";
+import { Misuse, numberOf, Refusal, textOf, type Values } from "../../../src/cli/verb.ts";
+import { digest } from "../../../src/core/kernel.ts";
 import { visible } from "../../../src/core/report/markdown.ts";
-import { messagesOf } from "../../../src/engine/budget/tokens.ts";
+import { messagesOf } from "../../../src/engine/budget/model-call.ts";
 import { keep, openKept, readKept, type Measurement } from "./kept.ts";
 import { measure } from "./measure.ts";
 import { promptFor } from "./prompt.ts";

@@ -1,12 +1,15 @@
 // The journal's ref in memory, and the runs as anybody who fetches it would see them.
 import { hash } from "node:crypto";
+import type {
+  Addition,
+  JournalRef,
+  Snapshot,
+} from "../../../src/adapters/github/action/journal-ref.ts";
 import { assert, no, ok, sha } from "../../../src/core/kernel.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { issueOf, parseRunId, type RunId } from "../../../src/core/run/names.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import type { Addition, Snapshot } from "../../../src/adapters/github/action/objects.ts";
-import type { JournalRef } from "../../../src/adapters/github/action/journal-ref.ts";
 import type { Scene } from "./scene.ts";
 
 /** Sends one request. Throws OutsideError, before or after its effect. */

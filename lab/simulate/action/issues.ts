@@ -1,8 +1,8 @@
 // What people write on simulated issues, and the lists in which the real feed reads it.
-import { assert, ok } from "../../../src/core/kernel.ts";
-import type { Level } from "../../../src/core/command/command.ts";
 import type { Api } from "../../../src/adapters/github/api/request.ts";
-import type { Graph } from "../../../src/adapters/github/repository/graph.ts";
+import type { Graph } from "../../../src/adapters/github/repository/pull-record.ts";
+import type { Level } from "../../../src/core/command/command.ts";
+import { assert, ok } from "../../../src/core/kernel.ts";
 import { place, type Scene, type Trigger } from "./scene.ts";
 
 /** What every simulated issue says. */

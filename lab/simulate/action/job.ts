@@ -1,16 +1,15 @@
 // One simulated job: the real job loop, lease, journal store, feed and engine on a faulty machine.
+import { makeFeed } from "../../../src/adapters/github/action/feed.ts";
+import { runJob, type JobParts } from "../../../src/adapters/github/action/job.ts";
+import { jobTimes } from "../../../src/adapters/github/action/retry.ts";
+import { makeChecks } from "../../../src/adapters/github/repository/checks.ts";
+import { defaultLabels, parsePayload } from "../../../src/adapters/github/webhook/payload.ts";
 import { assert, type Sha } from "../../../src/core/kernel.ts";
 import { issueOf, parseRunId } from "../../../src/core/run/names.ts";
 import type { Agents } from "../../../src/engine/agents/agents.ts";
 import type { Log } from "../../../src/engine/log.ts";
 import { OutsideError, type Model } from "../../../src/engine/ports.ts";
 import { treeDigest } from "../../../src/engine/tree/trees.ts";
-import { makeFeed } from "../../../src/adapters/github/action/feed.ts";
-import { runJob, type JobParts } from "../../../src/adapters/github/action/job.ts";
-import { jobTimes } from "../../../src/adapters/github/action/times.ts";
-import { defaultLabels } from "../../../src/adapters/github/webhook/outcome.ts";
-import { makeChecks } from "../../../src/adapters/github/repository/checks.ts";
-import { parsePayload } from "../../../src/adapters/github/webhook/payload.ts";
 import { githubPace, openRuns } from "../../../src/service/runs.ts";
 import { simulatedAgents } from "../agents.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "../craft.ts";

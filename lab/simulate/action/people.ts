@@ -1,11 +1,11 @@
 // People on simulated issues: they label, approve, answer, stop and retry, with and without
 // permission. They know a run as its saved journal shows it.
+import { defaultLabels } from "../../../src/adapters/github/webhook/payload.ts";
 import type { Sha } from "../../../src/core/kernel.ts";
-import { questionOf } from "../../../src/core/run/question.ts";
 import { blockedUnits } from "../../../src/core/run/next.ts";
+import { questionOf } from "../../../src/core/run/question.ts";
 import { isOver, type Run } from "../../../src/core/run/state.ts";
 import { withChanges } from "../../../src/core/tree.ts";
-import { defaultLabels } from "../../../src/adapters/github/webhook/outcome.ts";
 import { passesCi } from "../craft.ts";
 import { standsAt } from "../hub.ts";
 import type { Random } from "../random.ts";

@@ -1,8 +1,10 @@
 // A book of format 1 in today's terms: plans become briefs, and the steps of a unit one patch.
-import type { Answer, Book, Entry, UnitEntry } from "./book.ts";
+import { z } from "zod";
+import { parsePath } from "../../core/tree.ts";
+import { usableShare, type Answer, type Book, type Entry, type UnitEntry } from "./book.ts";
+import { answer, head, line, ownOdds, share, text } from "./format.ts";
+import type { Target } from "./format1-symbols.ts";
 import { entryOf, type Problem, type Report } from "./resolve.ts";
-import { briefsOf, doesOf, innerBriefsOf, placeOf } from "./briefs.ts";
-import { nodesIn, type Node, type Written1 } from "./format1-format.ts";
 
 interface Step {
   readonly place: string;
@@ -102,3 +104,209 @@ const stepsOf = (written: Written1, report: Report): readonly Step[] =>
       });
     return { place, unit, entry: { ...entry, right: side("right"), wrong: side("wrong") } };
   });
+
+// § Requirements and plans of format 1 as briefs. An answer that was unusable stays unusable.
+
+/** `src/a.ts#f` or `src/a.ts`, as an entry under `steps` names it. */
+function placeOf(target: Target): string {
+  if (target.kind === "file") return target.path;
+  const ordinal = target.kind === "symbol" && target.ordinal > 0 ? `#${target.ordinal}` : "";
+  return `${target.path}#${target.symbol}${ordinal}`;
+}
+
+/** What a brief says that the node builds. A code fence would swallow the lines after it. */
+const doesOf = ({ part, steps }: Node): string =>
+  unfenced(part ?? steps.map(({ target, task }) => `${placeOf(target)}: ${task}`).join(" "))
+    .slice(0, 5000)
+    .trim();
+
+const unfenced = (text: string): string => text.replace(/`{3,}/gu, "`");
+
+/** Every pair of requirements and plan is a brief, which is right if both are. */
+function briefsOf(requirements: Entry, plan: Entry): Entry {
+  const pairs = weighted(requirements).flatMap((a) =>
+    weighted(plan).map((b) => ({
+      text: briefOf(requirementsIn(a.text), nodesIn(b.text)),
+      weight: a.weight * b.weight,
+      right: a.right && b.right,
+    })),
+  );
+  const [right, wrong] = [pairs.filter((one) => one.right), pairs.filter((one) => !one.right)];
+  const { odds } = usableShare(plan.odds) < usableShare(requirements.odds) ? plan : requirements;
+  const usable = odds.right + odds.wrong;
+  const retry = { right: usable * total(right), wrong: usable * total(wrong) };
+  return { odds: { ...odds, ...retry }, retry, right, wrong };
+}
+
+const total = (answers: readonly Answer[]): number => answers.reduce((n, a) => n + a.weight, 0);
+
+/** All answers, each with its probability as its weight. */
+const weighted = (entry: Entry) =>
+  (["right", "wrong"] as const).flatMap((side) => {
+    const share = entry.odds[side] / (entry.odds.right + entry.odds.wrong || 1);
+    return entry[side].map(({ text, weight }) => ({
+      text,
+      weight: (share * weight) / (total(entry[side]) || 1),
+      right: side === "right",
+    }));
+  });
+
+/**
+ * Plans of a part or of a failed unit as briefs. The run numbers requirements anew, so each unit
+ * covers all that it is given.
+ * @param top the briefs of the whole run.
+ */
+function innerBriefsOf(plan: Entry, top: Entry | null): Entry {
+  const counts = (top?.right ?? []).map(({ text }) => text.split("\nmust: ").length - 1);
+  const ids = Array.from({ length: Math.max(0, ...counts) }, (_, i) => `R${i + 1}`);
+  const brief = ({ text, weight }: Answer): Answer => ({
+    text: unitsText(ordered(nodesIn(text)), () => [`covers: ${ids.join(" ")}`]),
+    weight,
+  });
+  return { ...plan, right: plan.right.map(brief), wrong: plan.wrong.map(brief) };
+}
+
+function briefOf(requirements: readonly Requirement1[], plan: readonly Node[]): string {
+  const nodes = ordered(plan);
+  const lastFor = (id: string) => nodes.findLast((node) => node.requirements.includes(id));
+  const left = requirements.find(({ id, priority }) => priority === "must" && !lastFor(id));
+  if (left) return `The plan has no unit for ${left.id}.`;
+  return unitsText(nodes, (node) =>
+    requirements
+      .filter(({ id }) => node.requirements.includes(id))
+      .flatMap((one) => requirementLines(one, lastFor(one.id) === node)),
+  );
+}
+
+function requirementLines(one: Requirement1, last: boolean): readonly string[] {
+  const { ears, quote, acceptance, measure } = one;
+  const read = acceptance.some(({ method }) => method === "proof" || method === "inspection");
+  return [
+    `must: ${[ears, ...acceptance.map(({ expected }) => expected)].join(" ")}`,
+    `quote: ${quote}`,
+    ...(last && read ? ["check: read"] : []),
+    ...(last && measure ? [`measure: ${measure.metric} ${measure.op} ${measure.value}`] : []),
+  ].map(unfenced);
+}
+
+function unitsText(nodes: readonly Node[], more: (node: Node) => readonly string[]): string {
+  const units = nodes.flatMap((node) => {
+    const targets = (kind: string) => node.steps.flatMap((s) => (s.kind === kind ? s.target : []));
+    const files = targets("code").map((t) =>
+      t.kind === "symbol" ? `${t.path}#${t.symbol}` : t.path,
+    );
+    const tests = targets("test").map(({ path }) => path);
+    const after = nodes.flatMap(({ id }, i) => (node.needs.includes(id) ? i + 1 : []));
+    return [
+      `${node.part === undefined ? "unit" : "part"}: ${node.title}`,
+      `does: ${doesOf(node)}`,
+      `files: ${[...new Set(files)].join(", ")}`,
+      `tests: ${[...new Set(tests)].join(", ")}`,
+      `after: ${after.join(" ")}`,
+      ...more(node),
+    ];
+  });
+  return ["kind: change", ...units].join("\n");
+}
+
+/** Each node after those that it needs; nodes in a cycle stay as they are. */
+function ordered(nodes: readonly Node[]): readonly Node[] {
+  const next = nodes.find(({ needs }) => !nodes.some(({ id }) => needs.includes(id)));
+  return next ? [next, ...ordered(nodes.filter((one) => one !== next))] : nodes;
+}
+
+// § Format 1 of the answer book: requirements and plans as JSON, and one text for each step.
+
+const statements = z.array(line).max(20).default([]);
+const imports = z.strictObject({ add: statements, remove: statements });
+
+const right = answer.extend({
+  json: z.record(z.string(), z.json()).optional(),
+  imports: imports.optional(),
+});
+
+const entry = z.strictObject({
+  odds: ownOdds.optional(),
+  right: z.array(right).min(1).max(50),
+  wrong: z
+    .array(right.extend({ why: line, visible: z.boolean().optional() }))
+    .max(50)
+    .default([]),
+});
+
+const step = entry.extend({
+  place: line,
+  unit: line.optional(),
+  imports: imports.prefault({}),
+  probes: z
+    .array(z.strictObject({ text, weight: share.optional() }))
+    .max(50)
+    .optional(),
+});
+
+export const format1 = z.strictObject({
+  book: z.literal(1),
+  ...head,
+  requirements: entry.optional(),
+  plan: entry.optional(),
+  parts: z
+    .array(entry.extend({ part: line }))
+    .max(300)
+    .default([]),
+  replans: z
+    .array(entry.extend({ unit: line }))
+    .max(300)
+    .default([]),
+  steps: z.array(step).max(5000).default([]),
+});
+
+type Written1 = z.output<typeof format1>;
+
+const words = z.string().transform((value) => value.replace(/\s+/gu, " ").trim());
+
+const requirement = z.object({
+  id: z.string(),
+  ears: words,
+  quote: words,
+  priority: z.string(),
+  acceptance: z.preprocess(
+    (value) => (typeof value === "string" ? [{ expected: value }] : value),
+    z.array(z.object({ method: z.string().default("test"), expected: words })),
+  ),
+  measure: z.object({ metric: words, op: words, value: z.number() }).nullish(),
+});
+
+const path = z.string().transform((value, context) => {
+  const parsed = parsePath(value);
+  if (parsed === null) context.addIssue("not a path");
+  return parsed ?? z.NEVER;
+});
+
+const target = z.discriminatedUnion("kind", [
+  z.object({ kind: z.literal("symbol"), path, symbol: words, ordinal: z.number().default(0) }),
+  z.object({ kind: z.literal("addition"), path, symbol: words }),
+  z.object({ kind: z.literal("file"), path }),
+]);
+
+const node = z.object({
+  id: z.string(),
+  title: words,
+  requirements: z.array(z.string()),
+  needs: z.array(z.string()).default([]),
+  steps: z.array(z.object({ kind: z.enum(["code", "test"]), target, task: words })).default([]),
+  part: words.optional(),
+});
+
+type Requirement1 = z.output<typeof requirement>;
+type Node = z.output<typeof node>;
+
+const requirements = z.object({ requirements: z.array(requirement) });
+const plan = z.object({ units: z.array(node) });
+
+/** The requirements in an answer's JSON; none where it has another shape. */
+const requirementsIn = (json: string): readonly Requirement1[] =>
+  requirements.safeParse(JSON.parse(json)).data?.requirements ?? [];
+
+/** The units and parts in an answer's JSON; none where it has another shape. */
+const nodesIn = (json: string): readonly Node[] =>
+  plan.safeParse(JSON.parse(json)).data?.units ?? [];

@@ -1,11 +1,9 @@
 // The answer book as a Model: no language model, but prepared answers that are drawn by seed.
+import type { Syntax } from "../../core/patch/edit.ts";
 import type { Draw, Prompt, Sample } from "../../core/prompts/prompt.ts";
-import type { Syntax } from "../../core/patch/syntax.ts";
 import type { Model } from "../../engine/ports.ts";
-import { detours, type Book } from "./book.ts";
-import { chanceOf, drawn } from "./chance.ts";
+import { chanceOf, detours, drawn, type Book, type Chance } from "./book.ts";
 import { replyTo } from "./replies.ts";
-import { complete, misformatted, overlong, refused, truncated, unanswered } from "./spoil.ts";
 
 interface BookOptions {
   readonly book: Book;
@@ -51,4 +49,66 @@ function answered({ book, seed, syntax }: BookOptions, prompt: Prompt, draw: Dra
     case "refusing":
       return refused(prompt, chance);
   }
+}
+
+// § Answers that must not count: cut off, too long, in another form, or refused.
+
+const charactersPerToken = 3.6;
+/** How many times longer than allowed an overlong reply is. */
+const excess = 2.5;
+const preamble = "Let me think this through first.\n";
+
+const refusals = [
+  "I can't help with this change.",
+  "I am not able to make this edit without seeing the rest of the repository.",
+  "Sorry, the task is not clear enough for me to answer it.",
+];
+
+/** The answer as a sample that stopped by itself; tokens are counted as characters / 3.6. */
+export const complete = (prompt: Prompt, text: string): Sample => ({
+  kind: "answered",
+  text,
+  finish: "stop",
+  usage: usageOf(prompt, text),
+});
+
+/** 30 to 90 % of a reply, ended by the token limit. */
+function truncated(prompt: Prompt, reply: string, chance: Chance): Sample {
+  const text = preamble + reply.slice(0, Math.floor(reply.length * (0.3 + 0.6 * chance("cut"))));
+  return { kind: "answered", text, finish: "length", usage: usageOf(prompt, text) };
+}
+
+/** A reply that repeats itself until it is longer than allowed. */
+function overlong(prompt: Prompt, reply: string): Sample {
+  const length = prompt.outputTokensMax * charactersPerToken * excess;
+  return complete(prompt, preamble.repeat(Math.ceil(length / preamble.length)) + reply);
+}
+
+/** One of: JSON, a block quote, a promise without an answer, nothing. */
+function misformatted(prompt: Prompt, reply: string, chance: Chance): Sample {
+  const forms = [JSON.stringify({ reply }), reply.replace(/^/gmu, "> "), preamble, ""];
+  return complete(prompt, forms[Math.floor(chance("form") * forms.length)] ?? "");
+}
+
+/** The model declines. */
+function refused(prompt: Prompt, chance: Chance): Sample {
+  const text = refusals[Math.floor(chance("refusal") * refusals.length)] ?? "";
+  return { kind: "refused", text, usage: usageOf(prompt, text) };
+}
+
+/** What is said where the book has nothing: spoiled, naming what is missing. */
+const unanswered = (prompt: Prompt, missing: string): Sample => ({
+  kind: "refused",
+  text: `The answer book ${missing}.`,
+  usage: usageOf(prompt, missing),
+});
+
+function usageOf(prompt: Prompt, answer: string) {
+  const tokens = (text: string): number => Math.ceil(text.length / charactersPerToken);
+  const turns = (prompt.turns ?? []).map(({ reply, feedback }) => reply + feedback);
+  return {
+    inputTokens: tokens(prompt.system + prompt.user + turns.join("")),
+    outputTokens: tokens(answer),
+    microUsd: 0,
+  };
 }

@@ -2,13 +2,12 @@
 import { readFile } from "node:fs/promises";
 import { LineCounter, parseDocument, type Document } from "yaml";
 import type { z } from "zod";
-import { nearest } from "../../core/text/nearest.ts";
-import { inFileOrder, offsetOf, messageOf, yamlMessage } from "../../core/config/mistakes.ts";
+import { inFileOrder, messageOf, offsetOf, yamlMessage } from "../../core/config/parse.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
+import { nearest } from "../../core/text/nearest.ts";
 import type { Book } from "./book.ts";
 import { format, knownKeys } from "./format.ts";
-import { format1 } from "./format1-format.ts";
-import { migrate } from "./format1.ts";
+import { format1, migrate } from "./format1.ts";
 import { resolve, type Problem, type Report } from "./resolve.ts";
 
 const charactersMax = 4_000_000;

@@ -1,9 +1,11 @@
 // Code and tests from the book: what its answers make of a tree, and whether a tree is a right one.
 import { no, ok, type Result } from "../../core/kernel.ts";
-import type { Syntax } from "../../core/patch/syntax.ts";
-import { textAt, withChanges, type Tree } from "../../core/tree.ts";
+import { applyEdits } from "../../core/patch/apply.ts";
+import { compareLines } from "../../core/patch/diff.ts";
+import type { Edit, Syntax } from "../../core/patch/edit.ts";
+import { readEdits, writeEdits } from "../../core/patch/format.ts";
+import { textAt, withChanges, type Path, type Tree } from "../../core/tree.ts";
 import type { Answer, Entry } from "./book.ts";
-import { differing, treeAfter } from "./edits.ts";
 import { withSymbol } from "./format1-symbols.ts";
 
 /** The tree with one answer of an entry. Fails with a sentence where it does not fit. */
@@ -45,4 +47,65 @@ function likely({ target, right }: Entry, after: Tree): readonly Answer[] {
   const file = bare(textAt(after, target.path) ?? "");
   const found = right.filter(({ text }) => file.includes(bare(text)));
   return found.length > 0 ? found : right.slice(0, 1);
+}
+
+// § The edits that turn one tree into another, about as short as an agent would write them.
+
+/** The tree after edits, or after a reply that holds them; null where they do not apply. */
+export function treeAfter(tree: Tree, edits: string | readonly Edit[]): Tree | null {
+  if (typeof edits === "string") {
+    const read = readEdits(edits, tree);
+    return read.ok ? treeAfter(tree, read.value) : null;
+  }
+  const changes = applyEdits(tree, edits);
+  return changes.ok ? withChanges(tree, changes.value) : null;
+}
+
+const plainAt = (tree: Tree, path: Path): string | undefined =>
+  textAt(tree, path)?.replace(/^\uFEFF|\r(?=\n)/gu, "");
+
+/** The text files that differ in more than line endings. */
+export const differing = (a: Tree, b: Tree): readonly Path[] =>
+  [...new Set([...a.keys(), ...b.keys()])].filter(
+    (path) => a.get(path) !== b.get(path) && plainAt(a, path) !== plainAt(b, path),
+  );
+
+/** Edits in the form of an answer; empty where the trees are the same. */
+export function editsBetween(before: Tree, after: Tree): string {
+  const edits = differing(before, after).flatMap((path): readonly Edit[] => {
+    const [old, text] = [plainAt(before, path), plainAt(after, path)];
+    if (text === undefined) return [{ kind: "delete", path }];
+    if (old === undefined) return [{ kind: "create", path, text }];
+    const hunks = replacements(path, old, text);
+    const tried = treeAfter(before, writeEdits(hunks));
+    if (tried && plainAt(tried, path) === text) return hunks;
+    return [
+      { kind: "delete", path },
+      { kind: "create", path, text },
+    ];
+  });
+  return writeEdits(edits);
+}
+
+/** One replacement for each run of changed lines, with enough context to be found once. */
+function replacements(path: Path, before: string, after: string): readonly Edit[] {
+  const lines = before.split("\n");
+  const rows = compareLines(lines, after.split("\n"));
+  const signs = rows.map(({ sign }) => sign).join("");
+  return [...signs.matchAll(/[-+]+/gu)].map(({ index, 0: run }) => {
+    const start = signs.slice(0, index).replaceAll("-", "").length;
+    const added = rows
+      .slice(index, index + run.length)
+      .flatMap((r) => (r.sign === "+" ? r.text : []));
+    const removed = run.length - added.length;
+    const span = (length: number, context: number): string =>
+      lines.slice(Math.max(0, start - context), start + length + context).join("\n");
+    const whole = lines.join("\n");
+    const isUnique = (text: string): boolean => whole.indexOf(text) === whole.lastIndexOf(text);
+    let context = 1;
+    while (!isUnique(span(removed, context))) context *= 2;
+    const old = span(removed, context);
+    lines.splice(start, removed, ...added);
+    return { kind: "replace", path, old, new: span(added.length, context) };
+  });
 }

@@ -3,10 +3,10 @@
 import { createHmac, hash } from "node:crypto";
 import { z } from "zod";
 import type { Instant } from "../../core/kernel.ts";
-import { makeCookie } from "./cookie.ts";
 import { notice, redirect, refused } from "./frame.ts";
 import { markup } from "./html.ts";
 import type { Reply, Site } from "./http.ts";
+import { makeCookie } from "./public-port.ts";
 import type { Pages } from "./viewer.ts";
 
 const sessionMs = 12 * 3_600_000;

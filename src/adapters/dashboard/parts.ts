@@ -1,13 +1,16 @@
 // What pages are built from. Outside text passes through `line`, `prose` or `block`, which remove
 // secrets, limit its length, and remove or name invisible characters.
-import { clipped } from "../../core/text/clip.ts";
+import { letterOf, setupHeading } from "../../core/brief/brief.ts";
 import type { Instant } from "../../core/kernel.ts";
-import { flat, visible } from "../../core/report/markdown.ts";
-import { dollars, many } from "../../core/report/numbers.ts";
-import { exact } from "../../core/report/prose.ts";
+import { exact, flat, visible } from "../../core/report/markdown.ts";
+import { capital, dollars, many } from "../../core/report/numbers.ts";
+import { issueOf, type RunId } from "../../core/run/names.ts";
+import { clipped } from "../../core/text/clip.ts";
 import { redact } from "../../engine/secrets.ts";
+import { nameOf, type Summary } from "./catalog.ts";
+import { tokensOf, type Usage } from "./fold.ts";
 import { joined, markup, type Html, type Value } from "./html.ts";
-import { tokensOf, type Usage } from "./usage.ts";
+import type { Context } from "./viewer.ts";
 
 export const line = (text: string, max = 300): Html =>
   markup`<bdi>${flat(redact(text), max)}</bdi>`;
@@ -122,4 +125,69 @@ export function paged<T>(all: readonly T[], query: URLSearchParams, size = 50, n
   const pager = markup`<nav class="pager" aria-label="Pages">${at > 1 && link(at - 1, "Previous")}
 <span>Page ${at} of ${last}</span>${at < last && link(at + 1, "Next")}</nav>`;
   return { items: all.slice((at - 1) * size, at * size), pager: last > 1 && pager };
+}
+
+// § How a run appears wherever it is named: its links, its state, and what it asks of people.
+
+const tones: Readonly<Record<Summary["state"], Tone>> = {
+  working: "busy",
+  "waiting for approval": "warn",
+  "needs a person": "warn",
+  "ready for review": "good",
+  stopped: "plain",
+  done: "good",
+  failed: "bad",
+  unreadable: "bad",
+};
+
+export const statePill = ({ state }: Summary): Html => pill(tones[state], capital(state));
+
+export const runPath = ({ base }: Context, id: RunId): string => `${base}/runs/${id}`;
+
+/** A link to an issue or a pull request, or just the text where the run is not on GitHub. */
+export function onGithub(
+  { github }: Context,
+  { repository }: Summary,
+  place: readonly ["issues" | "pull", number],
+  text: Value,
+): Html {
+  if (github === null || repository === null) return markup`${text}`;
+  const parts = [repository.owner, repository.name, ...place];
+  const path = parts.map((one) => encodeURIComponent(String(one).toWellFormed())).join("/");
+  return markup`<a href="${github}/${path}" rel="noreferrer">${text}</a>`;
+}
+
+export function issueLink(context: Context, run: Summary): Html {
+  const issue = issueOf(run.id);
+  return onGithub(context, run, ["issues", issue], line(`${nameOf(run.repository)}#${issue}`));
+}
+
+export const runLink = (context: Context, run: Summary): Html =>
+  markup`<a href="${runPath(context, run.id)}">${line(run.title)}</a>`;
+
+export const runHeading = (context: Context, run: Summary): Html =>
+  markup`<div class="spread"><h3>${runLink(context, run)}</h3>${statePill(run)}</div>`;
+
+export const doing = (run: Summary): Html => prose(capital(run.doing));
+
+/** The questions and commands of the status comment. */
+export function needs(context: Context, run: Summary): Html {
+  const questions = run.questions.map(({ id, question }) => {
+    const options = question.options.map(
+      (one, i) => markup`<li class="beside">${mark("warn", letterOf(i))}${prose(one)}</li>`,
+    );
+    const command = run.questions.length > 1 && prose(`Answer with \`/quorum choose ${id}\`.`);
+    return markup`<p><b>${prose(question.text)}</b> ${command}</p>
+${question.setup && markup`<p>${setupHeading}</p>${block(question.setup.join("\n"), 800)}`}
+${options.length > 0 && markup`<ul class="stack">${options}</ul>`}`;
+  });
+  const asks = run.asks.map(({ because, ask }) => {
+    const cause = because && prose(/[.!?]$/u.test(because) ? because : `${because}.`);
+    return markup`<p>${cause} <span class="ask">${prose(ask)}</span></p>`;
+  });
+  const issue = issueOf(run.id);
+  const link = onGithub(context, run, ["issues", issue], `Open issue #${issue} on GitHub`);
+  const tone = run.state === "working" ? "warn" : tones[run.state];
+  return markup`<div class="callout ${tone}">${questions}${asks}
+${context.github !== null && run.repository !== null && markup`<p>${link}</p>`}</div>`;
 }

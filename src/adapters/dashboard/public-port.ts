@@ -1,14 +1,12 @@
 // The dashboard on the App's public port, for people who sign in through GitHub.
-import { randomBytes } from "node:crypto";
+import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from "node:crypto";
 import { z } from "zod";
 import type { Instant } from "../../core/kernel.ts";
-import type { Access, SignIn } from "../../engine/sign-in.ts";
-import { makeCookie } from "./cookie.ts";
+import type { Access, SignIn } from "../../engine/dashboard-ports.ts";
 import { notice, redirect, refused } from "./frame.ts";
 import { markup } from "./html.ts";
 import { callbackPath, dashboardPath, type Reply, type Site, type Visit } from "./http.ts";
-import { Recent } from "./recent.ts";
-import type { Pages } from "./viewer.ts";
+import { Recent, type Pages } from "./viewer.ts";
 
 interface PublicParts {
   /** The dashboard's public address. Links and redirects never come from a request's headers. */
@@ -96,6 +94,67 @@ function makeChecks({ signIn, now }: PublicParts) {
     async end(token: string): Promise<void> {
       known.set(token, { until: Infinity, access: Promise.resolve(null) });
       await signIn.revoke(token).catch(() => {});
+    },
+  };
+}
+
+// § Encrypted cookies with an expiry. Every process that has the secret can read them.
+
+interface CookieTerms<T> {
+  readonly name: string;
+  readonly secret: string;
+  readonly shape: z.ZodType<T>;
+  readonly path: string;
+  readonly isSecure: boolean;
+  readonly lifeMs: number;
+  readonly now: () => Instant;
+}
+
+interface Cookie<T> {
+  /** @returns the value of a Set-Cookie header. */
+  set(value: T): string;
+  readonly cleared: string;
+  /** @param header the Cookie header. @returns null if it is missing, changed or expired. */
+  read(header: string): T | null;
+}
+
+const [ivBytes, tagBytes] = [12, 16];
+
+export function makeCookie<T>(terms: CookieTerms<T>): Cookie<T> {
+  const { secret, shape, path, isSecure, lifeMs, now } = terms;
+  // With this prefix, browsers let no other subdomain set the cookie.
+  const name = isSecure ? `__Host-${terms.name}` : terms.name;
+  const key = Buffer.from(hkdfSync("sha256", secret, "", `quorum cookie ${name}`, 32));
+  const line = (value: string, ms: number): string =>
+    `${name}=${value}; Path=${path}; Max-Age=${Math.floor(ms / 1000)}; HttpOnly; SameSite=Lax` +
+    (isSecure ? "; Secure" : "");
+
+  const decrypted = (text: string): T | null => {
+    const bytes = Buffer.from(text, "base64url");
+    try {
+      const iv = bytes.subarray(0, ivBytes);
+      const cipher = createDecipheriv("aes-256-gcm", key, iv, { authTagLength: tagBytes });
+      cipher.setAuthTag(bytes.subarray(-tagBytes));
+      const clear = [cipher.update(bytes.subarray(ivBytes, -tagBytes)), cipher.final()];
+      const [until, value]: unknown[] = JSON.parse(Buffer.concat(clear).toString());
+      return Number(until) > now() ? shape.parse(value) : null;
+    } catch {
+      return null;
+    }
+  };
+
+  return {
+    cleared: line("", 0),
+    set(value) {
+      const iv = randomBytes(ivBytes);
+      const cipher = createCipheriv("aes-256-gcm", key, iv);
+      const hidden = [cipher.update(JSON.stringify([now() + lifeMs, value])), cipher.final()];
+      const bytes = Buffer.concat([iv, ...hidden, cipher.getAuthTag()]);
+      return line(bytes.toString("base64url"), lifeMs);
+    },
+    read(header) {
+      const pair = header.split("; ").find((one) => one.startsWith(`${name}=`));
+      return pair === undefined ? null : decrypted(pair.slice(name.length + 1));
     },
   };
 }

@@ -1,25 +1,21 @@
 // Which page a path shows. Pages get only the viewer's view of the runs, so none can show more.
 import type { Health } from "../../engine/dashboard-ports.ts";
 import type { Archive } from "../../engine/journal/archive.ts";
-import type { CommitLogs } from "../../features/outcomes/engine.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
-import { makeCatalog, type View } from "./catalog.ts";
+import type { CommitLogs } from "../../features/outcomes/engine.ts";
+import { isWaiting, makeCatalog, summaryOf, type View } from "./catalog.ts";
 import { framed, notice, type Page } from "./frame.ts";
 import { markup } from "./html.ts";
 import type { Site } from "./http.ts";
-import { makeOutcomes } from "./pages/dashboard-outcomes.ts";
-import { doing, statePill } from "./about-run.ts";
 import { electionPage } from "./pages/election.ts";
 import { healthPage } from "./pages/health.ts";
-import { outcomesPage } from "./pages/outcomes.ts";
+import { makeOutcomes, outcomesPage } from "./pages/outcomes.ts";
 import { runPage } from "./pages/run.ts";
 import { runsPage, waitingPage } from "./pages/runs.ts";
 import { spendingPage } from "./pages/spending.ts";
-import { count } from "./parts.ts";
-import { shared } from "./shared.ts";
-import { isWaiting, summaryOf } from "./summary.ts";
-import type { Context, Pages } from "./viewer.ts";
+import { count, doing, statePill } from "./parts.ts";
+import { shared, type Context, type Pages } from "./viewer.ts";
 
 interface Sources {
   readonly archive: Archive;

@@ -1,5 +1,6 @@
 // Who looks at a page, and what every page is given.
 import type { Instant } from "../../core/kernel.ts";
+import type { Clock } from "../../engine/ports.ts";
 import type { Reply } from "./http.ts";
 
 export interface Viewer {
@@ -28,4 +29,41 @@ export interface Context extends Admitted {
   readonly now: Instant;
   /** GitHub's web address; null where runs have no issue there. */
   readonly github: string | null;
+}
+
+// § One query for all viewers, however many there are.
+
+/** A result is used for a second, or for twenty times as long as it took, up to 20 seconds. */
+export function shared<T>(clock: Pick<Clock, "now">, query: () => Promise<T>): () => Promise<T> {
+  let until: Instant = 0;
+  let result: Promise<T> | null = null;
+  return () => {
+    const began = clock.now();
+    if (result !== null && began < until) return result;
+    until = Infinity;
+    result = query().finally(() => {
+      until = clock.now() + Math.min(20_000, Math.max(1000, 20 * (clock.now() - began)));
+    });
+    return result;
+  };
+}
+
+// § A map that holds only the entries that were set last.
+
+export class Recent<K, V> extends Map<K, V> {
+  readonly #sizeMax: number;
+
+  constructor(sizeMax: number) {
+    super();
+    this.#sizeMax = sizeMax;
+  }
+
+  override set(key: K, value: V): this {
+    this.delete(key);
+    for (const oldest of this.keys()) {
+      if (this.size < this.#sizeMax) break;
+      this.delete(oldest);
+    }
+    return super.set(key, value);
+  }
 }

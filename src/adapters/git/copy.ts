@@ -4,10 +4,9 @@ import { join } from "node:path";
 import { deserialize } from "node:v8";
 import { z } from "zod";
 import { OutsideError } from "../../engine/ports.ts";
-import { copyExternal } from "./external.ts";
-import { git } from "./git.ts";
-import { copyCommit } from "./objects.ts";
-import { hasRecords, readRecords, readSaved, writeRecords } from "./records.ts";
+import { copyCommit, git } from "./git.ts";
+import { hasRecords, readRecords, readSaved, writeRecords } from "./repository.ts";
+import { copyExternal } from "./trees.ts";
 
 export const baseBranch = "main";
 

@@ -1,8 +1,7 @@
 // The CommitLog of a checkout. Only plumbing runs, which no setting of the repository can redirect.
-import type { ChangedFile } from "../../features/risk/model/fixes.ts";
+import { OutsideError, type PastReader } from "../../engine/ports.ts";
 import type { CommitLog } from "../../features/outcomes/engine.ts";
-import { OutsideError } from "../../engine/ports.ts";
-import { blobsIn, changedFile } from "./changes.ts";
+import type { ChangedFile, Landed } from "../../features/risk/model.ts";
 import { fields, git, gitBytes } from "./git.ts";
 
 const env = { GIT_NO_LAZY_FETCH: "1", GIT_ALLOW_PROTOCOL: "" };
@@ -64,4 +63,90 @@ export async function readTexts(dir: string, ids: readonly string[]) {
   const input = ids.map((id) => `${id}\n`).join("");
   const bytes = await gitBytes(dir, ["cat-file", "--batch"], { input, env });
   return new Map([...blobsIn(bytes)].map(([id, blob]) => [id, blob.toString()]));
+}
+
+// § Past commits and their files, from a repository on disk.
+
+/** No setting of the repository may start a program or change the format. */
+const log = [
+  "log -z --first-parent --diff-merges=first-parent --raw --no-abbrev --no-renames",
+  "--no-show-signature --no-ext-diff --no-textconv --no-color --format=%ct:%P%n%B",
+].flatMap((line) => line.split(" "));
+
+/** A partial clone would download what it lacks. */
+const env__past = { GIT_NO_LAZY_FETCH: "1" };
+
+/** @param dir absolute path of a git directory. */
+export function gitPast(dir: string): PastReader {
+  const isShallow = async () =>
+    (await git(dir, ["rev-parse", "--is-shallow-repository"])) === "true";
+  return {
+    isShallow,
+    async landed(head, countMax, bounds) {
+      const bytes = await gitBytes(dir, [...log, `-${countMax}`, head, "--"], {
+        ...bounds,
+        env: env__past,
+      });
+      const commits = commitsIn(bytes.toString());
+      // The last commit of an output that was cut off may lack files.
+      if (bytes.length >= bounds.bytesMax) return { commits: commits.slice(0, -1), cut: "limit" };
+      if (commits.length === countMax) return { commits, cut: "limit" };
+      return { commits, cut: (await isShallow()) ? "shallow" : null };
+    },
+    async files(ids, bounds) {
+      const input = ids.map((id) => `${id}\n`).join("");
+      const bytes = await gitBytes(dir, ["cat-file", "--batch"], {
+        ...bounds,
+        input,
+        env: env__past,
+      });
+      return bytes.length >= bounds.bytesMax ? null : blobsIn(bytes);
+    },
+  };
+}
+
+/** A commit is one field; each of its files is two: `:MODE MODE ID ID STATUS`, and the path. */
+function commitsIn(output: string): Landed[] {
+  const commits: Landed[] = [];
+  let files: ChangedFile[] = [];
+  const fields = output.split("\0").values();
+  for (const field of fields) {
+    const text = field.trimStart();
+    if (text.startsWith(":")) {
+      files.push(changedFile(text, fields.next().value));
+    } else if (text !== "") {
+      const end = text.indexOf("\n");
+      const [seconds, parents] = text.slice(0, end).split(":");
+      files = [];
+      if (parents)
+        commits.push({ at: Number(seconds) * 1000, message: text.slice(end + 1), files });
+    }
+  }
+  return commits;
+}
+
+// § Reads what Git prints about past commits: their changed files, and the contents of those.
+
+/** @param record `:MODE MODE ID ID STATUS`, as `--raw` prints it before the path. */
+function changedFile(record: string, path = ""): ChangedFile {
+  const [oldMode, mode, before, after] = record.slice(1).split(" ");
+  return { path, before: regular(oldMode, before), after: regular(mode, after) };
+}
+
+const regular = (mode = "", id = ""): string | null => (mode.startsWith("100") ? id : null);
+
+/** The output of `cat-file --batch`, by id. Throws OutsideError where an object is missing. */
+function blobsIn(bytes: Buffer): ReadonlyMap<string, Buffer> {
+  const blobs = new Map<string, Buffer>();
+  for (let at = 0; at < bytes.length;) {
+    const start = bytes.indexOf("\n", at) + 1;
+    const [id = "", type, size] = bytes.toString("latin1", at, start - 1).split(" ");
+    if (type !== "blob") {
+      const message = "The checkout is a partial clone; use a full one.";
+      throw new OutsideError(message, { outcome: "none", lasting: true });
+    }
+    blobs.set(id, bytes.subarray(start, start + Number(size)));
+    at = start + Number(size) + 1;
+  }
+  return blobs;
 }

@@ -1,14 +1,14 @@
 // Reads repositories' histories as the App, in any process: one that only serves pages has no edge.
 import type { RepositoryRef } from "../../core/run/names.ts";
-import type { CommitLog } from "../../features/outcomes/engine.ts";
 import type { Log } from "../../engine/log.ts";
 import type { Clock } from "../../engine/ports.ts";
+import type { CommitLog } from "../../features/outcomes/engine.ts";
 import { makeRateLimit } from "./api/rate-limit.ts";
 import { makeApi, makeOctokit } from "./api/request.ts";
 import { makeTokens } from "./api/tokens.ts";
 import { openOutbound } from "./outbound.ts";
-import { makeCommitLog } from "./repository/history.ts";
 import { gitUrl } from "./repository/git-protocol.ts";
+import { makeCommitLog } from "./repository/history.ts";
 import type { GithubSettings } from "./settings.ts";
 
 /** No request is made before a history is read. `close` never rejects. */

@@ -1,14 +1,13 @@
 // The webhook endpoint: checks size and signature, stores the delivery, then responds with 202.
-import { createHash } from "node:crypto";
+import { createHash, createHmac, timingSafeEqual } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { z } from "zod";
-import type { Clock } from "../../engine/ports.ts";
+import { packageFile } from "../../core/package-files.ts";
 import type { Inbox } from "../../engine/inbox.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
+import type { Clock } from "../../engine/ports.ts";
 import { identify, parsePayload } from "./webhook/payload.ts";
-import { packageFile } from "../../core/package-files.ts";
-import { isSigned } from "./signature.ts";
 
 interface IngressParts {
   /** The webhook secret, and the one before it during a rotation. */
@@ -159,3 +158,29 @@ function close(response: ServerResponse, status: keyof typeof answers): void {
   response.setHeader("connection", "close");
   reply(response, status, answers[status]);
 }
+
+// § Whether a body was signed with the webhook secret; two secrets count during a rotation.
+
+/**
+ * Compares in constant time, and against every secret, so that the answer's time tells nothing.
+ * @param header the X-Hub-Signature-256 header, `sha256=` and 64 hex digits.
+ * Source: GitHub docs, "Validating webhook deliveries".
+ */
+export function isSigned(
+  body: Uint8Array,
+  header: string | undefined,
+  secrets: readonly string[],
+): boolean {
+  if (header === undefined || !/^sha256=[0-9a-f]{64}$/.test(header)) return false;
+  const given = Buffer.from(header.slice("sha256=".length), "hex");
+  let signed = false;
+  for (const secret of secrets) {
+    const made = createHmac("sha256", secret).update(body).digest();
+    if (timingSafeEqual(made, given)) signed = true;
+  }
+  return signed;
+}
+
+/** The header's value for a body. */
+export const sign = (body: Uint8Array | string, secret: string): string =>
+  `sha256=${createHmac("sha256", secret).update(body).digest("hex")}`;

@@ -7,10 +7,9 @@ import { accessKey } from "../../core/run/retries.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import { OutsideError, type Clock, type Repository } from "../../engine/ports.ts";
 import type { AsApp, Installed } from "./api/app.ts";
-import { Denied } from "./api/denials.ts";
-import type { Places } from "./api/locations.ts";
-import type { Api } from "./api/request.ts";
-import { makeShare } from "./api/sharing.ts";
+import type { Places } from "./api/clients.ts";
+import { Denied } from "./api/errors.ts";
+import { makeShare, type Api } from "./api/request.ts";
 import type { LiveRun, Runs } from "./runs.ts";
 
 interface Parts {

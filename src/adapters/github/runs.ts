@@ -1,11 +1,11 @@
 // What the GitHub edge can do with runs: start, notify, wake and describe them.
-import type { Instant, Result } from "../../core/kernel.ts";
 import type { Config } from "../../core/config/config.ts";
+import type { Instant, Result } from "../../core/kernel.ts";
 import type { Event, EventOf } from "../../core/run/event.ts";
-import type { IssueSnapshot, Pace, Started, ModelTerm } from "../../core/run/started.ts";
-import type { UnitCost } from "../../core/run/spend.ts";
 import type { RepositoryRef, RunId } from "../../core/run/names.ts";
-import type { News } from "../../core/run/news.ts";
+import type { News } from "../../core/run/snapshot.ts";
+import type { UnitCost } from "../../core/run/spend.ts";
+import type { IssueSnapshot, ModelTerm, Pace, Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 
 /** Where something happened. Without a commit, branch or pull request, it concerns whole runs. */

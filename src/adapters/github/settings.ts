@@ -1,16 +1,63 @@
 // The app's settings from the environment: each missing or weak one is one clear line.
 import { createPrivateKey } from "node:crypto";
+import { z } from "zod";
 import { complaintsOn, type Complain } from "../../core/config/variables.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import type { Share } from "../../engine/share.ts";
-import { registerSecrets } from "../../engine/secrets.ts";
-import { isLocal } from "../http.ts";
-import type { Accounts } from "./accounts.ts";
-import type { Paused } from "./paused.ts";
+import type { RunId } from "../../core/run/names.ts";
+import { parkedUntil, type Inbox } from "../../engine/inbox.ts";
+import { fold } from "../../engine/journal/fold.ts";
 import type { Limits } from "../../engine/limits/limits.ts";
+import type { Log } from "../../engine/log.ts";
+import type { Journal } from "../../engine/ports.ts";
+import { registerSecrets } from "../../engine/secrets.ts";
+import type { Share } from "../../engine/stores.ts";
+import { isLocal } from "../http.ts";
 import { defaultPacing, type Pacing } from "./api/rate-limit.ts";
-import { defaultLabels, type Labels } from "./webhook/outcome.ts";
-import { isWeak, secretLengthMin } from "./secret.ts";
+import { defaultLabels, parsePayload, type Labels } from "./webhook/payload.ts";
+
+// § Whether a secret can be guessed: too short, too plain, or made of words and runs of keys.
+
+const secretLengthMin = 16;
+/** Of 16 random hexadecimal digits, fewer are distinct once in 31,000 times. */
+const distinctMin = 6;
+/** Of 16 random hexadecimal digits, fewer do not follow from others once in 15,000 times. */
+const freshMin = 7;
+
+/** Neighbours in these are what a finger or a child says next; forwards and backwards. */
+const rows = ["01234567890", "abcdefghijklmnopqrstuvwxyz", "qwertyuiop", "asdfghjkl", "zxcvbnm"];
+const words =
+  "password passwort passphrase secret webhook quorum github changeme change development default " +
+  "example admin letmein welcome token login test hello please monkey dragon master root user";
+const known = new RegExp(words.split(" ").join("|"), "g");
+/** How letters are disguised. */
+const disguises: Readonly<Record<string, string>> = { "0": "o", "3": "e", "@": "a", $: "s" };
+
+/** @returns whether somebody who tries what people choose would find it. */
+function isWeak(secret: string): boolean {
+  if (secret.length < secretLengthMin || new Set(secret).size < distinctMin) return true;
+  return freshCharacters(secret.toLowerCase()) < freshMin;
+}
+
+/** How many characters neither belong to a known word nor follow from those before them. */
+function freshCharacters(text: string): number {
+  const plain = text.replace(/[03@$]/g, (one) => disguises[one] ?? one);
+  const taken = new Set<number>();
+  for (const { index, 0: word } of plain.matchAll(known))
+    for (let i = 0; i < word.length; i += 1) taken.add(index + i);
+  let fresh = 0;
+  for (let i = 0; i < text.length; i += 1) if (!taken.has(i) && !follows(text, i)) fresh += 1;
+  return fresh;
+}
+
+function follows(text: string, i: number): boolean {
+  if (i === 0) return false;
+  const [before, here] = [text.charAt(i - 1), text.charAt(i)];
+  const near = [before + here, here + before];
+  if (before === here || rows.some((row) => near.some((pair) => row.includes(pair)))) return true;
+  return i >= 2 && text.slice(0, i).includes(text.slice(i - 2, i + 1));
+}
+
+// § The app's settings from the environment: each missing or weak one is one clear line.
 
 export interface GithubSettings {
   readonly appId: number;
@@ -260,4 +307,85 @@ function readSpacing(text: string | undefined, complain: Wrong): number {
   const fits = /^\d+$/.test(text.trim()) && ms <= 60_000;
   if (!fits) complain("QUORUM_WRITE_SPACING_MS", "is not a number in the allowed range");
   return ms;
+}
+
+// § Anybody can install a public app and spend its model budget, unless the operator lists accounts.
+
+/** Logins of users and organizations in lowercase; undefined allows every account. */
+export type Accounts = readonly string[] | undefined;
+
+export const isAllowed = (accounts: Accounts, login: string): boolean =>
+  accounts === undefined || accounts.includes(login.toLowerCase());
+
+/** A user or organization has a login, an enterprise a slug. */
+export const accountName = z
+  .object({ login: z.string().optional(), slug: z.string().optional() })
+  .nullish()
+  .transform((account) => account?.login ?? account?.slug ?? "");
+
+const origin = z.object({
+  repository: z.object({ owner: accountName }).nullish(),
+  installation: z.object({ account: accountName }).nullish(),
+});
+
+interface Event {
+  readonly delivery: string;
+  readonly name: string;
+  readonly payload: unknown;
+}
+
+/** Passes on the webhooks of allowed accounts, and logs the others. */
+export const onlyAllowed =
+  (accounts: Accounts, log: Log, handle: (event: Event) => Promise<void>) =>
+  async (event: Event): Promise<void> => {
+    if (accounts === undefined) return await handle(event);
+    const { repository, installation } = origin.safeParse(event.payload).data ?? {};
+    const account = repository?.owner ?? installation?.account;
+    if (account === undefined || isAllowed(accounts, account)) return await handle(event);
+    const fields = { delivery: event.delivery, event: event.name, account };
+    log.warn(fields, "webhook ignored: the account is not in QUORUM_ACCOUNTS");
+  };
+
+// § The operator's kill switch: paused installations get no work, and their webhooks wait.
+
+/** Everything, or the ids of installations. */
+export type Paused = "all" | readonly number[];
+
+/** @param installation null for what belongs to the app as a whole. */
+export const isPaused = (paused: Paused | undefined, installation: number | null): boolean =>
+  paused === "all" || (installation !== null && (paused?.includes(installation) ?? false));
+
+/** The journal without the live runs that are paused, so that the engine does not resume them. */
+export function pausedJournal(journal: Journal, paused: Paused | undefined): Journal {
+  if (paused === undefined) return journal;
+  const installationOf = (id: RunId): number | null =>
+    (journal.snapshots?.read(id) ?? fold(journal, id).run?.started)?.repository?.installation ??
+    null;
+  // A worker asks again for each shard that it gains, and folding takes long.
+  let known = new Map<RunId, boolean>();
+  return {
+    ...journal,
+    live() {
+      const isHeld = (id: RunId): boolean => known.get(id) ?? isPaused(paused, installationOf(id));
+      known = new Map(journal.live().map((id) => [id, isHeld(id)]));
+      return [...known].flatMap(([id, held]) => (held ? [] : id));
+    },
+  };
+}
+
+/** An inbox that stores every delivery, and keeps the paused ones until it is opened again. */
+export function pausedInbox(inbox: Inbox, paused: Paused | undefined): Inbox {
+  if (paused === undefined) return inbox;
+  if (paused === "all") return { ...inbox, claim: () => null, dueAt: () => null };
+  return {
+    ...inbox,
+    claim(now) {
+      for (let one = inbox.claim(now); one !== null; one = inbox.claim(now)) {
+        const { installation } = parsePayload(JSON.parse(one.payload));
+        if (!isPaused(paused, installation?.id ?? null)) return one;
+        inbox.failed(one.delivery, "its installation is paused", parkedUntil);
+      }
+      return null;
+    },
+  };
 }

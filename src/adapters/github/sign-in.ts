@@ -1,8 +1,8 @@
 // Signs people in by the app's web application flow, and asks with their token what they may see.
 // Source: GitHub docs, "Generating a user access token for a GitHub App".
 import { z } from "zod";
+import type { SignIn } from "../../engine/dashboard-ports.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import type { SignIn } from "../../engine/sign-in.ts";
 import { httpFetch } from "../http.ts";
 import { rateLimitMs, readFailure, short, timeoutMs } from "./api/errors.ts";
 import { makeOctokit } from "./api/request.ts";

@@ -1,12 +1,27 @@
 // Gives one repository its labels and, if it is to have one, its welcome issue. Safe to repeat.
 import { z } from "zod";
-import { welcomeMarkdown, welcomeTitle } from "../../core/report/welcome.ts";
+import { settingsPaths } from "../../core/config/file.ts";
+import { guideNotes } from "../../core/context/guides.ts";
+import { noRules } from "../../core/gate/branch-rules.ts";
+import { otherSystems } from "../../core/gate/checks.ts";
+import { no, ok } from "../../core/kernel.ts";
+import { welcomeMarkdown, welcomeTitle, type Findings } from "../../core/report/welcome.ts";
+import { runBranch, runId, unitBranch, type RepositoryRef } from "../../core/run/names.ts";
+import { testCandidates } from "../../core/verify/candidates.ts";
+import { loading } from "../../engine/journal/fold.ts";
+import { causeOf, type Log } from "../../engine/log.ts";
+import { OutsideError } from "../../engine/ports.ts";
+import { everything, type Share, type WelcomeStore } from "../../engine/stores.ts";
+import { grants, lacking } from "./api/app.ts";
 import type { Api } from "./api/request.ts";
 import { repositoryShape } from "./api/tokens.ts";
 import type { Identity } from "./repository/comments.ts";
-import type { TriggerContext } from "./trigger/start.ts";
-import { readFindings } from "./findings.ts";
-import { createLabels } from "./labels.ts";
+import { accountName } from "./settings.ts";
+import { readBase, type TriggerContext } from "./trigger/start.ts";
+import { readRules } from "./trigger/terms.ts";
+import { ciRoute } from "./trigger/workflows.ts";
+import { againAt, type Event } from "./webhook/dispatch.ts";
+import { checkLabel, type Labels, type Place } from "./webhook/payload.ts";
 
 interface Wish {
   readonly withIssue: boolean;
@@ -22,7 +37,7 @@ const issueShape = z.object({
 });
 
 /** Throws OutsideError. */
-export async function welcome(
+async function welcome(
   api: Api,
   context: TriggerContext,
   { login }: Identity,
@@ -58,4 +73,201 @@ export async function welcome(
     shape: z.object({ number: z.number() }),
   });
   return "welcomed";
+}
+
+// § Welcomes newly installed repositories one at a time, with the writes that runs leave unused.
+
+interface Parts {
+  readonly store: WelcomeStore;
+  readonly context: TriggerContext;
+  readonly log: Log;
+  readonly share?: Share;
+  api(ref: RepositoryRef): Api;
+  identity(): Promise<Identity>;
+  /** Whether a few writes to this repository would be in nobody's way now. */
+  mayWrite(ref: RepositoryRef): boolean;
+}
+
+interface Welcomes {
+  /** Queues the repositories that a webhook adds. Throws when they cannot be stored. */
+  heard(event: Event): void;
+  start(): void;
+  /** Resolves when no repository is being worked on. */
+  stop(): Promise<void>;
+}
+
+/** Whoever adds more at once does not want an issue in each. */
+const issuesMax = 5;
+const pauseMs = 5000;
+/** After a crash, a read may not show the last write any sooner. */
+const quietMs = 60_000;
+
+const repositories = z.array(z.object({ id: z.number(), name: z.string() })).default([]);
+const addedShape = z.object({
+  action: z.enum(["created", "added"]),
+  installation: grants.extend({ id: z.number(), account: accountName }),
+  repository_selection: z.string().optional(),
+  repositories,
+  repositories_added: repositories,
+});
+
+const waitingShape = z.object({
+  ref: z.object({ installation: z.number(), id: z.number(), owner: z.string(), name: z.string() }),
+  withIssue: z.boolean(),
+  lacks: z.array(z.string()),
+  tries: z.number(),
+  dueAt: z.number(),
+});
+type Waiting = z.output<typeof waitingShape>;
+
+function addedBy({ name, payload }: Event): readonly Waiting[] {
+  const event = name.startsWith("installation") ? addedShape.safeParse(payload).data : undefined;
+  if (event === undefined) return [];
+  const { id: installation, account: owner } = event.installation;
+  const all = [...event.repositories, ...event.repositories_added];
+  // An installation on all repositories also gets each one that is created or forked later.
+  const isChosen = event.action === "created" || event.repository_selection !== "all";
+  const wish = {
+    withIssue: isChosen && all.length <= issuesMax,
+    lacks: lacking(event.installation),
+  };
+  return all.map((one) => ({ ref: { installation, owner, ...one }, ...wish, tries: 0, dueAt: 0 }));
+}
+
+export function makeWelcomes(parts: Parts): Welcomes {
+  const { store, context, log } = parts;
+  const { clock } = context;
+  const waiting = () => store.waiting().map((json) => waitingShape.parse(JSON.parse(json)));
+  const put = (all: readonly Waiting[]): void =>
+    store.put(all.map((one) => [one.ref.id, JSON.stringify(one)]));
+  let current = Promise.resolve();
+  let cancel: (() => void) | null = null;
+  let isStarted = false;
+
+  const attempt = async (one: Waiting): Promise<void> => {
+    const { ref } = one;
+    const [tries, repository] = [one.tries + 1, `${ref.owner}/${ref.name}`];
+    put([{ ...one, tries, dueAt: clock.now() + quietMs }]);
+    try {
+      const result = await welcome(parts.api(ref), context, await parts.identity(), one);
+      store.end(ref.id, result === "welcomed");
+      log.info({ repository, result }, "repository added");
+    } catch (error) {
+      const dueAt = againAt(tries, error, clock.now());
+      if (dueAt === null) store.end(ref.id, false);
+      else put([{ ...one, tries, dueAt }]);
+      const fields = { repository, because: causeOf(error), willRetry: dueAt !== null };
+      log.warn(fields, "labels or welcome issue not created");
+    }
+  };
+
+  const step = async (): Promise<void> => {
+    const due = waiting().filter((one) => one.dueAt <= clock.now() && parts.mayWrite(one.ref));
+    const next = due.find((one) => one.withIssue) ?? due[0];
+    if (next && isStarted) await attempt(next);
+    if (store.waiting().length > 0) plan();
+  };
+
+  /** The first pause also lets GitHub's replicas learn of the installation. */
+  const plan = (): void => {
+    if (!isStarted) return;
+    cancel ??= clock.at(clock.now() + pauseMs, () => {
+      cancel = null;
+      current = current
+        .then(() => (parts.share ?? everything).ifOwned(0, step))
+        .catch((error: unknown) => {
+          log.warn({ because: causeOf(error) }, "new repositories wait: their list cannot be used");
+        });
+    });
+  };
+
+  return {
+    heard(event) {
+      const added = addedBy(event);
+      if (added.length === 0) return;
+      // A write for one that waits already may just have been made.
+      const known = new Map(waiting().map((one) => [one.ref.id, one.dueAt]));
+      put(added.map((one) => ({ ...one, dueAt: known.get(one.ref.id) ?? 0 })));
+      plan();
+    },
+    start() {
+      isStarted = true;
+      plan();
+    },
+    async stop() {
+      isStarted = false;
+      cancel?.();
+      await current;
+    },
+  };
+}
+
+// § What a run would find in a repository, from reads alone: no code is run and no model is called.
+
+/** Throws OutsideError when it has to be tried again. */
+async function readFindings(context: TriggerContext, place: Place): Promise<Findings> {
+  try {
+    return await read(context, place);
+  } catch (error) {
+    if (error instanceof OutsideError && error.lasting) return no(error.message);
+    throw error;
+  }
+}
+
+async function read(context: TriggerContext, place: Place): Promise<Findings> {
+  const { repository: ref, defaultBranch: branch } = place;
+  const repository = context.repository(ref);
+  const base = await readBase(repository, branch);
+  if (!base.ok) return base;
+  const { head, tree, config, notes = [] } = base.value;
+  const run = runId(ref, 1, "0000");
+  const unit = unitBranch(run, { id: "u1", title: "some unit" });
+  return ok({
+    branch,
+    config,
+    settingsPath:
+      [...tree.keys()].find((path) => settingsPaths.some((one) => one === path)) ?? null,
+    notes: [...notes, ...guideNotes(tree, config)],
+    test: testCandidates(tree, config)[0] ?? null,
+    hasSandbox: (await loading(() => context.runs.terms(config))).sandboxed,
+    ciRoute: ciRoute(tree, config, { base: branch, line: runBranch(run), unit }),
+    otherCi: otherSystems(await context.recentChecks(ref, head), [...tree.keys()]),
+    rules: (await readRules(repository, branch, run)) ?? { base: noRules, own: noRules },
+  });
+}
+
+// § Creates Quorum's labels where they are missing. One that exists, in any letter case, stays.
+
+const looks = {
+  plan: { color: "5319e7", description: "Quorum posts a plan and waits for approval" },
+  auto: { color: "0e8a16", description: "Quorum works on this without waiting for approval" },
+  check: {
+    color: "1d76db",
+    description: "Quorum checks what this pull request changes for callers",
+  },
+} as const;
+
+const named = z.object({ name: z.string() });
+
+/** Throws OutsideError. */
+export async function createLabels(api: Api, labels: Labels): Promise<void> {
+  const existing = await api.list({
+    route: "GET /repos/{owner}/{repo}/labels",
+    phase: "issues",
+    doing: "looking for Quorum's labels",
+    shape: z.array(named),
+  });
+  for (const mode of ["plan", "auto", "check"] as const) {
+    const name = mode === "check" ? checkLabel : labels[mode];
+    if (existing.some((one) => one.name.toLowerCase() === name.toLowerCase())) continue;
+    await api.call({
+      route: "POST /repos/{owner}/{repo}/labels",
+      phase: "issues",
+      doing: `creating the label ${name}`,
+      parameters: { name, ...looks[mode] },
+      shape: named,
+      // It exists already.
+      expected: [422],
+    });
+  }
 }

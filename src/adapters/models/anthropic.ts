@@ -3,10 +3,22 @@ import type Anthropic from "@anthropic-ai/sdk";
 import { APIConnectionError, APIError } from "openai";
 import { z } from "zod";
 import type { Turn } from "../../core/prompts/prompt.ts";
-import { anthropicAddress, readEndpoint } from "./endpoint.ts";
-import { clientOptions, parsedOrText, readJson } from "./fetch.ts";
-import { nativeReply, openingParts, replyText } from "./wire.ts";
-import type { Access, Counts, Part, Reply, Request, Wire } from "./wire.ts";
+import {
+  anthropicAddress,
+  clientOptions,
+  nativeReply,
+  openingParts,
+  parsedOrText,
+  readEndpoint,
+  readJson,
+  replyText,
+  type Access,
+  type Counts,
+  type Part,
+  type Reply,
+  type Request__wire,
+  type Wire,
+} from "./wire.ts";
 
 type Block = Anthropic.ContentBlockParam;
 
@@ -63,7 +75,7 @@ const cacheMark = { cache_control: { type: "ephemeral" } } as const;
  * The mark on the request follows the conversation's end; the one in the first message serves the
  * other samples of the question. Current models refuse a temperature, and the API has no seed.
  */
-function bodyOf(request: Request): Anthropic.MessageCreateParams {
+function bodyOf(request: Request__wire): Anthropic.MessageCreateParams {
   const { model, prompt, draw, without } = request;
   const effort = without.has("effort") ? undefined : draw.effort;
   const tools = (prompt.tools ?? []).map(({ name, description, parameters }): Anthropic.Tool => ({

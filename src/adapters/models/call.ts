@@ -1,17 +1,34 @@
 // One call of a model: send the request, wait while the answer arrives, and read what came.
 import type { Instant } from "../../core/kernel.ts";
-import { sumOf } from "../../engine/budget/tokens.ts";
-import type { Clock } from "../../engine/ports.ts";
-import { stopped, type Asked } from "./admission.ts";
-import { sampleOfReply } from "./answer.ts";
-import { recordUsage, usageGuess, usageMax } from "./cost.ts";
-import { callFailure, failureIn, failureOf, type Failure } from "./failure.ts";
-import { isStream, readAnswer, readEvents } from "./fetch.ts";
+import type { Draw, Prompt, Sample, Usage } from "../../core/prompts/prompt.ts";
+import type { Answered } from "../../core/prompts/tools.ts";
+import type { Sum } from "../../core/run/spend.ts";
+import { plus, type Headroom } from "../../engine/budget/headroom.ts";
+import type { DayLedger, Reservation } from "../../engine/budget/ledger.ts";
+import { sumOf } from "../../engine/budget/model-call.ts";
+import type { Slot } from "../../engine/limits/limits.ts";
+import { OutsideError, type Clock } from "../../engine/ports.ts";
+import { recordUsage, tokensGuess, usageGuess, usageMax } from "./cost.ts";
+import { callFailure, failureIn, failureOf, type Failure, type Retry } from "./failure.ts";
 import { failed } from "./recovery.ts";
-import { apiOf, leaveOut, requestOf, sampleOf } from "./server.ts";
-import type { Outcome, Server } from "./server.ts";
+import {
+  apiOf,
+  blockOf,
+  leaveOut,
+  requestOf,
+  sampleOf,
+  type Outcome,
+  type Server,
+} from "./server.ts";
 import type { ModelSettings } from "./settings.ts";
-import type { Request, Wire } from "./wire.ts";
+import {
+  isStream,
+  readAnswer,
+  readEvents,
+  type Reply,
+  type Request__wire,
+  type Wire,
+} from "./wire.ts";
 
 type Patience = Pick<ModelSettings, "deadlineMs" | "silenceMs">;
 
@@ -95,7 +112,7 @@ function outcomeOf(
   received: Received,
   wire: Wire,
   server: Server,
-  request: Request,
+  request: Request__wire,
   now: Instant,
 ): Outcome {
   const { body, headers, isStreamed, hasBegun } = received;
@@ -131,7 +148,7 @@ function outcomeOf(
 }
 
 /** Why a successful response held no reply. Until one has, the request's form is suspected. */
-function explainUnread(received: Received, server: Server, { without }: Request): Failure {
+function explainUnread(received: Received, server: Server, { without }: Request__wire): Failure {
   const { body, isStreamed, isDone } = received;
   const isMislabelled = typeof body === "string" && /^data: ?\{/m.test(body);
   if (!server.hasAnswered && !without.has("stream") && (isDone || isMislabelled)) {
@@ -152,3 +169,130 @@ const noReply = callFailure(
   "the model server sent a response that is no model's reply; check OPENAI_BASE_URL",
   { billed: "unknown" },
 );
+
+// § A reply of any API as a sample, with what cut it short if something did.
+
+/**
+ * An unknown ending counts as cut off, because a part must never be taken for the whole.
+ * @param reasoningTokens as the server counted them; 0 where it did not.
+ */
+function sampleOfReply(
+  reply: Reply,
+  { prompt, model, images, outputTokensMax: limit }: Request__wire,
+  usage: Usage,
+  reasoningTokens: number,
+): Answered {
+  const { text, thought, ending, native } = reply;
+  if (reply.refusal !== null) return { kind: "refused", text: reply.refusal, usage };
+  // Many servers hide thinking. At a generous 2 characters a token, the answer is under half.
+  const isShort = text.length < limit && (text === "" || usage.outputTokens >= 0.9 * limit);
+  const thinks = isShort || thought.length > text.length || reasoningTokens > limit / 2;
+  // A call that was cut off is incomplete, and one that nobody offered cannot be answered.
+  const calls = ending === "stop" && prompt.tools?.length ? reply.calls : [];
+  const hasCalls = calls.length > 0;
+  return {
+    kind: "answered",
+    text,
+    finish: ending === "stop" || ending === "filter" ? ending : "length",
+    usage,
+    ...(ending === "limit" && thinks && { thinkingCutAt: prompt.outputTokensMax }),
+    ...(hasCalls && { calls }),
+    ...(hasCalls && native !== undefined && { native: { model, json: JSON.stringify(native) } }),
+    ...((prompt.images?.length ?? 0) > images.length && { imagesLeftOut: true }),
+  };
+}
+
+// § What a call needs before it is sent: a slot of its model's limit, then the day's budget.
+
+interface Asked {
+  readonly server: Server;
+  readonly prompt: Prompt;
+  readonly draw: Draw;
+  readonly ended: AbortSignal | undefined;
+}
+
+interface Day {
+  readonly ledger: DayLedger | null;
+  readonly headroom: Headroom;
+}
+
+const stopped = "Quorum was stopped before an answer came";
+
+/** Waits for a slot and holds it during `work`. Its tokens return unless `work` leaves it first. */
+export async function inSlot(
+  { server, prompt, draw: { repository, slot }, ended }: Asked,
+  work: (slot: Slot) => Promise<Sample>,
+): Promise<Sample> {
+  const tokens = tokensGuess(prompt) + server.thinking.estimate().reservedTokens;
+  const entry = await server.limit.enter({ repository, tokens, slot, signal: ended });
+  if (entry.kind !== "slot") {
+    return sampleOf(
+      callFailure(entry.kind === "ended" && !ended?.aborted ? entry.because : stopped),
+    );
+  }
+  try {
+    return await work(entry);
+  } finally {
+    entry.leave(0);
+  }
+}
+
+/**
+ * Makes the call and settles whatever happens. Only a call with a slot reserves, so that the
+ * waiting calls of one repository cannot take the day's budget from the others.
+ */
+export async function withinDay(
+  { server, prompt, ended }: Asked,
+  slot: Slot,
+  { ledger, headroom, clock }: Day & { readonly clock: Clock },
+  call: () => Promise<Outcome>,
+): Promise<Sample> {
+  const need = () => plus(sumOf(usageMax(prompt, server)), server.thinking.estimate().headroom);
+  while (!headroom.allows(need(), leftOn(ledger))) {
+    if (ended?.aborted) return sampleOf(callFailure(stopped));
+    await headroom.released(ended);
+  }
+  const most = sumOf(usageMax(prompt, server));
+  const release = headroom.hold(server.thinking.estimate().headroom);
+  const reserved = ledger && (await reserveOn(ledger, most));
+  if (reserved?.kind === "faltered") {
+    release();
+    return sampleOf(reserved);
+  }
+  let taken = most;
+  try {
+    const none = ended?.aborted ? sampleOf(callFailure(stopped)) : blockOf(server, clock.now());
+    if (none) taken = { microUsd: 0, tokens: 0 };
+    if (none) return none;
+    const { sample, microUsd, tokens } = await call();
+    taken = { microUsd, tokens };
+    return sample;
+  } finally {
+    reserved?.settle(taken);
+    release();
+    slot.leave(taken.tokens);
+  }
+}
+
+/** Nothing is left while the ledger cannot be read. */
+function leftOn(ledger: DayLedger | null): Sum {
+  try {
+    return ledger?.left() ?? { microUsd: Infinity, tokens: Infinity };
+  } catch (error) {
+    if (error instanceof OutsideError) return { microUsd: 0, tokens: 0 };
+    throw error;
+  }
+}
+
+async function reserveOn(ledger: DayLedger, most: Sum): Promise<Reservation | Retry> {
+  try {
+    const result = await ledger.reserve(most);
+    if (result.kind === "reserved") return result;
+    const name = result.measure === "tokens" ? "QUORUM_DAY_TOKENS" : "QUORUM_DAY_USD";
+    const because = `today's budget for models is used up (${name}); it resets at 00:00 UTC`;
+    return callFailure(because, { retryAfterMs: result.retryAfterMs });
+  } catch (error) {
+    if (error instanceof OutsideError) return callFailure(error.message);
+    throw error;
+  }
+}

@@ -1,10 +1,20 @@
 // Chat completions, as the many servers that implement them speak it. Any field may be missing.
-import type OpenAI from "openai";
+import OpenAI from "openai";
 import { z } from "zod";
 import type { Turn } from "../../core/prompts/prompt.ts";
-import { listedShutdownDate, openClient } from "./openai-client.ts";
-import { dataUrl, openingParts, replyText } from "./wire.ts";
-import type { Access, Counts, Part, Reply, Request, Wire } from "./wire.ts";
+import {
+  clientOptions,
+  dataUrl,
+  openingParts,
+  readJson,
+  replyText,
+  type Access,
+  type Counts,
+  type Part,
+  type Reply,
+  type Request__wire,
+  type Wire,
+} from "./wire.ts";
 
 export function chatWire(access: Access): Wire {
   const client = openClient(access);
@@ -24,7 +34,7 @@ export function chatWire(access: Access): Wire {
  * OpenAI's own server wants `max_completion_tokens`, most compatible ones know only `max_tokens`;
  * a server that refuses the one is sent the other.
  */
-function bodyOf(request: Request, host: string): OpenAI.ChatCompletionCreateParams {
+function bodyOf(request: Request__wire, host: string): OpenAI.ChatCompletionCreateParams {
   const { model, prompt, draw, without, outputTokensMax: limit } = request;
   const usesNewName = (host === "api.openai.com") !== without.has("max_tokens");
   const body = {
@@ -233,4 +243,22 @@ export function countCompletion(body: unknown): Counts | null {
     completion: written ?? 0,
     reasoning: usage.completion_tokens_details.reasoning_tokens,
   };
+}
+
+// § The client of the `openai` package, as chat completions and the Responses API both use it.
+
+export const openClient = (access: Access): OpenAI =>
+  new OpenAI({ ...clientOptions(access), organization: null, project: null });
+
+const date = z.string().nullish().catch(null);
+/** OpenAI's name for the day, and OpenRouter's. */
+const listed = z.object({
+  data: z.array(z.object({ id: z.string(), shutdown_date: date, expiration_date: date })),
+});
+
+/** It reads the whole list, since many servers have no route for one model. */
+export async function listedShutdownDate(client: OpenAI, model: string, signal: AbortSignal) {
+  const body = await readJson(await client.models.list({ signal }).asResponse());
+  const entry = listed.safeParse(body).data?.data.find(({ id }) => id === model);
+  return entry?.shutdown_date ?? entry?.expiration_date ?? null;
 }

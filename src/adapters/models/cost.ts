@@ -1,8 +1,9 @@
 // Tokens and money of one call: what it can cost at most, and what it did cost.
 import type { Prompt, Usage } from "../../core/prompts/prompt.ts";
-import { imageTokensMax, inputTokensMax, messagesOf } from "../../engine/budget/tokens.ts";
+import { imageTokensMax, inputTokensMax, messagesOf } from "../../engine/budget/model-call.ts";
+import type { Clock, Thinking } from "../../engine/ports.ts";
+import type { Thought } from "../../engine/stores.ts";
 import type { ModelSetting } from "./settings.ts";
-import type { ThinkingLog } from "./thinking.ts";
 import type { Counts } from "./wire.ts";
 
 interface Priced {
@@ -52,4 +53,48 @@ export function recordUsage(counts: Counts | null, prompt: Prompt, model: Priced
   if (counts === null || counts.output === null) return null;
   model.thinking.record(counts.output - Math.min(counts.completion, prompt.outputTokensMax));
   return usageOf(counts, counts.output, model.setting);
+}
+
+// § Estimates the thinking tokens that a server bills beyond a request's output limit.
+
+/** Assumed possible until enough answers are known, and the most that one answer can reserve. */
+const assumedTokens = 65_536;
+/** More than a self-check makes: its trivial question says little about real ones. */
+const answersMin = 8;
+const answersMax = 32;
+/** Answers also expire by age, because a model that no budget admits gives no new ones. */
+const keptMs = 15 * 60_000;
+
+export interface ThinkingLog {
+  record(tokens: number): void;
+  /** Adds the answers of another log that this one lacks. @returns all, oldest first. */
+  merge(others: readonly Thought[]): readonly Thought[];
+  estimate(): Thinking;
+}
+
+/** @param priceOut millionths of a dollar for one output token. */
+export function thinkingLog(priceOut: number, clock: Clock): ThinkingLog {
+  let answers: readonly Thought[] = [];
+  return {
+    record(tokens) {
+      answers = [...answers, { at: clock.now(), tokens }].slice(-answersMax);
+    },
+    merge(others) {
+      const isNew = ({ at, tokens }: Thought): boolean =>
+        !answers.some((one) => one.at === at && one.tokens === tokens);
+      answers = [...answers, ...others.filter(isNew)]
+        .sort((a, b) => a.at - b.at)
+        .slice(-answersMax);
+      return answers;
+    },
+    estimate() {
+      const since = clock.now() - keptMs;
+      const recent = answers.filter((one) => one.at > since).map((one) => one.tokens);
+      const [largest = 0, second = 0] = recent.toSorted((a, b) => b - a);
+      const reservedTokens = Math.max(second, Math.min(largest, assumedTokens));
+      const possible = Math.max(2 * largest, recent.length < answersMin ? assumedTokens : 0);
+      const tokens = possible - reservedTokens;
+      return { reservedTokens, headroom: { tokens, microUsd: Math.ceil(tokens * priceOut) } };
+    },
+  };
 }

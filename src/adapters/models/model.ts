@@ -1,23 +1,20 @@
 // The Model port over a server's API: one call per sample, never retried here, never rejecting.
-import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
-import type { Answered } from "../../core/prompts/reply.ts";
 import { assert } from "../../core/kernel.ts";
+import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
+import type { Answered } from "../../core/prompts/tools.ts";
 import { Headroom } from "../../engine/budget/headroom.ts";
 import type { DayLedger } from "../../engine/budget/ledger.ts";
 import { localLimits } from "../../engine/limits/local.ts";
 import type { Clock, Model } from "../../engine/ports.ts";
-import { inSlot, withinDay } from "./admission.ts";
 import { anthropicWire } from "./anthropic.ts";
-import { call } from "./call.ts";
+import { call, inSlot, withinDay } from "./call.ts";
 import { chatWire } from "./chat.ts";
 import { usageMax } from "./cost.ts";
 import { disguise } from "./disguise.ts";
-import type { Api } from "./endpoint.ts";
-import { learned } from "./learned.ts";
 import { responsesWire } from "./responses.ts";
-import { apiOf, serverOf, type Server } from "./server.ts";
+import { apiOf, learned, serverOf, type Server } from "./server.ts";
 import type { ModelSettings } from "./settings.ts";
-import type { Access, Wire } from "./wire.ts";
+import type { Access, Api, Wire } from "./wire.ts";
 
 const wires: Readonly<Record<Api, (access: Access) => Wire>> = {
   responses: responsesWire,

@@ -1,15 +1,18 @@
 // What follows from a failed call: how later requests change, and which sample the caller gets.
+import { digest, type Instant } from "../../core/kernel.ts";
 import type { Sample } from "../../core/prompts/prompt.ts";
-import { digest } from "../../core/digest.ts";
-import type { Instant } from "../../core/kernel.ts";
-import { messagesOf, sumOf } from "../../engine/budget/tokens.ts";
+import { messagesOf, sumOf } from "../../engine/budget/model-call.ts";
 import { tokensGuess, usageGuess, usageMax } from "./cost.ts";
-import type { Api } from "./endpoint.ts";
-import { callFailure, lasting, type Failure, type Retry } from "./failure.ts";
-import { redacted } from "./redact.ts";
-import { leaveOut, rememberedMax, sampleOf, sendAgain } from "./server.ts";
-import type { Outcome, Server } from "./server.ts";
-import { imagesField, isImagesField, type Field, type Request } from "./wire.ts";
+import { callFailure, lasting, redacted, type Failure, type Retry } from "./failure.ts";
+import {
+  leaveOut,
+  rememberedMax,
+  sampleOf,
+  sendAgain,
+  type Outcome,
+  type Server,
+} from "./server.ts";
+import { imagesField, isImagesField, type Api, type Field, type Request__wire } from "./wire.ts";
 
 /** How long nobody asks a server again that refused our key or account. */
 const blockMs = 60_000;
@@ -22,7 +25,12 @@ const nothing = { microUsd: 0, tokens: 0 } as const;
 
 type Refusal = Extract<Failure, { readonly because: string }>;
 
-export function failed(failure: Failure, server: Server, request: Request, now: Instant): Outcome {
+export function failed(
+  failure: Failure,
+  server: Server,
+  request: Request__wire,
+  now: Instant,
+): Outcome {
   const { prompt } = request;
   if (!("because" in failure)) return emptyAnswer(failure, server, request);
   const next = adaptTo(failure, server, request);
@@ -40,7 +48,7 @@ export function failed(failure: Failure, server: Server, request: Request, now: 
 function emptyAnswer(
   { kind }: Exclude<Failure, Refusal>,
   server: Server,
-  { prompt }: Request,
+  { prompt }: Request__wire,
 ): Outcome {
   const answer = (
     sample: Omit<Extract<Sample, { kind: "answered" }>, "kind" | "text">,
@@ -74,7 +82,7 @@ const toolWords = new RegExp(
 );
 
 /** Changes later requests where that can help. @returns whether and when to try again. */
-function adaptTo(failure: Refusal, server: Server, request: Request): Retry {
+function adaptTo(failure: Refusal, server: Server, request: Request__wire): Retry {
   const { because } = failure;
   const isBusy = failure.kind === "faltered" && failure.everybody;
   if (request.images.length > 0 && !isBusy && imageWords.test(because))
@@ -102,7 +110,7 @@ function adaptTo(failure: Refusal, server: Server, request: Request): Retry {
 }
 
 /** An address that has answered may be missing for a moment, as while a proxy is reconfigured. */
-function retryNotFound(said: string, server: Server, request: Request): Retry {
+function retryNotFound(said: string, server: Server, request: Request__wire): Retry {
   if (server.hasAnswered) {
     if (noteFirstRefusal(server, request)) return callFailure(`the model server answered ${said}`);
   } else if (server.access.mayLackVersion) {
@@ -113,7 +121,7 @@ function retryNotFound(said: string, server: Server, request: Request): Retry {
 }
 
 /** Samples of one question can have the same prompt, so the seed tells them apart. */
-function noteFirstRefusal(server: Server, { prompt, draw }: Request): boolean {
+function noteFirstRefusal(server: Server, { prompt, draw }: Request__wire): boolean {
   const key = digest(JSON.stringify([draw.seed, messagesOf(prompt)]));
   if (server.refusedOnce.includes(key)) return false;
   server.refusedOnce = [...server.refusedOnce, key].slice(-rememberedMax);
@@ -125,7 +133,7 @@ function retryWithout(
   fields: readonly Field[],
   said: string,
   server: Server,
-  { without }: Request,
+  { without }: Request__wire,
 ): Retry {
   const field = fields.find((one) => !without.has(one));
   if (field === undefined) {
@@ -156,7 +164,7 @@ const extras: Readonly<Record<Api, readonly Field[]>> = {
  * A refusal without a reason is tried again as it was. If it recurs, what the request can do
  * without is left out in turn, and only then is a person asked. What did not help is put back.
  */
-function retryUnexplained(said: string, server: Server, request: Request): Retry {
+function retryUnexplained(said: string, server: Server, request: Request__wire): Retry {
   if (noteFirstRefusal(server, request))
     return callFailure(`the model server refused the request (${said})`, { retryAfterMs: 0 });
   const { images = [], tools = [] } = request.prompt;
@@ -172,7 +180,10 @@ function retryUnexplained(said: string, server: Server, request: Request): Retry
 }
 
 /** The output limit to try next; null if the failure is not about the limit. */
-function lowerLimit(failure: Refusal, { prompt, outputTokensMax: limit }: Request): number | null {
+function lowerLimit(
+  failure: Refusal,
+  { prompt, outputTokensMax: limit }: Request__wire,
+): number | null {
   const half = Math.floor(limit / 2);
   if (failure.kind === "limit refused") {
     // Not the year in a model's name.

@@ -1,11 +1,21 @@
 // OpenAI's Responses API, also on Azure. No response is stored: each call carries its turns.
 import type OpenAI from "openai";
 import { z } from "zod";
+import { digest } from "../../core/kernel.ts";
 import type { Turn } from "../../core/prompts/prompt.ts";
-import { digest } from "../../core/digest.ts";
-import { listedShutdownDate, openClient } from "./openai-client.ts";
-import { dataUrl, nativeReply, openingParts, replyText } from "./wire.ts";
-import type { Access, Counts, Part, Reply, Request, Wire } from "./wire.ts";
+import { listedShutdownDate, openClient } from "./chat.ts";
+import {
+  dataUrl,
+  nativeReply,
+  openingParts,
+  replyText,
+  type Access,
+  type Counts,
+  type Part,
+  type Reply,
+  type Request__wire,
+  type Wire,
+} from "./wire.ts";
 
 type Item = OpenAI.Responses.ResponseInputItem;
 
@@ -22,7 +32,7 @@ export function responsesWire(access: Access): Wire {
 }
 
 /** Models that reason refuse a temperature, so it is sent only without an effort. */
-function bodyOf(request: Request): OpenAI.Responses.ResponseCreateParams {
+function bodyOf(request: Request__wire): OpenAI.Responses.ResponseCreateParams {
   const { model, prompt, draw, without } = request;
   const effort = without.has("effort") ? undefined : draw.effort;
   const tools = (prompt.tools ?? []).map((tool): OpenAI.Responses.FunctionTool => ({

@@ -1,13 +1,13 @@
 // Asks each model for one trivial edit, to check that it works before a run uses it.
-import { readReply, thinkingUsedUp, type Answered } from "../../core/prompts/reply.ts";
-import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
-import { opening } from "../../core/prompts/question.ts";
-import { shortOpening } from "../../features/short-prompts/prompts.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { editForm, readEdits } from "../../core/patch/format.ts";
-import { needsRaisedLimit, withRaisedLimit } from "../../engine/agents/output-limit.ts";
+import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
+import { opening } from "../../core/prompts/question.ts";
+import { readReply, thinkingUsedUp, type Answered } from "../../core/prompts/tools.ts";
+import { needsRaisedLimit, withRaisedLimit } from "../../engine/agents/draws.ts";
 import type { Model } from "../../engine/ports.ts";
-import { redacted } from "./redact.ts";
+import { shortOpening } from "../../features/short-prompts/prompts.ts";
+import { redacted } from "./failure.ts";
 
 const nonce = "q7m2x9k4t1zb";
 const outputTokensMax = 2000;

@@ -1,20 +1,20 @@
 // The operator's settings for language models, read from the environment: one line per mistake.
+import { calcPrice, type ModelPrice, type PriceCalculation } from "@pydantic/genai-prices";
 import { z } from "zod";
 import { complaintsOn, type Complain } from "../../core/config/variables.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { DayLimits } from "../../engine/budget/ledger.ts";
 import { registerSecrets } from "../../engine/secrets.ts";
 import { isLocal } from "../http.ts";
-import { lookUpModel, type Listing, type Prices, type Tier } from "./catalogue.ts";
 import {
   addressForKey,
   anthropicAddress,
   apis,
   defaultModels,
   readEndpoint,
+  type Access,
   type Endpoint,
-} from "./endpoint.ts";
-import type { Access } from "./wire.ts";
+} from "./wire.ts";
 
 export interface ModelSetting extends Listing {
   readonly name: string;
@@ -263,4 +263,92 @@ function numbers(
 export function dayLimits({ models, dayMicroUsdMax, dayTokensMax }: ModelSettings): DayLimits {
   const isPriced = models.some(({ tiers: [{ input, output }] }) => input + output > 0);
   return { microUsd: isPriced ? dayMicroUsdMax : null, tokens: dayTokensMax };
+}
+
+// § Prices and context windows of known models, from the data that genai-prices ships.
+
+/** Dollars per million tokens, which is the same as millionths of a dollar per token. */
+interface Prices {
+  readonly input: number;
+  readonly output: number;
+  /** For input that the server took from its cache; at most `input`. */
+  readonly cacheRead: number;
+  /** For input that the server wrote to its cache; at least `input`. */
+  readonly cacheWrite: number;
+}
+
+/** The prices of a whole call that has more than so many input tokens. */
+interface Tier extends Prices {
+  readonly aboveTokens: number;
+}
+
+interface Listing {
+  /** In rising order, beginning at 0. */
+  readonly tiers: readonly [Tier, ...Tier[]];
+  readonly windowTokens: number | null;
+}
+
+/**
+ * Models that are newer than the package's data, each with a listed model for which its provider
+ * publishes the same prices and window. An entry is not used once the package lists the model.
+ */
+const listedAs: Readonly<Record<string, string>> = {
+  "gpt-6.2-sol": "gpt-6.1-sol",
+  "claude-sonnet-5-6": "claude-sonnet-5-5",
+};
+
+/** Resellers charge the maker's price for these. Every host of open weights sets its own. */
+const closedModels = /^(gpt-(?!oss)|o\d|claude-|gemini-|grok-)/i;
+
+const hourMs = 3_600_000;
+
+/**
+ * The model as the provider at this address lists it, else a closed model as its maker does. Where
+ * the price depends on the time of day, the dearest counts, so that a budget errs to the safe side.
+ */
+function lookUpModel(name: string, baseUrl: string, now: number): Listing | null {
+  const bare = name.slice(name.lastIndexOf("/") + 1);
+  const atMaker = closedModels.test(bare) ? [bare, listedAs[bare] ?? bare] : [];
+  const ways = [[name, baseUrl] as const, ...atMaker.map((id) => [id] as const)];
+  for (const [id, providerApiUrl] of ways) {
+    const [dearest] = Array.from({ length: 8 }, (_, i) => new Date(now + 3 * i * hourMs))
+      .map((timestamp) =>
+        calcPrice({ input_tokens: 1000 }, id, {
+          timestamp,
+          ...(providerApiUrl && { providerApiUrl }),
+        }),
+      )
+      .filter((found) => found !== null)
+      .filter(({ model_price }) => model_price["output_mtok"] !== undefined)
+      .toSorted((a, b) => b.total_price - a.total_price);
+    if (dearest) return listingOf(dearest);
+  }
+  return null;
+}
+
+function listingOf({ model, model_price: listed }: PriceCalculation): Listing {
+  const starts = Object.values(listed).flatMap((price) =>
+    typeof price === "object" ? price.tiers.map(({ start }) => start) : [],
+  );
+  const later = [...new Set(starts)].toSorted((a, b) => a - b);
+  return {
+    tiers: [tierOf(listed, 0), ...later.map((start) => tierOf(listed, start))],
+    windowTokens: model.context_window ?? null,
+  };
+}
+
+function tierOf(listed: ModelPrice, aboveTokens: number): Tier {
+  const priceOf = (key: string): number | undefined => {
+    const price = listed[key];
+    if (typeof price !== "object") return price;
+    return price.tiers.findLast(({ start }) => start <= aboveTokens)?.price ?? price.base;
+  };
+  const input = priceOf("input_mtok") ?? 0;
+  return {
+    aboveTokens,
+    input,
+    output: priceOf("output_mtok") ?? 0,
+    cacheRead: Math.min(input, priceOf("cache_read_mtok") ?? input),
+    cacheWrite: Math.max(input, priceOf("cache_write_mtok") ?? input),
+  };
 }

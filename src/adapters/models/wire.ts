@@ -1,7 +1,9 @@
 // What every API has in common: one request, the reply that it brought, and the counts of both.
 import { hash } from "node:crypto";
+import { createParser } from "eventsource-parser";
+import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Draw, Image, Prompt, ToolCall, Turn } from "../../core/prompts/prompt.ts";
-import type { Endpoint } from "./endpoint.ts";
+import { httpFetch, isLocal } from "../http.ts";
 
 /**
  * What a server may refuse, and is not sent again once it did. `max_tokens` is then sent under its
@@ -32,7 +34,7 @@ export const isField = (text: string): text is Field =>
 export const imagesField = (images: readonly Image[]): Field =>
   `images ${hash("sha256", images.map(({ base64 }) => base64).join())}`;
 
-export interface Request {
+export interface Request__wire {
   /** As the server calls it. */
   readonly model: string;
   readonly prompt: Prompt;
@@ -70,7 +72,7 @@ export interface Reply {
 
 export interface Wire {
   /** Resolves with the headers of a successful response. Throws the `openai` package's errors. */
-  send(request: Request, signal: AbortSignal): Promise<Response>;
+  send(request: Request__wire, signal: AbortSignal): Promise<Response>;
   /** The body that the events of a stream add up to; null for a stream that broke off. */
   assemble(events: readonly unknown[]): unknown;
   /** Whether this event shows that the prompt was read, and so is in the cache. */
@@ -91,7 +93,7 @@ export type Part =
   | { readonly kind: "image"; readonly image: Image };
 
 /** The user's first message: each image after its name, then the text, cut at its cache mark. */
-export function openingParts({ prompt, images, without }: Request): readonly Part[] {
+export function openingParts({ prompt, images, without }: Request__wire): readonly Part[] {
   const { user, sharedChars = 0 } = prompt;
   const pictures = (prompt.images ?? []).flatMap((image): Part[] =>
     images.length > 0
@@ -121,3 +123,206 @@ export const replyText = ({ reply, calls }: Turn): string =>
 /** The turn's reply as its model wrote it; null for another model's, which would be refused. */
 export const nativeReply = ({ native }: Turn, model: string): unknown =>
   native?.model === model ? JSON.parse(native.json) : null;
+
+// § HTTP for model servers: bounded bodies, and no redirects, which could leak the key.
+
+/** The server sent more than the cap; nothing of it is kept. */
+export class AnswerTooLarge extends Error {
+  override readonly name = "AnswerTooLarge";
+}
+
+const answerBytesMax = 1_048_576;
+/** A stream wraps each token in an event of some hundred bytes, and lists of models are long. */
+const streamBytesMax = 32 * answerBytesMax;
+
+/** Quorum does the waiting and the retrying, so the clients' own limit is only a fallback. */
+export const clientOptions = ({ apiKey, baseUrl, query }: Access) =>
+  ({
+    apiKey,
+    baseURL: baseUrl,
+    defaultQuery: query,
+    maxRetries: 0,
+    timeout: 86_400_000,
+    logLevel: "off",
+    fetch: fetchWithoutRedirects,
+  }) as const;
+
+/** The clients read the body of a failed response themselves, so it is cut here. */
+async function fetchWithoutRedirects(url: string | URL | Request, init?: RequestInit) {
+  const response = await httpFetch(url, { ...init, redirect: "manual" });
+  if (response.ok) return response;
+  let text = "";
+  await readText(response, answerBytesMax, (more) => (text += more)).catch((error: unknown) => {
+    if (!(error instanceof AnswerTooLarge)) throw error;
+  });
+  const headers = new Headers(response.headers);
+  headers.delete("content-length");
+  headers.delete("content-encoding");
+  const { status, statusText } = response;
+  return new Response(text || null, { status, statusText, headers });
+}
+
+/** Many servers answer a request for a stream with one plain body. */
+export const isStream = (response: Response): boolean =>
+  /^text\/event-stream/i.test(response.headers.get("content-type") ?? "");
+
+/** The parsed body, or its text where it is no JSON. Throws AnswerTooLarge. */
+export async function readJson(response: Response, bytesMax = streamBytesMax): Promise<unknown> {
+  let text = "";
+  await readText(response, bytesMax, (more) => (text += more));
+  return parsedOrText(text);
+}
+
+export const readAnswer = (response: Response): Promise<unknown> =>
+  readJson(response, answerBytesMax);
+
+/**
+ * The data of all events, each also given to `onEvent` as it comes. It gets null for a comment,
+ * with which gateways show that a silent model is still working. Throws AnswerTooLarge.
+ */
+export async function readEvents(response: Response, onEvent: (event: unknown) => void) {
+  const events: unknown[] = [];
+  const parser = createParser({
+    onEvent({ data }) {
+      events.push(parsedOrText(data));
+      onEvent(events.at(-1));
+    },
+    onComment: () => onEvent(null),
+  });
+  await readText(response, streamBytesMax, (more) => parser.feed(more));
+  // Some servers leave out the empty line after their last event.
+  parser.feed("\n\n");
+  return events;
+}
+
+async function readText(response: Response, bytesMax: number, take: (text: string) => void) {
+  const decoder = new TextDecoder();
+  let bytes = 0;
+  for await (const chunk of response.body ?? []) {
+    take(decoder.decode(chunk.subarray(0, bytesMax - bytes), { stream: true }));
+    bytes += chunk.length;
+    if (bytes > bytesMax) throw new AnswerTooLarge(`more than ${bytesMax} bytes`);
+  }
+}
+
+export function parsedOrText(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
+}
+
+// § Where model calls go and in which API, from the key and the address as people paste them.
+
+export const apis = ["responses", "anthropic", "chat"] as const;
+export type Api = (typeof apis)[number];
+
+export interface Endpoint {
+  readonly api: Api;
+  /** With its version path, without a query or a trailing slash. */
+  readonly baseUrl: string;
+  readonly query: Readonly<Record<string, string>>;
+  /** The address had no path. If nothing is served there, `/v1` is tried. */
+  readonly mayLackVersion: boolean;
+  /** The Azure deployment in the address, which answers whatever the model is called here. */
+  readonly deployment: string | null;
+  /** The model for somebody who names none. */
+  readonly defaultModel: string;
+}
+
+export const defaultModels = { openai: "gpt-6.2-sol", anthropic: "claude-sonnet-5-5" } as const;
+
+interface Provider {
+  readonly host: RegExp;
+  readonly path: string;
+  readonly api: Api;
+  readonly defaultModel?: string;
+}
+
+/** Hosts that have one API for this purpose, so that any path on them can only mean that one. */
+const providers: readonly Provider[] = [
+  { host: /^(\w+\.)?api\.openai\.com$/, path: "/v1", api: "responses" },
+  { host: /^api\.anthropic\.com$/, path: "/v1", api: "anthropic" },
+  {
+    host: /\.(openai|cognitiveservices|services\.ai)\.azure\.(com|us)$/,
+    path: "/openai/v1",
+    api: "responses",
+  },
+  {
+    host: /^openrouter\.ai$/,
+    path: "/api/v1",
+    api: "chat",
+    defaultModel: `openai/${defaultModels.openai}`,
+  },
+  { host: /^api\.groq\.com$/, path: "/openai/v1", api: "chat" },
+  { host: /^generativelanguage\.googleapis\.com$/, path: "/v1beta/openai", api: "chat" },
+  { host: /^api\.fireworks\.ai$/, path: "/inference/v1", api: "chat" },
+];
+
+/** Providers show the address of one operation as often as the base address. */
+const operations: readonly (readonly [RegExp, Api])[] = [
+  [/\/chat\/completions$/, "chat"],
+  [/\/responses$/, "responses"],
+  [/\/messages$/, "anthropic"],
+  // Ollama's own API, beside which it serves chat completions.
+  [/^\/api\/(chat|generate)$/, "chat"],
+];
+
+export const anthropicAddress = "api.anthropic.com";
+
+const keyPrefixes = [
+  ["sk-ant-", anthropicAddress],
+  ["sk-or-", "openrouter.ai"],
+  ["gsk_", "api.groq.com"],
+  ["AIza", "generativelanguage.googleapis.com"],
+  ["xai-", "api.x.ai/v1"],
+] as const;
+
+/** A key that names its provider is never sent to another by default. */
+export const addressForKey = (key: string): string =>
+  keyPrefixes.find(([prefix]) => key.startsWith(prefix))?.[1] ?? "api.openai.com";
+
+/**
+ * @param chosen the API that the operator asked for; null lets the address choose.
+ * @returns the endpoint, or what is wrong with the address, in words that follow its name.
+ */
+export function readEndpoint(address: string, chosen: Api | null): Result<Endpoint, string> {
+  const url = urlOf(address);
+  if (url === null || (url.protocol !== "https:" && url.protocol !== "http:"))
+    return no("is not an http(s) address");
+  if (url.username !== "" || url.password !== "") return no("contains a user name or password");
+  if (url.protocol === "http:" && !isLocal(url.href))
+    return no("is not encrypted (http) and not on this machine");
+
+  const whole = url.pathname.replace(/\/+$/, "");
+  const [ending, apiOfOperation] = operations.find(([pattern]) => pattern.test(whole)) ?? [];
+  const given = ending ? whole.replace(ending, "") : whole;
+  // Several providers serve Anthropic's API beside their own, under this path.
+  const isAnthropicPath = /\/anthropic(\/v1)?$/.test(given) && apiOfOperation !== "chat";
+  const provider = isAnthropicPath ? null : providers.find(({ host }) => host.test(url.hostname));
+  const api = chosen ?? provider?.api ?? apiOfOperation ?? (isAnthropicPath ? "anthropic" : "chat");
+  const path = provider?.path ?? (api === "anthropic" ? given.replace(/(\/v1)?$/, "/v1") : given);
+  const deployment = (provider && /\/deployments\/([\w.-]+)/.exec(given)?.[1]) ?? null;
+  const usualModel = api === "anthropic" ? defaultModels.anthropic : defaultModels.openai;
+  return ok({
+    api,
+    baseUrl: url.origin + path,
+    // A provider's query belongs to the path that was replaced, such as Azure's dated version.
+    query: provider ? {} : Object.fromEntries(url.searchParams),
+    mayLackVersion: path === "",
+    deployment,
+    defaultModel: deployment ?? provider?.defaultModel ?? usualModel,
+  });
+}
+
+/** Quotes around the address are dropped. Without a scheme, only this machine gets plain HTTP. */
+function urlOf(address: string): URL | null {
+  const text = address
+    .replace(/^["'<]|["'>]$/g, "")
+    // vLLM and LiteLLM print the address on which they listen, which means this machine.
+    .replace(/^(http:\/\/)?0\.0\.0\.0(?=[:/]|$)/, "http://127.0.0.1");
+  if (text.includes("://")) return URL.parse(text);
+  if (isLocal(`http://${text}`)) return URL.parse(`http://${text}`);
+  return /^[\w-]+(\.[\w-]+)+(:\d+)?(\/|$)/.test(text) ? URL.parse(`https://${text}`) : null;
+}

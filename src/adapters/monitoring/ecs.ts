@@ -1,6 +1,6 @@
 // Log lines in the Elastic Common Schema (ECS).
 import { hostname } from "node:os";
-import { traceIdOf, version } from "./identity.ts";
+import { traceIdOf, version } from "./observer.ts";
 
 const host = hostname();
 

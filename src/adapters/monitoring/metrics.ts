@@ -4,13 +4,15 @@ import type { RequestListener } from "node:http";
 import type { RunSnapshot } from "../../core/run/snapshot.ts";
 import type { Inbox } from "../../engine/inbox.ts";
 import type { Log } from "../../engine/log.ts";
-import { countEvents } from "./counting.ts";
-import { countArrivals, countHandling, countRequests } from "./count-github.ts";
-import { countPorts } from "./count-ports.ts";
-import { version } from "./identity.ts";
-import { openMeter, type Meter } from "./meter.ts";
-import type { Observer } from "./observer.ts";
-import { table } from "./table.ts";
+import {
+  countArrivals,
+  countEvents,
+  countHandling,
+  countPorts,
+  countRequests,
+} from "./counting.ts";
+import { version, type Observer } from "./observer.ts";
+import { openMeter, table, type Meter } from "./table.ts";
 
 /** What the gauges are read from, at each scrape. */
 interface Sources {

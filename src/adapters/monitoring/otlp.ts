@@ -1,7 +1,8 @@
 // Sends spans to the collector in batches. No run waits for it, and its queue is bounded.
+import type { Instant } from "../../core/kernel.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import { httpFetch } from "../http.ts";
-import { encoded, type Attributes, type Span } from "./traces-otlp.ts";
+import { version } from "./observer.ts";
 import type { TraceSettings } from "./trace-settings.ts";
 
 interface Exporter {
@@ -71,4 +72,56 @@ export function openExporter(settings: TraceSettings, resource: Attributes, log:
       clearTimeout(late);
     },
   };
+}
+
+// § Spans in the JSON encoding of OTLP. Source: OTLP specification, "JSON Protobuf Encoding".
+
+type Value = string | number | readonly string[];
+export type Attributes = Readonly<Record<string, Value | undefined>>;
+
+export interface Span {
+  readonly traceId: string;
+  readonly spanId: string;
+  readonly parentSpanId?: string | undefined;
+  readonly name: string;
+  /** It waits for another service. */
+  readonly isClient?: boolean;
+  readonly start: Instant;
+  readonly end: Instant;
+  /** With `error.type`, the span's status is an error. */
+  readonly attributes: Attributes;
+}
+
+const [internal, client] = [1, 3];
+const [unset, error] = [0, 2];
+
+/** The body of one export request. */
+function encoded(resource: Attributes, spans: readonly Span[]): string {
+  const scope = { name: "quorum", version };
+  const scopeSpans = [{ scope, spans: spans.map(spanOf) }];
+  return JSON.stringify({
+    resourceSpans: [{ resource: { attributes: listOf(resource) }, scopeSpans }],
+  });
+}
+
+const spanOf = ({ isClient, start, end, attributes, ...names }: Span) => ({
+  ...names,
+  kind: isClient ? client : internal,
+  startTimeUnixNano: nanosOf(start),
+  endTimeUnixNano: nanosOf(Math.max(start, end)),
+  attributes: listOf(attributes),
+  status: { code: attributes["error.type"] === undefined ? unset : error },
+});
+
+const nanosOf = (at: Instant): string => `${Math.round(at)}000000`;
+
+const listOf = (attributes: Attributes) =>
+  Object.entries(attributes).flatMap(([key, value]) =>
+    value === undefined ? [] : [{ key, value: valueOf(value) }],
+  );
+
+function valueOf(value: Value): object {
+  if (typeof value === "string") return { stringValue: value };
+  if (typeof value !== "number") return { arrayValue: { values: value.map(valueOf) } };
+  return Number.isSafeInteger(value) ? { intValue: value } : { doubleValue: value };
 }

@@ -1,17 +1,23 @@
 // Traces: run > unit > action > model call, sandbox job or GitHub request. They hold no free text.
 import { AsyncLocalStorage } from "node:async_hooks";
-import { randomBytes } from "node:crypto";
+import { hash, randomBytes } from "node:crypto";
 import { hostname } from "node:os";
-import type { Sample } from "../../core/prompts/prompt.ts";
-import type { Around, Log } from "../../engine/log.ts";
+import type { Instant } from "../../core/kernel.ts";
+import type { Draw, Prompt, Sample } from "../../core/prompts/prompt.ts";
+import type { Started } from "../../core/run/started.ts";
+import { isOver, type Run } from "../../core/run/state.ts";
+import type { Around, Log, Watcher } from "../../engine/log.ts";
 import type { Model } from "../../engine/ports.ts";
-import { traceIdOf, version } from "./identity.ts";
-import type { Observer } from "./observer.ts";
-import { observedSandbox, ofActionError, ofSample } from "./outcomes.ts";
-import { openExporter } from "./otlp.ts";
-import { ofCall, spanName } from "./gen-ai.ts";
-import type { Attributes, Span } from "./traces-otlp.ts";
-import { placeOf, spanIdOf, watchRuns } from "./run-spans.ts";
+import {
+  movedUnits,
+  observedSandbox,
+  ofActionError,
+  ofSample,
+  traceIdOf,
+  version,
+  type Observer,
+} from "./observer.ts";
+import { openExporter, type Attributes, type Span } from "./otlp.ts";
 import type { TraceSettings } from "./trace-settings.ts";
 
 export interface Traces extends Observer {
@@ -125,3 +131,77 @@ const tracedFetch =
     });
     return within(`GitHub ${method} ${resource ?? "other"}`, () => send(input, init), of);
   };
+
+// § The spans of a run and its units. Their ids derive from the run, so any process can end them.
+
+/** @param unit its index; null for the span of the run itself. */
+export const spanIdOf = ({ started }: Run, unit: number | null): string =>
+  hash("sha256", `span ${started.run} ${unit}`).slice(0, 16);
+
+/** Units are counted from 1. Their ids and titles are a model's words, and so left out. */
+export const placeOf = ({ started }: Run, unit: number | null): Attributes => ({
+  "quorum.run": started.run,
+  "quorum.unit": unit === null ? undefined : unit + 1,
+});
+
+export function watchRuns(add: (span: Span) => void): Watcher {
+  /** When units began. A unit that began in another process counts from the start of its run. */
+  const starts = new WeakMap<Started, Map<number, Instant>>();
+
+  function end(run: Run, unit: number | null, at: Instant, attributes: Attributes): void {
+    const start = unit === null ? undefined : starts.get(run.started)?.get(unit);
+    add({
+      traceId: traceIdOf(run.started.run),
+      spanId: spanIdOf(run, unit),
+      parentSpanId: unit === null ? undefined : spanIdOf(run, null),
+      name: unit === null ? "run" : "unit",
+      start: start ?? run.started.at,
+      end: at,
+      attributes: { ...placeOf(run, unit), ...attributes },
+    });
+  }
+
+  return ({ at }, run, before) => {
+    if (before === null || isOver(before)) return;
+    for (const { index, phase } of movedUnits(run, before)) {
+      if (phase === "merged" || phase === "skipped") {
+        end(run, index, at, { "quorum.outcome": phase });
+      } else if (!before.active.includes(index)) {
+        const known = starts.get(run.started) ?? new Map<number, Instant>();
+        starts.set(run.started, known.set(index, known.get(index) ?? at));
+      }
+    }
+    if (!isOver(run)) return;
+    for (const index of run.active) end(run, index, at, { "quorum.outcome": "unfinished" });
+    end(run, null, at, ofRun(run));
+  };
+}
+
+const ofRun = ({ started, phase, spend }: Run): Attributes => ({
+  "quorum.outcome": phase.kind,
+  "quorum.parent_run": started.parent?.run,
+  "quorum.cost_micro_usd": spend.spent,
+  "error.type": phase.kind === "failed" ? "failed" : undefined,
+});
+
+// § A model call in OpenTelemetry's GenAI conventions. Their names may still change, so they are only
+// here. Source: OpenTelemetry semantic conventions, "Generative client AI spans", Inference.
+
+export const spanName = (model: string): string => `chat ${model}`;
+
+const finishReasons = { stop: "stop", length: "length", filter: "content_filter" };
+
+/** Numbers and fixed words only: nothing of the prompt, the answer or the server's message. */
+export const ofCall = (model: string, prompt: Prompt, draw: Draw, sample: Sample): Attributes => ({
+  "gen_ai.operation.name": "chat",
+  // It names the API that is spoken, whoever runs the server.
+  "gen_ai.provider.name": "openai",
+  "gen_ai.request.model": model,
+  "gen_ai.request.max_tokens": prompt.outputTokensMax,
+  "gen_ai.request.seed": draw.seed,
+  "gen_ai.response.finish_reasons":
+    sample.kind === "answered" ? [finishReasons[sample.finish]] : undefined,
+  "gen_ai.usage.input_tokens": sample.usage?.inputTokens,
+  "gen_ai.usage.cache_read.input_tokens": sample.usage?.cachedInputTokens,
+  "gen_ai.usage.output_tokens": sample.usage?.outputTokens,
+});

@@ -1,6 +1,7 @@
 // The Archive on PostgreSQL.
 import { parseRecord, type Archive, type Head } from "../../engine/journal/archive.ts";
-import type { Database } from "./database.ts";
+import type { StoredRecord, StoredRun, StoredRuns } from "../../engine/journal/chain.ts";
+import type { Database, Query } from "./database.ts";
 
 export const openArchive = (db: Database): Archive => ({
   heads: () =>
@@ -14,3 +15,51 @@ export const openArchive = (db: Database): Archive => ({
     return rows.flatMap(({ body }) => parseRecord(body));
   },
 });
+
+// § Reads whole runs from PostgreSQL with their hashes, and copies runs into it.
+
+interface Row {
+  readonly version: number;
+  readonly ended: boolean;
+  readonly hash: string;
+  readonly late: string;
+  readonly forgottenAt: number | null;
+}
+
+export const storedRunsOf = (db: Database): StoredRuns => ({
+  async ids() {
+    const rows = await db.query<{ id: string }>("select id from quorum.run order by number");
+    return rows.map(({ id }) => id);
+  },
+  stored: (run) =>
+    db.transaction(async (query) => {
+      // A worker may append between the two reads.
+      await query("set transaction isolation level repeatable read, read only");
+      const [row] = await query<Row>(
+        'select version, ended, hash, late, forgotten_at as "forgottenAt" ' +
+          "from quorum.run where id = $1",
+        [run],
+      );
+      if (!row) return null;
+      const records = await query<StoredRecord>(
+        "select version, body, hash from quorum.event where run = $1 order by version",
+        [run],
+      );
+      const { ended, ...chain } = row;
+      return { run, version: chain.forgottenAt === null ? row.version : 0, ended, chain, records };
+    }),
+});
+
+/** Adds a run as another store holds it, which must have chained it. Verifies nothing. */
+export async function insertRun(query: Query, { run, ended, chain, records }: StoredRun) {
+  await query(
+    "insert into quorum.run (id, repository, version, ended, hash, late, forgotten_at) " +
+      "values ($1, split_part($1, '/', 1)::bigint, $2, $3, $4, $5, $6)",
+    [run, chain?.version, ended, chain?.hash, chain?.late, chain?.forgottenAt],
+  );
+  await query(
+    "insert into quorum.event (run, version, body, hash) " +
+      "select $1, * from unnest($2::integer[], $3::text[], $4::text[])",
+    [run, ...(["version", "body", "hash"] as const).map((key) => records.map((one) => one[key]))],
+  );
+}

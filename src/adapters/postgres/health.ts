@@ -1,9 +1,15 @@
 // Reads what waits in the inbox, which shared limits are in use, and which workers there are.
 import type { Instant } from "../../core/kernel.ts";
-import { dayOf } from "../../engine/stores.ts";
 import type { DayLimits } from "../../engine/budget/ledger.ts";
-import { dayUses, slotUses } from "../../engine/dashboard-ports.ts";
-import type { Backlog, Health, LimitUse, WorkerState } from "../../engine/dashboard-ports.ts";
+import {
+  dayUses,
+  slotUses,
+  type Backlog,
+  type Health,
+  type LimitUse,
+  type WorkerState,
+} from "../../engine/dashboard-ports.ts";
+import { dayOf } from "../../engine/stores.ts";
 import type { Database } from "./database.ts";
 
 const sql = {
@@ -58,4 +64,26 @@ export async function readHealth(
     ...slotUses(await db.query<{ name: string; running: number; pausedMs: number }>(sql.slots)),
   ];
   return { backlog, deliveredAt, workers, orphans, limits };
+}
+
+// § Counts the workers, the shards that none of them has, and the jobs, for the metrics.
+
+/** A dead worker's row stays until another worker deletes it, so its lease is what counts. */
+const workers = `
+  with live as (select id from quorum.worker where until > now())
+  select (select count(*) from live) as workers, count(*) as "shardsUnowned"
+  from quorum.shard where not exists (select from live where live.id = shard.worker)`;
+
+const jobs = `
+  select queue, count(*) filter (where not taken and not aborted) as waiting,
+    count(*) filter (where performer is not null and result is null) as running
+  from quorum.job group by queue`;
+
+/** Rejects with OutsideError. */
+export async function takeCensus(db: Database) {
+  const [[counts], queues] = await Promise.all([
+    db.query<{ workers: number; shardsUnowned: number }>(workers),
+    db.query<{ queue: string; waiting: number; running: number }>(jobs),
+  ]);
+  return { workers: 0, shardsUnowned: 0, ...counts, jobs: queues };
 }

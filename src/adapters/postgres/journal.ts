@@ -2,18 +2,15 @@
 import { setImmediate } from "node:timers/promises";
 import { no, ok } from "../../core/kernel.ts";
 import { issuePrefix, prefixOf, type RunId } from "../../core/run/names.ts";
-import { takeSnapshot, type RunSnapshot } from "../../core/run/snapshot.ts";
+import { parseSnapshot, takeSnapshot, type RunSnapshot } from "../../core/run/snapshot.ts";
 import { parseRecord } from "../../engine/journal/archive.ts";
 import { chained, chainStart } from "../../engine/journal/chain.ts";
-import { fold } from "../../engine/journal/fold.ts";
-import { NotLoaded } from "../../engine/journal/not-loaded.ts";
-import { OutsideError, type Journal } from "../../engine/ports.ts";
+import { fold, NotLoaded } from "../../engine/journal/fold.ts";
+import { OutsideError, type ConversationStore, type Journal } from "../../engine/ports.ts";
 import { redactedEvent } from "../../engine/secrets.ts";
-import { openConversations } from "./conversations.ts";
-import { loadRecords, loadRuns, storeRecords, type Stored } from "./records.ts";
+import type { Database, Query } from "./database.ts";
+import { shardOf, shards } from "./schema.ts";
 import { repositoryOf, type Sharded, type ShardParts } from "./shards.ts";
-import { shardOf } from "./schema.ts";
-import { loadSnapshots, storeSnapshots } from "./snapshots.ts";
 
 interface Entry {
   readonly id: RunId;
@@ -210,4 +207,204 @@ class Index {
     }
     this.#ordered = null;
   }
+}
+
+// § The statements that read and write the journal's rows.
+
+/** The events of one append. `version` counts the run's events, these included. */
+interface Stored {
+  readonly version: number;
+  readonly body: string;
+}
+
+interface Appended extends Stored {
+  readonly run: RunId;
+  readonly hash: string;
+}
+
+interface RunRow {
+  readonly id: RunId;
+  readonly number: number;
+  readonly version: number;
+  readonly ended: boolean;
+  readonly hash: string;
+}
+
+const insertRuns = `
+  insert into quorum.run (id, repository, version, ended, hash)
+  select id, repository, version, false, hash
+  from unnest($1::text[], $2::bigint[], $3::int[], $4::text[])
+    as new (id, repository, version, hash)
+  on conflict (id) do update set version = excluded.version, hash = excluded.hash
+  where run.forgotten_at is null returning id`;
+const insertEvents =
+  "insert into quorum.event select * from unnest($1::text[], $2::int[], $3::text[], $4::text[])";
+
+async function storeRecords(query: Query, rows: readonly Appended[]): Promise<void> {
+  const heads = [...new Map(rows.map((row) => [row.run, row])).values()];
+  const column = (of: readonly Appended[], name: keyof Appended) => of.map((row) => row[name]);
+  const repositories = heads.map(({ run }) => repositoryOf(run));
+  const [versions, hashes] = [column(heads, "version"), column(heads, "hash")];
+  const written = await query(insertRuns, [column(heads, "run"), repositories, versions, hashes]);
+  if (written.length < heads.length) {
+    throw new OutsideError("an open run was forgotten", { outcome: "none", lasting: true });
+  }
+  const names = ["run", "version", "body", "hash"] as const;
+  await query(
+    insertEvents,
+    names.map((name) => column(rows, name)),
+  );
+}
+
+/** Oldest first. A forgotten run has version 0. */
+const loadRuns = (db: Database, shard: number): Promise<RunRow[]> =>
+  db.query<RunRow>(
+    "select id, number, case when forgotten_at is null then version else 0 end as version, " +
+      "ended, hash from quorum.run " +
+      `where repository % ${shards} = $1 order by number`,
+    [shard],
+  );
+
+/** So that one query stays within its time limit, however long a run is. */
+const runsAtOnce = 50;
+const recordsAtOnce = 5000;
+
+const selectRecords = `
+  select wanted.run, version, body from unnest($1::text[], $2::int[]) as wanted (run, after),
+  lateral (
+    select version, body from quorum.event where run = wanted.run and version > wanted.after
+    order by version limit $3
+  ) as page order by version`;
+
+async function loadRecords(db: Database, runs: readonly RunId[]) {
+  const found = new Map<RunId, Stored[]>();
+  const unread = [...runs];
+  while (unread.length > 0) {
+    const some = unread.splice(-runsAtOnce);
+    const after = some.map((run) => found.get(run)?.at(-1)?.version ?? -1);
+    const each = Math.floor(recordsAtOnce / some.length);
+    const rows = await db.query<Stored & { run: RunId }>(selectRecords, [some, after, each]);
+    for (const [run, page] of Map.groupBy(rows, (row) => row.run)) {
+      found.set(run, found.get(run)?.concat(page) ?? page);
+      if (page.length === each) unread.push(run);
+    }
+  }
+  return found;
+}
+
+// § The statements that read and write the snapshots of open runs.
+
+interface Row {
+  readonly version: number;
+  readonly snapshot: RunSnapshot;
+}
+
+/** The lock orders this with `quorum forget`, which ends the run. */
+const put = `
+  insert into quorum.snapshot
+  select id, new.version, body
+  from unnest($1::text[], $2::int[], $3::text[]) as new (id, version, body)
+  join quorum.run using (id) where not ended for share of run
+  on conflict (run) do update set version = excluded.version, body = excluded.body`;
+
+const current = `
+  select id, body from quorum.snapshot join quorum.run on id = snapshot.run
+  where repository % ${shards} = $1 and run.version = snapshot.version`;
+
+export async function storeSnapshots(query: Query, rows: readonly Row[]): Promise<void> {
+  const newest = [...new Map(rows.map((row) => [row.snapshot.id, row])).values()];
+  await query(put, [
+    newest.map(({ snapshot }) => snapshot.id),
+    newest.map(({ version }) => version),
+    newest.map(({ snapshot }) => JSON.stringify(snapshot)),
+  ]);
+}
+
+/** Those of a shard that were taken at the last event of their runs. */
+async function loadSnapshots(db: Database, shard: number) {
+  const rows = await db.query<{ id: RunId; body: string }>(current, [shard]);
+  return new Map(rows.map(({ id, body }) => [id, parseSnapshot(body)]));
+}
+
+// § The conversations of unfinished samples. They go through the worker's writer, so that they are
+// fenced by its lease and never committed before the events that count their cost.
+
+interface Row__conversations {
+  readonly run: RunId;
+  readonly key: string;
+  readonly json: string | null;
+}
+
+/** The lock orders this with `quorum forget`, which ends the run. */
+const put__conversations = `
+  insert into quorum.conversation
+  select id, $2, $3 from quorum.run where id = $1 and not ended for share
+  on conflict (run, key) do update set body = excluded.body`;
+const remove = `
+  delete from quorum.conversation
+  where (run, key) in (select * from unnest($1::text[], $2::text[]))`;
+const find = "select body from quorum.conversation where run = $1 and key = $2";
+const list = `
+  select run, key from quorum.conversation join quorum.run on id = run
+  where repository % ${shards} = $1`;
+
+interface PostgresConversations extends Sharded {
+  readonly store: ConversationStore;
+  /** The run has ended, whereupon the database removes its conversations. */
+  ended(run: RunId): void;
+}
+
+function openConversations(parts: ShardParts): PostgresConversations {
+  const { db, member, writer, owned } = parts;
+  const keys = new Map<RunId, Set<string>>();
+  const add = (run: RunId, key: string) => keys.set(run, (keys.get(run) ?? new Set()).add(key));
+  let failure: { readonly error: unknown } | null = null;
+
+  /** A refusal must not fail the batch, whose events would be lost with it. */
+  const queue = writer.table(async (query, rows: readonly Row__conversations[]) => {
+    await query("savepoint conversations");
+    try {
+      await storeNewest(query, rows);
+    } catch (error) {
+      await query("rollback to conversations");
+      failure = { error };
+    }
+  });
+
+  return {
+    store: {
+      keys: (run) => [...(keys.get(run) ?? [])],
+      async load(run, key) {
+        await writer.flush();
+        const [row] = await member.persist(() => db.query<{ body: string }>(find, [run, key]));
+        return row?.body ?? null;
+      },
+      save(run, key, json) {
+        member.check();
+        owned.demand(repositoryOf(run));
+        if (json === null) keys.get(run)?.delete(key);
+        else add(run, key);
+        queue({ run, key, json }, json?.length);
+        const earlier = failure;
+        failure = null;
+        if (earlier) throw earlier.error;
+      },
+    },
+    ended: (run) => void keys.delete(run),
+    async load(shard) {
+      const rows = await db.query<Omit<Row__conversations, "json">>(list, [shard]);
+      return () => rows.forEach(({ run, key }) => add(run, key));
+    },
+    drop(shard) {
+      for (const run of keys.keys()) if (shardOf(repositoryOf(run)) === shard) keys.delete(run);
+    },
+  };
+}
+
+async function storeNewest(query: Query, rows: readonly Row__conversations[]): Promise<void> {
+  const newest = [...new Map(rows.map((row) => [`${row.run} ${row.key}`, row])).values()];
+  const gone = newest.filter(({ json }) => json === null);
+  if (gone.length > 0) await query(remove, [gone.map((r) => r.run), gone.map((r) => r.key)]);
+  for (const { run, key, json } of newest)
+    if (json !== null) await query(put__conversations, [run, key, json]);
 }

@@ -1,4 +1,5 @@
 // Reads or fills a whole database for a move, while no other process of Quorum uses it.
+import { OutsideError } from "../../engine/ports.ts";
 import {
   columns,
   refusal,
@@ -7,10 +8,9 @@ import {
   type Source,
   type Target,
 } from "../../engine/stored-data.ts";
-import { OutsideError } from "../../engine/ports.ts";
+import { insertRun, storedRunsOf } from "./archive.ts";
 import type { Database, Query } from "./database.ts";
-import { repositoryIn, storable } from "./intake.ts";
-import { insertRun, storedRunsOf } from "./stored.ts";
+import { repositoryIn, storable } from "./inbox.ts";
 
 const data = ["run", "event", ...tables].map((name) => `quorum.${name}`);
 const rowsAtOnce = 500;

@@ -1,14 +1,13 @@
 // The stores of one worker, and the loop that keeps its share of the repositories in them.
 import type { Log } from "../../engine/log.ts";
-import type { Share } from "../../engine/share.ts";
+import type { Share, TakeoverStore, WelcomeStore } from "../../engine/stores.ts";
 import type { Database } from "./database.ts";
 import { eraserOf, forgottenChannel } from "./forget.ts";
-import { openInbox, type WorkerInbox } from "./inbox.ts";
-import { inboxChannel } from "./intake.ts";
+import { inboxChannel, openInbox, type WorkerInbox } from "./inbox.ts";
 import { openJournal } from "./journal.ts";
 import type { Member } from "./member.ts";
-import { openTakeovers, openWelcomes } from "./repositories.ts";
-import { balancing, Owned, type Owner } from "./shards.ts";
+import { shardOf, shards } from "./schema.ts";
+import { balancing, Owned, type Owner, type Sharded, type ShardParts } from "./shards.ts";
 import { openWriter } from "./writer.ts";
 
 interface Listener extends Owner {
@@ -84,4 +83,62 @@ export async function openStores(db: Database, member: Member, log: Log) {
     return (await db.query<{ bytes: number }>(sql))[0]?.bytes ?? 0;
   };
   return { ...stores, share, keep, eraser: eraserOf(db), storedBytes };
+}
+
+// § Takeovers and welcomes of a worker's shards, in memory and written behind.
+
+interface Row<Body> {
+  readonly repository: number;
+  readonly body: Body;
+}
+
+const upsert = (table: string): string =>
+  `insert into quorum.${table} values ($1, $2) on conflict (repository) do update set body = $2`;
+
+function openTakeovers({ db, writer, owned }: ShardParts): TakeoverStore & Sharded {
+  const records = new Map<number, string>();
+  return {
+    read: (repository) => records.get(repository) ?? null,
+    write(repository, json) {
+      owned.demand(repository);
+      records.set(repository, json);
+      writer.write(upsert("takeover"), [repository, json]);
+    },
+    async load(shard) {
+      const sql = `select * from quorum.takeover where repository % ${shards} = $1`;
+      const rows = await db.query<Row<string>>(sql, [shard]);
+      return () => rows.forEach(({ repository, body }) => records.set(repository, body));
+    },
+    drop(shard) {
+      for (const id of records.keys()) if (shardOf(id) === shard) records.delete(id);
+    },
+  };
+}
+
+/** All of them belong to shard 0, whose owner handles the webhooks about installations. */
+function openWelcomes({ db, writer, owned }: ShardParts): WelcomeStore & Sharded {
+  /** Null: it was welcomed. */
+  const bodies = new Map<number, string | null>();
+  const set = (repository: number, body: string | null): void => {
+    bodies.set(repository, body);
+    writer.write(upsert("welcome"), [repository, body]);
+  };
+  return {
+    waiting: () => [...bodies.values()].filter((body) => body !== null),
+    put(all) {
+      owned.demand(0);
+      for (const [id, json] of all) if (bodies.get(id) !== null) set(id, json);
+    },
+    end(repository, isWelcomed) {
+      owned.demand(0);
+      if (isWelcomed || bodies.get(repository) === null) return set(repository, null);
+      bodies.delete(repository);
+      writer.write("delete from quorum.welcome where repository = $1", [repository]);
+    },
+    async load(shard) {
+      const rows = shard === 0 ? await db.query<Row<string | null>>("table quorum.welcome") : [];
+      return () => rows.forEach(({ repository, body }) => bodies.set(repository, body));
+    },
+    drop: (shard) => void (shard === 0 && bodies.clear()),
+  };
 }

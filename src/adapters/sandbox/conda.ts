@@ -6,11 +6,11 @@ import { join } from "node:path";
 import { z } from "zod";
 import { assert, no, ok, type Result } from "../../core/kernel.ts";
 import type { JobSignal, PrepareFailure } from "../../core/verify/sandbox-port.ts";
-import { makeCacheFolder } from "./install/cache-folder.ts";
-import { hold, layerIn, readEntry } from "./install/cache.ts";
+import { hold, layerIn, makeCacheFolder, readEntry } from "./install/cache.ts";
 import { openInstaller } from "./install/installer.ts";
-import { resolve, routesFor, type Route } from "./install/registries.ts";
-import type { InstallSettings } from "./install/settings.ts";
+import { resolve, routesFor, type InstallSettings, type Route } from "./install/registries.ts";
+import * as micromamba from "./micromamba.ts";
+import { leastOf, parseSpec, specWithin, type Spec } from "./micromamba.ts";
 import {
   combined,
   type Conda,
@@ -20,8 +20,6 @@ import {
   type Workbench,
 } from "./provision.ts";
 import type { Stage } from "./stage.ts";
-import * as micromamba from "./micromamba.ts";
-import { leastOf, parseSpec, type Spec, specWithin } from "./versions.ts";
 
 type Outcome<T> = Promise<Result<T, PrepareFailure>>;
 

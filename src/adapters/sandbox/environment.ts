@@ -1,5 +1,18 @@
 // The variables that a command inside sees: a fixed few, and what the job adds after a check.
-import { reservedVariable } from "../../core/recipe/schema.ts";
+import {
+  chmodSync,
+  existsSync,
+  globSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join } from "node:path";
+import { reservedVariable } from "../../core/recipe/recipe.ts";
+import { makeFolders } from "./folders.ts";
+import type { Mount } from "./provision.ts";
+import { resolved } from "./refusal.ts";
 
 const secretive = /TOKEN|SECRET|KEY|PASS|CREDENTIAL|AUTH|PRIVATE/iu;
 const valueLengthMax = 1024;
@@ -31,3 +44,76 @@ export function refusedVariable(env: Readonly<Record<string, string>>): string |
   }
   return null;
 }
+
+// § The /etc of the inside: the settings that toolchains need to start, without credentials.
+
+const own = {
+  passwd: "user:x:1000:1000:user:/home/u:/bin/sh\n",
+  group: "user:x:1000:\n",
+  // Java and many Django settings look up the machine's own name.
+  hosts: "127.0.0.1 localhost sandbox\n::1 localhost\n",
+  npmrc: "",
+  "maven/settings.xml": "<settings/>\n",
+} as const;
+
+const copied = [
+  "{ld.so.cache,os-release,debian_version,mime.types,protocols,services,fonts/fonts.conf}",
+  "{java*,crypto-policies/back-ends/java.config,m2.conf,maven/m2.conf,maven/logging}",
+  "{php.ini,php.d,php/php.ini,php/conf.d,php/*/cli,ocamlfind.conf}",
+  "{ssl/certs/ca-certificates.crt,ssl/certs/java/cacerts,pki/java/cacerts}",
+];
+const depthMax = 8;
+const privateName = /management|passw|secret|credential|keystore|\.(?:jks|p12|pfx|key|pem)$/iu;
+const settingsName = /\.(?:ini|properties|conf|cfg)$/u;
+const privateLine = /^[^=]*(?:passw|_pw|secret|token|licen[cs]e|key|auth|dsn)[^=]*=|:\/\/\S*[@?]/iu;
+
+/** Package managers installed below /usr, which jobs see, keep their credentials in these. */
+const hidden = [
+  "{,local/}{etc/npmrc,etc/yarnrc,etc/gemrc,etc/gitconfig,etc/pip.conf,pip.conf}",
+  "local/{cargo/credentials,cargo/credentials.toml,cargo/config.toml,bundle/config}",
+  "local/share/{.npmrc,.yarnrc}",
+  "{share,local}/*maven*/conf/settings.xml",
+];
+
+/**
+ * Fills an empty folder.
+ * @param root the host's root folder.
+ * @returns its mount, and those that hide files of /usr.
+ */
+export function writeEtc(folder: string, root = "/"): readonly Mount[] {
+  const write = (name: string, content: string | Buffer): void => {
+    makeFolders(folder, dirname(name));
+    writeFileSync(join(folder, name), content);
+    chmodSync(join(folder, name), 0o644);
+  };
+  const copy = (name: string): void => {
+    const from = resolved(join(root, "etc", name));
+    if (from === null || privateName.test(name) || name.split("/").length > depthMax) return;
+    const entry = statSync(from);
+    if ((entry.mode & 0o004) === 0) return;
+    if (entry.isDirectory()) for (const below of readdirSync(from)) copy(join(name, below));
+    if (!entry.isFile()) return;
+    const content = readFileSync(from);
+    write(name, settingsName.test(name) ? withoutSecrets(content.toString()) : content);
+  };
+  for (const name of globSync(copied, { cwd: join(root, "etc") })) copy(name);
+  for (const [name, text] of Object.entries(own)) write(name, text);
+  // /etc is read-only inside, so the folders that mounts cover must exist beforehand.
+  for (const name of ["alternatives", "chromium.d"]) makeFolders(folder, name);
+  const usr = join(root, "usr");
+  const covers = globSync(hidden, { cwd: usr })
+    .flatMap((name) => resolved(join(usr, name)) ?? [])
+    .filter((at) => at.startsWith(`${usr}/`) && (statSync(dirname(at)).mode & 0o005) === 0o005)
+    .map((at) => ({
+      from: join(folder, at.endsWith(".xml") ? "maven/settings.xml" : "npmrc"),
+      at,
+    }));
+  const alternatives = ["/etc/alternatives"].filter(existsSync).map((at) => ({ from: at, at }));
+  return [{ from: folder, at: "/etc" }, ...alternatives, ...covers];
+}
+
+const withoutSecrets = (text: string): string =>
+  text
+    .split("\n")
+    .filter((line) => !/^\s*[#;]/u.test(line) && !privateLine.test(line))
+    .join("\n");

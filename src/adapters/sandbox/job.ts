@@ -2,8 +2,9 @@
 import { randomBytes } from "node:crypto";
 import { chmodSync, closeSync, mkdirSync, openSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
-import { availableParallelism } from "node:os";
+import { availableParallelism, totalmem } from "node:os";
 import { join } from "node:path";
+import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import {
@@ -14,17 +15,17 @@ import {
   insideTree,
   isolated,
   options,
+  processesMax,
+  type Storage,
   type System,
   type Tools,
-  type Storage,
 } from "./bubblewrap.ts";
 import { plainEnvironment, refusedVariable } from "./environment.ts";
 import { changeOwner, sizeMb } from "./folders.ts";
-import { processesMax } from "./identity.ts";
-import type { Limits } from "./limits.ts";
 import type { Kept, Layer, Outside, Provision } from "./provision.ts";
-import { aborted, awaitNamespaceEnd, type Ended, supervise } from "./supervise.ts";
+import type { SandboxRefusal } from "./refusal.ts";
 import { copied, kept, overlaid, persistent } from "./storage.ts";
+import { aborted, awaitNamespaceEnd, supervise, type Ended } from "./supervise.ts";
 import { ageFiles, writeTree } from "./write-tree.ts";
 
 /** What all jobs of a sandbox share. */
@@ -185,4 +186,34 @@ function outcomeOf(ended: Ended, mark: string, { servers }: Provision): SandboxO
     return unavailable("The sandbox was terminated before its command finished.");
   }
   return { kind: "finished", code: Number(code), output, ms };
+}
+
+// § How much memory and space one job gets.
+
+export interface Limits {
+  /** Memory of a job's processes in MiB. */
+  readonly memoryMaxMb: number;
+  /** MiB that a job may add to its tree; HOME and /tmp get half as much each. Held in memory. */
+  readonly spaceMaxMb: number;
+}
+
+const defaultMaxMb = 4096;
+const settingMinMb = 64;
+
+/** @returns the operator's limits, or defaults that fit this machine; or which setting is wrong. */
+export function limitsOf(env: NodeJS.ProcessEnv): Result<Limits, SandboxRefusal> {
+  const totalMb = Math.min(totalmem(), process.constrainedMemory() || Infinity) / 1024 / 1024;
+  const read = (name: string, share: number): Result<number, SandboxRefusal> => {
+    const text = env[name]?.trim() ?? "";
+    if (text === "") return ok(Math.min(defaultMaxMb, Math.floor(totalMb * share)));
+    if (/^\d{1,7}$/u.test(text) && Number(text) >= settingMinMb) return ok(Number(text));
+    return no({
+      because: `${name} is ${JSON.stringify(text)}, which is not a valid limit.`,
+      remedy: `Set it to a whole number of MiB, ${settingMinMb} or more.`,
+    });
+  };
+  const memory = read("QUORUM_SANDBOX_MEMORY_MB", 1 / 2);
+  if (!memory.ok) return memory;
+  const space = read("QUORUM_SANDBOX_SPACE_MB", 1 / 4);
+  return space.ok ? ok({ memoryMaxMb: memory.value, spaceMaxMb: space.value }) : space;
 }

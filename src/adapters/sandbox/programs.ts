@@ -1,10 +1,13 @@
 // Supplies each language's programs, which run beside a repository's code in the sandbox.
 import { readdirSync, readFileSync } from "node:fs";
-import { stripTypeScriptTypes } from "node:module";
-import { join } from "node:path";
-import { withFiles } from "../../languages/supervisor.ts";
-import type { SandboxJob } from "../../core/verify/sandbox-port.ts";
+import { createRequire, stripTypeScriptTypes } from "node:module";
+import { dirname, join } from "node:path";
 import { packageFile } from "../../core/package-files.ts";
+import type { PrepareFailure, SandboxJob } from "../../core/verify/sandbox-port.ts";
+import { withFiles } from "../../languages/supervisor.ts";
+import { supported } from "../../languages/table.ts";
+import type { Install } from "../../languages/tooling.ts";
+import type { Provision } from "./provision.ts";
 
 const folders = new Map<string, readonly (readonly [path: string, text: string])[]>();
 
@@ -39,4 +42,51 @@ export function withPrograms(job: SandboxJob): SandboxJob {
     return folders.get(name) ?? [];
   });
   return job.programs ? { ...job, tree: withFiles(job.tree, Object.fromEntries(files)) } : job;
+}
+
+// § Supplies the property-testing library that a job names, for repositories that have none.
+
+export const libraryInstalls = supported.flatMap(({ properties }) => properties?.install ?? []);
+
+/** The install of a library that Quorum does not have itself. */
+export const libraryInstall = ({ library }: SandboxJob): Install | undefined =>
+  supported.find(({ properties }) => properties?.library === library)?.properties?.install;
+
+/** Tells a job why its library is missing, and whether that may pass. */
+export const withoutLibrary = ({ because, lasting }: PrepareFailure): Partial<Provision> => ({
+  env: {
+    QUORUM_LIBRARY_PROBLEM: because.replaceAll("\0", "").slice(0, 1000),
+    ...(!lasting && { QUORUM_LIBRARY_OUTAGE: "1" }),
+  },
+});
+
+let files: Readonly<Record<string, string>> | null = null;
+
+/**
+ * The CommonJS files of Quorum's own fast-check and of its one dependency, by a path that starts
+ * with `node_modules/`. The release bundle copies them. Throws where they are not installed.
+ */
+export function libraryFiles(): Readonly<Record<string, string>> {
+  if (files !== null) return files;
+  const main = createRequire(import.meta.url).resolve("fast-check");
+  const random = createRequire(main).resolve("pure-rand/utils/skipN");
+  files = Object.fromEntries([...filesOf("fast-check", main), ...filesOf("pure-rand", random)]);
+  return files;
+}
+
+/** @param entry a file two folders below the top of its package. */
+function filesOf(name: string, entry: string): readonly (readonly [string, string])[] {
+  const folder = join(dirname(entry), "../..");
+  return readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((path) => /\.js(?:on)?$/u.test(path) && !/node_modules|esm\/|^lib\/fast/u.test(path))
+    .map((path) => [`node_modules/${name}/${path}`, readFileSync(join(folder, path), "utf8")]);
+}
+
+/** They are added here, so that they never travel to another worker. */
+export function withLibraryFiles(job: SandboxJob): SandboxJob {
+  if (job.library !== "fast-check") return job;
+  const own = Object.entries(libraryFiles()).map(
+    ([path, text]) => [`.quorum-library/${path}`, text] as const,
+  );
+  return { ...job, tree: withFiles(job.tree, Object.fromEntries(own)) };
 }

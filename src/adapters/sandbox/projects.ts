@@ -1,6 +1,5 @@
 // Gives each job what its project needs: the host's toolchains and the layers of its installs.
 import { no, ok } from "../../core/kernel.ts";
-import type { Install } from "../../languages/tooling.ts";
 import { installsOf } from "../../core/verify/dependencies.ts";
 import type {
   PrepareFailure,
@@ -8,17 +7,21 @@ import type {
   Sandbox,
   SandboxJob,
 } from "../../core/verify/sandbox-port.ts";
+import type { Install } from "../../languages/tooling.ts";
 import { hold, layerIn } from "./install/cache.ts";
-import { environmentOf, withoutProxySettings } from "./install/install.ts";
+import { environmentOf, runOnline, withoutProxySettings } from "./install/install.ts";
 import { cacheKey, openInstaller } from "./install/installer.ts";
-import { runOnline } from "./install/online.ts";
-import { routesFor } from "./install/registries.ts";
-import type { InstallSettings } from "./install/settings.ts";
+import { routesFor, type InstallSettings } from "./install/registries.ts";
 import { unavailable } from "./job.ts";
-import { libraryInstall, libraryInstalls, withLibraryFiles, withoutLibrary } from "./library.ts";
-import { withPrograms } from "./programs.ts";
+import {
+  libraryInstall,
+  libraryInstalls,
+  withLibraryFiles,
+  withoutLibrary,
+  withPrograms,
+} from "./programs.ts";
 import { combined, type HostingOptions, type Provision, type Workshop } from "./provision.ts";
-import { type Browser, openBrowser } from "./services/browser.ts";
+import { openBrowser, type Browser } from "./services/browser.ts";
 import { openServices } from "./services/services.ts";
 import type { RunFromSnapshot } from "./snapshots/snapshots.ts";
 import { aborted } from "./supervise.ts";

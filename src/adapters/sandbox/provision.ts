@@ -1,6 +1,5 @@
 // What a job gets in addition to its tree and the system's programs.
 import type { Result } from "../../core/kernel.ts";
-import type { Install } from "../../languages/tooling.ts";
 import type {
   JobSignal,
   Prepared,
@@ -9,6 +8,7 @@ import type {
   SandboxJob,
   SandboxOutcome,
 } from "../../core/verify/sandbox-port.ts";
+import type { Install } from "../../languages/tooling.ts";
 import type { Ages } from "./write-tree.ts";
 
 /** A file or folder of the host, read-only at a path inside. */

@@ -3,11 +3,11 @@ import { mkdirSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import { Turns__turns } from "../../engine/limits/queues.ts";
+import type { Identities } from "./bubblewrap.ts";
 import { changeOwner } from "./folders.ts";
-import type { Identities } from "./identity.ts";
-import { type Machine, type Placement, runInKept, runJob, unavailable } from "./job.ts";
-import { combined, type Kept, type Provision, withSnapshot, type Workshop } from "./provision.ts";
-import type { openSlots } from "./slots.ts";
+import { runInKept, runJob, unavailable, type Machine, type Placement } from "./job.ts";
+import { combined, withSnapshot, type Kept, type Provision, type Workshop } from "./provision.ts";
 import type { Stage } from "./stage.ts";
 import { aborted } from "./supervise.ts";
 import { openWorkspaces, type Workspaces } from "./workspaces/workspaces.ts";
@@ -82,4 +82,34 @@ export function openRunner(
     return outcome === null || isUnmounted ? inSlot(job, provision, "copy") : outcome;
   };
   return { run, workspaces };
+}
+
+// § A fixed number of slots for concurrent jobs. Waiting jobs are served by project in turn.
+
+interface Slots {
+  /** Resolves with the number of a free place, from 0. */
+  take(project?: string): Promise<number>;
+  give(slot: number): void;
+  readonly taken: number;
+}
+
+/** @param count places, at least 1. */
+export function openSlots(count: number): Slots {
+  const free = Array.from({ length: count }, (_, i) => i).reverse();
+  const waiting = new Turns__turns<(slot: number) => void>();
+  return {
+    take: (project) => {
+      const slot = free.pop();
+      if (slot !== undefined) return Promise.resolve(slot);
+      return new Promise((resolve) => waiting.add(project, resolve));
+    },
+    give: (slot) => {
+      const [next] = waiting.inTurn();
+      if (next && waiting.serve(next.item)) next.item(slot);
+      else free.push(slot);
+    },
+    get taken() {
+      return count - free.length;
+    },
+  };
 }

@@ -5,26 +5,30 @@ import { join } from "node:path";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Sandbox } from "../../core/verify/sandbox-port.ts";
+import { newIdentities, slotsMax, type Identities } from "./bubblewrap.ts";
 import { holdingMounts, openConda } from "./conda.ts";
-import { writeEtc } from "./etc.ts";
-import { type Local, openHost, type Workflow } from "./host/host.ts";
-import { type Identities, newIdentities, slotsMax } from "./identity.ts";
-import { type InstallSettings, readInstallSettings } from "./install/settings.ts";
-import { type Machine, unavailable } from "./job.ts";
-import { type Limits, limitsOf } from "./limits.ts";
-import { canReadChildren } from "./memory.ts";
+import { writeEtc } from "./environment.ts";
+import { openHost, type Local, type Workflow } from "./host/host.ts";
+import { readInstallSettings, type InstallSettings } from "./install/registries.ts";
+import { limitsOf, unavailable, type Limits, type Machine } from "./job.ts";
 import { openProjects } from "./projects.ts";
 import type { Conda, Workshop } from "./provision.ts";
-import { missingTool, noChildren, noFolder, notLinux, type SandboxRefusal } from "./refusal.ts";
-import { type Retest, retested } from "./retest.ts";
-import { openRunner } from "./runner.ts";
-import { seccompProgram } from "./seccomp.ts";
+import {
+  findTools,
+  missingTool,
+  noChildren,
+  noFolder,
+  notLinux,
+  npmFolder,
+  systemFolders,
+  type SandboxRefusal,
+} from "./refusal.ts";
+import { openRunner, openSlots } from "./runner.ts";
+import { archOf, seccompProgram, type Arch } from "./seccomp.ts";
 import { selfTest } from "./self-test.ts";
-import { openSlots } from "./slots.ts";
 import { openSnapshots } from "./snapshots/snapshots.ts";
 import { openStage, type Stage } from "./stage.ts";
-import { type Arch, archOf } from "./syscalls.ts";
-import { findTools, npmFolder, systemFolders } from "./tools.ts";
+import { canReadChildren } from "./supervise.ts";
 
 export interface SandboxOptions extends Partial<Limits> {
   readonly local?: Local;
@@ -185,6 +189,66 @@ function assemble(
     },
     get running() {
       return slots.taken;
+    },
+  };
+}
+
+// § Repeats the self-test during operation, because an update of the machine can weaken the sandbox.
+
+interface Retest {
+  /** Jobs between two self-tests, counting the first self-test; 100 by default. */
+  readonly jobsMax?: number;
+  /** Told of each self-test that fails. */
+  readonly failed?: (refusal: SandboxRefusal) => void;
+}
+
+/** A job never starts on a self-test older than this. */
+const ageMsMax = 600_000;
+
+/**
+ * @param test has just passed.
+ * @param end kills every job, so a self-test that fails after it has found nothing.
+ * @returns the sandbox, in which nothing starts from a failed self-test until one passes.
+ */
+function retested(
+  sandbox: Required<Pick<Sandbox, "run" | "prepare">>,
+  test: () => Promise<SandboxRefusal | null>,
+  { jobsMax = 100, failed }: Retest,
+  end: AbortSignal,
+): Required<Pick<Sandbox, "run" | "prepare" | "isAvailable">> {
+  let [jobs, testedAt] = [0, performance.now()];
+  let hasPassed = true;
+  let testing: Promise<string | null> | null = null;
+
+  async function testAgain(): Promise<string | null> {
+    try {
+      const refusal = await test();
+      hasPassed = refusal === null;
+      if (refusal === null) [jobs, testedAt] = [0, performance.now()];
+      else if (!end.aborted) failed?.(refusal);
+      return refusal?.because ?? null;
+    } finally {
+      testing = null;
+    }
+  }
+
+  /** Why no job may start; null when one may. */
+  async function objection(): Promise<string | null> {
+    const isDue = jobs >= jobsMax || performance.now() - testedAt > ageMsMax;
+    const because = isDue ? await (testing ??= testAgain()) : null;
+    jobs += 1;
+    return because;
+  }
+
+  return {
+    isAvailable: () => hasPassed,
+    async run(job) {
+      const because = await objection();
+      return because === null ? sandbox.run(job) : { kind: "unavailable", because };
+    },
+    async prepare(project, signal) {
+      const because = await objection();
+      return because === null ? sandbox.prepare(project, signal) : no({ because, lasting: false });
     },
   };
 }

@@ -1,10 +1,21 @@
 // The private folder from which the sandbox mounts: what the dropped uid could not reach otherwise.
-import { chmodSync, chownSync, lstatSync, mkdtempSync, realpathSync, statSync } from "node:fs";
+import {
+  chmodSync,
+  chownSync,
+  lstatSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { linkOrCopy, mirror } from "./mirror.ts";
-import { claim, stagePrefix, sweep } from "./sweep.ts";
+import { z } from "zod";
+import { linkOrCopy, mirror, removeFolderNow } from "./folders.ts";
 
 /** One sandbox's folder; everything in it is gone after close(). */
 export interface Stage {
@@ -68,6 +79,57 @@ export function isOpen(path: string): boolean {
     const real = realpathSync(path);
     const passable = (lstatSync(real).mode & 0o001) !== 0;
     return passable && (real === "/" || isOpen(dirname(real)));
+  } catch {
+    return false;
+  }
+}
+
+// § Removes staged files of sandboxes whose process was killed and could not tidy up by itself.
+
+const stagePrefix = "stage-";
+const ownerFile = "owner";
+
+/** A process of this machine, told apart from later ones with the same number. */
+const owner = z.object({ pid: z.number(), started: z.string(), namespace: z.string() });
+
+/** When a process started, in clock ticks since boot; null when there is none of this number. */
+function startedAt(pid: number): string | null {
+  try {
+    const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
+    return stat.slice(stat.lastIndexOf(")") + 2).split(" ")[19] ?? null;
+  } catch {
+    return null;
+  }
+}
+
+const namespace = (): string => readlinkSync("/proc/self/ns/pid");
+
+/** Says in a stage's folder whose it is. */
+function claim(folder: string): void {
+  const mine = { pid: process.pid, started: startedAt(process.pid), namespace: namespace() };
+  writeFileSync(join(folder, ownerFile), JSON.stringify(mine), { mode: 0o600 });
+}
+
+/**
+ * Removes stages in a temporary folder that were claimed by processes which are gone. Another
+ * user's, another container's (their process numbers mean nothing here) and unclaimed ones stay.
+ */
+function sweep(temporary: string): void {
+  for (const name of readdirSync(temporary)) {
+    const folder = join(temporary, name);
+    if (name.startsWith(stagePrefix) && isOrphan(folder)) {
+      // Agents' commands leave folders that are unreadable, or too deep for node:fs.
+      removeFolderNow(folder);
+    }
+  }
+}
+
+function isOrphan(folder: string): boolean {
+  try {
+    const status = lstatSync(folder);
+    if (!status.isDirectory() || status.uid !== process.getuid?.()) return false;
+    const claimed = owner.parse(JSON.parse(readFileSync(join(folder, ownerFile), "utf8")));
+    return claimed.namespace === namespace() && startedAt(claimed.pid) !== claimed.started;
   } catch {
     return false;
   }

@@ -2,8 +2,18 @@
 // ignore, so those can still open the file and append to it.
 import type { DatabaseSync } from "node:sqlite";
 import type { Instant } from "../../core/kernel.ts";
-import { chained, chainStart, lateNote } from "../../engine/journal/chain.ts";
-import type { ChainEnd, StoredRecord } from "../../engine/journal/stored.ts";
+import type { RunId } from "../../core/run/names.ts";
+import {
+  chained,
+  chainStart,
+  lateNote,
+  type ChainEnd,
+  type StoredRecord,
+  type StoredRun,
+  type StoredRuns,
+} from "../../engine/journal/chain.ts";
+import { causeOf } from "../../engine/log.ts";
+import { OutsideError } from "../../engine/ports.ts";
 
 /**
  * `chain` has each run's whole last hash, which proves all its records. A record's own hash only
@@ -49,7 +59,7 @@ export function openChains(db: DatabaseSync) {
   };
 }
 
-export function readEnd(row: Record<string, unknown> | undefined): ChainEnd | null {
+function readEnd(row: Record<string, unknown> | undefined): ChainEnd | null {
   if (row === undefined) return null;
   return {
     version: Number(row["version"]),
@@ -99,7 +109,7 @@ export function chainOlder(db: DatabaseSync, at: Instant): void {
  * Gives each record its stored hash: the whole one if it starts with the bytes that were kept,
  * and otherwise just those.
  */
-export function withHashes(
+function withHashes(
   db: DatabaseSync,
   run: string,
   records: readonly Omit<StoredRecord, "hash">[],
@@ -113,4 +123,61 @@ export function withHashes(
     const kept = digits.slice(0, linkDigits);
     return { version, body, hash: kept === previous.slice(0, linkDigits) ? previous : kept };
   });
+}
+
+// § Reads whole runs of a journal file with their hashes, and copies runs into one.
+
+/** Only reads, also a file that has no chains yet. */
+export function storedRunsOf(db: DatabaseSync, file: string): StoredRuns {
+  const isChained = db.prepare("select 1 from sqlite_schema where name = 'chain'").get();
+  const orphans = "select run as id from chain where run not in (select id from run)";
+  const column = (sql: string) =>
+    db
+      .prepare(sql)
+      .all()
+      .map((row) => String(row["id"]));
+
+  function stored(run: RunId): StoredRun | null {
+    const row = db.prepare("select number, version, over from run where id = ?").get(run);
+    const chain = readEnd(isChained && db.prepare("select * from chain where run = ?").get(run));
+    if (!row && !chain) return null;
+    const found = db
+      .prepare("select version, body from event where run = ? order by version")
+      .all(row?.["number"] ?? null)
+      .map((one) => ({ version: Number(one["version"]), body: String(one["body"]), hash: "" }));
+    const records = isChained ? withHashes(db, run, found) : found;
+    const [version, ended] = [Number(row?.["version"] ?? 0), row?.["over"] !== 0];
+    return { run, version, ended, chain, records };
+  }
+
+  async function reading<T>(work: () => T): Promise<T> {
+    try {
+      return work();
+    } catch (cause) {
+      const message = `the journal ${file} is damaged: ${causeOf(cause)}. Restore it from a backup`;
+      throw new OutsideError(message, { outcome: "none", lasting: true, cause });
+    }
+  }
+
+  return {
+    ids: () =>
+      reading(() => [
+        ...(isChained ? column(orphans) : []),
+        ...column("select id from run order by number"),
+      ]),
+    stored: (run) => reading(() => stored(run)),
+  };
+}
+
+/** Adds a run as another store holds it, within the caller's transaction. Verifies nothing. */
+export function insertRun(db: DatabaseSync, { run, version, ended, chain, records }: StoredRun) {
+  const row = db
+    .prepare(
+      "insert into run values (?, (select coalesce(max(number), 0) + 1 from run), ?, ?) " +
+        "returning number",
+    )
+    .get(run, version, Number(ended));
+  const insert = db.prepare("insert into event values (?, ?, ?)");
+  for (const one of records) insert.run(Number(row?.["number"]), one.version, one.body);
+  if (chain) openChains(db).extend(run, records, chain);
 }

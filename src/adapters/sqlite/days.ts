@@ -1,7 +1,7 @@
 // Money spent on each UTC day, on node:sqlite: durable at once, shared by processes of one machine.
 import { DatabaseSync } from "node:sqlite";
-import type { DayStore } from "../../engine/stores.ts";
 import { OutsideError } from "../../engine/ports.ts";
+import type { DayStore } from "../../engine/stores.ts";
 
 export interface SqliteDays extends DayStore {
   close(): void;

@@ -1,7 +1,8 @@
 // The SQLite files of a data folder: opened for the App, or read and written whole for a move.
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { OutsideError } from "../../engine/ports.ts";
 import {
   columns,
   refusal,
@@ -10,15 +11,12 @@ import {
   type Source,
   type Target,
 } from "../../engine/stored-data.ts";
-import { OutsideError } from "../../engine/ports.ts";
+import { insertRun, storedRunsOf } from "./chain.ts";
 import { openDays, type SqliteDays } from "./days.ts";
 import { eraserOf } from "./forget.ts";
 import { openInbox, type SqliteInbox } from "./inbox.ts";
-import { lockJournal, openJournal } from "./journal.ts";
-import { storedBytes } from "./size.ts";
-import { insertRun, storedRunsOf } from "./stored.ts";
-import { openTakeovers, type SqliteTakeovers } from "./repositories.ts";
-import { openWelcomes } from "./welcomes.ts";
+import { lockJournal, openJournal, type SqliteJournal } from "./journal.ts";
+import { openTakeovers, openWelcomes, type SqliteTakeovers } from "./repositories.ts";
 
 const files = {
   journal: "journal.db",
@@ -123,4 +121,19 @@ export async function enterFolder<T>(folder: string, work: (target: Target) => P
   });
   rmSync(noteOf(folder));
   return result;
+}
+
+// § How much the App's files hold.
+
+const used =
+  "select (page_count - freelist_count) * page_size as bytes " +
+  "from pragma_page_count, pragma_freelist_count, pragma_page_size";
+
+/** Without the journal's pages that forgotten runs have left, which new runs will use. */
+function storedBytes(journal: Pick<SqliteJournal, "maintain">, folder: string): number {
+  const others = ["inbox", "days", "takeovers", "welcomes"].map(
+    (name) => statSync(join(folder, `${name}.db`), { throwIfNoEntry: false })?.size ?? 0,
+  );
+  const own = Number(journal.maintain((db) => db.prepare(used).get())?.["bytes"]);
+  return others.reduce((sum, bytes) => sum + bytes, own);
 }

@@ -1,8 +1,15 @@
 // The inbox on node:sqlite: deliveries are committed by the turn, and synced off the event loop.
 import { DatabaseSync } from "node:sqlite";
 import type { Instant } from "../../core/kernel.ts";
-import { InboxQueue, type Queued } from "../../engine/inbox-queue.ts";
-import { parkedUntil, type Figures, type Inbox, type Incoming } from "../../engine/inbox.ts";
+import type { Health } from "../../engine/dashboard-ports.ts";
+import {
+  InboxQueue,
+  parkedUntil,
+  type Figures,
+  type Inbox,
+  type Incoming,
+  type Queued,
+} from "../../engine/inbox.ts";
 import { redact } from "../../engine/secrets.ts";
 import { openDisk, type Disk } from "./disk.ts";
 
@@ -234,3 +241,29 @@ const pendingOf = (row: Record<string, unknown>): Pending => ({
   due: Number(row["due"]),
   tries: Number(row["tries"]),
 });
+
+// § Reads from the inbox's file what waits in it, beside the connection that writes it.
+
+const byRepository = `
+  select iif(json_valid(payload), payload ->> '$.repository.id', null) as repository,
+    sum(state = 'new') as waiting, sum(state = 'dead') as dead,
+    min(at) filter (where state = 'new') as since, max(because) as because
+  from inbox where state <> 'done' group by 1`;
+
+export function readBacklog(file: string): Pick<Health, "backlog" | "deliveredAt"> {
+  const db = new DatabaseSync(file, { readOnly: true });
+  try {
+    const last = db.prepare("select at from inbox order by rowid desc limit 1").get();
+    const rows = db.prepare(byRepository).all();
+    const backlog = rows.map(({ repository, waiting, dead, since, because }) => ({
+      repository: Number(repository),
+      waiting: Number(waiting),
+      dead: Number(dead),
+      since: since === null ? null : Number(since),
+      because: String(because),
+    }));
+    return { backlog, deliveredAt: last ? Number(last["at"]) : null };
+  } finally {
+    db.close();
+  }
+}

@@ -3,15 +3,20 @@ import { DatabaseSync } from "node:sqlite";
 import { no, ok } from "../../core/kernel.ts";
 import type { Event } from "../../core/run/event.ts";
 import { issuePrefix, parseRunId, type RunId } from "../../core/run/names.ts";
+import { parseSnapshot, type RunSnapshot } from "../../core/run/snapshot.ts";
 import type { Archive } from "../../engine/journal/archive.ts";
 import { chained, chainStart } from "../../engine/journal/chain.ts";
-import { OutsideError, type Journal } from "../../engine/ports.ts";
+import {
+  OutsideError,
+  type ConversationStore,
+  type Journal,
+  type SnapshotStore,
+  type Version,
+} from "../../engine/ports.ts";
 import { redactedEvent } from "../../engine/secrets.ts";
-import { archiveOf } from "./archive.ts";
 import { chainOlder, chainSchema, linksMax, openChains, type Link } from "./chain.ts";
-import { conversationSchema, openConversations } from "./conversations.ts";
 import { openDisk } from "./disk.ts";
-import { openSnapshots, snapshotSchema } from "./snapshots.ts";
+import { archiveOf } from "./reader.ts";
 
 const schema = `
   create table if not exists run (
@@ -313,4 +318,122 @@ function cannotOpen(file: string, error: unknown): OutsideError {
       ? `the journal ${file} cannot be opened: the disk is full. Free up space, then restart Quorum`
       : `the journal ${file} cannot be opened: ${what}. Check the folder and its permissions`;
   return new OutsideError(because, { outcome: "none", lasting: true, cause: error });
+}
+
+// § The snapshots of open runs, in the journal's file.
+
+/** The trigger also serves versions that do not know the table, when they end or forget a run. */
+const snapshotSchema = `
+  create table if not exists snapshot (
+    run text primary key, version integer not null, body text not null
+  ) strict;
+  create trigger if not exists run_ended after update of over on run when new.over = 1
+    begin delete from snapshot where run = new.id; end;
+`;
+
+interface SqliteSnapshots {
+  readonly store: SnapshotStore;
+  /** Writes what has changed, within the transaction of the events that changed it. */
+  write(): void;
+  hasChanges(): boolean;
+  /** The events before the changes were lost. */
+  discard(): void;
+}
+
+/** @param changed asks for a `write` soon. */
+function openSnapshots(db: DatabaseSync, changed: () => void): SqliteSnapshots {
+  const find = db.prepare(
+    "select body from snapshot join run using (version) where id = ?1 and snapshot.run = ?1",
+  );
+  const put = db.prepare(
+    "insert or replace into snapshot select id, ?, ? from run where id = ? and over = 0",
+  );
+  const unwritten = new Map<RunId, readonly [Version, RunSnapshot]>();
+  return {
+    store: {
+      read: (run) => parseSnapshot(find.get(run)?.["body"]?.toString()),
+      save(version, snapshot) {
+        unwritten.set(snapshot.id, [version, snapshot]);
+        changed();
+      },
+    },
+    write() {
+      for (const [run, [version, one]] of unwritten) put.run(version, JSON.stringify(one), run);
+      unwritten.clear();
+    },
+    hasChanges: () => unwritten.size > 0,
+    discard: () => unwritten.clear(),
+  };
+}
+
+// § The conversations of unfinished samples, in the journal's file.
+
+const conversationSchema = `
+  create table if not exists conversation (
+    run text not null, key text not null, body text not null, primary key (run, key)
+  ) strict;
+`;
+
+interface SqliteConversations {
+  readonly store: ConversationStore;
+  /**
+   * Writes what has changed, outside any transaction: a full disk then undoes no events. Never
+   * throws; the next `save` reports a failure.
+   */
+  write(): void;
+  /** The events before the changes were lost. */
+  discard(): void;
+  removeAll(run: RunId): void;
+}
+
+/** @param changed asks for a `write` soon. A sample that answers before it costs no write. */
+function openConversations(db: DatabaseSync, changed: () => void): SqliteConversations {
+  // Otherwise the text of a removed conversation would outlast the deletion of its run.
+  db.exec("pragma secure_delete = on");
+  const list = db.prepare("select key from conversation where run = ?");
+  const find = db.prepare("select body from conversation where run = ? and key = ?");
+  const put = db.prepare(
+    "insert or replace into conversation select id, ?, ? from run where id = ? and over = 0",
+  );
+  const remove = db.prepare("delete from conversation where run = ? and key = ?");
+  const removeAll = db.prepare("delete from conversation where run = ?");
+  const unwritten = new Map<RunId, Map<string, string | null>>();
+  let failure: { readonly error: unknown } | null = null;
+
+  return {
+    store: {
+      keys(run) {
+        const stored = list.all(run).map((row) => [String(row["key"]), ""] as const);
+        const all = new Map<string, string | null>([...stored, ...(unwritten.get(run) ?? [])]);
+        return [...all].flatMap(([key, json]) => (json === null ? [] : key));
+      },
+      async load(run, key) {
+        const newer = unwritten.get(run)?.get(key);
+        const json = newer === undefined ? find.get(run, key)?.["body"] : newer;
+        return typeof json === "string" ? json : null;
+      },
+      save(run, key, json) {
+        unwritten.set(run, (unwritten.get(run) ?? new Map<string, string>()).set(key, json));
+        changed();
+        const earlier = failure;
+        failure = null;
+        if (earlier) throw earlier.error;
+      },
+    },
+    write() {
+      for (const [run, all] of unwritten) {
+        for (const [key, json] of all) {
+          try {
+            if (json === null) remove.run(run, key);
+            else put.run(key, json, run);
+          } catch (error) {
+            failure = { error };
+          }
+        }
+      }
+      unwritten.clear();
+    },
+    discard: () => unwritten.clear(),
+    removeAll: (run) => void removeAll.run(run),
+  };
 }

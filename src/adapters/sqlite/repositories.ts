@@ -2,7 +2,7 @@
 import { DatabaseSync } from "node:sqlite";
 import { causeOf } from "../../engine/log.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import type { TakeoverStore } from "../../engine/takeover-store.ts";
+import type { TakeoverStore, WelcomeStore } from "../../engine/stores.ts";
 
 export interface SqliteTakeovers extends TakeoverStore {
   /** Deletes the texts of a repository. Its row stays, so that its runs are not imported again. */
@@ -36,6 +36,32 @@ export function openTakeovers(file: string): SqliteTakeovers {
     read: (repository) => guarded(() => select.get(repository)?.["body"]?.toString() ?? null),
     write: (repository, json) => guarded(() => void upsert.run(repository, json)),
     forget: (repository) => guarded(() => void db.prepare(blank).run(repository)),
+    close: () => db.close(),
+  };
+}
+
+// § The repositories that wait for a welcome, on node:sqlite. A row without a body has had one.
+
+const setUp__welcomes = `
+  pragma busy_timeout = 2000; pragma synchronous = full; pragma secure_delete = on;
+  create table if not exists welcome (repository integer primary key, body text) strict;
+`;
+
+/** Opens the file, or memory with ":memory:". */
+export function openWelcomes(file: string): WelcomeStore & { close(): void } {
+  const db = new DatabaseSync(file);
+  db.exec(setUp__welcomes);
+  const select = db.prepare("select body from welcome where body is not null");
+  const upsert = db.prepare(
+    "insert into welcome select value ->> 0, value ->> 1 from json_each(?) where true " +
+      "on conflict do update set body = excluded.body where body is not null",
+  );
+  const keep = db.prepare("insert or replace into welcome values (?, null)");
+  const drop = db.prepare("delete from welcome where repository = ? and body is not null");
+  return {
+    waiting: () => select.all().map((row) => String(row["body"])),
+    put: (all) => void upsert.run(JSON.stringify(all)),
+    end: (repository, isWelcomed) => void (isWelcomed ? keep : drop).run(repository),
     close: () => db.close(),
   };
 }

@@ -2,16 +2,13 @@
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { performance } from "node:perf_hooks";
-import { Language as Grammar, Parser } from "web-tree-sitter";
-import { grammarErrors } from "../../languages/errors.ts";
-import type { SyntaxNode } from "../../languages/syntax.ts";
-import { type Language, grammarOf, supportOf } from "../../languages/table.ts";
-import type { Names, ParsedText, Skim } from "../../core/patch/syntax.ts";
-import { inBaseline } from "./baseline.ts";
-import { plainTree } from "./convert.ts";
-import { oxcErrors } from "./oxc.ts";
-import { symbolsIn } from "./symbols.ts";
-import { usesIn } from "./uses.ts";
+import { setFlagsFromString } from "node:v8";
+import { parseSync, type ParserOptions } from "oxc-parser";
+import { Language as Grammar, Parser, type Tree, type TreeCursor } from "web-tree-sitter";
+import type { Names, ParsedText, Skim } from "../../core/patch/edit.ts";
+import { grammarErrors, type SyntaxNode } from "../../languages/syntax.ts";
+import { grammarOf, supportOf, type Language } from "../../languages/table.ts";
+import { symbolsIn, usesIn } from "./symbols.ts";
 
 /** Processor time, so that a busy machine does not turn a large file into an unreadable one. */
 const parseMsMax = 500;
@@ -136,4 +133,152 @@ function rootBy({ parser, known }: Own, text: string, sparse: boolean): Rooted {
   }
   const doubtful = root === null || performance.now() > begun + doubtfulMs;
   return { root, sound: !doubtful || probed(parser) === known };
+}
+
+// § WebAssembly that V8 compiles once, without its optimising compiler, which may take much memory.
+
+/**
+ * Functions of WebAssembly that `first` is the first to call are never optimised. The flags hold
+ * for the process, so that another thread's functions may share that fate: they run as well, only
+ * slower. Both are needed: `--liftoff-only` implies nothing once V8 runs.
+ */
+function inBaseline<Value>(first: () => Value): Value {
+  setFlagsFromString("--no-wasm-tier-up");
+  setFlagsFromString("--no-wasm-dynamic-tiering");
+  try {
+    return first();
+  } finally {
+    setFlagsFromString("--wasm-dynamic-tiering");
+    setFlagsFromString("--wasm-tier-up");
+  }
+}
+
+// § A tree-sitter tree as plain nodes, walked with one cursor and without recursion.
+
+/** What the core walks recursively must not be deeper than its stack allows. */
+const depthMax = 600;
+/** Between two looks at the clock. */
+const lookEvery = 4096;
+
+interface Growing extends SyntaxNode {
+  children: SyntaxNode[];
+}
+
+/** Shared by all leaves, which are most nodes. */
+const leaf: SyntaxNode[] = [];
+/** Stands for a node that is left out, and for all that is in it. */
+const leftOut: Growing = { type: "", named: false, field: null, start: 0, end: 0, children: leaf };
+/** Operators, quotes, commas and closing brackets; words and `;` say where a symbol ends. */
+const isMark = (type: string): boolean => !/[\w;{(\n]/.test(type);
+
+/**
+ * Tokens that the parser invented are named `MISSING`; what it could not read is `ERROR`.
+ * @param late true when the time budget is used up.
+ * @param sparse leaves out punctuation that is not needed to find symbols.
+ * @returns null when the tree is nested deeper than 600 levels or the budget ran out.
+ */
+function plainTree(tree: Tree, late: () => boolean, sparse = false): SyntaxNode | null {
+  const cursor = tree.walk();
+  try {
+    const root = nodeAt(cursor, true);
+    const above: Growing[] = [root];
+    for (let seen = 0; ; seen += 1) {
+      if (above.length > depthMax || (seen % lookEvery === 0 && late())) return null;
+      if (cursor.gotoFirstChild()) {
+        above.push(added(above, cursor, sparse));
+        continue;
+      }
+      while (!cursor.gotoNextSibling()) {
+        above.pop();
+        if (!cursor.gotoParent()) return root;
+      }
+      above.pop();
+      above.push(added(above, cursor, sparse));
+    }
+  } finally {
+    cursor.delete();
+  }
+}
+
+function added(above: readonly Growing[], cursor: TreeCursor, sparse: boolean): Growing {
+  const parent = above.at(-1);
+  if (!parent || parent === leftOut) return leftOut;
+  const named = cursor.nodeIsNamed;
+  if (sparse && !named && isMark(cursor.nodeType)) return leftOut;
+  const node = nodeAt(cursor, named);
+  if (parent.children === leaf) parent.children = [node];
+  else parent.children.push(node);
+  return node;
+}
+
+/** Each look through the cursor crosses into WebAssembly; only an empty token can be missing. */
+function nodeAt(cursor: TreeCursor, named: boolean): Growing {
+  const { startIndex: start, endIndex: end } = cursor;
+  return {
+    type: start === end && cursor.nodeIsMissing ? "MISSING" : cursor.nodeType,
+    named,
+    field: cursor.currentFieldName,
+    start,
+    end,
+    children: leaf,
+  };
+}
+
+// § Syntax errors from oxc, for the grammars that ask for it.
+
+type Dialect = NonNullable<ParserOptions["lang"]>;
+
+const errorsMax = 20;
+/** oxc recurses natively and ends the process beyond about 2,000 levels; a level is a character. */
+const unreadCharsMax = 1000;
+
+/**
+ * Sentences with a line number, early errors (such as a name declared twice) included, at most 20.
+ * The tree bounds what oxc is given: nested at most as deep as the tree, plus what is not in it.
+ * A text without import and export may be a module or CommonJS: the one with fewer errors counts.
+ */
+function oxcErrors(lang: Dialect, text: string, root: SyntaxNode): readonly string[] {
+  const unread = unreadIn(root);
+  if (unread.chars > unreadCharsMax) {
+    const line = lineAt(text, unread.start);
+    return [`line ${line}: ${unread.chars} characters cannot be read as code`];
+  }
+  let best = errorsAs(lang, text, "unambiguous");
+  for (const sourceType of ["module", "commonjs"] as const) {
+    if (best.length === 0) return best;
+    const errors = errorsAs(lang, text, sourceType);
+    if (errors.length < best.length) best = errors;
+  }
+  return best;
+}
+
+function errorsAs(
+  lang: Dialect,
+  text: string,
+  sourceType: NonNullable<ParserOptions["sourceType"]>,
+): readonly string[] {
+  const options: ParserOptions = { lang, sourceType, showSemanticErrors: true };
+  const { errors } = parseSync(`text.${lang}`, text, options);
+  return errors.slice(0, errorsMax).map((error) => {
+    const at = error.labels[0]?.start ?? 0;
+    return `line ${lineAt(text, at)}: ${error.message.slice(0, 200)}`;
+  });
+}
+
+const lineAt = (text: string, offset: number): number => text.slice(0, offset).split("\n").length;
+
+/** Characters that stand directly in ERROR nodes; what could be read in them counts as one. */
+function unreadIn(root: SyntaxNode): { readonly chars: number; readonly start: number } {
+  let chars = 0;
+  let start = -1;
+  const walk = (node: SyntaxNode): void => {
+    if (node.type === "ERROR") {
+      if (start < 0) ({ start } = node);
+      chars += node.end - node.start;
+      for (const child of node.children) if (child.named) chars += 1 + child.start - child.end;
+    }
+    for (const child of node.children) walk(child);
+  };
+  walk(root);
+  return { chars, start: Math.max(0, start) };
 }

@@ -1,7 +1,7 @@
 // The worker thread that parses long texts, so that a parser crash affects nothing else.
 import { workerData, type MessagePort } from "node:worker_threads";
+import type { Asked, WorkerData } from "./open.ts";
 import { openParser, readHere, type Read, type Reads } from "./parser.ts";
-import type { Asked, WorkerData } from "./threads.ts";
 
 const { port, flag }: WorkerData & { readonly port: MessagePort } = workerData;
 const signal = new Int32Array(flag);

@@ -1,16 +1,26 @@
 // Answers the setup's requests. Only the one-time link leads to the form's secret address, and only
 // a state that the form gave out has a code converted. Cookies would reach other ports too.
 import { hash, randomBytes } from "node:crypto";
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { text } from "node:stream/consumers";
+import { markup, type Html } from "../../adapters/dashboard/html.ts";
+import { convertCode, manifestForm, type CreatedApp } from "../../adapters/github/manifest.ts";
 import { ok, type Result } from "../../core/kernel.ts";
 import { causeOf } from "../../engine/log.ts";
-import { convertCode, manifestForm, type CreatedApp } from "../../adapters/github/conversion.ts";
+import { openServer, type HttpServer } from "../../service/http-server.ts";
 import type { Environment } from "../../service/settings.ts";
+import {
+  firstFields,
+  formPage,
+  messagePage,
+  readForm,
+  summaryPage,
+  type Choices,
+  type Fields,
+} from "./pages.ts";
 import { savedPath, writeSaved } from "./saved.ts";
-import { firstFields, readForm, type Choices, type Fields } from "./form.ts";
-import { markup, type Html } from "../../adapters/dashboard/html.ts";
-import { formPage, messagePage, summaryPage } from "./pages.ts";
 
-export interface FlowParts {
+interface FlowParts {
   readonly env: Environment;
   readonly apiUrl: string;
   /** The data folder, which exists. */
@@ -21,12 +31,12 @@ export interface FlowParts {
   start(installUrl: string): Promise<readonly string[]>;
 }
 
-export type Answer = { readonly isLast?: true } & (
+type Answer = { readonly isLast?: true } & (
   { readonly status: number; readonly page: Html } | { readonly location: string }
 );
 
 /** @param form the posted fields; null for GET. */
-export type Flow = (url: URL, form: Fields | null) => Promise<Answer>;
+type Flow = (url: URL, form: Fields | null) => Promise<Answer>;
 
 const token = (): string => randomBytes(24).toString("hex");
 /** Secrets are compared by their hashes, so that the time taken reveals nothing. */
@@ -37,7 +47,7 @@ const refusal = (status: number, title: string, ...text: readonly (string | Html
   page: messagePage(title, ...text),
 });
 
-export function makeFlow(parts: FlowParts): Flow {
+function makeFlow(parts: FlowParts): Flow {
   const { env, apiUrl } = parts;
   const home = `/form/${token()}`;
   const links = new Map<string, "new" | "used">();
@@ -131,4 +141,58 @@ developer settings and <a href="${home}">start over</a>.`;
     if (!answer.isLast) attempt = null;
     return answer;
   };
+}
+
+// § Serves the setup on the loopback interface only, on a port of its own that no proxy forwards to.
+
+interface SetupParts extends Omit<FlowParts, "offer"> {
+  /** Prints a one-time link. */
+  offer(link: string): void;
+  /** The last page was sent, or the browser left before. */
+  ended(): void;
+}
+
+const formBytesMax = 16 * 1024;
+
+const headers = {
+  "content-type": "text/html; charset=utf-8",
+  "content-security-policy":
+    "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; frame-ancestors 'none'",
+  // The form's address is a secret.
+  "referrer-policy": "strict-origin",
+  "cache-control": "no-store",
+  "x-content-type-options": "nosniff",
+};
+
+export async function openSetup(parts: SetupParts): Promise<HttpServer> {
+  const serve = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+    const answer = await answerTo(request, flow);
+    if ("location" in answer) {
+      response.writeHead(303, { ...headers, location: answer.location }).end();
+    } else response.writeHead(answer.status, headers).end(answer.page.markup);
+    if (answer.isLast) parts.ended();
+  };
+  const server = await openServer(
+    (request, response) => void serve(request, response).catch(() => response.destroy()),
+    "127.0.0.1",
+    0,
+  );
+  const flow = makeFlow({ ...parts, offer: (path) => parts.offer(server.url + path) });
+  return server;
+}
+
+async function answerTo(request: IncomingMessage, flow: Flow): Promise<Answer> {
+  const { host = "", origin = `http://${host}`, "content-length": length } = request.headers;
+  // Another site's name that resolves to this machine is refused. A tunnel may change the port.
+  const isOwn = /^(?:127\.0\.0\.1|localhost):\d{1,5}$/.test(host);
+  const url = URL.parse(`http://${host}${request.url}`);
+  const isForm =
+    request.method === "POST" && origin === `http://${host}` && Number(length) <= formBytesMax;
+  if (!isOwn || url === null || (request.method !== "GET" && !isForm)) {
+    const page = messagePage("This request is refused", "Open the link that the terminal shows.");
+    return { status: 403, page };
+  }
+  if (!isForm) return await flow(url, null);
+  const fields = [...new URLSearchParams(await text(request))];
+  return await flow(url, Object.fromEntries(fields.map(([name, value]) => [name, value.trim()])));
 }

@@ -1,16 +1,16 @@
 // The first start: offers the setup page, and continues as the service once the app is created.
 import { accessSync, constants } from "node:fs";
-import { openApp, type App } from "../../app.ts";
-import { no, ok, type Result } from "../../core/kernel.ts";
-import { causeOf } from "../../engine/log.ts";
 import { readServiceSettings } from "../../adapters/github/settings.ts";
 import { makeFolder } from "../../adapters/make-folder.ts";
 import { parseSettings } from "../../adapters/models/settings.ts";
-import { readInstallSettings } from "../../adapters/sandbox/install/settings.ts";
+import { readInstallSettings } from "../../adapters/sandbox/install/registries.ts";
+import { openApp, type App } from "../../app.ts";
+import { no, ok, type Result } from "../../core/kernel.ts";
+import { causeOf } from "../../engine/log.ts";
 import { cannotKeep, readProcess, type Environment } from "../../service/settings.ts";
-import { loadServiceEnvironment } from "./variables.ts";
+import { openSetup } from "./flow.ts";
 import { isSeenBySandbox, savedPath } from "./saved.ts";
-import { openSetup } from "./server.ts";
+import { loadServiceEnvironment } from "./variables.ts";
 
 type Started = Result<App, readonly string[]>;
 

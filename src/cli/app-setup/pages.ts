@@ -1,9 +1,93 @@
 // The setup pages: the form, the summary that is sent to GitHub, and what went wrong.
+import { randomBytes } from "node:crypto";
 import { markup, type Html } from "../../adapters/dashboard/html.ts";
-import { permissions } from "../../adapters/github/manifest.ts";
+import { callbackPath, dashboardPath } from "../../adapters/dashboard/http.ts";
+import { webhookPath } from "../../adapters/github/ingress.ts";
+import { permissions, type AppDraft } from "../../adapters/github/manifest.ts";
+import { isChannel } from "../../adapters/github/settings.ts";
+import { parseSettings } from "../../adapters/models/settings.ts";
+import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Environment } from "../../service/settings.ts";
-import { askedOfModel, nameLengthMax, type Choices, type Field, type Fields } from "./form.ts";
-import { page } from "./frame.ts";
+import type { Saved } from "./saved.ts";
+
+// § The fields of the setup page: what they hold at first, and what a filled-in form means.
+
+const modelFields = ["OPENAI_API_KEY", "OPENAI_BASE_URL", "QUORUM_MODEL"] as const;
+type Field =
+  "name" | "organization" | "route" | "address" | "channel" | (typeof modelFields)[number];
+export type Fields = Readonly<Partial<Record<Field, string>>>;
+
+export interface Choices extends AppDraft {
+  readonly variables: Pick<Saved["app"], "WEBHOOK_PATH" | "WEBHOOK_PROXY_URL">;
+  readonly model: Saved["model"];
+  readonly dashboardUrl?: string;
+}
+
+/** Source: GitHub docs, "Registering a GitHub App". */
+const nameLengthMax = 34;
+
+/** App names are unique on all of GitHub, and smee opens a channel of any name at first use. */
+export const firstFields = (env: Environment): Fields => ({
+  name: `quorum-${randomBytes(3).toString("hex")}`,
+  organization: env["GH_ORG"] ?? "",
+  channel: `https://smee.io/${randomBytes(16).toString("hex")}`,
+});
+
+/** The fields of the model server that the page asks for: none when the variables suffice. */
+const askedOfModel = (env: Environment): readonly Field[] =>
+  parseSettings(env).ok ? [] : modelFields.filter((name) => !env[name]?.trim());
+
+/** @returns the choices, or a sentence for each field that is wrong. */
+export function readForm(fields: Fields, env: Environment): Result<Choices, Fields> {
+  const { name = "", organization = "" } = fields;
+  const mistakes: Partial<Record<Field, string>> = {};
+  if (name === "" || name.length > nameLengthMax) {
+    mistakes.name = `Enter a name of at most ${nameLengthMax} characters.`;
+  }
+  if (!/^[\w-]{0,39}$/.test(organization)) {
+    mistakes.organization = "Enter the organization's name as it appears in its address on GitHub.";
+  }
+  const route = readRoute(fields, env);
+  const given = askedOfModel(env).flatMap((one) => (fields[one] ? [[one, fields[one]]] : []));
+  const entered: Environment = Object.fromEntries(given);
+  const models = parseSettings({ ...env, ...entered });
+  for (const mistake of models.ok ? [] : models.error) {
+    const field = askedOfModel(env).find((one) => mistake.startsWith(one)) ?? "OPENAI_API_KEY";
+    mistakes[field] = mistake.replace(/^[A-Z_]+ (.*?); it is.*/, "This $1.");
+  }
+  if (!route.ok || Object.keys(mistakes).length > 0) {
+    return no({ ...mistakes, ...(!route.ok && route.error) });
+  }
+  // The key is saved with its server, so that it is never sent to another.
+  const server = env["OPENAI_BASE_URL"] || undefined;
+  const model = given.length > 0 ? { OPENAI_BASE_URL: server, ...entered } : undefined;
+  return ok({ name, organization, ...route.value, model });
+}
+
+function readRoute(
+  { route, address = "", channel = "" }: Fields,
+  env: Environment,
+): Result<Pick<Choices, "webhookUrl" | "variables" | "dashboardUrl" | "callbackUrl">, Fields> {
+  const relayed = env["WEBHOOK_PROXY_URL"]?.trim() || (route === "channel" ? channel : null);
+  if (relayed !== null) {
+    return isChannel(relayed)
+      ? ok({ webhookUrl: relayed, variables: { WEBHOOK_PROXY_URL: relayed } })
+      : no({ channel: "Enter a channel's address, such as https://smee.io/NAME." });
+  }
+  if (route !== "address") return no({ route: "Choose how GitHub reaches this machine." });
+  const url = URL.parse(address.includes("://") ? address : `https://${address}`);
+  if (url?.protocol !== "https:" || url.username !== "" || url.search !== "") {
+    return no({ address: "Enter an https address, such as https://quorum.example.com." });
+  }
+  const own = env["WEBHOOK_PATH"]?.trim();
+  const [path, prefix] = [own || webhookPath, url.pathname.replace(/\/+$/, "")];
+  const webhookUrl = url.origin + (prefix.endsWith(path) ? prefix : prefix + path);
+  const dashboardUrl = webhookUrl.slice(0, -path.length) + dashboardPath;
+  const dashboard = { dashboardUrl, callbackUrl: dashboardUrl + callbackPath };
+  return ok({ webhookUrl, ...dashboard, variables: own ? { WEBHOOK_PATH: own } : {} });
+}
+
+// § The setup pages: the form, the summary that is sent to GitHub, and what went wrong.
 
 const texts = {
   organization: [
@@ -91,3 +175,46 @@ up to five repositories there, and each gets a welcome issue with the next steps
 
 export const messagePage = (title: string, ...paragraphs: readonly (string | Html)[]): Html =>
   page(title, markup`${paragraphs.map((text) => markup`<p>${text}</p>`)}`);
+
+// § The frame of the setup pages.
+
+const style = markup`
+:root { color-scheme: light dark; --text: #1f2328; --muted: #59636e; --back: #fff;
+  --card: #f6f8fa; --line: #818b98; --accent: #0969da; --wrong: #d1242f }
+@media (prefers-color-scheme: dark) { :root { --text: #f0f6fc; --muted: #9198a1; --back: #0d1117;
+  --card: #151b23; --line: #656c76; --accent: #4493f8; --wrong: #ff7b72 } }
+* { box-sizing: border-box }
+body { font: 16px/1.5 system-ui, sans-serif; color: var(--text); background: var(--back);
+  max-width: 40rem; margin: 2.5rem auto; padding: 0 1rem; overflow-wrap: anywhere }
+h1 { font-size: 1.6rem; margin: 0 0 .5rem }
+a { color: var(--accent) }
+fieldset, dl { background: var(--card); border: 0; border-radius: 8px; margin: 1.25rem 0;
+  padding: 1rem 1.25rem; min-width: 0 }
+legend { float: left; width: 100%; padding: 0; font-size: 1.1rem; font-weight: 600 }
+legend + * { clear: both }
+label, dt { display: block; padding-top: .6rem; font-weight: 600 }
+dt:first-child { padding-top: 0 }
+dd { margin: 0 }
+small { display: block; color: var(--muted); font-size: .875rem }
+input:not([type=radio]) { width: 100%; margin: .25rem 0; padding: .45rem .6rem; font: inherit;
+  color: inherit; background: var(--back); border: 1px solid var(--line); border-radius: 6px }
+input[type=radio] { margin: 0 .4rem 0 0; accent-color: var(--accent) }
+.option > :not(:first-child) { margin-left: 1.5rem }
+.option:not(:has(:checked)) > .field { display: none }
+.wrong { color: var(--wrong); font-weight: 600 }
+button { padding: .55rem 1.25rem; margin-right: 1rem; font: inherit; font-weight: 600; color: #fff;
+  background: #1f7a37; border: 0; border-radius: 6px; cursor: pointer }
+:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px }`;
+
+const page = (title: string, body: Html): Html => markup`<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${title} · Quorum</title>
+<style>${style}</style>
+<main>
+<h1>${title}</h1>
+${body}
+</main>
+</html>
+`;

@@ -1,13 +1,12 @@
 // The App's variables: the environment, then `.env` in the working folder, then the saved file.
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { resolve } from "node:path";
-import { no, ok, type Result } from "../../core/kernel.ts";
+import { parseEnv } from "node:util";
 import { readCommonSettings } from "../../adapters/github/settings.ts";
+import { no, ok, type Result } from "../../core/kernel.ts";
 import { dataFolder, type Environment } from "../../service/settings.ts";
-import { withSecretFiles } from "../secret-files.ts";
-import { environment } from "../secrets.ts";
+import { environment, withSecretFiles } from "../secrets.ts";
 import { Refusal } from "../verb.ts";
-import { parseEnvFile } from "./env-file.ts";
 import { isSeenBySandbox, readSaved, savedPath, type Saved } from "./saved.ts";
 
 interface ServiceEnvironment {
@@ -113,4 +112,16 @@ function withSaved(stated: Environment, { app, model }: Saved, warnings: string[
   }
   const isSameModelServer = [undefined, model?.OPENAI_BASE_URL].includes(set["OPENAI_BASE_URL"]);
   return layered(set, { ...(isSameApp && app), ...(isSameModelServer && model) });
+}
+
+// § Reads a `.env` file as editors and shells save it.
+
+/** A private key that was pasted without quotes, from its first line to its last. */
+const barePem = /^([ \t]*(?:export +)?\w+[ \t]*=[ \t]*)(-----BEGIN [^"]+?-----END [A-Z ]+-----)/gm;
+
+/** @param bytes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes. */
+function parseEnvFile(bytes: Uint8Array): Environment {
+  const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : "utf-8";
+  const text = new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, "\n");
+  return parseEnv(`${text.replace(barePem, '$1"$2"')}\n`);
 }

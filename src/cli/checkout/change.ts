@@ -2,13 +2,11 @@
 import { lstatSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { copyCommit, git as gitInCopy } from "../../adapters/git/git.ts";
+import { copyExternal, readTree } from "../../adapters/git/trees.ts";
 import type { Tree } from "../../core/tree.ts";
 import { listed } from "../../core/verify/verdict.ts";
-import { requireWithin, treeLimits } from "../../engine/tree/limits.ts";
-import { copyExternal } from "../../adapters/git/external.ts";
-import { git as gitInCopy } from "../../adapters/git/git.ts";
-import { copyCommit } from "../../adapters/git/objects.ts";
-import { readTree } from "../../adapters/git/trees.ts";
+import { requireWithin, treeLimits } from "../../engine/tree/digest.ts";
 import { Refusal } from "../verb.ts";
 import { git, uncommittedFiles, type Checkout } from "./checkout.ts";
 

@@ -4,8 +4,8 @@ import { basename, resolve } from "node:path";
 import type { Config } from "../../core/config/config.ts";
 import { readSettings, settingsPaths } from "../../core/config/file.ts";
 import { decodeText } from "../../core/text/encoding.ts";
-import { shellWord } from "../../languages/manifests.ts";
 import type { Entry } from "../../core/tree.ts";
+import { shellWord } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
 
 export interface Checkout {

@@ -1,24 +1,26 @@
 // Tests the base before a run starts, because even the model's self-check is paid for.
+import { hash } from "node:crypto";
+import { z } from "zod";
 import { asksQuestion } from "../../core/brief/issue.ts";
 import { no, ok } from "../../core/kernel.ts";
-import { findingLines } from "../../core/report/findings.ts";
+import { findingLines } from "../../core/report/evidence.ts";
 import { flat } from "../../core/report/markdown.ts";
-import { projectText } from "../../core/report/target.ts";
+import { projectText } from "../../core/report/repository.ts";
 import type { Tree } from "../../core/tree.ts";
 import type {
   JobSignal,
   PrepareFailure,
   Project,
   Sandbox,
+  SandboxJob,
   SandboxOutcome,
 } from "../../core/verify/sandbox-port.ts";
-import { findVerifiers } from "../../engine/verification/verifiers.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
+import { findVerifiers } from "../../engine/verification/verifiers.ts";
 import { openCacheFile, openLocalSetups } from "../setup-agent.ts";
 import { Refusal } from "../verb.ts";
 import type { Checkout } from "./checkout.ts";
 import { readScoped, type Scope } from "./project.ts";
-import { rememberSideJobs } from "./side-jobs.ts";
 
 /** A sandbox whose work ends when `stop` is aborted, and then rejects with its reason. */
 export function stoppable(sandbox: Sandbox, stop: AbortSignal): Sandbox {
@@ -132,4 +134,57 @@ function openReplay(sandbox: Sandbox, searching: Sandbox) {
     },
   };
   return { recording, replaying };
+}
+
+// § Remembers what the search for a test command ran besides the suite that it chose: other commands,
+// planted faults and probes of linters. The next run on the same commit repeats only that suite.
+
+const stored = z.record(
+  z.string(),
+  z.object({ atMs: z.number(), code: z.number(), output: z.string(), ms: z.number() }),
+);
+
+/** The machine may change in ways that no key holds. */
+const ageMsMax = 24 * 60 * 60_000;
+/** A quick job is repeated, and so is one whose program is missing, which the user may install. */
+const [slowMs, notFound] = [2000, 127];
+const outputCharsMax = 4_000_000;
+
+/** @returns the sandbox for the search, and what to call with its chosen job, or with null. */
+export function rememberSideJobs(
+  sandbox: Sandbox,
+  file: { read(): unknown; write(value: object | null): void },
+) {
+  const known = stored.safeParse(file.read()).data ?? {};
+  const kept = new Map<string, (typeof known)[string]>();
+  /** Stands for the toolchains and packages that jobs get. */
+  let environment = "";
+
+  const run: Sandbox["run"] = async (job) => {
+    if (job.workspace) return sandbox.run(job);
+    const key = `${hash("sha256", jobKey(job))} ${environment}`;
+    const old = known[key];
+    if (old !== undefined && Date.now() - old.atMs < ageMsMax) {
+      kept.set(key, old);
+      return { kind: "finished", code: old.code, output: old.output, ms: old.ms, savedMs: old.ms };
+    }
+    const outcome = await sandbox.run(job);
+    if (outcome.kind !== "finished") return outcome;
+    const { code, output, ms, savedMs = 0 } = outcome;
+    if (ms - savedMs > slowMs && code !== notFound && output.length <= outputCharsMax) {
+      kept.set(key, { atMs: Date.now(), code, output, ms });
+    }
+    return outcome;
+  };
+  const prepare: NonNullable<Sandbox["prepare"]> = async (...given) => {
+    const prepared = (await sandbox.prepare?.(...given)) ?? ok({ lines: [], warnings: [] });
+    environment = hash("sha256", JSON.stringify(prepared).replaceAll(" (cached)", ""));
+    return prepared;
+  };
+  function finish(chosen: SandboxJob | null): void {
+    const own = chosen && hash("sha256", jobKey(chosen));
+    const others = own === null ? [] : [...kept].filter(([key]) => !key.startsWith(own));
+    file.write(others.length === 0 ? null : Object.fromEntries(others));
+  }
+  return { sandbox: { ...sandbox, run, prepare }, finish };
 }

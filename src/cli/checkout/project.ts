@@ -2,24 +2,24 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { sha } from "../../core/kernel.ts";
-import { projectRefusal } from "../../core/report/target.ts";
-import { chooseProject, projectNamed, settingsFor } from "../../core/config/project.ts";
+import { createCopy } from "../../adapters/git/copy.ts";
+import { gitRepository } from "../../adapters/git/repository.ts";
+import { notLinux } from "../../adapters/sandbox/refusal.ts";
+import { openSandbox, type OpenSandbox } from "../../adapters/sandbox/sandbox.ts";
+import { archOf } from "../../adapters/sandbox/seccomp.ts";
+import { chooseProject, projectNamed, settingsFor } from "../../core/config/base-and-project.ts";
 import type { Config } from "../../core/config/config.ts";
+import { misplacedNotes } from "../../core/config/file.ts";
+import { guideNotes } from "../../core/context/guides.ts";
+import { sha } from "../../core/kernel.ts";
+import { projectRefusal } from "../../core/report/repository.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Project } from "../../core/verify/sandbox-port.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import { baseProject } from "../../engine/verification/project.ts";
-import { createCopy } from "../../adapters/git/copy.ts";
-import { gitRepository } from "../../adapters/git/repository.ts";
-import { openSandbox, type OpenSandbox } from "../../adapters/sandbox/sandbox.ts";
-import { notLinux } from "../../adapters/sandbox/refusal.ts";
-import { archOf } from "../../adapters/sandbox/syscalls.ts";
+import { baseProject } from "../../engine/verification/sandbox.ts";
 import { Refusal } from "../verb.ts";
-import { settingsOf, nameOf, type Checkout } from "./checkout.ts";
+import { nameOf, settingsOf, type Checkout } from "./checkout.ts";
 import type { Provisions } from "./provisions.ts";
-import { misplacedNotes } from "../../core/config/misplaced.ts";
-import { guideNotes } from "../../core/context/guides.ts";
 
 /** The repository of a local run. Existing `--keep` folders depend on these names. */
 export const localRef = ({ path }: Checkout) => ({

@@ -1,8 +1,10 @@
 // What the tests of a checkout need beside its commit: its packages and generated files.
-import { listed } from "../../core/verify/verdict.ts";
+import { lstatSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { SandboxOptions } from "../../adapters/sandbox/sandbox.ts";
-import { type Checkout, originOf } from "./checkout.ts";
-import { generatedOf } from "./generated.ts";
+import { parseStoredPath, type Entry, type Path, type Tree } from "../../core/tree.ts";
+import { listed } from "../../core/verify/verdict.ts";
+import { ignoredFiles, originOf, type Checkout } from "./checkout.ts";
 import { modulesOf } from "./installed/node.ts";
 import { interpreterOf, venvOf } from "./installed/python.ts";
 
@@ -38,4 +40,51 @@ export function provisionsOf(checkout: Checkout, python: string | null = null): 
       ...(names === "" ? [] : [`generated files that tests see as they are now: ${names}`]),
     ],
   };
+}
+
+// § Files that a build left in a checkout and git ignores. Secrets are ignored files as well, so a
+// file is taken only where it shows that it was generated, and nothing in it looks like a secret.
+
+const fileBytesMax = 2 * 1024 * 1024;
+const headChars = 400;
+const source = /\.(?:pyi?|[cm]?[jt]sx?|go|rs|rb|java|h|hpp|c|cc|cpp)$/u;
+const versionFile = /(?:^|\/)_*version_*\.\w+$/u;
+const mark = /^\s*(?:#|\/\/|\/?\*|""").*(?:@generated|generated (?:by|from)|auto-?generated)/imu;
+const privateName = /(?:^|\/)\.|secret|credential|passw|private|key|env|conf|setting|local(?!e)/iu;
+const privateTexts = [
+  /(?:secret|token|passw|pwd|credential|auth(?!or)|key|dsn)[^\n=:]{0,40}[=:][^\n]{0,40}["'`]/iu,
+  /:\/\/[^\s/@]{1,200}@/u,
+  /PRIVATE KEY/u,
+];
+
+/**
+ * Version files, compiled message catalogues, and source that names its generator. Folders that are
+ * ignored as a whole stay out: an old `dist` would be tested in place of the change.
+ */
+function generatedOf(checkout: Checkout): Tree {
+  const files = new Map<Path, Entry>();
+  for (const name of ignoredFiles(checkout)) {
+    const path = parseStoredPath(name);
+    if (path === null) continue;
+    const isCatalogue = path.endsWith(".mo") && checkout.read(`${path.slice(0, -2)}po`) !== null;
+    if (!isCatalogue && (!source.test(path) || privateName.test(path))) continue;
+    const content = bytesOf(join(checkout.path, path));
+    if (content !== null && (isCatalogue || isGenerated(path, content.toString()))) {
+      files.set(path, { mode: "100644", content });
+    }
+  }
+  return files;
+}
+
+const isGenerated = (path: Path, text: string): boolean =>
+  (versionFile.test(path) || mark.test(text.slice(0, headChars))) &&
+  !privateTexts.some((pattern) => pattern.test(text));
+
+function bytesOf(path: string): Buffer | null {
+  try {
+    const file = lstatSync(path);
+    return file.isFile() && file.size <= fileBytesMax ? readFileSync(path) : null;
+  } catch {
+    return null; // What its owner cannot read, their tests do not need.
+  }
 }

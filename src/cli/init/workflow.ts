@@ -1,5 +1,16 @@
 // The workflow file that runs Quorum as a GitHub Action, as a pure function of its options.
-import { checkLabel, defaultLabels, type Labels } from "../../adapters/github/webhook/outcome.ts";
+import { existsSync, readFileSync } from "node:fs";
+import { z } from "zod";
+import { readLabels, variables as githubVariables } from "../../adapters/github/settings.ts";
+import { checkLabel, defaultLabels, type Labels } from "../../adapters/github/webhook/payload.ts";
+import { parseSettings, variables as modelVariables } from "../../adapters/models/settings.ts";
+import type { Config } from "../../core/config/config.ts";
+import { complaintsOn } from "../../core/config/variables.ts";
+import { packageFile } from "../../core/package-files.ts";
+import type { Environment } from "../../service/settings.ts";
+import { git } from "../checkout/checkout.ts";
+import { Misuse, textOf, type Values } from "../verb.ts";
+import { githubSite, remoteOf } from "./remote.ts";
 
 export const workflowPath = ".github/workflows/quorum.yml";
 
@@ -154,3 +165,88 @@ const quotedPairs = (values: Readonly<Record<string, string>>): readonly string[
 
 const indented = (spaces: number, lines: readonly string[]): readonly string[] =>
   lines.map((line) => " ".repeat(spaces) + line);
+
+// § The workflow's labels, inputs and variables, from flags, the environment and the settings.
+
+/** Each flag replaces a variable. */
+const flags = new Map([
+  ["QUORUM_LABEL", "label"],
+  ["QUORUM_LABEL_AUTO", "label-auto"],
+  ["QUORUM_MODEL", "model"],
+  ["OPENAI_BASE_URL", "base-url"],
+]);
+
+/** Prices and limits. The key is never written to a file. */
+const carried = Object.keys(modelVariables).filter(
+  (name) => name.startsWith("QUORUM_") && !flags.has(name),
+);
+
+/** Checks each value as the job will. Throws Misuse with one line for each mistake. */
+export function readOptions(values: Values, env: Environment, config: Config) {
+  const flagOf = (name: string) => textOf(values, flags.get(name) ?? "");
+  const given: Record<string, string> = {
+    // A run may only use models that the workflow names.
+    ...(config.models.length > 0 && { QUORUM_MODEL: config.models.join(",") }),
+  };
+  for (const name of [...flags.keys(), ...carried]) {
+    const text = (flagOf(name) ?? env[name])?.trim();
+    if (text) given[name] = text;
+  }
+  const { mistakes, complain } = complaintsOn(githubVariables);
+  const labels = readLabels(given, complain);
+  const models = parseSettings({ ...given, OPENAI_API_KEY: "from-the-repository-secret" });
+  const all = [
+    ...Object.entries(given)
+      .filter(([, text]) => !isWritable(text))
+      .map(
+        ([name]) => `${name} contains a control character or \${{, which a workflow cannot hold`,
+      ),
+    ...mistakes,
+    ...(models.ok ? [] : models.error),
+  ];
+  if (all.length > 0) {
+    const asTyped = (name: string) => (flagOf(name) === null ? name : `--${flags.get(name)}`);
+    const lines = all.map((line) => line.replace(/^\w+/, asTyped));
+    throw new Misuse(`${lines.join("\n")}\nNothing was written.`);
+  }
+  const { QUORUM_MODEL: model, OPENAI_BASE_URL: baseUrl } = given;
+  return {
+    labels,
+    inputs: { ...(model && { model }), ...(baseUrl && { "base-url": baseUrl }) },
+    env: Object.fromEntries(Object.entries(given).filter(([name]) => carried.includes(name))),
+  };
+}
+
+// § What a workflow's `uses:` calls Quorum. No address is guessed: it would get the user's secrets.
+
+const manifest = JSON.parse(readFileSync(packageFile("package.json"), "utf8"));
+export const releaseTag = `v${z.object({ version: z.string() }).parse(manifest).version}`;
+
+/** Stands in until Quorum has a public repository. No account on GitHub can have this name. */
+export const unpublished = `<owner>/quorum@${releaseTag}`;
+
+export interface ActionName {
+  readonly uses: string;
+  /** False where nothing shows that `uses` names a release. */
+  readonly isReleased: boolean;
+}
+
+/**
+ * @param given the value of --action. Throws Misuse when it names no action.
+ * @param own Quorum's own folder; its remote counts if it is a clone from GitHub.
+ */
+export function nameAction(given: string | null, own: string): ActionName {
+  if (given !== null) {
+    if (!/^[\w-]+\/[\w.-]+(?:@\w[\w./-]*)?$/.test(given)) {
+      throw new Misuse(
+        `--action takes OWNER/REPOSITORY@TAG, such as octo-org/quorum@${releaseTag}.`,
+      );
+    }
+    return { uses: given.includes("@") ? given : `${given}@${releaseTag}`, isReleased: true };
+  }
+  // An installed copy may lie inside somebody else's repository.
+  const remote = existsSync(`${own}/.git`) ? remoteOf(own) : null;
+  if (remote?.site !== githubSite) return { uses: unpublished, isReleased: false };
+  const isReleased = git(own, "rev-parse", "--verify", `refs/tags/${releaseTag}`).ok;
+  return { uses: `${remote.repository}@${releaseTag}`, isReleased };
+}

@@ -2,16 +2,24 @@
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { makeFolder } from "../../adapters/make-folder.ts";
 import { auditFiles, type Step } from "../../core/report/audit.ts";
 import { capital } from "../../core/report/numbers.ts";
 import { storedLine } from "../../core/report/terminal/replay.ts";
-import type { StoredRun } from "../../engine/journal/stored.ts";
-import { makeFolder } from "../../adapters/make-folder.ts";
-import { chainLines, changedWords, examine, lastHashOf } from "../examine.ts";
-import { expectedHash, hashOption, hashProblem } from "../examine.ts";
-import { textOf } from "../numbers.ts";
-import { journalOption, reading, runOption } from "../stored-runs.ts";
-import { Misuse, Refusal, type Verb } from "../verb.ts";
+import type { StoredRun } from "../../engine/journal/chain.ts";
+import {
+  chainLines,
+  changedWords,
+  examine,
+  expectedHash,
+  hashOption,
+  hashProblem,
+  journalOption,
+  lastHashOf,
+  reading,
+  runOption,
+} from "../stored-runs.ts";
+import { Misuse, Refusal, textOf, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
   usage:

@@ -7,15 +7,14 @@ import { machineClock } from "../../adapters/clock.ts";
 import { handlerOf } from "../../adapters/dashboard/http.ts";
 import { loopbackSite } from "../../adapters/dashboard/loopback-port.ts";
 import { guarded, makePages } from "../../adapters/dashboard/routes.ts";
+import { openReader } from "../../adapters/sqlite/reader.ts";
 import type { Archive } from "../../engine/journal/archive.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import { openServer } from "../../service/http-server.ts";
-import { openReader } from "../../adapters/sqlite/reader.ts";
 import { openCheckout } from "../checkout/checkout.ts";
 import { onSignals } from "../interrupt.ts";
-import { numberOf, textOf } from "../numbers.ts";
 import { commitLogsOf } from "../outcomes.ts";
-import { Misuse, Refusal, type Verb } from "../verb.ts";
+import { Misuse, numberOf, Refusal, textOf, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
   usage:

@@ -4,10 +4,8 @@ import { dirname, join } from "node:path";
 import type { Config } from "../../core/config/config.ts";
 import { settingsPaths } from "../../core/config/file.ts";
 import { settingsWith, staysDetected } from "../../core/config/write.ts";
-import { decodeText } from "../../core/text/encoding.ts";
-import { subtree } from "../../languages/folder.ts";
-import { recipeLines, recipeWarnings } from "../../core/recipe/describe.ts";
-import { statedRecipe } from "../../core/recipe/stated.ts";
+import { recipeLines, recipeWarnings } from "../../core/recipe/recipe.ts";
+import { statedRecipe } from "../../core/recipe/workflows.ts";
 import { flat, visible } from "../../core/report/markdown.ts";
 import {
   commandRows,
@@ -20,29 +18,30 @@ import {
   staticRows,
   trialRow,
   type Row,
-} from "../../core/report/terminal/repository.ts";
-import { baselineOf, steadyBaseline } from "../../core/verify/baseline.ts";
+} from "../../core/report/terminal/doctor.ts";
+import { decodeText } from "../../core/text/encoding.ts";
 import {
   testCandidates,
   type TestCommand,
   type TestSettings,
 } from "../../core/verify/candidates.ts";
-import { setupSource } from "../../features/setup-agent/model.ts";
-import { noCodeText } from "../../features/new-project/report.ts";
+import { baselineOf, steadyBaseline } from "../../core/verify/cases.ts";
 import type { Prepared, Project, Sandbox } from "../../core/verify/sandbox-port.ts";
 import { namesWith, shown, trialOf, type Findings, type Trial } from "../../core/verify/trial.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import type { AboutSetup, SetupMeans } from "../../engine/verification/find-tests.ts";
 import type { Inspection } from "../../engine/verification/inspect-base.ts";
 import { findVerifiers, type Verifiers } from "../../engine/verification/verifiers.ts";
+import { noCodeText } from "../../features/new-project/report.ts";
+import { setupSource } from "../../features/setup-agent/model.ts";
+import { subtree } from "../../languages/manifests.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
 import { stoppable } from "../checkout/preflight.ts";
 import { needLinux, openLocalSandbox, readScoped } from "../checkout/project.ts";
 import { provisionsOf } from "../checkout/provisions.ts";
 import { interruptible } from "../interrupt.ts";
-import { numberOf, textOf } from "../numbers.ts";
 import { withDoctorsMeans } from "../setup-agent.ts";
-import { Misuse, Refusal, type Values } from "../verb.ts";
+import { Misuse, numberOf, Refusal, textOf, type Values } from "../verb.ts";
 import { needGit } from "../versions.ts";
 
 /** Since the process started. By then the command has ended, or says what it waits for. */

@@ -1,6 +1,15 @@
 // `doctor`: versions, sandbox, model and settings; what each is good for, and what to do.
 import { readFileSync } from "node:fs";
 import { machineClock } from "../../adapters/clock.ts";
+import { readDashboard } from "../../adapters/dashboard/settings.ts";
+import { readRegistration, someOf } from "../../adapters/github/api/app.ts";
+import { readSettings, variables as appVariables } from "../../adapters/github/settings.ts";
+import { openModel } from "../../adapters/models/model.ts";
+import { selfCheck } from "../../adapters/models/self-check.ts";
+import { parseSettings, type ModelSettings } from "../../adapters/models/settings.ts";
+import { routesToChannel } from "../../adapters/sandbox/conda.ts";
+import { readInstallSettings } from "../../adapters/sandbox/install/registries.ts";
+import { openSandbox } from "../../adapters/sandbox/sandbox.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { dollars } from "../../core/report/numbers.ts";
 import {
@@ -10,26 +19,15 @@ import {
   type Finding,
   type Purpose,
 } from "../../core/report/terminal/doctor.ts";
-import { readDashboard } from "../../adapters/dashboard/settings.ts";
 import { causeOf } from "../../engine/log.ts";
-import { readRegistration } from "../../adapters/github/api/credentials.ts";
-import { someOf } from "../../adapters/github/api/registration.ts";
-import { readSettings, variables as appVariables } from "../../adapters/github/settings.ts";
-import { openModel } from "../../adapters/models/model.ts";
-import { selfCheck } from "../../adapters/models/self-check.ts";
-import { parseSettings, type ModelSettings } from "../../adapters/models/settings.ts";
-import { routesToChannel } from "../../adapters/sandbox/conda.ts";
-import { readInstallSettings } from "../../adapters/sandbox/install/settings.ts";
-import { openSandbox } from "../../adapters/sandbox/sandbox.ts";
 import { readProcess, withoutSandbox, type Environment } from "../../service/settings.ts";
-import { helpAsInvoked } from "../invocation.ts";
-import { openAccount } from "../spending.ts";
-import { namesServer } from "../model.ts";
-import { textOf } from "../numbers.ts";
-import { environment } from "../secrets.ts";
 import { loadServiceEnvironment } from "../app-setup/variables.ts";
+import { namesServer } from "../model.ts";
+import { environment } from "../secrets.ts";
+import { openAccount } from "../spending.ts";
+import { helpAsInvoked } from "../terminal.ts";
+import { Misuse, textOf, type Values, type Verb } from "../verb.ts";
 import { versions } from "../versions.ts";
-import { Misuse, type Values, type Verb } from "../verb.ts";
 import { doctorRepo } from "./doctor-repo.ts";
 
 export const verb: Verb = {

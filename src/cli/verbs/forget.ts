@@ -1,16 +1,21 @@
 // `forget`: deletes whole runs by installation, repository and age, and leaves their last hashes.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { many } from "../../core/report/numbers.ts";
-import { dayMs, familiesIn, hasEndedBefore, isInScope } from "../../engine/journal/forgetting.ts";
-import type { Eraser, Scope } from "../../engine/journal/forgetting.ts";
-import { causeOf } from "../../engine/log.ts";
-import { holdsAny, spoolFiles } from "../../service/spool.ts";
 import { compact, eraserOf } from "../../adapters/sqlite/forget.ts";
 import { openJournal } from "../../adapters/sqlite/journal.ts";
-import { textOf } from "../numbers.ts";
+import { many } from "../../core/report/numbers.ts";
+import {
+  dayMs,
+  familiesIn,
+  hasEndedBefore,
+  isInScope,
+  type Eraser,
+  type Scope,
+} from "../../engine/journal/archive.ts";
+import { causeOf } from "../../engine/log.ts";
+import { holdsAny, spoolFiles } from "../../service/spool.ts";
 import { appSettings, connectTo } from "../stored-runs.ts";
-import { Misuse, Refusal, type Values, type Verb } from "../verb.ts";
+import { Misuse, Refusal, textOf, type Values, type Verb } from "../verb.ts";
 
 interface Request {
   readonly scope: Scope;

@@ -1,24 +1,27 @@
 // `init`: writes the workflow that runs Quorum as a GitHub Action, and says what remains to do.
 import { realpathSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { visible } from "../../core/report/markdown.ts";
 import { packageFile } from "../../core/package-files.ts";
-import { nameAction, unpublished } from "../init/action-name.ts";
-import { readOptions } from "../init/options.ts";
+import { visible } from "../../core/report/markdown.ts";
 import { remoteOf } from "../init/remote.ts";
 import {
   configIn,
+  nextSteps,
   otherCiIn,
   readWorkflow,
   refusal,
   topOf,
   writeWorkflow,
 } from "../init/repository.ts";
-import { nextSteps } from "../init/steps.ts";
-import { renderWorkflow, workflowPath } from "../init/workflow.ts";
-import { callersFolder } from "../invocation.ts";
-import { textOf } from "../numbers.ts";
-import type { Verb } from "../verb.ts";
+import {
+  nameAction,
+  readOptions,
+  renderWorkflow,
+  unpublished,
+  workflowPath,
+} from "../init/workflow.ts";
+import { callersFolder } from "../terminal.ts";
+import { textOf, type Verb } from "../verb.ts";
 
 const text = (value: string, help: string) => ({ type: "string", value, help }) as const;
 const flag = (help: string) => ({ type: "boolean", help }) as const;

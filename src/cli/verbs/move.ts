@@ -1,16 +1,15 @@
 // `move`: brings the App's data from a SQLite folder into PostgreSQL, or back.
 import { resolve } from "node:path";
-import { many } from "../../core/report/numbers.ts";
-import { copyAll, type Copied } from "../../engine/stored-data.ts";
 import { makeFolder } from "../../adapters/make-folder.ts";
 import { openDatabase, type Database } from "../../adapters/postgres/database.ts";
 import { enterDatabase, leaveDatabase } from "../../adapters/postgres/move.ts";
+import { enterFolder, holdsData, leaveFolder, openFolder } from "../../adapters/sqlite/folder.ts";
+import { many } from "../../core/report/numbers.ts";
+import { copyAll, type Copied } from "../../engine/stored-data.ts";
 import { dataFolder, isDatabaseUrl } from "../../service/settings.ts";
 import { emptySpool, spoolFiles } from "../../service/spool.ts";
-import { enterFolder, holdsData, leaveFolder, openFolder } from "../../adapters/sqlite/folder.ts";
-import { textOf } from "../numbers.ts";
 import { loadServiceEnvironment } from "../app-setup/variables.ts";
-import { Misuse, Refusal, type Verb } from "../verb.ts";
+import { Misuse, Refusal, textOf, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
   usage:

@@ -4,10 +4,18 @@ import { flat } from "../../core/report/markdown.ts";
 import { capital } from "../../core/report/numbers.ts";
 import { storedLine } from "../../core/report/terminal/replay.ts";
 import { parseRunId } from "../../core/run/names.ts";
-import type { StoredRun } from "../../engine/journal/stored.ts";
-import { chainLines, changedWords, examine } from "../examine.ts";
-import { expectedHash, hashOption, hashProblem } from "../examine.ts";
-import { journalOption, reading, runOption } from "../stored-runs.ts";
+import type { StoredRun } from "../../engine/journal/chain.ts";
+import {
+  chainLines,
+  changedWords,
+  examine,
+  expectedHash,
+  hashOption,
+  hashProblem,
+  journalOption,
+  reading,
+  runOption,
+} from "../stored-runs.ts";
 import { Misuse, Refusal, type Verb } from "../verb.ts";
 
 export const verb: Verb = {

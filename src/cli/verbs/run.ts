@@ -4,33 +4,40 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { machineClock } from "../../adapters/clock.ts";
-import { namesIn, parseBudget } from "../../core/command/arguments.ts";
-import { diffHint, ending } from "../../core/report/terminal/ending.ts";
+import { namesIn, parseBudget } from "../../core/command/command.ts";
 import { visible } from "../../core/report/markdown.ts";
+import { diffHint, ending } from "../../core/report/terminal/ending.ts";
 import type { BudgetAmount } from "../../core/run/spend.ts";
-import { asInvoked } from "../invocation.ts";
-import { readAhead } from "../reading.ts";
-import { writeResults } from "../results.ts";
+import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
 import { preflight } from "../checkout/preflight.ts";
 import { needLinux, openLocalSandbox } from "../checkout/project.ts";
-import { settingsOf, openCheckout, type Checkout } from "../checkout/checkout.ts";
-import { approveOnTerminal, askOnTerminal, confirmOnTerminal } from "../questions.ts";
-import { openCostHistory } from "../costs.ts";
-import { gitHost } from "../git-host.ts";
-import { interruptible } from "../interrupt.ts";
-import { issueOf, type splitIssue } from "../issue-file.ts";
-import { readInputs, requireSameInputs, writeInputs, type Inputs } from "../kept.ts";
-import { graceMs, within, workLocally, type LocalWork } from "../local-run.ts";
-import { localSources } from "../material.ts";
-import { chooseModel, requireFit, type ChosenModel } from "../model.ts";
-import { openProgress } from "../progress.ts";
-import { textOf } from "../numbers.ts";
 import { provisionsOf, type Provisions } from "../checkout/provisions.ts";
-import { needGit } from "../versions.ts";
-import { Misuse, type Values, type Verb } from "../verb.ts";
-import type { PackageChoices } from "../resume.ts";
+import { interruptible } from "../interrupt.ts";
+import { issueOf, localSources, type splitIssue } from "../issue-file.ts";
+import { readAhead } from "../local-engine.ts";
+import {
+  gitHost,
+  graceMs,
+  within,
+  workLocally,
+  writeResults,
+  type LocalWork,
+} from "../local-run.ts";
+import { chooseModel, requireFit, type ChosenModel } from "../model.ts";
+import { openProgress, openTiming, testCommands } from "../progress.ts";
+import { approveOnTerminal, askOnTerminal, confirmOnTerminal } from "../questions.ts";
+import {
+  readInputs,
+  requireSameInputs,
+  writeInputs,
+  type Inputs,
+  type PackageChoices,
+} from "../resume.ts";
 import { openLocalSetups } from "../setup-agent.ts";
-import { openTiming, testCommands } from "../timing.ts";
+import { openCostHistory } from "../spending.ts";
+import { asInvoked } from "../terminal.ts";
+import { Misuse, textOf, type Values, type Verb } from "../verb.ts";
+import { needGit } from "../versions.ts";
 
 const say = (line: string): void => console.log(visible(line));
 

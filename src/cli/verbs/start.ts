@@ -1,11 +1,11 @@
 // `start`: the GitHub App, or at first the page that creates it; SIGTERM and SIGINT drain it.
 import { openApp } from "../../app.ts";
-import { deadline, onSignals } from "../interrupt.ts";
-import { loadServiceEnvironment } from "../app-setup/variables.ts";
-import { setUp } from "../app-setup/offer.ts";
-import { Refusal, type Verb } from "../verb.ts";
 import { keepHeapSmall } from "../../service/heap.ts";
 import { dataFolder } from "../../service/settings.ts";
+import { setUp } from "../app-setup/offer.ts";
+import { loadServiceEnvironment } from "../app-setup/variables.ts";
+import { deadline, onSignals } from "../interrupt.ts";
+import { Refusal, type Verb } from "../verb.ts";
 
 const hint =
   "\nTo create the app in a browser instead, start in a terminal, or run " +

@@ -1,7 +1,19 @@
 // The issue as agents see it: all that people see of it, and nothing left out without a note.
-import type { Block } from "../text/blocks.ts";
-import { sanitizePlain, visibleBlocks } from "../text/sanitize.ts";
-import { shortened } from "./shorten.ts";
+import { contractText } from "../../features/contracts/model/text.ts";
+import { designText } from "../../features/modules/model/interface.ts";
+import { packageText } from "../../languages/packages.ts";
+import { around } from "../text/clip.ts";
+import { sanitizePlain, visibleBlocks, type Block } from "../text/sanitize.ts";
+import {
+  isChild,
+  letterOf,
+  measureLine,
+  pathsOf,
+  type Brief,
+  type Requirement,
+  type Unit,
+} from "./brief.ts";
+import { isDeclared } from "./unit-graph.ts";
 
 /** About 9,000 tokens of English. */
 const issueCharsMax = 32_000;
@@ -112,3 +124,139 @@ const questionTitle = /[?？؟]\s*$|^\W*(?:question|how|why|what|where|which)\b/
 /** Whether an issue's title says that it may need only an answer, which no test has to verify. */
 export const asksQuestion = ({ title }: { readonly title: string }): boolean =>
   questionTitle.test(title);
+
+// § Makes a text fit by leaving out the middle of its longest code blocks and logs, never prose.
+
+/** With less than this of a block, neither its start nor its end says anything. */
+const keptCharsMin = 600;
+
+/** A line that starts with a time, a level, or a frame of a stack trace. */
+const logLine =
+  String.raw`[ \t]*(?:\[?(?:\d{4}[-/]\d\d[-/]\d\d[ T]|\w{3} [ \d]\d )?\d\d:\d\d:\d\d|` +
+  String.raw`\[?(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL)\b|npm (?:ERR!|error|warn)|` +
+  String.raw`at (?=.*:\d)).*`;
+const logs = new RegExp(String.raw`^((?:${logLine}\n){9,}${logLine})`, "m");
+
+/**
+ * @returns the blocks joined by newlines: whole when they fit, otherwise with as much of each code
+ * block and log as fits, and longer than `charsMax` when even the least does not.
+ */
+function shortened(blocks: readonly Block[], charsMax: number): string {
+  const whole = blocks.map(({ text }) => text).join("\n");
+  if (whole.length <= charsMax) return whole;
+  const divided = blocks.map(piecesOf);
+  const keeping = (chars: number): string =>
+    divided
+      .map((pieces) => pieces.map((one, i) => (i % 2 === 0 ? one : ends(one, chars))).join(""))
+      .join("\n");
+  let [low, high] = [keptCharsMin, charsMax];
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2);
+    if (keeping(middle).length <= charsMax) low = middle;
+    else high = middle - 1;
+  }
+  return keeping(low);
+}
+
+/** Prose at even indexes, what may be shortened at odd ones. */
+function piecesOf({ kind, text }: Block): readonly string[] {
+  const isCode = kind === "fenced" || kind === "indented" || /^<pre\b/i.test(text);
+  return isCode ? ["", text] : text.split(logs);
+}
+
+/** The start and the end, in whole lines unless they are very long. */
+function ends(text: string, chars: number): string {
+  if (text.length <= chars) return text;
+  const half = Math.floor(chars / 2);
+  const head = text.slice(0, half).replace(/\n.{0,200}$|[\uD800-\uDBFF]$/, "");
+  const tail = text.slice(-half).replace(/^.{0,200}\n|^[\uDC00-\uDFFF]/, "");
+  const left = text.length - head.length - tail.length;
+  const short = `${head}\n[Quorum left out ${left} characters here]\n${tail}`;
+  return short.length < text.length ? short : text;
+}
+
+// § Briefs, units and requirements as agents read them.
+
+/** One requirement a line, each with its example and what that gives today. */
+export function requirementsText(requirements: readonly Requirement[]): string {
+  const setup = requirements.find(({ example }) => example)?.example?.setup ?? "";
+  const lines = requirements.map((requirement) => {
+    const { id, kind, says, example, measure, read } = requirement;
+    const how = read ? " (checked by reading, needs no test)" : "";
+    const head = `${id} ${kind}${how}: ${says}${measure ? ` (${measureLine(measure)})` : ""}`;
+    if (!example) return head + contractLines(requirement);
+    const today = around(example.today, [example.expected], 200);
+    const then = kind === "must" && example.expected ? `; afterwards ${example.expected}` : "";
+    return `${head}\n  ${example.call} gives today ${today}${then}${contractLines(requirement)}`;
+  });
+  return [...lines, ...(setup === "" ? [] : [`The examples ran after:\n${setup}`])].join("\n");
+}
+
+function contractLines({ contract, contractNote = "" }: Requirement): string {
+  if (!contract) return "";
+  const text = contractText(contract).replace(/^/gmu, "    ");
+  return `\n  Its contract, which Quorum runs on generated inputs:\n${text}\n  ${contractNote}`;
+}
+
+/** What a unit builds, and the existing tests that change with it. */
+export function unitText(unit: Unit): string {
+  const { title, does, outdated, packages = [], generate, mechanical } = unit;
+  const tests = outdated.map(
+    (name) => `Outdated test, to be rewritten with the new tests: ${name}`,
+  );
+  const added = packages.map((one) => `New package, added by Quorum: ${packageText(one)}`);
+  const kinds = [
+    unit.onlyTests && "Only tests change. They must pass on today's code, and fail if it breaks.",
+    generate &&
+      `Quorum runs this after each answer, and adds the files that it writes: ${generate}`,
+    unit.duty?.kind === "refactoring"
+      ? "Adapt the imports and tests in other files too."
+      : mechanical && `A mechanical change of about ${mechanical} files.`,
+  ].filter((line) => typeof line === "string");
+  return [`${title}. ${does}`, ...kinds, ...added, ...tests].join("\n");
+}
+
+/** A whole proposal, for ballots. */
+export function briefText(brief: Brief): string {
+  switch (brief.kind) {
+    case "answer":
+      return `No change is asked for. Reply to the author:\n${brief.reply}`;
+    case "holds":
+      return `What the issue asks for holds already. Reply to the author:\n${brief.reply}`;
+    case "question": {
+      if (brief.blamesEnvironment) {
+        const claim = "No work starts, because the test command or the environment is wrong";
+        return `${claim}. This brief would do if that is true:\n${brief.question.text}`;
+      }
+      const options = brief.question.options.map((one, i) => `(${letterOf(i)}) ${one}`);
+      return ["No work starts before a person answers:", brief.question.text, ...options].join(
+        "\n",
+      );
+    }
+    case "change": {
+      const units = brief.units.map((unit) => {
+        if (unit.starter) return `Unit ${unit.id}, done by Quorum itself: ${unitText(unit)}`;
+        const after = unit.needs.length > 0 ? `, after ${unit.needs.join(" ")}` : "";
+        const owned = isDeclared(unit) ? ` It owns ${pathsOf(unit).join(", ")}.` : "";
+        const where = isChild(unit)
+          ? `It is split further later.${owned}`
+          : `Files: ${unit.files.join(", ")}. Tests: ${unit.tests.join(", ") || "none"}.`;
+        const sections = unit.sections ? `, sections ${unit.sections.join(" ")}` : "";
+        const head = `Unit ${unit.id} (${unit.requirements.join(" ")}${sections}${after})`;
+        const declared = unit.interface
+          ? `\nAbout ${unit.lines} lines. Interface: ${unit.interface}`
+          : "";
+        const facts = unit.facts ? `\nIts author found out: ${unit.facts}` : "";
+        return `${head}: ${unitText(unit)}\n${where}${declared}${facts}`;
+      });
+      return [
+        ...(brief.design ? [`Design notes:\n${designText(brief.design)}`] : []),
+        ...units,
+        ...(brief.unassigned ?? []).map(
+          (one) => `No unit has the sections ${one.sections.join(" ")}: ${one.because}`,
+        ),
+        requirementsText(brief.requirements),
+      ].join("\n");
+    }
+  }
+}

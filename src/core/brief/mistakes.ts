@@ -4,18 +4,24 @@ import {
   moduleMistakes,
   type ModuleBounds,
 } from "../../features/modules/model/brief.ts";
-import { parseStoredPath } from "../tree.ts";
-import type { Brief } from "./brief.ts";
-import { isQuoted } from "./issue.ts";
-import { exemptFiles, filesMaxOf, isChild, pathsOf, type Unit } from "./plan.ts";
-import type { Requirement } from "./requirement.ts";
-import type { Package } from "../../languages/packages.ts";
-import { designMistakes } from "../../features/modules/model/design.ts";
+import { designMistakes } from "../../features/modules/model/interface.ts";
 import {
   isSpecRequirement,
   sectionMistakes,
   type Scope,
 } from "../../features/specification/model/brief.ts";
+import type { Package } from "../../languages/packages.ts";
+import { parseStoredPath } from "../tree.ts";
+import {
+  exemptFiles,
+  filesMaxOf,
+  isChild,
+  pathsOf,
+  type Brief,
+  type Requirement,
+  type Unit,
+} from "./brief.ts";
+import { isQuoted } from "./issue.ts";
 
 /** What a brief has to keep to. */
 export interface Bounds {

@@ -1,27 +1,34 @@
 // Reads a proposed brief. What Quorum can work out itself, such as ids and the order of units that
 // share a file, is not asked of the agent.
+import { readContract } from "../../features/contracts/model/text.ts";
 import {
   interfaceText,
   pathsIn,
+  readDesign,
   readModules,
   withProseRestored,
 } from "../../features/modules/model/interface.ts";
-import { claimOf, overlap } from "./claims.ts";
-import { clipped } from "../text/clip.ts";
-import { no, ok, type Result } from "../kernel.ts";
-import type { Brief } from "./brief.ts";
-import { readDesign } from "../../features/modules/model/design.ts";
-import { firstLine, readFields, unfenced, type Field } from "./fields.ts";
-import { isChild, owns, pathsOf, type Unit } from "./plan.ts";
-import { comparisons, type Measure, type Requirement } from "./requirement.ts";
-import { parsePackage, type Package } from "../../languages/packages.ts";
 import {
   unassignedIn,
   withSections,
   type Scope,
 } from "../../features/specification/model/brief.ts";
 import { refsIn } from "../../features/specification/model/outline.ts";
-import { readContract } from "../../features/contracts/model/text.ts";
+import { parsePackage, type Package } from "../../languages/packages.ts";
+import { no, ok, type Result } from "../kernel.ts";
+import { clipped } from "../text/clip.ts";
+import {
+  comparisons,
+  isChild,
+  owns,
+  pathsOf,
+  type Brief,
+  type Measure,
+  type Requirement,
+  type Unit,
+} from "./brief.ts";
+import { firstLine, readFields, unfenced, type Field } from "./fields.ts";
+import { claimOf, overlap } from "./unit-graph.ts";
 
 const keys = [
   ["kind", "reply", "question", "option", "setup", "package"],

@@ -1,5 +1,13 @@
 // The DAG of a plan: who needs whom, directly or through others.
-import type { Plan } from "./plan.ts";
+import {
+  isChild,
+  lastNumber,
+  owns,
+  pathsOf,
+  type Plan,
+  type Requirement,
+  type Unit,
+} from "./brief.ts";
 
 /**
  * For each unit, by index, the units that it needs directly or through others.
@@ -50,4 +58,58 @@ export function dependentsOf(plan: Plan): readonly (readonly number[])[] {
     }
   });
   return dependents;
+}
+
+// § The files and folders that a unit or a part names as its own.
+
+export const overlap = (a: readonly string[], b: readonly string[]): boolean =>
+  a.some((path) => owns(b, path)) || b.some((path) => owns(a, path));
+
+/** A part that says where both its code and its tests go can work beside other parts. */
+export const isDeclared = (unit: Unit): boolean =>
+  isChild(unit) && unit.files.length > 0 && unit.tests.length > 0;
+
+export const areIndependent = (a: Unit, b: Unit): boolean =>
+  isDeclared(a) && isDeclared(b) && !overlap(pathsOf(a), pathsOf(b));
+
+/** `src/a/` and `src/a/**` name the folder `src/a`. */
+export const claimOf = (ref: string): string => ref.replace(/\/\*{0,2}$/u, "");
+
+// § Which units serve a requirement that asks for more than tests: the last of them answers for it.
+
+/** Indices of units by requirement; only requirements with a measure or a person's look. */
+export type Serving = ReadonlyMap<string, readonly number[]>;
+
+export function servingOf(plan: Plan, requirements: readonly Requirement[]): Serving {
+  const asking = requirements.filter((r) => r.measure !== null || r.read);
+  return new Map(
+    asking.map(({ id }) => {
+      const units = plan.units.flatMap((u, i) => (u.requirements.includes(id) ? [i] : []));
+      return [id, units] as const;
+    }),
+  );
+}
+
+// § Replaces an active unit with several, keeping its dependencies.
+
+/**
+ * The first of the new units takes the old one's index and id, the others go to the end of the
+ * plan, and whoever needed the old one needs them all.
+ * @param inner at least one unit; each needs only earlier ones of this list.
+ */
+export function splitInPlace(plan: Plan, i: number, inner: readonly Unit[]): Plan {
+  const old = plan.units[i];
+  if (!old) return plan;
+  const last = lastNumber(plan.units);
+  const ids = new Map(inner.map(({ id }, j) => [id, j === 0 ? old.id : `u${last + j}`]));
+  const [first = old, ...more] = inner.map((unit): Unit => {
+    const needs = unit.needs.flatMap((id) => ids.get(id) ?? []);
+    const id = ids.get(unit.id) ?? unit.id;
+    return { ...unit, id, needs: needs.length > 0 ? needs : old.needs };
+  });
+  const others = plan.units.map((unit): Unit => ({
+    ...unit,
+    needs: unit.needs.flatMap((id) => (id === old.id ? [...ids.values()] : [id])),
+  }));
+  return { ...plan, units: [...others.with(i, first), ...more] };
 }

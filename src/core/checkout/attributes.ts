@@ -1,6 +1,5 @@
 // The attributes that `.gitattributes` files give to a path. Source: gitattributes(5).
 import { selectPaths, textAt, type Tree } from "../tree.ts";
-import { compilePattern } from "./pattern.ts";
 
 /** True for `name`, false for `-name`, a string for `name=value`. */
 export type Attributes = ReadonlyMap<string, string | boolean | undefined>;
@@ -58,3 +57,88 @@ function stateOf(word: string): readonly [string, string | boolean | undefined] 
   const [, sign, name = "", value] = /^([-!]?)([^=]*)(?:=(.*))?$/.exec(word) ?? [];
   return [name, sign === "!" ? undefined : (value ?? sign === "")];
 }
+
+// § Path patterns of gitattributes(5). Not compiled to one regular expression, which a repository
+// could make take exponential time.
+
+/** A test for one item, or null for any number of items. */
+type Token = ((item: string) => boolean) | null;
+
+/** @returns a test for paths relative to the folder of the attributes file. */
+export function compilePattern(pattern: string): (path: string) => boolean {
+  const anchored = pattern.includes("/") ? pattern.replace(/^\//, "") : `**/${pattern}`;
+  const parts = anchored
+    .replaceAll("[:space:]", " \t")
+    .replace(/\/\*\*$/, "/**/*")
+    .split("/");
+  const tokens = parts.map((part): Token => {
+    if (part === "**") return null;
+    const chars = (part.match(/\\.|\[[!^]?\]?[^\]]*\]|./gsu) ?? []).map(charToken);
+    return (name) => matches(chars, Array.from(name));
+  });
+  return (path) => matches(tokens, path.split("/"));
+}
+
+function charToken(text: string): Token {
+  if (text === "*") return null;
+  if (text === "?") return () => true;
+  const [, negated, set] = /^\[([!^]?)(.+)\]$/su.exec(text) ?? [];
+  const literal = text.replace(/^\\/, "");
+  if (set === undefined) return (char) => char === literal;
+  const ranges = [...set.matchAll(/\\?(.)(?:-(.))?/gsu)];
+  return (char) =>
+    ranges.some(([, from = "", to = from]) => from <= char && char <= to) === !negated;
+}
+
+/** Backtracks only to the last wildcard. */
+function matches(tokens: readonly Token[], items: readonly string[]): boolean {
+  let [next, at, wildcard, resume] = [0, 0, -1, 0];
+  while (at < items.length) {
+    const token = tokens[next];
+    if (token === null) [wildcard, resume, next] = [next, at, next + 1];
+    else if (token?.(items[at] ?? "")) [next, at] = [next + 1, at + 1];
+    else if (wildcard < 0) return false;
+    else [next, at] = [wildcard, resume + 1];
+  }
+  return tokens.slice(next).every((token) => token === null);
+}
+
+// § Which untracked files git ignores. Source: gitignore(5).
+
+export interface IgnoreRule {
+  readonly isNegated: boolean;
+  readonly matches: (path: string, isFolder: boolean) => boolean;
+}
+
+const lineCharsMax__ignore = 1024;
+
+/** @param folder where the file lies: empty, or a path that ends with a slash. */
+export function parseIgnoreRules(text: string, folder = ""): readonly IgnoreRule[] {
+  return text.split(/\r?\n/u).flatMap((written) => {
+    if (written.length > lineCharsMax__ignore) return [];
+    const line = withoutTrailingSpaces(written.replace(/^\uFEFF/u, ""));
+    const pattern = line.replace(/^!/u, "").replace(/\/$/u, "");
+    if (pattern === "" || line.startsWith("#")) return [];
+    const test = compilePattern(pattern);
+    // Most rules fail on this test, which is much cheaper.
+    const [literal = ""] = /[\w.-]+/u.exec(pattern.replace(/\[.*/su, "")) ?? [];
+    const matches = (path: string, isFolder: boolean): boolean =>
+      (isFolder || !line.endsWith("/")) &&
+      path.includes(literal) &&
+      test(path.slice(folder.length));
+    return { isNegated: line.startsWith("!"), matches };
+  });
+}
+
+function withoutTrailingSpaces(line: string): string {
+  let end = line.length;
+  while (line[end - 1] === " " && line[end - 2] !== "\\") end -= 1;
+  return line.slice(0, end);
+}
+
+/**
+ * Says nothing about the folders above the path: all that lies in an ignored folder is ignored.
+ * @param rules those of the folders above the path, from the top down.
+ */
+export const isIgnored = (rules: readonly IgnoreRule[], path: string, isFolder: boolean): boolean =>
+  rules.findLast((rule) => rule.matches(path, isFolder))?.isNegated === false;

@@ -1,7 +1,9 @@
 // The files that a checkout of a tree has. Tests see these; edits and commits use the stored ones.
-import type { Entry, Tree } from "../tree.ts";
-import { conversionsIn } from "./attributes.ts";
-import { converted } from "./convert.ts";
+import { sha1 } from "@noble/hashes/legacy.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
+import { decodeUtf16, decodeUtf8, encodingOf, toBytes } from "../text/encoding.ts";
+import { isUndecodable, type Entry, type Tree } from "../tree.ts";
+import { conversionsIn, type Attributes } from "./attributes.ts";
 
 type Files = ReadonlyMap<string, Entry>;
 
@@ -62,4 +64,141 @@ export function resolveLinks(files: Files, link: string): string | null {
     hops += 1;
   }
   return at.join("/");
+}
+
+// § Converts stored content as git does on checkout. Filters are programs, and are never run.
+
+type Content = Entry["content"];
+const [cr, lf] = [13, 10];
+const utf16 = /^UTF-?16(LE|BE)?(-BOM)?$/i;
+
+/** Applies `ident`, `eol` and `working-tree-encoding`, in git's order. */
+function converted(stored: Content, attributes: Attributes): Content {
+  let content = stored;
+  if (attributes.get("ident") === true && typeof content === "string") {
+    content = content.replaceAll("$Id$", `$Id: ${blobId(toBytes(content))} $`);
+  }
+  const text = attributes.get("text") ?? attributes.get("crlf");
+  if (attributes.get("eol") === "crlf" && text !== false) {
+    const bytes = toBytes(content);
+    if (text !== "auto" || isNormalizedText(bytes)) content = withCrlf(bytes);
+  }
+  const [encoding, order, mark] = utf16.exec(String(attributes.get("working-tree-encoding"))) ?? [];
+  if (encoding === undefined || content.length === 0) return content;
+  const bom = order === undefined || mark !== undefined ? "\uFEFF" : "";
+  return toUtf16(bom + decodeUtf8(toBytes(content)), order?.toUpperCase() !== "BE");
+}
+
+/** Undoes `converted`, as `git add` does. */
+export function unconverted(checkedOut: Uint8Array, attributes: Attributes): Uint8Array {
+  let bytes = checkedOut;
+  const [encoding, order] = utf16.exec(String(attributes.get("working-tree-encoding"))) ?? [];
+  const isBigEndian = order?.toUpperCase() === "BE" || (bytes[0] === 0xfe && bytes[1] === 0xff);
+  if (encoding !== undefined) bytes = toBytes(decodeUtf16(bytes, !isBigEndian));
+  const text = attributes.get("text") ?? attributes.get("crlf");
+  if (attributes.get("eol") === "crlf" && text !== false) {
+    const withLf = bytes.filter((byte, at, all) => byte !== cr || all[at + 1] !== lf);
+    if (text !== "auto" || isNormalizedText(withLf)) bytes = withLf;
+  }
+  if (attributes.get("ident") !== true || encodingOf(bytes) !== "utf-8") return bytes;
+  const expanded = decodeUtf8(bytes);
+  const collapsed = expanded.replace(/\$Id: [\da-f]{40} \$/gu, () => "$Id$");
+  return collapsed === expanded ? bytes : toBytes(collapsed);
+}
+
+/** Whether git would re-encode a file in a way that `converted` does not. */
+function hasUnsupportedEncoding(attributes: Attributes): boolean {
+  const name = attributes.get("working-tree-encoding");
+  return typeof name === "string" && !utf16.test(name) && !/^UTF-?8$/i.test(name);
+}
+
+const blobId = (bytes: Uint8Array): string =>
+  bytesToHex(
+    sha1
+      .create()
+      .update(toBytes(`blob ${bytes.length}\0`))
+      .update(bytes)
+      .digest(),
+  );
+
+/** `text=auto` skips files with CR or NUL, or over one control character in 128. */
+function isNormalizedText(bytes: Uint8Array): boolean {
+  if (bytes.includes(0) || bytes.includes(cr)) return false;
+  const usual = [8, 9, lf, 12, 27];
+  const controls = bytes.filter((byte) => byte === 127 || (byte < 32 && !usual.includes(byte)));
+  return controls.length * 128 <= bytes.length;
+}
+
+function withCrlf(bytes: Uint8Array): Uint8Array {
+  const out = new Uint8Array(bytes.length * 2);
+  let length = 0;
+  for (const byte of bytes) {
+    if (byte === lf && out[length - 1] !== cr) out[length++] = cr;
+    out[length++] = byte;
+  }
+  return out.subarray(0, length);
+}
+
+function toUtf16(text: string, littleEndian: boolean): Uint8Array {
+  const view = new DataView(new ArrayBuffer(text.length * 2));
+  for (let at = 0; at < text.length; at += 1)
+    view.setUint16(at * 2, text.charCodeAt(at), littleEndian);
+  return new Uint8Array(view.buffer);
+}
+
+// § Git LFS pointers: small text files that git stores in place of large ones.
+
+const pointer =
+  /^version https:\/\/git-lfs\.github\.com\/spec\/v1\s+oid sha256:([\da-f]{64})\s+size (\d+)\s*$/;
+
+/** The SHA-256 and the size in bytes of the content; null for any other file. */
+export function lfsPointer({ content }: Entry): { id: string; size: number } | null {
+  const [, id, size] = (typeof content === "string" && pointer.exec(content)) || [];
+  return id === undefined ? null : { id, size: Number(size) };
+}
+
+// § What tests will not find in the sandbox although a full checkout has it, and what helps.
+
+const namesMax = 3;
+
+/** One message for each kind. They contain file names, so escape them before showing them. */
+export function cautionsOf(tree: Tree): readonly string[] {
+  const [files, attributesOf] = [withSubmodules(tree), conversionsIn(tree)];
+  const caution = (
+    problem: string,
+    fix: string,
+    applies: (entry: Entry, path: string) => boolean,
+  ) => {
+    const paths = [...files].flatMap(([path, entry]) => (applies(entry, path) ? path : []));
+    const more = paths.length > namesMax ? ` and ${paths.length - namesMax} more` : "";
+    const names = paths.slice(0, namesMax).join(", ") + more;
+    return paths.length === 0 ? [] : [`${problem}: ${names}. If tests need them, ${fix}.`];
+  };
+  return [
+    ...caution(
+      "Submodules that are not checked out or exceed the size limit are empty in the sandbox",
+      "use `quorum run` after `git submodule update --init --recursive`",
+      ({ mode, submodule }) => mode === "160000" && !submodule,
+    ),
+    ...caution(
+      "Git LFS files that are not downloaded or exceed the size limit are pointers in the sandbox",
+      "use `quorum run` after `git lfs pull`",
+      (entry) => !entry.lfs && lfsPointer(entry) !== null,
+    ),
+    ...caution(
+      "Symbolic links that point outside the repository are missing in the sandbox",
+      "commit their targets instead",
+      ({ mode }, path) => mode === "120000" && leadsOutside(files, path),
+    ),
+    ...caution(
+      "File names that are not UTF-8 differ in the sandbox",
+      "rename them with `git mv`",
+      (_, path) => isUndecodable(path),
+    ),
+    ...caution(
+      "Files with a working-tree-encoding other than UTF-16 are UTF-8 in the sandbox",
+      "convert them with `iconv` in the `setup:` command",
+      (_, path) => hasUnsupportedEncoding(attributesOf(path)),
+    ),
+  ];
 }

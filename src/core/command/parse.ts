@@ -1,11 +1,8 @@
 // Reads the commands out of a comment. Each is a whole line of its author's own; a guess at what
 // was meant is only ever a hint.
-import { nearest } from "../text/nearest.ts";
+import { isTypo, nearest } from "../text/nearest.ts";
 import type { Command } from "./command.ts";
-import { linesOf } from "./lines.ts";
 import { commandOf, commands } from "./table.ts";
-import { explains, withoutCourtesy } from "./wording.ts";
-import { isTypo } from "../text/nearest.ts";
 
 export type Parsed =
   | { readonly kind: "unknown"; readonly word: string; readonly near: string | null }
@@ -124,3 +121,128 @@ function mistypedCall(line: string): Parsed | null {
   const [joined = "", near = ""] = /^\/quorum[-_:.]?([a-z]+)(?![^ \t.!])/.exec(start) ?? [];
   return commandOf(near) === null ? null : { kind: "unknown", word: joined, near };
 }
+
+// § The lines that a comment's author wrote as their own words, as opposed to quotes, code, hidden
+// text and the mail below a reply by email. Linear in the comment's length.
+
+interface Line {
+  /** Without invisible characters, and with plain spaces for all others. */
+  readonly text: string;
+  /** It does not begin in a quote, in code or in hidden text. */
+  readonly isOwn: boolean;
+}
+
+interface Open {
+  /** The backticks or tildes that opened a code block. */
+  fence: string | null;
+  isComment: boolean;
+  /** How many of the elements that quote or hide. */
+  elements: number;
+}
+
+/** Where Markdown is unclear, a line is not the author's own. A signature or a mail ends them. */
+function linesOf(comment: string): readonly Line[] {
+  const texts = comment
+    .replace(/\p{Cf}/gu, "")
+    .replace(/\p{Zs}/gu, " ")
+    .split(/\r\n?|[\n\u2028\u2029]/u);
+  const open: Open = { fence: null, isComment: false, elements: 0 };
+  const lines: Line[] = [];
+  for (const [at, text] of texts.entries()) {
+    const isPlain = open.fence === null && !open.isComment && open.elements === 0;
+    const mail = isPlain && text !== "" ? mailAt(texts, at) : null;
+    if (mail === "unquoted") break;
+    if (mail === "quoted") continue;
+    const isQuote = /^ {0,3}>/.test(text);
+    lines.push({ text, isOwn: isPlain && !isQuote && !/^(?: {4}| {0,3}\t)/.test(text) });
+    if (!isPlain || !isQuote) advance(open, text);
+  }
+  return lines;
+}
+
+function advance(open: Open, text: string): void {
+  if (open.fence !== null) {
+    const marks = /^ {0,3}(`+|~+)$/.exec(text.trimEnd())?.[1];
+    if (marks?.startsWith(open.fence)) open.fence = null;
+    return;
+  }
+  // Also after the marker of a list item, and for a code span that starts on a line of its own.
+  const fence = /^ {0,3}(?:(?:[-*+]|\d{1,9}[.)]) {1,4})?(`{3,}(?=[^`]*$)|~{3,}|`+$)/.exec(text);
+  if (fence && !open.isComment) {
+    open.fence = fence[1] ?? null;
+    return;
+  }
+  const markup = open.isComment ? text : text.replace(/`[^`]*`/g, "");
+  for (const [tag] of markup.matchAll(tags)) {
+    if (open.isComment || tag === "-->") open.isComment &&= tag !== "-->";
+    else if (tag === "<!--") open.isComment = true;
+    else open.elements = Math.max(0, open.elements + (tag.startsWith("</") ? -1 : 1));
+  }
+}
+
+const tags = /<!--|-->|<\/?(?:details|pre|blockquote|code|script|style|textarea)(?![\w-])/gi;
+
+const wrote = "wrote|schrieb|a écrit|escribió|ha scritto|escreveu|schreef";
+const attribution = new RegExp(`^(?:On|Am|Le|El|Il|Em|Op) .* (?:${wrote}).*:$`);
+const separator = /^(?:-- |-{2,} ?(?:Original|Forwarded) Message ?-{2,}|Sent from my \w+)$/i;
+const header = /^\*{0,2}(?:From|Von|De|Van|Da) ?:/;
+const nextHeader = /^\*{0,2}(?:Sent|Date|To|Gesendet|Datum|Envoyé|Enviado|Verzonden|Inviato)\b/;
+const mailLineMax = 300;
+
+/** Whether a mail starts at this line. Below a quoted one, its sender may write more. */
+function mailAt(texts: readonly string[], at: number): "quoted" | "unquoted" | null {
+  const [text = "", next = "", ...rest] = texts
+    .slice(at, at + 5)
+    .map((one) => one.slice(0, mailLineMax));
+  if (separator.test(text) || (header.test(text) && nextHeader.test(next))) return "unquoted";
+  const isWhole = attribution.test(text.trim());
+  // Mail programs wrap a long one.
+  if (!isWhole && !attribution.test(`${text} ${next}`.trim())) return null;
+  const first = (isWhole ? [next, ...rest] : rest).find((one) => one.trim() !== "");
+  return first?.trimStart().startsWith(">") ? "quoted" : "unquoted";
+}
+
+// § How people word a command: with courtesies, or only to explain it.
+
+const courtesy = /^(?:now|please|pls|thanks|thx|thank|you)?[\p{P}\p{S}\p{M}]*$/iu;
+
+/** The arguments without the thanks, emoji and punctuation at their end. */
+function withoutCourtesy(args: string): string {
+  const words = args.split(/[ \t]+/);
+  const kept = words.slice(0, words.findLastIndex((word) => !courtesy.test(word)) + 1);
+  return kept.join(" ").replace(/[.,:;!?…]{1,5}$/, "");
+}
+
+const predicate = new RegExp(
+  "^(?:is (?:the|a|how|what|for|used)|can be used|does (?:that|this|the same)|will|would|" +
+    "lets|allows|means|makes (?:it|quorum|the bot)|tells|answers|stops|resumes|starts|shows) ",
+  "i",
+);
+
+/** Whether the command is the subject of the words after it, as in "/quorum stop stops the run". */
+const explains = (verb: string, args: string): boolean =>
+  predicate.test(args) || args.toLowerCase().startsWith(`${verb}s `);
+
+// § Tells a comment that only thanks or agrees from one that may ask for something.
+
+const polite = new Set(
+  (
+    "thanks thank you thx ty lgtm looks look good to me great nice perfect cool awesome " +
+    "work job ok okay fine done fixed resolved agreed makes sense got it i see much very a lot " +
+    "now all this is that so 1"
+  ).split(" "),
+);
+
+/** Also true for a comment without words. "Yes" is not among them: it may answer a question. */
+export function isCourtesy(text: string): boolean {
+  const own = text.replace(/^ {0,3}>.*$/gmu, "").replace(/:(?:\+1|tada|heart|rocket|smile):/gu, "");
+  const words = own.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+  return !/[?`👎]/u.test(own) && words.every((word) => polite.has(word));
+}
+
+const holds = "no|not yet|not like this|wait|hold on|hm+";
+const pointers = "(?:see |left )?(?:my |some |a few )?(?:inline )?(?:comments|nits)(?: below)?";
+const bare = new RegExp(`^(?:${holds}|${pointers})[.!]*$`, "iu");
+
+/** Whether a review's summary only holds the pull request back, or points to its comments. */
+export const isBareSummary = (text: string): boolean => bare.test(text.trim());

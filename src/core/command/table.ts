@@ -1,9 +1,123 @@
 // Every command. Parsing, permissions, `/quorum help` and the documentation use this table.
+import { asClause, writtenContract } from "../../features/contracts/run/edits.ts";
+import type { PlanEdit } from "../../features/plan-edits/model.ts";
+import { prose } from "../report/markdown.ts";
 import type { CommandEvent } from "../run/event.ts";
-import { answerProblem, namesIn, parseBudget } from "./arguments.ts";
-import type { Command, Effect, Misused } from "./command.ts";
-import { planCommands } from "./plan.ts";
-import { contractCommand } from "./contract.ts";
+import {
+  answerProblem,
+  namesIn,
+  parseBudget,
+  type Command,
+  type Effect,
+  type Misused,
+} from "./command.ts";
+
+// § The commands that edit a plan, and the ids of units as people type them.
+
+const leadingId = /^(?:[\s,;&+>→`*]|->|\b(?:and|with|then)\b)*(?:units? ?|u)?(\d{1,4})(?![\w-])/iu;
+
+/** The ids that a text starts with, such as `U2, 3 and `u4``, and what follows them. */
+function idsIn(text: string, max = Infinity): { units: readonly string[]; rest: string } {
+  const units: string[] = [];
+  let rest = text;
+  for (let id = leadingId.exec(rest); id && units.length < max; id = leadingId.exec(rest)) {
+    units.push(`u${Number(id[1])}`);
+    rest = rest.slice(id[0].length);
+  }
+  return { units, rest: rest.replace(/^[`*]*[\s.,:;!]*/u, "") };
+}
+
+const notForPulls: Misused = {
+  kind: "misused",
+  problem: "it only joins units of a plan, as in `merge u1 u2`",
+  instead:
+    "To accept finished work, merge the pull request on GitHub. Quorum merges those of units " +
+    "by itself, and `/quorum why` shows what they wait for.",
+};
+
+const listing = (
+  verb: PlanEdit["verb"],
+  least: number,
+  example: string,
+  help: string,
+): Command => ({
+  verb,
+  usage: `${verb} <units>`,
+  needs: "write",
+  help,
+  effect(args, sent) {
+    const { units, rest } = idsIn(args);
+    if (verb === "merge" && units.length < 2) return notForPulls;
+    return new Set(units).size >= least && rest === ""
+      ? { kind: "tell", event: { kind: "planEdited", ...sent, verb, units } }
+      : { kind: "misused", problem: `it takes only ids of units, as in \`${verb} ${example}\`` };
+  },
+});
+
+const planCommands: readonly Command[] = [
+  listing("drop", 1, "u2", "Takes units and their requirements out of the plan."),
+  listing("merge", 2, "u1 u2", "Makes one unit of several in the plan."),
+  {
+    verb: "split",
+    usage: "split <unit> [how]",
+    needs: "write",
+    help: "Has agents split a unit of the plan, in the way that you describe.",
+    multiline: true,
+    effect(args, sent) {
+      const { units, rest: how } = idsIn(args, 1);
+      if (units.length === 0) {
+        return { kind: "misused", problem: "it needs the id of a unit, as in `split u2`" };
+      }
+      const problem = how && answerProblem(how);
+      if (problem) return { kind: "misused", problem };
+      const event = { kind: "planEdited", ...sent, verb: "split", units, how } as const;
+      return { kind: "tell", event };
+    },
+  },
+  listing("reorder", 2, "u2 u1", "Builds these units of the plan one after the other."),
+];
+
+// § The command that sets or removes the contract of a requirement.
+
+const form =
+  "it needs the id of a requirement, as in `contract R1`, and then the contract on the lines " +
+  "below, or the word `remove`";
+
+const example = `For example:
+
+\`\`\`text
+ /quorum contract R1
+ function: src/math.js#clamp
+ input x: integer -9..9
+ input max: integer 0..9
+ ensures: result <= max
+\`\`\``;
+
+const contractCommand: Command = {
+  verb: "contract",
+  usage: "contract <requirement> <contract or remove>",
+  needs: "write",
+  help: "Sets what must hold for all inputs of a function. The contract spans several lines.",
+  multiline: true,
+  effect(args, sent) {
+    const [head, number] = /^[`*]{0,2}r?(\d{1,4})(?![\w-])[`*]{0,2}[:,]?/iu.exec(args) ?? [];
+    const text = args.slice(head?.length).replace(/^[ \t]*\n|^ +/u, "");
+    if (head === undefined || text.trim() === "")
+      return { kind: "misused", problem: form, instead: example };
+    const edit = { kind: "contractEdited", ...sent, requirement: `R${Number(number)}` } as const;
+    if (/^`?(?:remove|delete|none)`?[.!]?(?:\n|$)/iu.test(text.trim())) {
+      return { kind: "tell", event: { ...edit, contract: null } };
+    }
+    // Words around a code block are for people.
+    const [, block] = text.split(/^ {0,3}```[\w ]*$/mu);
+    const read = writtenContract(block?.replace(/^\n/u, "") ?? text);
+    return read.ok
+      ? { kind: "tell", event: { ...edit, contract: read.value } }
+      : { kind: "misused", problem: prose(asClause(read.error), 600), instead: example };
+  },
+};
+
+// § Every command. Parsing, permissions, `/quorum help` and the documentation use this table.
 
 export const commands: readonly Command[] = [
   {

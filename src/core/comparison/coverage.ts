@@ -1,12 +1,18 @@
 // Finds which changed lines ran. A marker before each changed statement creates a file when it
 // first runs, which works under any test runner or build, and in child processes.
-import { type Marking, matches, type Place, type Wrapping } from "../../languages/marking.ts";
-import { isComment, type SyntaxTree } from "../../languages/syntax.ts";
+import type { Compared, ProbeJob } from "../../languages/scripts.ts";
+import {
+  isComment,
+  matches,
+  type Marking,
+  type Place,
+  type SyntaxTree,
+  type Wrapping,
+} from "../../languages/syntax.ts";
 import { supportOf } from "../../languages/table.ts";
-import type { Compared, ProbeJob } from "../../languages/variation.ts";
-import type { Syntax } from "../patch/syntax.ts";
-import { withChanges, type Path, textAt, type Tree, type Change } from "../tree.ts";
-import { lineRanges } from "./hunks.ts";
+import type { Syntax } from "../patch/edit.ts";
+import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
+import { lineRanges } from "./difference.ts";
 
 type Lines = ReadonlyMap<Path, readonly number[]>;
 

@@ -1,8 +1,9 @@
 // Chooses how scripts run, by the language of the source files that they are about.
+import { shellWord } from "../../languages/manifests.ts";
 import type { Harness } from "../../languages/scripts.ts";
+import { helperNode, withFiles } from "../../languages/supervisor.ts";
 import { supportAt } from "../../languages/table.ts";
-import { type Path, resolvePath, textAt, type Tree } from "../tree.ts";
-import { shellHarness } from "./shell.ts";
+import { resolvePath, textAt, type Path, type Tree } from "../tree.ts";
 
 /** The harness of the first path whose language has one, or null. A path need not exist yet. */
 export function harnessFor(tree: Tree, paths: readonly string[]): Harness | null {
@@ -23,3 +24,76 @@ export function harnessOrShellFor(tree: Tree, paths: readonly string[]): Harness
   const resolved = paths.flatMap((text) => resolvePath(tree, text) ?? []);
   return harnessFor(tree, paths) ?? (resolved.some(needsShell) ? shellHarness : null);
 }
+
+// § Scripts in bash, for command lines, servers, and languages without a harness of their own.
+
+export const shellHarness: Harness = {
+  language: "shell",
+  setupExample: "make -s",
+  instructions: [
+    "The script is bash, run in the repository's root after its build. Compile outside of rows.",
+    "show 'bin/tool -n 2 in.txt'  # one row: output, exit code, files written below $PWD",
+    "serve 8000 'bin/server'; show 'curl localhost:8000/a'  # waits for the port; status and body",
+    "One row for each call, an expression that statements may precede:",
+    `show_java "$(java_classpath)" 'import a.B;' 'B.f("x")' 'B b = new B(); b.g()'`,
+    `show_c '-Iinc src/a.c -lm' '#include "a.h"' 'f(1)' 'char s[9]; g(s); s'  # or show_cpp`,
+  ].join("\n"),
+  job: (tree, script) => ({
+    tree: withFiles(tree, { ".quorum-script.sh": `${script}\n` }),
+    command: `${helperNode} .quorum-programs/shell/supervisor.cjs`,
+    programs: ["shell"],
+  }),
+  scriptOf: (setup, calls) => [setup, ...calls.map((call) => `show ${shellWord(call)}`)].join("\n"),
+};
+
+const quoted = /'[^']*'|"(?:\\[^]|[^"\\])*"|\\[^]/u.source;
+const hereDocument = /<<-? *['"]?(\w+)['"]?.*\n(?:.*\n)*?\t*\1$/u.source;
+const line = new RegExp(`(?:${hereDocument}|(?<!\\S)#.*|${quoted}|.)+`, "gmu");
+const word = new RegExp(`(?:${quoted}|[^\\s;])+|;`, "gu");
+
+/** Journals keep scripts without their language. Ruby too can call `show` without brackets. */
+export const isShellScript = (script: string): boolean =>
+  /(?:^|[;&]|\bdo)[ \t]*show(?:_java|_c|_cpp)? +[\w'"$\\]/mu.test(script) &&
+  !/^(?:require(?:_relative)? ["']|[ \t]*show\()/mu.test(
+    script.replace(new RegExp(hereDocument, "gmu"), ""),
+  );
+
+const unquote = (text: string): string =>
+  text.replace(new RegExp(quoted, "gu"), (part) => {
+    if (part.startsWith("\\")) return part.slice(1);
+    return part.slice(1, -1).replace(/\\(["$`\\])/gu, part.startsWith('"') ? "$1" : "$&");
+  });
+
+/**
+ * What a reader needs before a row: the imports of a call, or else all earlier commands, because
+ * any of them may have left a file or a server behind. Of earlier rows, those that visibly write.
+ */
+export function shellSetupFor(label: string, script: string): readonly string[] {
+  const isOwn = (text = "") => text.trim().replace(/\n\s*/gu, " ") === label.replace(/ #\d+$/u, "");
+  let repeats = Number(/ #(\d+)$/u.exec(label)?.[1] ?? 1);
+  const setup: string[] = [];
+  for (const text of splitCommands(script)) {
+    const [name = "", ...words] = (text.replaceAll("\\\n", " ").match(word) ?? []).map(unquote);
+    const [first = "", second] = words;
+    if (/^show_(?:java|c|cpp)$/u.test(name)) {
+      if (words.slice(2).some(isOwn)) return second ? [...setup, second] : setup;
+    } else if (name === "show") {
+      const command = second === undefined || second.startsWith("#") ? first : second;
+      if (isOwn(first)) repeats -= 1;
+      if (repeats === 0) return command === first ? setup : [...setup, command];
+      if (isOwn(first) || writes.test(command)) setup.push(command);
+    } else if (!name.startsWith("#")) {
+      setup.push(name === "serve" ? `${second ?? ""} &` : text);
+    }
+  }
+  return setup;
+}
+
+const writes =
+  /> *[^&\s]| -[dFoX]| --(?:data|json|out)|\b(?:add|cp|create|delete|init|mkdir|mv|rm|touch)\b/u;
+
+/** Lines, with their strings and here-documents. A row after a semicolon stands alone. */
+const splitCommands = (script: string): readonly string[] =>
+  (script.match(line) ?? []).flatMap((text) =>
+    /^\s*(?:for|while|if)\b|<</u.test(text) ? [text] : text.split(/; *(?=show(?:_\w+)? )/u),
+  );

@@ -1,5 +1,5 @@
 // Whether a row of a script can be pasted as it is, and which lines of the script it needs if not.
-import { isShellScript, shellSetupFor } from "./shell.ts";
+import { isShellScript, shellSetupFor } from "./harness.ts";
 
 const strings = /"""[^]*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[^]|[^`\\])*`/u.source;
 const stringOrComment = new RegExp(`${strings}|(?<!\\S)(?:// |# ).*`, "gu");

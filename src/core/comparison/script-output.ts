@@ -1,7 +1,7 @@
 // What a script showed, read from the marked lines of its output.
 import { z } from "zod";
-import { digest } from "../digest.ts";
 import { crashed, mark, rowsMax, timedOut } from "../../languages/scripts.ts";
+import { digest } from "../kernel.ts";
 
 export interface Row {
   readonly input: string;
@@ -99,3 +99,14 @@ export function steadyPart(first: string, second: string): string | null {
 }
 
 export const withoutIds = (text: string): string => text.replace(/0x[\da-f]{4,}|\d{9,}/giu, "…");
+
+// § Results as agents read them: a character that cannot be seen is written as its escape.
+
+const unseen = /(?![ \t\n])[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]/gu;
+
+/** Spaces, tabs and line feeds stay. */
+export const escaped = (text: string): string =>
+  text.replace(unseen, (char) => {
+    const hex = (char.codePointAt(0) ?? 0).toString(16).padStart(4, "0");
+    return hex.length > 4 ? `\\u{${hex}}` : `\\u${hex}`;
+  });

@@ -1,11 +1,72 @@
 // A repository's settings, `.github/quorum.yml` on the base branch: small, strict, with limits.
-import { provers } from "../../features/proofs/settings.ts";
 import { z } from "zod";
-import { commandShape as command, recipeShape } from "../recipe/schema.ts";
+import { provers } from "../../features/proofs/settings.ts";
+import type { Brand } from "../kernel.ts";
+import { commandShape as command, recipeShape } from "../recipe/recipe.ts";
+import { severities, type Switch, type Switches } from "../red-flags/flag.ts";
+import { redFlags } from "../red-flags/table.ts";
 import { parsePath } from "../tree.ts";
-import { parseBaseBranch } from "./branch.ts";
-import { retiredFlags, switches } from "./red-flags.ts";
-import { language, roles } from "./agents.ts";
+
+// § Settings about agents: which model does which work, and in which language they write.
+
+const model = z.string().min(1).max(100).optional();
+
+const roles = z.strictObject({ brief: model, code: model, tests: model, review: model });
+
+const language = z
+  .string()
+  .max(40)
+  .regex(/^[^\s<>`"][^\n<>`"]*$/u, "not the name of a language, such as German");
+
+// § The names that a base branch may have, in the settings and in an issue.
+
+type BaseBranch = Brand<string, "BaseBranch">;
+
+const allowed = /^[\p{L}\p{N}_][\p{L}\p{N}_.+@/-]{0,199}$/u;
+/** Source: git-check-ref-format(1). */
+const refused = /\.\.|\/[/.]|[/.]$|\.lock(?:\/|$)|^(?:refs\/|HEAD$)/u;
+
+/** Null for Quorum's own branches, and for names that are unsafe in a URL or a command. */
+export function parseBaseBranch(text: string): BaseBranch | null {
+  const isValid = allowed.test(text) && !refused.test(text) && !/^quorum\//iu.test(text);
+  return isValid ? (text as BaseBranch) : null;
+}
+
+// § The `redFlags` setting: which severities a repository may give to each red flag.
+
+const strictness: Readonly<Record<Switch, number>> = {
+  off: 0,
+  warn: 1,
+  person: 2,
+  gate: 2,
+  spoil: 3,
+};
+
+/** Flags of earlier versions: settings may still name them, to no effect. */
+export const retiredFlags: readonly string[] = ["scope", "signature", "untraced"];
+
+const setting = z.enum(["off", ...severities]).optional();
+
+/** `redFlags` of the settings: known ids only; what it may not be is said by tooLenient(). */
+const switches = z.strictObject(
+  Object.fromEntries(
+    [...redFlags.map(({ id }) => id), ...retiredFlags].map((id) => [id, setting] as const),
+  ),
+);
+
+/** One sentence for each switch that would make a flag weaker than it may be. */
+export function tooLenient(of: Switches): readonly string[] {
+  return Object.entries(of).flatMap(([id, to]) => {
+    const flag = redFlags.find((one) => one.id === id);
+    if (to === undefined || flag === undefined) return [];
+    const { severity, minimum: least = severity } = flag;
+    if (strictness[to] >= strictness[least]) return [];
+    const most = least === severity ? "can only be made stricter" : `must be at least ${least}`;
+    return [`redFlags.${id} is ${severity} by default and ${most}, not ${to}`];
+  });
+}
+
+// § A repository's settings, `.github/quorum.yml` on the base branch: small, strict, with limits.
 
 const count = (min: number, max: number, standard: number) =>
   z.number().int().min(min).max(max).default(standard);
@@ -291,3 +352,8 @@ export const retiredSettings = (config: Config): readonly string[] =>
     const [group = "", key = ""] = path.split(".");
     return key in Reflect.get(config, group);
   });
+
+// § The size that the material of a first prompt is measured by, whichever model is asked.
+
+export const openingTokens = (limits: { readonly contextTokensMax?: number | undefined }): number =>
+  limits.contextTokensMax ?? 24_000;

@@ -1,13 +1,18 @@
 // Reads the text of a settings file, and explains each mistake in it.
-import { CST, Lexer, parseDocument, Parser } from "yaml";
-import type { z } from "zod";
+import {
+  CST,
+  isNode,
+  isScalar,
+  Lexer,
+  parseDocument,
+  Parser,
+  type Document,
+  type YAMLError,
+} from "yaml";
+import { z } from "zod";
 import { no, ok, type Result } from "../kernel.ts";
 import { nearest } from "../text/nearest.ts";
-import { schema, type Config } from "./config.ts";
-import { keysAt } from "./json-schema.ts";
-import { inFileOrder, messageOf, yamlMessage, type Keys } from "./mistakes.ts";
-import { tooLenient } from "./red-flags.ts";
-import { convertScalars } from "./scalars.ts";
+import { retiredKeys, schema, tooLenient, type Config } from "./config.ts";
 
 /** A larger file is refused unread. */
 export const configBytesMax = 65_536;
@@ -113,3 +118,113 @@ function explain(issue: z.core.$ZodIssue): { readonly at: Keys; readonly words: 
   }
   return [{ at, words: `${where || "the file"}: ${messageOf(issue)}` }];
 }
+
+// § Validation messages for YAML files, in file order.
+
+/** Keys and indexes from the top of the file to a value. */
+type Keys = readonly (string | number)[];
+
+/** Where the deepest part of the path that exists begins in the text; 0 when there is none. */
+export function offsetOf(at: Keys, document: Document): number {
+  for (let depth = at.length; depth >= 0; depth -= 1) {
+    const node: unknown = document.getIn(at.slice(0, depth), true);
+    if (isNode(node) && node.range) return node.range[0];
+  }
+  return 0;
+}
+
+/** The mistakes as they follow one another in the file; those at one place keep their order. */
+export const inFileOrder = <T extends { readonly at: Keys }>(
+  mistakes: readonly T[],
+  document: Document,
+): readonly T[] => mistakes.toSorted((a, b) => offsetOf(a.at, document) - offsetOf(b.at, document));
+
+/** The YAML reader's own sentence with its line, without the excerpt that it announces. */
+export const yamlMessage = (error: YAMLError): string =>
+  (error.message.split("\n")[0] ?? "").replace(/:$/, "");
+
+/** What a value must be. Custom messages of the schema are passed through. */
+export function messageOf(issue: z.core.$ZodIssue): string {
+  switch (issue.code) {
+    case "invalid_type":
+      if (issue.message.endsWith("received undefined")) return "is missing";
+      return `must be ${kinds[issue.expected] ?? issue.expected}`;
+    case "invalid_value":
+      return `must be ${issue.values.map((one) => JSON.stringify(one)).join(" or ")}`;
+    case "too_small":
+      if (issue.origin === "string" || issue.origin === "array") return "must not be empty";
+      return `must be at least ${issue.minimum}`;
+    case "too_big":
+      if (issue.origin === "string") return `must have at most ${issue.maximum} characters`;
+      if (issue.origin === "array") return `must have at most ${issue.maximum} entries`;
+      return `must be at most ${issue.maximum}`;
+    default:
+      return issue.message.startsWith("Invalid") ? "is not valid here" : issue.message;
+  }
+}
+
+const kinds: Readonly<Record<string, string>> = {
+  int: "a whole number",
+  number: "a number",
+  string: "a string",
+  boolean: "true or false",
+  array: "a list",
+  object: "a mapping",
+  record: "a mapping",
+};
+
+// § Numbers and booleans that were typed as text, and the reverse, converted only where a setting
+// expects it.
+
+/** Replaces each value that an issue is about, if it has only one possible meaning. */
+function convertScalars(document: Document, issues: readonly z.core.$ZodIssue[]): void {
+  for (const issue of issues) {
+    const text = document.getIn(issue.path);
+    const value = typeof text === "string" ? scalarOf(text.trim()) : null;
+    const expected =
+      issue.code === "invalid_type"
+        ? issue.expected === typeof value
+        : issue.code === "invalid_value" && issue.values.includes(value);
+    if (value !== null && expected) document.setIn(issue.path, value);
+    if (issue.code === "invalid_type" && issue.expected === "string")
+      keepAsTyped(document, issue.path);
+  }
+}
+
+/** In a recipe, `3.10` is a version and not the number 3.1, and `true` is a variable's text. */
+function keepAsTyped(document: Document, path: readonly PropertyKey[]): void {
+  const node = document.getIn(path, true);
+  if (path.includes("recipe") && isScalar(node) && node.value !== null) node.value = node.source;
+}
+
+function scalarOf(text: string): number | boolean | null {
+  if (/^(?:true|yes|on)$/i.test(text)) return true;
+  if (/^(?:false|no|off)$/i.test(text)) return false;
+  // "1.000" is one or a thousand, depending on who typed it.
+  if (/^[1-9]\d{0,2}\.\d{3}$/.test(text)) return null;
+  const isNumber = /^[+-]?\d+(?:_\d{3})*(?:\.\d+)?(?:e[+-]?\d+)?$/i.test(text);
+  return isNumber ? Number(text.replaceAll("_", "")) : null;
+}
+
+// § The settings as a JSON Schema, which also says which keys exist where.
+
+export type JsonSchema = z.core.JSONSchema.JSONSchema;
+
+/** What a settings file may contain, retired keys included. */
+export const jsonSchema = (): JsonSchema =>
+  z.toJSONSchema(schema, { io: "input", target: "draft-7" });
+
+/** The keys of the mapping at this path that have an effect; none where it is no fixed mapping. */
+export function keysAt(path: readonly (string | number)[], root = jsonSchema()): string[] {
+  const found = path.reduce((nodes, key) => nodes.flatMap((one) => below(one, key)), forms(root));
+  const keys = found.flatMap((one) => Object.keys(one.properties ?? {}));
+  return keys.filter((key) => !retiredKeys.includes([...path, key].join(".")));
+}
+
+function below(node: JsonSchema, key: string | number): JsonSchema[] {
+  const inner =
+    typeof key === "number" ? node.items : (node.properties?.[key] ?? node.additionalProperties);
+  return typeof inner === "object" && !Array.isArray(inner) ? forms(inner) : [];
+}
+
+const forms = (node: JsonSchema): JsonSchema[] => node.anyOf?.flatMap(forms) ?? [node];

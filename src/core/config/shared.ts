@@ -3,6 +3,7 @@ import { no, ok, type Result } from "../kernel.ts";
 import type { Entry } from "../tree.ts";
 import { defaultConfig, type Config } from "./config.ts";
 import {
+  misplacedNotes,
   readLayer,
   readSettings,
   settingsPaths,
@@ -10,7 +11,6 @@ import {
   type SettingsFile,
 } from "./file.ts";
 import { configOf } from "./parse.ts";
-import { misplacedNotes } from "./misplaced.ts";
 
 export const sharedRepository = ".github";
 export const presetsFolder = ".github/quorum";

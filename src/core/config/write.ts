@@ -1,7 +1,7 @@
 // The settings file as `doctor --write` leaves it: with the commands and the recipe that worked.
 import { isScalar, parseDocument, YAMLMap, type Document } from "yaml";
-import { no, ok, type Result } from "../kernel.ts";
 import type { Found, TestScript } from "../../languages/tooling.ts";
+import { no, ok, type Result } from "../kernel.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import { parseLayer } from "./parse.ts";
 

@@ -1,6 +1,5 @@
 // Where the names that code uses are defined, as far as names and imports tell.
 import { supportAt } from "../../languages/table.ts";
-import { defining } from "./index.ts";
 import {
   knowing,
   lastPart,
@@ -10,7 +9,8 @@ import {
   type Place,
   type Seen,
   type Sources,
-} from "./look.ts";
+} from "./file.ts";
+import { defining } from "./index.ts";
 
 /** A name with more definitions than this, none of them imported, may mean anything. */
 const unsureMax = 3;

@@ -1,6 +1,7 @@
 // The code that a brief refers to, for those who write the change and its tests.
-import { namedLikeTests } from "../red-flags/paths.ts";
+import type { SymbolSpan } from "../../languages/syntax.ts";
 import { languageOf } from "../../languages/table.ts";
+import { namedLikeTests } from "../red-flags/paths.ts";
 import { hasFolder, type Path } from "../tree.ts";
 import { definitionsOf } from "./definitions.ts";
 import {
@@ -8,19 +9,30 @@ import {
   fileAt,
   folded,
   importsOf,
+  lastPart,
   leavesOf,
+  nearestFirst,
   textIn,
   type Definition,
   type File,
   type Part,
+  type Place,
   type Range,
+  type Seen,
+  type Sources,
 } from "./file.ts";
-import { lastPart, nearestFirst, type Place, type Seen, type Sources } from "./look.ts";
-import { addRelevant, byRelevance, outlineOf, testsIn } from "./parts.ts";
+import {
+  addRelevant,
+  byRelevance,
+  outlineOf,
+  parseRef,
+  rangesOf,
+  similarPaths,
+  testsIn,
+  type Ref,
+} from "./parts.ts";
 import { isAuxiliary, isDocument } from "./places.ts";
-import { parseRef, rangesOf, similarPaths, type Ref } from "./refs.ts";
-import { docLine, shownAs } from "./signature.ts";
-import { fitting, openView, sharesOf, type View } from "./view.ts";
+import { cutLine, fitting, oneLine, openView, sharesOf, type View } from "./view.ts";
 
 /** The path of `path`, `path#symbol` or `path 10-80`; null when it is not a valid one. */
 export const refPath = (ref: string): Path | null => parseRef(ref)?.path ?? null;
@@ -339,3 +351,29 @@ function addTests(view: View, { file, ranges }: Target, topic: Topic, costMax: n
   }
   return best;
 }
+
+// § A symbol in short: its declaration, and the first line of its doc comment.
+
+const valueCharsMax = 100;
+
+/** The signature of a symbol on one line; a short variable with its value. */
+function shownAs(seen: Seen, symbol: SymbolSpan): string {
+  const text = seen.text.slice(symbol.start, symbol.end);
+  const value = text.slice(Math.max(0, text.indexOf(symbol.signature)));
+  const short = symbol.kind === "variable" && value.length <= valueCharsMax;
+  return cutLine((short ? value : symbol.signature).replace(/\s+/g, " ").trim(), 600);
+}
+
+/** What a doc comment or docstring says first, without its marks; "" when there is none. */
+export function docLine(seen: Seen, symbol: SymbolSpan): string {
+  const text = seen.text.slice(symbol.start, symbol.end);
+  const at = Math.max(0, text.indexOf(symbol.signature));
+  const above = text.slice(0, at).split("\n");
+  const lines = above.map((line) => line.replace(/^[\s/*#!-]+|(?<![\s*/])[\s*/]+$/g, ""));
+  const said = lines.find((line) => /\p{L}/u.test(line) && !/^[@[]/.test(line));
+  const body = text.slice(at + symbol.signature.length);
+  return oneLine(said ?? docstring.exec(body)?.[1] ?? "");
+}
+
+/** A docstring is the first line of the body. */
+const docstring = /^\s*[rRuU]?(?:"""|'''|")\s*([^\n"]*)/;

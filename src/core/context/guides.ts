@@ -1,12 +1,9 @@
 // What a repository tells those who work on it: AGENTS.md, CLAUDE.md and CONTRIBUTING.md.
 // Source: https://agents.md. A file applies to its folder and all below it, and the nearest wins.
-import { openingTokens } from "../config/context-tokens.ts";
-import { blocksOf } from "../text/blocks.ts";
+import { readText, upFrom } from "../../languages/manifests.ts";
 import { resolveLinks } from "../checkout/files.ts";
-import type { Config } from "../config/config.ts";
-import { upFrom } from "../../languages/folder.ts";
-import { readText } from "../../languages/manifests.ts";
-import { sanitize } from "../text/sanitize.ts";
+import { openingTokens, type Config } from "../config/config.ts";
+import { blocksOf, sanitize } from "../text/sanitize.ts";
 import { selectPaths, type Tree } from "../tree.ts";
 
 interface Guide {

@@ -1,15 +1,22 @@
 // What the author of a brief sees first: a map, the code that an issue concerns, and its tests.
+import { isInFolder } from "../../languages/manifests.ts";
 import { supported } from "../../languages/table.ts";
-import { isInFolder } from "../../languages/folder.ts";
 import type { Path } from "../tree.ts";
 import { addCalled, type Located } from "./excerpts.ts";
-import { fileAt, folded, leavesOf, textIn, type File } from "./file.ts";
-import { defining, using } from "./index.ts";
-import { lastPart, stemOf, type Sources } from "./look.ts";
+import {
+  fileAt,
+  folded,
+  lastPart,
+  leavesOf,
+  stemOf,
+  textIn,
+  type File,
+  type Sources,
+} from "./file.ts";
+import { defining, rank, using } from "./index.ts";
 import { addRelevant, byRelevance, keywords, outlineOf, relevance, testsIn } from "./parts.ts";
 import { isAuxiliary } from "./places.ts";
-import { rank } from "./rank.ts";
-import { entriesOf, pathsUnder, tierOf } from "./search.ts";
+import { entriesOf, pathsUnder, tierOf } from "./requests.ts";
 import { fitting, openView, type View } from "./view.ts";
 
 const filesMax = 10;

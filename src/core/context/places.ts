@@ -1,6 +1,6 @@
 // Tells a repository's own source from vendored, generated and auxiliary files.
 import { supported } from "../../languages/table.ts";
-import { memoizeByText } from "../memo.ts";
+import { memoizeByText } from "../kernel.ts";
 
 const vendored = new Set(["node_modules", "vendor", "third_party", "dist", "build", "out"]);
 const locks = new Set(supported.flatMap(({ navigation }) => navigation.lockfiles ?? []));

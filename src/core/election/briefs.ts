@@ -1,8 +1,14 @@
 // The election of a brief: proposals, then approval ballots. Equally good briefs never tie.
 import type { Brief } from "../brief/brief.ts";
+import {
+  blocked,
+  open,
+  type AnswerOf,
+  type Blocked,
+  type Election,
+  type Open,
+} from "./election.ts";
 import { collect, majorityOf, panelOf, poll } from "./samples.ts";
-import type { AnswerOf, Election } from "./election.ts";
-import { blocked, open, type Blocked, type Open } from "./task.ts";
 
 type Briefed = Open | Blocked | { readonly kind: "elected"; readonly brief: Brief };
 

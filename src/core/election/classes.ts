@@ -1,6 +1,5 @@
 // Versions as votes: which of them behave alike, which are out, and which is the best of a class.
-import { lint, type Patch, type Solution } from "./election.ts";
-import type { ResultFinding } from "./findings.ts";
+import { lint, type Patch, type ResultFinding, type Solution } from "./election.ts";
 import { isRefused, type Ruled, type Ruling } from "./rulings.ts";
 
 export interface Candidate {

@@ -1,21 +1,45 @@
 // The election of one unit. Code is drawn in batches of the fewest samples that could decide; each
 // batch is examined, the best version is repaired once, and classes of behaviour are counted.
-import { flaggedField } from "../red-flags/flagged-line.ts";
-import { type Ballot, type ClassId, cast, emptyTally, failedCheck } from "./tally.ts";
-import { standing, type Standing, type StopRule } from "./stop-rule.ts";
+import { contractQuestion } from "../../features/contracts/model/breaches.ts";
+import { flaggedField } from "../red-flags/flag.ts";
 import { bestOf, candidatesOf, disqualifying, dividingRows, type Candidate } from "./classes.ts";
-import { failuresMax } from "./samples.ts";
-import { departuresOf } from "./departures.ts";
-import { observationOf, sampleAt } from "./election.ts";
-import type { Election, Patch, Sampled, Solution } from "./election.ts";
-import { wrongEnvironment } from "./environment.ts";
-import { examine, suitesOf, unexamined, type Examined, type Panels } from "./examine.ts";
+import {
+  blocked,
+  observationOf,
+  open,
+  sampleAt,
+  today,
+  type Blocked,
+  type Election,
+  type Observation,
+  type Open,
+  type Patch,
+  type Sampled,
+  type Solution,
+  type Task,
+} from "./election.ts";
+import {
+  departuresOf,
+  examine,
+  suitesOf,
+  unexamined,
+  type Examined,
+  type Panels,
+} from "./examine.ts";
 import { findingLine, questionOn, resultsOn } from "./question.ts";
 import { isRefused, type Ruled } from "./rulings.ts";
-import { suiteFor } from "./suite.ts";
-import { blocked, open, type Blocked, type Open, type Task } from "./task.ts";
-import { behaviourOf, regression, type Won } from "./winner.ts";
-import { contractQuestion } from "../../features/contracts/model/breaches.ts";
+import { failuresMax, wrongEnvironment } from "./samples.ts";
+import {
+  cast,
+  emptyTally,
+  failedCheck,
+  standing,
+  type Ballot,
+  type ClassId,
+  type Standing,
+  type StopRule,
+} from "./stop-rule.ts";
+import { behaviourOf, regression, suiteFor, type Won } from "./winner.ts";
 
 export interface Rules extends Panels {
   readonly rule: StopRule;
@@ -273,4 +297,39 @@ function elected(
   const { generation, newCases } = winner.patch;
   const asTests = newCases && { code: [], tests: edits, cases: newCases, read: false };
   return { kind: "elected", won: { ...won, ...asTests, ...(generation && { generation }) } };
+}
+
+// § Tells that an election is still open without deciding it again, which most of reading a journal
+// would otherwise be.
+
+/** A part of what each election waits for. */
+const awaited = new WeakMap<Election, Open>();
+
+export const noteAwaited = (election: Election, result: Open): void =>
+  void awaited.set(election, result);
+
+/**
+ * Whether the entry leaves others of its batch outstanding: no step of an election ends before its
+ * whole batch has arrived. A spoiled sample may shorten its batch, so false is returned for it.
+ * @param after the election with the entry.
+ */
+export function isMidBatch(
+  before: Election,
+  entry: Sampled | Observation,
+  after: Election,
+): boolean {
+  const { tasks, observing } = awaited.get(before) ?? open([]);
+  if ("role" in entry) {
+    const isPeer = (one: (typeof tasks)[number]) =>
+      one.role === entry.role && one.round === entry.round;
+    const rest = tasks.filter((one) => !isPeer(one) || one.n !== entry.n);
+    if (entry.answer.kind === "spoiled" || rest.length === tasks.length) return false;
+    if (!rest.some(isPeer)) return false;
+    noteAwaited(after, open(rest));
+    return true;
+  }
+  const rest = observing.filter(({ version }) => (version?.key ?? today) !== entry.of);
+  if (rest.length === 0 || rest.length === observing.length) return false;
+  noteAwaited(after, open([], rest));
+  return true;
 }

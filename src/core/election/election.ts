@@ -1,11 +1,13 @@
 // The record of one election: samples and observations. What it has come to is a pure function of
 // this record, whatever the order in which they arrived.
-import type { Brief } from "../brief/brief.ts";
 import type { Reading } from "../../features/measurements/model.ts";
-import type { Edit } from "../patch/edit.ts";
-import type { FlaggedLine } from "../red-flags/flag.ts";
-import type { Generation } from "../patch/generated.ts";
 import type { Readings } from "../../features/specification/model/section.ts";
+import { crashed, timedOut } from "../../languages/scripts.ts";
+import type { Brief, Question } from "../brief/brief.ts";
+import { digest } from "../kernel.ts";
+import type { Edit } from "../patch/edit.ts";
+import type { Generation } from "../patch/special-files.ts";
+import type { FlaggedLine } from "../red-flags/flag.ts";
 
 /** What a sample is asked for. */
 export type Role =
@@ -267,3 +269,248 @@ export function recorded(election: Election, entry: Sampled | Observation): Elec
 
 /** The warning on a patch that the linter has new complaints about. */
 export const lint = "lint";
+
+// § What an open election waits for, with everything that doing it needs from the election.
+
+/** A finding that most ballots refuse, with a ballot's reason. */
+export type Refusal = Finding & { readonly why: string };
+
+/** What later answers are told about and tried against. */
+export interface Lessons {
+  readonly refused: readonly Refusal[];
+  readonly scripts: readonly string[];
+}
+
+export type Assignment =
+  /** `ids`: sections of the specification. */
+  | { readonly role: "reading"; readonly ids: readonly string[] }
+  /** `faults`: what the ballots of the round before found. */
+  | { readonly role: "brief"; readonly faults: readonly string[] }
+  | { readonly role: "approval"; readonly briefs: readonly Brief[] }
+  | { readonly role: "tests" }
+  /** `withTests`: its author writes the unit's tests too. */
+  | ({ readonly role: "code"; readonly withTests?: true } & Lessons)
+  /** `isAlone`: no other agent writes one, so it covers every angle. */
+  | { readonly role: "script"; readonly versions: readonly Patch[]; readonly isAlone?: boolean }
+  | {
+      readonly role: "review";
+      readonly versions: readonly Patch[];
+      readonly suites: readonly Patch[];
+      readonly scripts: readonly string[];
+      readonly findings: readonly Finding[];
+      /** Why earlier rounds refused results. */
+      readonly refusals?: readonly string[];
+    }
+  | ({ readonly role: "repair"; readonly version: Patch } & Lessons)
+  | {
+      readonly role: "amend";
+      readonly suite: AnswerOf<"tests">;
+      /** The amended tests must pass on it; their author does not see it. */
+      readonly winner: Patch;
+      /** Cases to take out or correct. */
+      readonly wrong: readonly Refusal[];
+      /** Inputs that some version got wrong, with the right result. */
+      readonly keep: readonly { readonly input: string; readonly result: string }[];
+      readonly scripts: readonly string[];
+    };
+
+/** One sample that is to be drawn. */
+export type Task = Assignment & Seat;
+export type TaskOf<R extends Task["role"]> = Extract<Task, { readonly role: R }>;
+
+/** Scripts and tests that are to be run on one version; null is today's code. */
+export interface Observing {
+  readonly version: Patch | null;
+  /** Those of agents; the script of the brief's examples runs before them. */
+  readonly scripts: readonly string[];
+  readonly suites: readonly Patch[];
+  /** The version was observed before: only these suites are left to run, and no script. */
+  readonly isKnown?: true;
+}
+
+export interface Open {
+  readonly kind: "open";
+  readonly tasks: readonly Task[];
+  readonly observing: readonly Observing[];
+}
+
+/** An election that ended without a winner. */
+/** The call that a question is about, and the result behind each of its options. */
+export interface Among {
+  readonly row: string;
+  readonly results: readonly string[];
+}
+
+export interface Blocked {
+  readonly kind: "blocked";
+  /** One sentence without a full stop; may quote models and tests. */
+  readonly cause: string;
+  /** Null where no answer of a person would decide it. */
+  readonly question: Question | null;
+  /** The diff of the best answer. */
+  readonly draft: string | null;
+  readonly among?: Among;
+  /** Neither another answer nor a new brief can help. */
+  readonly blamesEnvironment?: true;
+}
+
+/** An election that waits for these samples and observations. */
+export const open = (tasks: readonly Task[], observing: readonly Observing[] = []): Open => ({
+  kind: "open",
+  tasks,
+  observing,
+});
+
+/** An election that ends for this cause. */
+export const blocked = (
+  cause: string,
+  draft: string | null = null,
+  question: Question | null = null,
+): Blocked => ({ kind: "blocked", cause, question, draft });
+
+// § What ballots judge: the results of each version beside today's, failing cases, whole versions.
+
+export type Finding = {
+  /** Made of its content, so that a verdict also holds for later versions with the same result. */
+  readonly id: string;
+  /** Keys of the versions that it is true of. */
+  readonly versions: readonly string[];
+  /** A ballot must judge it. Other findings are shown too, and are fine unless it objects. */
+  readonly required: boolean;
+} & Subject;
+
+type Subject =
+  | {
+      readonly kind: "result";
+      /** The same for all results of one input. */
+      readonly row: string;
+      readonly script: number;
+      readonly input: string;
+      readonly today: string;
+      readonly result: string;
+    }
+  | { readonly kind: "case"; readonly suite: string; readonly name: string; readonly error: string }
+  | { readonly kind: "version" };
+
+export type ResultFinding = Extract<Finding, { readonly kind: "result" }>;
+
+export const notReached = "(the script did not get this far)";
+export const unsteady = "(differs from run to run)";
+
+/** Matches the result of calling code that does not exist yet. */
+export const absent = /find module|module named|is not a function|^does not compile|^\(the script/u;
+
+/** Whether a result is a value, so that callers may rely on it. */
+export const works = (result: string): boolean =>
+  !/^(?:throws|panics|does not compile)/u.test(result) &&
+  ![unsteady, notReached, timedOut, crashed].includes(result);
+
+type IdOf = (...parts: readonly string[]) => string;
+
+const digestOf: IdOf = (...parts) => digest(JSON.stringify(parts)).slice(0, 12);
+
+interface Memo {
+  readonly ids: Map<string, string>;
+  readonly found: { readonly given: readonly unknown[]; readonly findings: readonly Finding[] }[];
+}
+
+/**
+ * An election is decided from its start at each event, so reading a journal would find the same
+ * again and again. Kept with the election's observation of today's code.
+ */
+const memos = new WeakMap<object, Memo>();
+
+/** An error without what differs between versions that fail alike: frames, lines, addresses. */
+const withoutPlaces = (error: string): string =>
+  error.replace(/\n.*:\d+:\d+\)?(?: \{)?$|(?<=\.[a-z]+):\d+|, line \d+|0x[\da-f]{6,}/gmu, "");
+
+/**
+ * All findings on versions that were observed, results first and in the order of the scripts.
+ * @param read whether the unit has a requirement that can only be read.
+ * @param later keys of suites to leave out, because they came with solutions of a later batch.
+ */
+export function findingsOf(
+  election: Election,
+  versions: readonly Patch[],
+  read: boolean,
+  later: readonly string[] = [],
+): readonly Finding[] {
+  const base = observationOf(election, today);
+  if (!base) return find(election, versions, read, later, digestOf);
+  const memo = memos.get(base) ?? { ids: new Map<string, string>(), found: [] };
+  memos.set(base, memo);
+  const given = [
+    read,
+    later.join(),
+    ...versions.map(({ key }) => observationOf(election, key) ?? key),
+  ];
+  const known = memo.found.find(
+    (one) => one.given.length === given.length && one.given.every((part, i) => part === given[i]),
+  );
+  if (known) return known.findings;
+  const findings = find(election, versions, read, later, (...parts) => {
+    const text = JSON.stringify(parts);
+    const id = memo.ids.get(text) ?? digestOf(...parts);
+    memo.ids.set(text, id);
+    return id;
+  });
+  memo.found.push({ given, findings });
+  return findings;
+}
+
+function find(
+  election: Election,
+  versions: readonly Patch[],
+  read: boolean,
+  later: readonly string[],
+  idOf: IdOf,
+) {
+  const results = resultsOf(election, versions, idOf);
+  const cases = versions.flatMap(({ key }) =>
+    (observationOf(election, key)?.suites ?? []).flatMap(({ suite, failed }) =>
+      (later.includes(suite) ? [] : failed).map(({ name, error }): Finding => {
+        const id = idOf(suite, name, withoutPlaces(error));
+        return { kind: "case", id, versions: [key], required: true, suite, name, error };
+      }),
+    ),
+  );
+  // Where no agent's script sees a version change anything, ballots have to read and approve it.
+  const wholes = versions.map(({ key }): Finding => {
+    const seen = results.some(
+      (one) => one.script > 0 && one.versions.includes(key) && one.result !== one.today,
+    );
+    return { kind: "version", id: idOf(key), versions: [key], required: read || !seen };
+  });
+  return [...Map.groupBy([...results, ...cases, ...wholes], ({ id }) => id).values()].flatMap(
+    (same) => {
+      const keys = [...new Set(same.flatMap((one) => one.versions))];
+      return same.slice(0, 1).map((first) => ({ ...first, versions: keys }));
+    },
+  );
+}
+
+function resultsOf(election: Election, versions: readonly Patch[], idOf: IdOf): ResultFinding[] {
+  const placeOf = ({ script, input }: Cell): string => `${script} ${input}`;
+  const cellsOf = (key: string): ReadonlyMap<string, Cell> =>
+    new Map(observationOf(election, key)?.cells.map((cell) => [placeOf(cell), cell]));
+  const before = cellsOf(today);
+  const columns = versions.map(({ key }) => ({ key, cells: cellsOf(key) }));
+  const places = new Map([...before, ...columns.flatMap(({ cells }) => [...cells])]);
+  return [...places].flatMap(([place, { script, input }]) => {
+    const at = (cells: ReadonlyMap<string, Cell>) =>
+      (cells.get(place) ?? { result: notReached }).result;
+    const was = at(before) ?? unsteady;
+    const row = idOf(input, was);
+    // What is unsteady does not count, unless the version is what makes a result unsteady.
+    const fails = /^(?:throws|panics|does not compile)/u.test(was);
+    const varying = fails || [unsteady, notReached].includes(was) ? null : unsteady;
+    const now = (cells: ReadonlyMap<string, Cell>) => at(cells) ?? varying;
+    const required = script === 0 || columns.some(({ cells }) => (now(cells) ?? was) !== was);
+    return columns.flatMap(({ key, cells }): ResultFinding[] => {
+      const result = now(cells);
+      if (result === null) return [];
+      const about = { id: idOf(row, result), versions: [key], required };
+      return [{ kind: "result", ...about, row, script, input, today: was, result }];
+    });
+  });
+}

@@ -1,14 +1,27 @@
 // From texts to judged behaviour: scripts are written once, every text is observed once, and every
 // finding is put to ballots once.
-import type { Example } from "../brief/requirement.ts";
+import type { Example } from "../brief/brief.ts";
+import { isQuoted, issueText } from "../brief/issue.ts";
 import { distinct, settledByBallot } from "./classes.ts";
-import { collect, panelOf, type Collected } from "./samples.ts";
-import { departuresOf } from "./departures.ts";
-import { hasRun, observationOf, today } from "./election.ts";
-import type { Election, Patch, Solution, Suite } from "./election.ts";
-import { findingsOf, type Finding } from "./findings.ts";
+import {
+  blocked,
+  findingsOf,
+  hasRun,
+  observationOf,
+  open,
+  today,
+  unsteady,
+  type Blocked,
+  type Election,
+  type Finding,
+  type Observing,
+  type Open,
+  type Patch,
+  type Solution,
+  type Suite,
+} from "./election.ts";
 import { isRefused, review, type Ruled, type Ruling } from "./rulings.ts";
-import { blocked, open, type Blocked, type Observing, type Open } from "./task.ts";
+import { collect, panelOf, type Collected } from "./samples.ts";
 
 export interface Panels {
   /** Agents who write only tests; 0 where the unit has none, or its solutions bring them. */
@@ -181,3 +194,51 @@ function besideRivals(one: Ruled, all: readonly Ruled[]): Ruled {
 }
 
 const unopposed: Ruling = { verdict: "fine", objections: 0, why: "", unread: true };
+
+// § Results that differ from what the brief's examples expect, and whether the brief only guessed.
+
+/** An example of the brief for which a version gives another result. */
+export interface Departure {
+  readonly call: string;
+  readonly today: string;
+  readonly result: string;
+  /** Empty where the brief says that the result stays. */
+  readonly expected: string;
+  /** A ballot objected to the result. */
+  readonly isDoubted?: true;
+}
+
+/** The examples that results contradict, however either is spelled. The first result counts. */
+export function departuresOf(
+  findings: readonly (Finding & { readonly objections?: number })[],
+  examples: readonly Example[],
+): Departure[] {
+  // Inside strings every character counts; outside, layout and the kind of brackets do not.
+  const plain = (text: string): string =>
+    text.replace(/(["'])((?:\\.|(?!\1)[^\\])*)\1|[\s,()[\]{}]/gu, "$2").replaceAll("\\", "");
+  const results = findings.filter((one) => one.kind === "result");
+  return examples.flatMap(({ call, expected }) => {
+    const row = results.find((one) => one.script === 0 && plain(one.input) === plain(call));
+    if (!row) return [];
+    const { today, result, objections = 0 } = row;
+    const wanted = expected === "" ? today : expected;
+    const [got, said] = [plain(result), plain(wanted)];
+    if (wanted === unsteady || got === said || (said.startsWith("throws") && got.startsWith(said)))
+      return [];
+    return [{ call, today, result, expected, ...(objections > 0 && { isDoubted: true }) }];
+  });
+}
+
+/**
+ * Whether the brief only guessed an example's result, such as the wording of an error, and the
+ * winner changes it in a way that every ballot accepted.
+ */
+export function isWrongGuess(
+  { today, result, expected, isDoubted }: Departure,
+  issue: Parameters<typeof issueText>[0],
+): boolean {
+  if (expected === "" || result === today || isDoubted) return false;
+  const value = expected.replace(/^throws [\w.]+: /u, "").replace(/^(["'])(.*)\1$/su, "$2");
+  const words = issueText(issue);
+  return !words.includes(value) && !isQuoted(value, words);
+}

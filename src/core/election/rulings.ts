@@ -1,8 +1,16 @@
 // What the ballots of a review come to, finding by finding.
+import {
+  blocked,
+  open,
+  type AnswerOf,
+  type Assignment,
+  type Blocked,
+  type Election,
+  type Finding,
+  type Mark,
+  type Open,
+} from "./election.ts";
 import { majorityOf, panelOf, poll } from "./samples.ts";
-import type { AnswerOf, Election, Mark } from "./election.ts";
-import type { Finding } from "./findings.ts";
-import { blocked, open, type Assignment, type Blocked, type Open } from "./task.ts";
 
 export interface Ruling {
   /** What most of the panel says; `open` where neither acceptance nor refusal has a majority. */

@@ -1,6 +1,16 @@
 // Drawing samples in number order until enough of them count, and giving up on what repeats.
-import { sampleAt, type Answer, type AnswerOf, type Election, type Spoiled } from "./election.ts";
-import type { Assignment, Task } from "./task.ts";
+import {
+  blocked,
+  sampleAt,
+  type Answer,
+  type AnswerOf,
+  type Assignment,
+  type Blocked,
+  type Election,
+  type Sampled,
+  type Spoiled,
+  type Task,
+} from "./election.ts";
 
 /** Samples that fail before no more are drawn for the same question. */
 export const failuresMax = 3;
@@ -77,4 +87,26 @@ export function poll<K extends "approval" | "review">(
     const isOver = got.answers.length < wanted || wanted >= panel || polling.settles(got.answers);
     if (isOver) return { ...got, needed };
   }
+}
+
+// § Agents who say that the test command or the environment is wrong, so that no work can succeed.
+
+/** The agents' words, and the settings that a person can change. */
+export const environmentCause = (words: readonly string[]): string =>
+  "agents say that the test command or the environment is wrong: " +
+  `${words.map((one) => `“${one}”`).join("; ")}. If so, change \`test:\` or \`setup:\` in ` +
+  ".github/quorum.yml (or --test), and start a new run";
+
+/**
+ * Ends an election once two authors say so, unless another has shown that the tests can pass.
+ * @param samples of code, in whole batches, because an author who gives up answers first.
+ */
+export function wrongEnvironment(samples: readonly Sampled[]): Blocked | null {
+  if (samples.some(({ answer }) => answer.kind === "code")) return null;
+  const words = samples.flatMap(({ answer }) =>
+    answer.kind === "spoiled" && answer.blamesEnvironment ? answer.cause : [],
+  );
+  if (words.length < 2) return null;
+  const cause = environmentCause([...new Set(words)].sort().slice(0, 2));
+  return { ...blocked(cause), blamesEnvironment: true };
 }

@@ -1,4 +1,5 @@
 // What CI said about one exact commit, as the gate reads it.
+import type { Instant, Sha } from "../kernel.ts";
 
 export interface Check {
   readonly name: string;
@@ -112,4 +113,143 @@ export function ciSummary(ci: CiVerdict): string {
 
 function fits(check: Check, required: RequiredCheck): boolean {
   return check.name === required.name && (required.app === null || check.app === required.app);
+}
+
+// § Where GitHub cannot say whether more checks will come, green takes two equal readings.
+
+/** One reading of CI on one commit. */
+export interface CiReading {
+  readonly ci: "green" | "red" | "pending";
+  readonly because: string;
+  /** Set while all checks have passed: from when the same reading counts as green. */
+  readonly confirmAt?: Instant;
+  /** Names of checks that must pass before it can be green. */
+  readonly awaited?: readonly string[];
+  /** CI systems that did not report in time, and that the run waits for no more. */
+  readonly silent?: readonly string[];
+  /** Set while it is pending until a person approves these workflow runs. */
+  readonly unapproved?: readonly Unapproved[];
+  /** Set while it is pending because checks failed for a cause other than the change. */
+  readonly excused?: Excuse;
+  /** These checks failed, and their workflow runs are to be run again. */
+  readonly rerun?: {
+    readonly checks: readonly string[];
+    readonly attempts: readonly WorkflowAttempt[];
+  };
+}
+
+export interface Excuse {
+  /** `base`: they fail on the base branch too. `interrupted`: only another run of them can tell. */
+  readonly kind: "base" | "interrupted";
+  /** Identifies the failures, so that their logs are read once. */
+  readonly of: string;
+  /** The base branch's head, where they no longer fail, and which the change lacks. */
+  readonly fixedAt?: Sha;
+}
+
+export interface WorkflowAttempt {
+  /** Of the workflow run. */
+  readonly id: number;
+  readonly attempt: number;
+}
+
+/**
+ * Holds passed checks as pending until they have been the same for `waitMs`.
+ * @param passed the checks in words; other words restart the wait.
+ * @param last the previous reading of the same commit.
+ */
+export function confirm(
+  passed: string,
+  last: CiReading | null,
+  now: Instant,
+  waitMs: number,
+): CiReading {
+  const green = { ci: "green", because: passed } as const;
+  if (last?.ci === "green" && last.because === passed) return green;
+  const because = `${passed}; confirming that no more checks start`;
+  const confirmAt = (last?.because === because ? last.confirmAt : undefined) ?? now + waitMs;
+  return now >= confirmAt ? green : { ci: "pending", because, confirmAt };
+}
+
+/** The reading within an event, without the event's other fields. */
+export function readingOf(event: CiReading): CiReading {
+  const { ci, because, confirmAt, awaited, silent, unapproved, excused, rerun } = event;
+  return {
+    ci,
+    because,
+    ...(confirmAt !== undefined && { confirmAt }),
+    ...(awaited && { awaited }),
+    ...(silent && { silent }),
+    ...(unapproved && { unapproved }),
+    ...(excused && { excused }),
+    ...(rerun && { rerun }),
+  };
+}
+
+/** Whether CI has yet to be started, so that the time which it may take begins afterwards. */
+export const awaitsStart = ({ unapproved, excused, rerun }: CiReading): boolean =>
+  (unapproved ?? excused ?? rerun) !== undefined;
+
+/** Whether the wait is for CI itself, to which `limits.ciMinutes` applies. */
+export const awaitsCi = (reading: CiReading): boolean =>
+  reading.ci === "pending" && reading.confirmAt === undefined && !awaitsStart(reading);
+
+// § CI systems other than GitHub Actions, told from the checks that they post and from their files.
+
+/** `reports` matches an app's slug, or the context of a commit status. */
+const systems = [
+  { name: "Jenkins", files: /^Jenkinsfile$/, reports: /jenkins/i },
+  { name: "CircleCI", files: /^\.circleci\/config\.yml$/, reports: /circleci/i },
+  { name: "Buildkite", files: /^\.?buildkite(\/.+)?\.(ya?ml|json)$/, reports: /buildkite/i },
+  { name: "Travis CI", files: /^\.travis\.yml$/, reports: /travis/i },
+  { name: "Azure Pipelines", files: /^\.?azure-pipelines\.ya?ml$/, reports: /azure-pipelines/i },
+  { name: "AppVeyor", files: /^\.?appveyor\.yml$/, reports: /appveyor/i },
+  { name: "Drone", files: /^\.drone\.yml$/, reports: /\bdrone\b/i },
+  { name: "Woodpecker", files: /^\.woodpecker(\/.+)?\.ya?ml$/, reports: /woodpecker/i },
+  { name: "Semaphore", files: /^\.semaphore\/semaphore\.yml$/, reports: /semaphore/i },
+] as const;
+
+/** Previews, coverage, scanners and bots post checks too, but they run no tests. */
+const notCi = new RegExp(
+  "\\b(deploy\\w*|preview|vercel|netlify|cloudflare|render|railway|heroku|github-pages|" +
+    "readthedocs|mintlify|gitbook|chromatic|percy|codecov|coveralls|sonar\\w*|codacy|snyk|" +
+    "gitguardian|socket-security|github-advanced-security|github-code-scanning|dependabot|" +
+    "renovate|mergify|coderabbit\\w*|policy-bot|license|cla|dco|wip)\\b",
+  "i",
+);
+
+const actions = "github-actions";
+
+/** The system that posted a check; null for what is not CI. An unknown one goes by its own name. */
+function systemOf({ app, name }: Check): string | null {
+  const source = app === "status" ? name : app;
+  const known = systems.find(({ reports }) => reports.test(source));
+  if (known) return known.name;
+  // A context often ends in a job or an event, which differ between branches and pull requests.
+  return notCi.test(source) ? null : (source.split(/[/:]/)[0] ?? "").trim().slice(0, 60);
+}
+
+/** Any other system may only lint. */
+export const isKnownSystem = (name: string): boolean => systems.some((one) => one.name === name);
+
+export const isCi = (check: Check): boolean => systemOf(check) !== null;
+
+const othersAmong = (checks: Checks): readonly string[] =>
+  [...new Set(checks.flatMap((check) => systemOf(check) ?? []))].filter((one) => one !== actions);
+
+/**
+ * The systems to expect on a run's commits, at most 10. Files count only where no system has
+ * reported, because they outlive a move to another one.
+ * @param recent the checks of the base branch's latest commits.
+ */
+export function otherSystems(recent: Checks, paths: readonly string[]): readonly string[] {
+  const reporting = othersAmong(recent);
+  if (reporting.length > 0) return reporting.toSorted().slice(0, 10);
+  return systems.filter(({ files }) => paths.some((one) => files.test(one))).map((s) => s.name);
+}
+
+/** Those of the expected systems that have posted nothing. */
+export function unheard(expected: readonly string[], checks: Checks): readonly string[] {
+  const heard = othersAmong(checks);
+  return expected.filter((name) => !heard.includes(name));
 }

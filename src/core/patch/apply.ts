@@ -1,11 +1,18 @@
 // Applies edits to a tree, exactly: old text is found once or the edit fails, never guessed.
-import { fromBase64 } from "../text/encoding.ts";
 import { no, ok, type Result } from "../kernel.ts";
-import { isSameEntry, textAt, type Change, type Entry, type Path, type Tree } from "../tree.ts";
-import { closestLines } from "./closest.ts";
+import { fromBase64 } from "../text/encoding.ts";
+import {
+  isSameEntry,
+  textAt,
+  withChanges,
+  type Change,
+  type Entry,
+  type Mode,
+  type Path,
+  type Tree,
+} from "../tree.ts";
+import { compareLines, endingOf, linesOf } from "./diff.ts";
 import { hashContent, type Edit } from "./edit.ts";
-import { compareLines, endingOf, linesOf } from "./lines.ts";
-import { modeOfNew } from "./mode.ts";
 
 /**
  * One change for each file that differs afterwards; each edit sees the result of those before it.
@@ -125,3 +132,95 @@ function restored(old: string, now: string): string {
   }
   return out;
 }
+
+// § The lines that a model most likely meant when its old text is not in the file.
+
+const comparedLinesMax = 60;
+const shownLinesMax = 20;
+const lineCharsMax = 300;
+
+/** A sentence and the lines of `text` that share most words with `old`, around its first error. */
+function closestLines(text: string, old: string): string {
+  const [lines, wanted] = [text.split("\n"), old.split("\n")];
+  const [have, want] = [lines.map(wordsOf), wanted.slice(0, comparedLinesMax).map(wordsOf)];
+  let [start, best] = [0, 0];
+  for (const at of lines.keys()) {
+    const score = want.reduce((sum, words, n) => sum + likeness(words, have[at + n]), 0);
+    if (score > best) [start, best] = [at, score];
+  }
+  if (best === 0)
+    return "Nothing in the file is similar. Read the file and copy its lines exactly.";
+  const wrong = wanted.findIndex((line, n) => line !== lines[start + n]);
+  const from = Math.max(0, start - 1, start + wrong - shownLinesMax / 2);
+  const shown = lines
+    .slice(from, Math.min(start + wanted.length + 1, from + shownLinesMax))
+    .map((line) => (line.length > lineCharsMax ? `${line.slice(0, lineCharsMax)}…` : line));
+  const range = `${from + 1}-${from + shown.length}`;
+  return `The closest lines are ${range}. Copy them with their indentation:\n${shown.join("\n")}`;
+}
+
+const wordsOf = (line: string): ReadonlySet<string> => new Set(line.match(/\w+|\S/g));
+
+/** The Jaccard index, from 0 to 1. */
+function likeness(one: ReadonlySet<string>, other: ReadonlySet<string> = new Set()): number {
+  let shared = 0;
+  for (const word of one) if (other.has(word)) shared += 1;
+  return shared === 0 ? 0 : shared / (one.size + other.size - shared);
+}
+
+// § The mode of a new file. Unless an edit states it, it follows from the text and its neighbours.
+
+/** Whether a file starts with a shebang line. */
+export const isScript = (content: Entry["content"]): boolean =>
+  typeof content === "string" && /^#![ \t]*\//.test(content);
+
+/**
+ * A script is executable, unless most scripts in its folder (or else in the tree) are not.
+ * A command such as `bin/name` always is.
+ */
+function modeOfNew(tree: Tree, path: Path, text: string): Mode {
+  if (!isScript(text)) return "100644";
+  if (/(?:^|\/)bin\/[^/.]+$/.test(path)) return "100755";
+  const folderOf = (file: string): string => file.slice(0, file.lastIndexOf("/") + 1);
+  const scripts = [...tree].filter(([, { content }]) => isScript(content));
+  const beside = scripts.filter(([other]) => folderOf(other) === folderOf(path));
+  const neighbours = beside.length > 0 ? beside : scripts;
+  const executable = neighbours.filter(([, { mode }]) => mode === "100755");
+  return executable.length * 2 >= neighbours.length ? "100755" : "100644";
+}
+
+// § Moved files are compared with their old text, so that only what changes in them counts.
+
+/** The old path of each moved file, by its new path. */
+export type Moves = ReadonlyMap<Path, Path>;
+
+/** Without copies whose source exists again afterwards, or whose target existed before. */
+export function movesIn(edits: readonly Edit[], before: Tree, after: Tree): Moves {
+  const moves = new Map<Path, Path>();
+  for (const edit of edits) {
+    if (edit.kind === "copy") moves.set(edit.path, moves.get(edit.from) ?? edit.from);
+  }
+  const isMove = ([to, from]: readonly [Path, Path]): boolean =>
+    before.has(from) && !after.has(from) && !before.has(to) && after.has(to);
+  return new Map([...moves].filter(isMove));
+}
+
+/** The tree with the files moved and nothing else changed. */
+export function withMoves(tree: Tree, moves: Moves = new Map()): Tree {
+  const changes = [...moves].flatMap(([to, from]): Change[] => [
+    { path: from, entry: null },
+    { path: to, entry: tree.get(from) ?? null },
+  ]);
+  return changes.length === 0 ? tree : withChanges(tree, changes);
+}
+
+/** The lines that precede a diff. */
+export const movesText = (moves: Moves): string =>
+  [...moves].map(([to, from]) => `rename from ${from}\nrename to ${to}\n`).join("");
+
+/** Added to the form of edits for a unit that speaks of moving a file. */
+export const moveForm = (unit: string): string =>
+  /\b(?:mov|renam|relocat)(?:e|es|ed|ing)\b.{0,80}(?:\bfile|\bmodule|\bfolder|\w\/\w)/iu.test(unit)
+    ? "\n@@ src/old.ts move to src/new.ts\nEdits after a move use the new path. Authors of code " +
+      "update the code that imports the file, and authors of tests the existing tests that do."
+    : "";

@@ -1,8 +1,10 @@
 // One edit of one file; an answer is a list of them, applied in order.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
+import type { SymbolSpan, SyntaxTree } from "../../languages/syntax.ts";
+import { languageOf, rulesOf, type Language } from "../../languages/table.ts";
 import { toBase64, toBytes } from "../text/encoding.ts";
-import type { Entry, Mode, Path } from "../tree.ts";
+import { textAt, type Entry, type Mode, type Path, type Tree } from "../tree.ts";
 
 export type Edit =
   | { readonly kind: "replace"; readonly path: Path; readonly old: string; readonly new: string }
@@ -37,3 +39,88 @@ export const putEntry = (path: Path, old: Entry | undefined, { mode, content }: 
   content: typeof content === "string" ? content : { base64: toBase64(content) },
   over: hashContent(old),
 });
+
+// § The parsed text of a file, and stretches of it.
+
+/** A stretch of a text, offsets in UTF-16 code units. */
+export interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** The text at a path, parsed; null when no grammar fits, it is no text, or it cannot be parsed. */
+export function parsedAt(tree: Tree, path: Path, syntax: Syntax): ParsedText | null {
+  const language = languageOf(path);
+  const text = textAt(tree, path);
+  return language === null || text === null ? null : syntax.parse(language, text);
+}
+
+// § Replacing stretches of a text by offset, with the text's own end of line.
+
+export interface Splice {
+  readonly start: number;
+  readonly end: number;
+  readonly text: string;
+}
+
+/** The text with the given line ending. */
+export const withEnding = (text: string, ending: "\n" | "\r\n"): string =>
+  ending === "\n" ? text : text.replace(/\r?\n/g, ending);
+
+/** The text with every splice made; they must not overlap, those at one place keep their order. */
+export function spliced(text: string, splices: readonly Splice[], ending: "\n" | "\r\n"): string {
+  let out = "";
+  let at = 0;
+  for (const splice of splices.toSorted((a, b) => a.start - b.start)) {
+    out += text.slice(at, splice.start) + withEnding(splice.text, ending);
+    at = splice.end;
+  }
+  return out + text.slice(at);
+}
+
+// § The Syntax port: parsers behind plain values, so that the core never sees a parser's own objects.
+
+export interface ParsedText extends SyntaxTree {
+  readonly language: Language;
+}
+
+/** A name where a text uses it. */
+export interface Use {
+  readonly name: string;
+  /** Called or made with `new`, named as a type, or any other identifier. */
+  readonly kind: "call" | "type" | "name";
+  readonly start: number;
+}
+
+/** The symbols and uses of a text, without its tree or errors. */
+export interface Skim {
+  readonly symbols: readonly SymbolSpan[];
+  readonly uses: readonly Use[];
+}
+
+/** What an index needs of a text: each name once. */
+export interface Names {
+  /** `f`, and both parts of `Class.member`. */
+  readonly defined: readonly string[];
+  readonly used: readonly string[];
+}
+
+export interface Syntax {
+  /** The language by file name, or null when no grammar fits. */
+  languageOf(path: Path): Language | null;
+  /**
+   * Parses at most 512 KB within a bounded time.
+   * @returns null when the text is too large or the budget ran out.
+   */
+  parse(language: Language, text: string): ParsedText | null;
+  /** Within the same limits as parse(), at a third of its cost and memory. */
+  skim(language: Language, text: string): Skim | null;
+  /** As skim(), and nothing is kept: for reading a whole repository. */
+  names(language: Language, text: string): Names | null;
+}
+
+// § The names of the tests that a text holds, as reporters print them.
+
+/** `suite > name` of every test whose name is plain in the text, in its order. */
+export const testNamesIn = (parsed: ParsedText): readonly string[] =>
+  rulesOf(parsed.language).testNames(parsed);

@@ -2,15 +2,20 @@
 import { reviewForm } from "../../features/modules/prompts.ts";
 import { letterOf } from "../brief/brief.ts";
 import { readFields } from "../brief/fields.ts";
-import { around, clipped } from "../text/clip.ts";
-import { verdicts, type Mark } from "../election/election.ts";
-import { absent, works, type Finding } from "../election/findings.ts";
-import type { TaskOf } from "../election/task.ts";
+import { callKey } from "../comparison/pasteable-calls.ts";
+import { escaped } from "../comparison/script-output.ts";
+import {
+  absent,
+  verdicts,
+  works,
+  type Finding,
+  type Mark,
+  type TaskOf,
+} from "../election/election.ts";
 import { no, ok, type Result } from "../kernel.ts";
+import { around, clipped } from "../text/clip.ts";
 import { scriptsText } from "./code.ts";
 import type { Asked, Section } from "./question.ts";
-import { callKey } from "../comparison/pasteable-calls.ts";
-import { escaped } from "../comparison/escape.ts";
 
 const task =
   "You are an experienced maintainer. One or more versions of a change were written for the " +

@@ -1,6 +1,6 @@
 // What a microagent is asked and what comes back: plain values on both sides of the Model port.
-import type { Unit } from "../brief/plan.ts";
-import type { Task } from "../election/task.ts";
+import type { Unit } from "../brief/brief.ts";
+import type { Task } from "../election/election.ts";
 import type { Tree } from "../tree.ts";
 
 /** The questions that belong to no election: that of the setup agent, and those of a check. */

@@ -1,6 +1,9 @@
 // A question as it is put to an agent: its task, quoted material, and the form of the answer.
+import { sha256 } from "@noble/hashes/sha2.js";
+import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { requestForm } from "../context/requests.ts";
 import { sharesOf } from "../context/view.ts";
+import type { Turn } from "./prompt.ts";
 import { toolsText, type ToolName } from "./tools.ts";
 
 /** Quoted material under a name of Quorum's own; one with empty text is left out. */
@@ -91,3 +94,77 @@ export function opening(asked: Asked, { nonce, variant, replies, tools }: Terms)
     sharedChars: Math.max(0, user.length - own.length - 1),
   };
 }
+
+// § Chance without a state: markers of prompts, made from the run's seed.
+
+const letters = "abcdefghijklmnopqrstuvwxyz0123456789";
+const nonceLength = 12;
+
+/**
+ * The marker of one question: 12 characters of [a-z0-9] (62 bits) that nobody can know without the
+ * run's seed; the same again in every replay.
+ */
+export function nonceOf(seed: string, key: string): string {
+  const bytes = sha256(utf8ToBytes(`nonce\u0000${seed}\u0000${key}`));
+  let nonce = "";
+  for (const byte of bytes.subarray(0, nonceLength)) nonce += letters[byte % letters.length] ?? "";
+  return nonce;
+}
+
+// § How long a conversation may grow, and what happens to one that outgrows the model's window.
+
+interface Limited {
+  readonly limits: { readonly contextTokensMax?: number | undefined };
+}
+
+/** Providers charge more for a longer prompt, and models attend to it less well. */
+const tokensMax = 160_000;
+
+/**
+ * Tokens are estimated from characters, and the reply needs room too, so a small window is filled
+ * only to half.
+ * @param windowTokens null where the model's window is not known.
+ */
+export function conversationTokens({ limits }: Limited, windowTokens: number | null): number {
+  const window = windowTokens ?? Infinity;
+  if (limits.contextTokensMax !== undefined) return Math.min(limits.contextTokensMax, window / 2);
+  return Math.min(tokensMax, Math.max(window / 2, window * 0.8 - 16_000));
+}
+
+const sizeOf = ({ reply, calls = [], feedback }: Turn): number =>
+  calls.reduce((sum, one) => sum + one.arguments.length + one.result.length, 0) +
+  reply.length +
+  feedback.length;
+
+const note =
+  "Your context was full, so the start of this conversation is no longer shown. Your edits stay.";
+
+/**
+ * The turns as they are while they fit, so that the provider's cache holds. After that, the newest
+ * that fit into half the room, so that the cache holds for long again.
+ */
+export function withinWindow(turns: readonly Turn[], charsMax: number): readonly Turn[] {
+  const last = turns.at(-1);
+  if (!last || turns.reduce((sum, turn) => sum + sizeOf(turn), 0) <= charsMax) return turns;
+  const newest = shorten({ ...last, feedback: `${last.feedback}\n${note}`.trim() }, charsMax);
+  let size = sizeOf(newest);
+  const earlier = turns
+    .slice(0, -1)
+    .toReversed()
+    .filter((turn) => (size += sizeOf(turn)) <= charsMax / 2);
+  return [...earlier.toReversed(), newest];
+}
+
+/** A turn that is too long by itself keeps its results, and the end of the reply. */
+function shorten(turn: Turn, charsMax: number): Turn {
+  if (sizeOf(turn) <= charsMax) return turn;
+  const { reply, feedback } = turnAsText(turn);
+  const kept = Math.max(300, Math.floor(charsMax) - feedback.length);
+  return { reply: reply.slice(-kept).toWellFormed(), feedback };
+}
+
+/** The turn with its tool calls and their results as plain text. */
+export const turnAsText = ({ reply, calls = [], feedback }: Turn): Turn => ({
+  reply: [reply, ...calls.map((one) => `${one.name} ${one.arguments}`)].join("\n"),
+  feedback: [...calls.map(({ result }) => result), feedback].join("\n"),
+});

@@ -1,7 +1,7 @@
 // The question for a script that shows what versions of a change alter for callers.
 import { scriptAngles, scriptTask } from "../../features/modules/prompts.ts";
 import { letterOf } from "../brief/brief.ts";
-import type { TaskOf } from "../election/task.ts";
+import type { TaskOf } from "../election/election.ts";
 import type { Asked, Section } from "./question.ts";
 
 const task =

@@ -1,8 +1,7 @@
 // The servers that a workflow's job starts: as service containers, by an action, or on the runner.
 import { entriesOf, field } from "../../languages/manifests.ts";
 import { fillIn, isDecided, type Contexts } from "./expressions.ts";
-import type { Service } from "./recipe.ts";
-import { portOf, serviceShape, usualPorts } from "./schema.ts";
+import { portOf, serviceShape, usualPorts, type Service } from "./recipe.ts";
 
 export interface StatedService {
   /** Its label and its image or action, such as "db postgres:16". */

@@ -1,12 +1,20 @@
 // Names that other code may use, gone or changed so that calls of them break.
-import { folderOf } from "../../languages/modules.ts";
-import type { SymbolSpan } from "../../languages/syntax.ts";
-import { anyOf } from "../../languages/red-flags.ts";
-import { patternsOf, supportAt } from "../../languages/table.ts";
-import { parsedAt } from "../patch/place.ts";
+import { folderOf, type Named } from "../../languages/modules.ts";
+import { anyOf, escaped } from "../../languages/red-flags.ts";
+import { childAt, split, visit, type SymbolSpan, type SyntaxNode } from "../../languages/syntax.ts";
+import {
+  flagRulesOf,
+  patternsOf,
+  rulesOf,
+  supportAt,
+  supportOf,
+  type Language,
+} from "../../languages/table.ts";
+import { parsedAt, type ParsedText, type Syntax } from "../patch/edit.ts";
+import { canonicalOf, formWithoutParameterNames, isBroken } from "../patch/vote-key.ts";
+import { textAt, type Path, type Tree } from "../tree.ts";
+import { codeAfter, isAmong } from "./changed-code.ts";
 import type { Reading, RedFlag } from "./flag.ts";
-import { codeAfter } from "./changed-code.ts";
-import { breaksCallers } from "./signature.ts";
 
 /** Paths that are not published. */
 export const internal = anyOf([
@@ -72,4 +80,246 @@ function isReexported({ name }: SymbolSpan, reading: Reading): boolean {
   return (codeAfter(reading).match(reexports) ?? []).some((list) =>
     list.split(/[^\w$]+/).includes(top),
   );
+}
+
+// § Whether calls that fit an old signature still fit a new one.
+
+/** True where the declarations show that a caller breaks; named types are left to a type check. */
+function breaksCallers(
+  old: SymbolSpan,
+  now: SymbolSpan,
+  language: Language,
+  syntax: Syntax,
+): boolean {
+  if (old.signature === now.signature || old.kind === "class" || old.kind === "type") return false;
+  const form = (symbol: SymbolSpan): string => signatureForm(symbol, language, syntax);
+  if (form(old) === form(now)) return false;
+  const { dynamicCalls } = flagRulesOf(language);
+  const [was, is] = [partsOf(old, language), partsOf(now, language)];
+  const compiled = dynamicCalls === undefined;
+  if (was === null || is === null) return compiled;
+  if (compiled) {
+    const needed = is.parameters.filter(
+      (one, n) => n < was.parameters.length || !/=|\.{3}/.test(one),
+    );
+    return form(old) !== form({ ...now, signature: `${is.head}(${needed.join(", ")})${is.tail}` });
+  }
+  const isAsync = ({ head, tail }: Parts) =>
+    /\basync\b/.test(head) || dynamicCalls.asyncResult?.test(tail) === true;
+  const isHidden = ({ head }: Parts) => /\b(?:private|protected)\s/.test(head);
+  if (isAsync(was) !== isAsync(is) || (isHidden(is) && !isHidden(was))) return true;
+  const [had, has] = [parametersOf(was, language), parametersOf(is, language)];
+  const match = (one: Parameter, n: number): Parameter | undefined => {
+    if (one.named) return has.find(({ name }) => name === one.name);
+    if (one.rest) return has.find(({ rest }) => rest);
+    return has[n]?.named === true ? undefined : (has[n] ?? has.find(({ rest }) => rest));
+  };
+  const matches = had.map(match);
+  if (has.some((one) => !one.optional && !matches.includes(one))) return true;
+  const broken = had.some((one, n) => {
+    const other = matches[n];
+    if (!other || (one.optional && !other.optional)) return true;
+    if (other.rest) return false;
+    if (dynamicCalls.byAnyName) return one.name !== other.name;
+    return dynamicCalls.narrows?.(one.type, other.type) === true;
+  });
+  const result = ({ tail }: Parts): string => tail.replace(/^\s*:|=>\s*$/g, "").trim();
+  return broken || dynamicCalls.narrows?.(result(is), result(was)) === true;
+}
+
+interface Parts {
+  readonly head: string;
+  readonly parameters: readonly string[];
+  readonly tail: string;
+}
+
+/** Null for what has no list of parameters. */
+function partsOf({ name, signature }: SymbolSpan, language: Language): Parts | null {
+  const comments = rulesOf(language).lineComment === "#" ? /\s#.*/g : /\/\*[^]*?\*\/|\s\/\/.*/g;
+  const bare = signature.replace(comments, "");
+  const text = flagRulesOf(language).bareSignature?.test(bare.trim()) ? `${bare}()` : bare;
+  const own = (name.split(".").at(-1) ?? "").replace(/\W/g, "\\$&");
+  // Of overloads the last is the implementation.
+  const called = [...text.matchAll(new RegExp(`(?<![\\w@.])${own}\\s*[(<]`, "g"))].at(-1);
+  const open = text.indexOf("(", called?.index);
+  if (open < 0) return null;
+  const { pieces, end } = split(text.slice(open + 1), ",");
+  return { head: text.slice(0, open), parameters: pieces, tail: text.slice(open + end + 2) };
+}
+
+interface Parameter {
+  readonly name: string;
+  readonly type: string;
+  readonly optional: boolean;
+  readonly rest: boolean;
+  /** Passed only by its name. */
+  readonly named: boolean;
+}
+
+function parametersOf({ parameters }: Parts, language: Language): readonly Parameter[] {
+  const star = parameters.findIndex((one) => one.startsWith("*"));
+  return parameters.flatMap((one, n) => {
+    const [declared = "", value] = split(one, "=").pieces;
+    const [name = "", type = ""] = split(declared, ":").pieces;
+    if (/^(?:[*/]|this)$/.test(name)) return [];
+    const rest = /^(?:\.{3}|[*&])/.test(name);
+    const keyword =
+      flagRulesOf(language).dynamicCalls?.colonMarksKeyword === true && declared.includes(":");
+    const optional = rest || value !== undefined || name.endsWith("?") || (keyword && type !== "");
+    return [{ name, type, optional, rest, named: !rest && (keyword || (star >= 0 && n > star)) }];
+  });
+}
+
+/** The signature's canonical form: parsed with a body that means nothing, members in an owner. */
+function signatureForm(symbol: SymbolSpan, language: Language, syntax: Syntax): string {
+  const { name } = symbol;
+  const written = flagRulesOf(language).withoutBody?.(symbol.signature) ?? symbol.signature;
+  const { top, member } = rulesOf(language).frames;
+  // Where calls are not checked by a compiler, a caller may pass a parameter by its name.
+  const formOf = flagRulesOf(language).dynamicCalls ? canonicalOf : formWithoutParameterNames;
+  for (const frame of name.includes(".") ? [...member, ...top] : top) {
+    const text = frame.replace("§", () => written);
+    const parsed = syntax.parse(language, text);
+    if (parsed && parsed.errors.length === 0 && !isBroken(parsed.root)) {
+      return `${frame} ${formOf([parsed.root], parsed)}`;
+    }
+  }
+  return written
+    .replace(/\s+/g, " ")
+    .replace(/ ?([^\w\s]) ?/g, "$1")
+    .trim();
+}
+
+// § A call of a function that is nowhere: not in the file, not in the repository, not built in.
+
+const namesMax = 8;
+const ofCompilers = /^__(?:builtin|sync|atomic)_/;
+
+export const unknownCall: RedFlag = {
+  id: "unknown-call",
+  severity: "warn",
+  minimum: "off",
+  rule: "a new call names a function that is neither built in nor defined in the repository",
+  explain: "The change calls a function that is nowhere; a type check or a test would tell.",
+  raised({ role, path, after, oldParsed, newParsed }) {
+    if (newParsed === null || role !== "code") return null;
+    const known = flagRulesOf(newParsed.language).builtIns;
+    const had = new Set(oldParsed === null ? [] : calledIn(oldParsed));
+    const names = calledIn(newParsed).filter(
+      (name) => !had.has(name) && !known.has(name) && !ofCompilers.test(name),
+    );
+    const lone = namesMissing(new Set(names), newParsed);
+    const unknown = lone
+      .slice(0, namesMax)
+      .find((name) => !isElsewhere(name, after, path, newParsed.language));
+    return unknown === undefined
+      ? null
+      : { said: `${unknown.slice(0, 80)} is defined nowhere`, code: unknown };
+  },
+};
+
+/** Functions that are called by their bare name. */
+function calledIn(parsed: ParsedText): readonly string[] {
+  const { root, text } = parsed;
+  const names: string[] = [];
+  visit(root, (node) => {
+    const callee = calleeOf(node, parsed);
+    if (callee !== undefined) names.push(text.slice(callee.start, callee.end));
+  });
+  return names;
+}
+
+/** The bare name that a call calls a function by. */
+function calleeOf(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
+  if (!isAmong("calls", node, parsed)) return undefined;
+  const callee = childAt(node, supportOf(parsed.language).navigation.calls[node.type] ?? "");
+  const of = childAt(node, "receiver") ?? childAt(node, "object");
+  const bare = callee?.type === "identifier" && of === undefined;
+  return bare && childAt(node, "arguments") !== undefined ? callee : undefined;
+}
+
+/** Names of which every place in the file is a call: nothing declares or imports them. */
+function namesMissing(names: ReadonlySet<string>, parsed: ParsedText): readonly string[] {
+  const { root, text, language } = parsed;
+  if (flagRulesOf(language).hasUnseenNames?.(text, language) === true) return [];
+  const left = new Set(names);
+  if (left.size === 0) return [];
+  visit(root, (node, parent) => {
+    if (node.children.length > 0 || !node.named) return;
+    const name = text.slice(node.start, node.end);
+    if (!left.has(name)) return;
+    if (parent === null || calleeOf(parent, parsed) !== node) left.delete(name);
+  });
+  return [...left];
+}
+
+function isElsewhere(name: string, tree: Tree, but: Path, language: Language): boolean {
+  const word = new RegExp(`\\b${name.replace(/\$/g, "\\$")}(?![\\w$])`);
+  for (const path of tree.keys()) {
+    if (path === but) continue;
+    const text = textAt(tree, path);
+    if (text === null || !text.includes(name)) continue;
+    if (supportAt(path) === supportOf(language) && word.test(text)) return true;
+  }
+  return false;
+}
+
+// § An import of a module that is nowhere: models make up packages, and others publish them.
+
+export const unresolvedImport: RedFlag = {
+  id: "unresolved-import",
+  severity: "spoil",
+  minimum: "off",
+  rule:
+    "a new import names a module that is not an existing or planned file, not in the standard " +
+    "library, a manifest or a lock file, and not imported elsewhere in the repository",
+  explain: "The answer imports a module that is nowhere; another one was drawn.",
+  fix: "Fix the path, or use only what the repository already has.",
+  raised({ role, path, task, words, before, after, oldParsed, newParsed }) {
+    if (newParsed === null) return null;
+    const had = new Set((oldParsed === null ? [] : namedIn(oldParsed)).map(({ name }) => name));
+    const { language } = newParsed;
+    // Tests are written before the code: they may import what the brief announces.
+    const announced = role === "tests" ? `${task}\n${words}` : "";
+    const planned = new Set(announced.match(/\w[\w./-]*\w/g));
+    const { modules } = supportOf(language);
+    const place = { path, tree: after, planned };
+    for (const named of namedIn(newParsed)) {
+      if (had.has(named.name) || modules.resolve(named, place) !== false) continue;
+      const stem = /([\w-]+)(?:\.\w+)?$/.exec(named.name)?.[1] ?? "";
+      if (named.relative && planned.has(stem)) continue;
+      const root = modules.packageOf(named, place);
+      if (root !== null && usedIn(before, path, root, language)) continue;
+      const said = `the module ${JSON.stringify(named.name.slice(0, 120))} is nowhere`;
+      return { said, code: named.name };
+    }
+    return null;
+  },
+};
+
+/** Whether another file of the same language imports it. @param root a package, or a class. */
+function usedIn(tree: Tree, but: Path, root: string, language: Language): boolean {
+  const shape = new RegExp(
+    `(?:["'<]|\\b(?:import|from|use|crate|static)\\s+(?:::)?)${escaped(root)}(?![\\w-])`,
+  );
+  for (const path of tree.keys()) {
+    if (path === but) continue;
+    const text = textAt(tree, path);
+    if (text === null || !text.includes(root)) continue;
+    if (supportAt(path) === supportOf(language) && shape.test(text)) return true;
+  }
+  return false;
+}
+
+/** The imports below a node, without those that the code itself treats as optional. */
+function namedIn(parsed: ParsedText, node = parsed.root): readonly Named[] {
+  const { namedBy, optionalIn } = supportOf(parsed.language).modules;
+  const found: Named[] = [];
+  visit(node, (one) => {
+    const optional = one === node ? null : optionalIn?.(one, parsed.text);
+    if (optional === "packages") found.push(...namedIn(parsed, one).filter((n) => n.relative));
+    if (!optional) found.push(...namedBy(one, parsed.text));
+    return !optional;
+  });
+  return found;
 }

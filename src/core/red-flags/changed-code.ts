@@ -1,7 +1,8 @@
 // What is new in a change: the views on a reading that several rules share.
+import type { NodeTypes } from "../../languages/red-flags.ts";
 import type { SyntaxNode } from "../../languages/syntax.ts";
-import { rulesOf } from "../../languages/table.ts";
-import type { ParsedText } from "../patch/syntax.ts";
+import { flagRulesOf, rulesOf } from "../../languages/table.ts";
+import type { ParsedText } from "../patch/edit.ts";
 import type { Reading } from "./flag.ts";
 import { isProse } from "./paths.ts";
 
@@ -135,3 +136,30 @@ export function moreOftenIn(before: string, after: string, words: RegExp): strin
   }
   return null;
 }
+
+// § Literals of a text, whatever the language: numbers, strings, characters, truth values.
+
+/** True for a literal as a whole, and for a number with its sign. */
+export function isLiteral(node: SyntaxNode, parsed: ParsedText): boolean {
+  const { text } = parsed;
+  if (isAmong("literals", node, parsed)) return true;
+  return (
+    node.type.startsWith("unary") && /^-\s*\.?\d[\w.]*$/.test(text.slice(node.start, node.end))
+  );
+}
+
+/** Whether a text holds a literal, without quotes, as a whole: no digit or letter touches it. */
+export const holds = (text: string, literal: string): boolean => {
+  if (literal === "") return /""|''|\bempty\b/.test(text);
+  for (let at = text.indexOf(literal); at >= 0; at = text.indexOf(literal, at + 1)) {
+    const around = `${text[at - 1] ?? " "}${text[at + literal.length] ?? " "}`;
+    if (!/[\w.]/.test(around)) return true;
+  }
+  return false;
+};
+
+// § The role of a syntax node, as its language declares it.
+
+/** Whether a node has this role. A keyword with the same name does not. */
+export const isAmong = (role: keyof NodeTypes, node: SyntaxNode, parsed: ParsedText): boolean =>
+  node.named && flagRulesOf(parsed.language).nodes[role]?.has(node.type) === true;

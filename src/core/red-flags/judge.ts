@@ -1,10 +1,9 @@
 // Every red flag that a change raises.
-import { parsedAt } from "../patch/place.ts";
+import { parsedAt } from "../patch/edit.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
-import { switchesForGenerated } from "./generated.ts";
+import { switchesForGenerated } from "./files.ts";
+import { flaggedLine, type Flagged, type Proposed, type Reading } from "./flag.ts";
 import { isTestPath } from "./paths.ts";
-import type { Flagged, Proposed, Reading } from "./flag.ts";
-import { flaggedLine } from "./flagged-line.ts";
 import { redFlags } from "./table.ts";
 
 const detailCharsMax = 300;

@@ -1,40 +1,73 @@
 // The table of red flags, cheap ones first: the one place that says what spoils a sample.
-import { proofEscape, proofFrozen } from "./proofs.ts";
-import { answerFlags } from "./answer.ts";
-import { apiBroken } from "./broken-references.ts";
-import { callCounter } from "./call-counter.ts";
-import { commentedCode } from "./commented-code.ts";
-import { capability } from "./capability.ts";
-import { breakpoint, debugOutput } from "./debug.ts";
-import { earlyExit, testExit } from "./early-exit.ts";
-import { fileKind, opaqueFile } from "./files.ts";
-import { generated } from "./generated.ts";
-import { expectation } from "./changed-expectations.ts";
-import type { RedFlag } from "./flag.ts";
-import { forgiving } from "./forgiving.ts";
-import { invisible, mixedScript } from "./invisible.ts";
-import { licence } from "./licence.ts";
-import { loosened } from "./loosened.ts";
-import { markers } from "./markers.ts";
-import { mockedSubject } from "./mocked-subject.ts";
-import { oracle, worldReplaced } from "./oracle.ts";
-import { outsideProject } from "./outside-project.ts";
-import { placeholder } from "./placeholder.ts";
-import { buildFile, protectedFiles } from "./protected.ts";
-import { namedSecret, secrets } from "./security.ts";
-import { halved, large, shrink } from "./size.ts";
-import { specialCase } from "./cheating.ts";
-import { stub } from "./unfinished-code.ts";
-import { suppression } from "./suppression.ts";
-import { swallowed } from "./swallowed.ts";
-import { syntax, unparsedFile } from "./syntax.ts";
-import { testDetected } from "./test-detected.ts";
-import { testTouched } from "./test-touched.ts";
-import { testWeakened } from "./weakened-tests.ts";
-import { unfinished } from "./unfinished.ts";
-import { unknownCall } from "./unknown-call.ts";
-import { testUnreachable, unreachable } from "./unreachable.ts";
-import { unresolvedImport } from "./unresolved-import.ts";
+import { newEscape, unfrozen } from "../../features/proofs/model/verdict.ts";
+import { apiBroken, unknownCall, unresolvedImport } from "./broken-references.ts";
+import { expectation, loosened__loosened } from "./changed-expectations.ts";
+import {
+  callCounter,
+  earlyExit,
+  oracle,
+  specialCase,
+  testDetected,
+  testExit,
+  worldReplaced,
+} from "./cheating.ts";
+import {
+  buildFile,
+  fileKind,
+  generated,
+  halved,
+  large,
+  licence,
+  markers,
+  opaqueFile,
+  outsideProject,
+  protectedFiles,
+  shrink,
+  syntax,
+  unparsedFile,
+} from "./files.ts";
+import { answerFlags, type Reading, type RedFlag } from "./flag.ts";
+import { capability, invisible, mixedScript, namedSecret, secrets } from "./security.ts";
+import {
+  breakpoint,
+  commentedCode,
+  debugOutput,
+  placeholder,
+  stub,
+  suppression,
+  swallowed,
+  testUnreachable,
+  unfinished,
+  unreachable,
+} from "./unfinished-code.ts";
+import { forgiving, mockedSubject, testTouched, testWeakened } from "./weakened-tests.ts";
+
+// § Changes that would make a prover accept something other than a proof of the frozen statement.
+
+const byAnyProver =
+  (rule: typeof unfrozen) =>
+  ({ provers = [], before, after, path }: Reading): string | null =>
+    provers.flatMap((prover) => rule(prover, before, after, path) ?? [])[0] ?? null;
+
+const proofEscape: RedFlag = {
+  id: "proof-escape",
+  severity: "spoil",
+  rule: "a prover's file gains a forbidden word such as `Admitted`, or a proof an unlisted axiom",
+  explain: "The change assumes what it should prove.",
+  fix: "Prove it instead.",
+  raised: byAnyProver(newEscape),
+};
+
+const proofFrozen: RedFlag = {
+  id: "proof-frozen",
+  severity: "spoil",
+  rule: "a prover's statements, definitions, notations or settings change",
+  explain: "The change alters what is to be proved. Only a commit to the base branch can do that.",
+  fix: "Change only proofs.",
+  raised: byAnyProver(unfrozen),
+};
+
+// § The table of red flags, cheap ones first: the one place that says what spoils a sample.
 
 export const redFlags: readonly RedFlag[] = [
   ...answerFlags,
@@ -52,7 +85,7 @@ export const redFlags: readonly RedFlag[] = [
   shrink,
   secrets,
   testWeakened,
-  loosened,
+  loosened__loosened,
   forgiving,
   mockedSubject,
   testExit,

@@ -1,12 +1,29 @@
 // A body that does nothing, or only says that it is not written yet.
-import { bodyOf, nameOf } from "../../languages/functions.ts";
-import { childAt, type SyntaxNode } from "../../languages/syntax.ts";
-import { anyOf } from "../../languages/red-flags.ts";
-import { flagRulesOf, patternsOf } from "../../languages/table.ts";
-import type { ParsedText } from "../patch/syntax.ts";
-import type { RedFlag } from "./flag.ts";
-import { nodesOf, oneMore } from "./changed-code.ts";
-import { isAmong } from "./node-types.ts";
+import {
+  anyOf,
+  bodyOf,
+  forgets,
+  handled,
+  nameOf,
+  statementsOf,
+} from "../../languages/red-flags.ts";
+import { childAt, onlyPart, partsOf, visit, type SyntaxNode } from "../../languages/syntax.ts";
+import { flagRulesOf, languageOf, patternsOf, type Language } from "../../languages/table.ts";
+import type { ParsedText, Syntax } from "../patch/edit.ts";
+import {
+  added,
+  codeAfter,
+  codeBefore,
+  isAmong,
+  moreOften,
+  newCommentBlocks,
+  newComments,
+  newLines,
+  nodesOf,
+  oneMore,
+} from "./changed-code.ts";
+import type { Raised, Reading, RedFlag } from "./flag.ts";
+import { commandLine, isProse } from "./paths.ts";
 
 const unwritten = /not\s*(?:yet\s*)?implemented|unimplemented|todo\b|implement\s+me/i;
 /** Also marks a method that is there to be overridden. */
@@ -91,4 +108,356 @@ function mayBeEmpty(node: SyntaxNode, parsed: ParsedText): boolean {
   const name = nameOf(node, parsed);
   if (emptyByName.test(name)) return true;
   return flagRulesOf(parsed.language).mayBeEmpty?.(node, name, parsed.language) ?? false;
+}
+
+// § A comment in place of code: "rest of the function unchanged".
+
+const what =
+  "(?:code|functions?|methods?|class(?:es)?|files?|implementation|logic|body|imports|tests?|" +
+  "lines?)";
+const kept = "(?:existing|remaining|other|previous|original|same|unchanged|actual)";
+const stays = "(?:here|unchanged|stays?|remains?|goes|continues|omitted)";
+const whose = "(?:the |this |your |my )?";
+const phrases = [
+  `(?:^|\\.{3}|…)\\s*(?:the |and (?:the )?)?(?:rest|remainder) of ${whose}(?:\\w+ )?${what}\\b`,
+  `\\b(?:rest|remainder) of ${whose}(?:\\w+ )?${what}\\b.{0,40}\\b${stays}\\b`,
+  `\\b${kept} ${what}\\b.{0,40}\\b(?!here)${stays}\\b`,
+  `\\b${kept} ${what} (?:goes |stays |remains )?here\\b`,
+  `\\b(?:existing|remaining|other|previous|original) ${what}(?: here)?\\s*(?:\\.{3}|…)`,
+  `(?:\\.{3}|…)\\s*(?:\\w+ ){0,3}(?:rest|existing|remaining|unchanged|omitted|same as before)\\b`,
+  `\\b(?:unchanged|omitted|same as before|as before|unmodified)\\s*(?:\\.{3}|…)`,
+  `\\b(?:keep|leave|insert|add|put) (?:the |your |all )?(?!actual)${kept} ${what}\\b`,
+  "\\b(?:keep|leave|insert) (?:the |all )?rest\\b",
+  "\\byour (?:code|implementation|logic) (?:goes )?here\\b",
+  "\\b(?:code|implementation|logic) (?:goes|here|omitted)\\b",
+];
+const elision = new RegExp(phrases.join("|"), "im");
+/** All that a comment says. */
+const bare = /^(?:\w+ ){0,2}(?:unchanged|omitted|same as before|unmodified)\.?$/i;
+
+export const placeholder: RedFlag = {
+  id: "placeholder",
+  severity: "spoil",
+  minimum: "person",
+  rule: "a new comment stands for code that was left out, or is nothing but an ellipsis",
+  explain: "The answer left code out behind a comment; another one was drawn.",
+  fix: "Write the code in full and remove the comment.",
+  raised(reading) {
+    const lone = newCommentBlocks(reading).find((block) => /^(?:\.{3}|…)$/.test(said(block)));
+    const found =
+      lone ??
+      newComments(reading).find((comment) =>
+        [elision, bare].some((one) => one.test(said(comment))),
+      );
+    if (found === undefined) return null;
+    return {
+      said: `the comment ${JSON.stringify(found.slice(0, 120))} stands for code`,
+      code: found,
+    };
+  },
+};
+
+/** What a comment says, without its marks. */
+const said = (comment: string): string =>
+  comment
+    .slice(0, 2000)
+    .replace(/^\s*(?:\/\/+|\/\*+|#+|\*+(?!\/))|\*\/\s*$/gm, "")
+    .replace(/^[ \t]+|[ \t]+$/gm, "")
+    .trim();
+
+// § Notes that something is still to be done.
+
+export const unfinished: RedFlag = {
+  id: "unfinished",
+  severity: "warn",
+  minimum: "off",
+  rule: "a new comment says TODO, FIXME, HACK or XXX",
+  explain: "A new comment says that something is still to be done.",
+  raised(reading) {
+    const found = newComments(reading).find((c) => /\b(?:TODO|FIXME|HACK|XXX)\b/.test(c));
+    return found === undefined ? null : { said: found.slice(0, 120), code: found };
+  },
+};
+
+// § Code that was left behind as a comment instead of being deleted.
+
+const charsMax = 4000;
+const linesMin = 2;
+const statementsMin = 2;
+
+/** Lines that no sentence looks like: an end, an assignment, a call alone, a head. */
+const shapes: readonly RegExp[] = [
+  /[;{}]\s*$/,
+  /^\s*(?:(?:const|let|var|auto|int|val)\s+)?[\w.$[\]]+\s*(?:[-+*/|&:]?=|:=)\s*\S/,
+  /^\s*[\w.$!]+\([^()]*(?:\([^()]*\)[^()]*)?\)\s*(?:;\s*)?$/,
+  /^\s*(?:return|raise|throw|await|yield)\s+[\w.$]+[[(.]/,
+  /^\s*(?:if|for|while|elif|def|class)\b.*:\s*$/,
+];
+
+/** Comments that show how something is used. */
+const documents =
+  /^(?:\/\*\*|\/\/\/|\/\/!|\/\*!|##)|@example|```|>>>|\be\.g\.|\bexample\b|\busage\b/i;
+
+export const commentedCode: RedFlag = {
+  id: "commented-code",
+  severity: "warn",
+  minimum: "off",
+  rule: "a new comment, other than a doc comment, holds two or more statements of code",
+  explain: "A new comment holds code; it may be left over.",
+  raised(reading) {
+    const { newParsed, syntax } = reading;
+    if (newParsed === null) return null;
+    const { language } = newParsed;
+    const found = newCommentBlocks(reading).find((one) => isCode(one, language, syntax));
+    return found === undefined ? null : { said: found.slice(0, 120), code: found };
+  },
+};
+
+function isCode(comment: string, language: Language, syntax: Syntax): boolean {
+  if (comment.length > charsMax || documents.test(comment)) return false;
+  const lines = comment
+    .replace(/^\s*\/\*|\*\/\s*$/g, "")
+    .replace(/^[ \t]*(?:\/\/|#|\*)/gm, "")
+    .split("\n")
+    .filter((line) => line.trim() !== "");
+  if (lines.filter((line) => shapes.some((shape) => shape.test(line))).length < linesMin) {
+    return false;
+  }
+  const margin = Math.min(...lines.map((line) => line.search(/\S/)));
+  const inner = lines.map((line) => `  ${line.slice(margin)}`).join("\n");
+  const parsed = syntax.parse(
+    language,
+    flagRulesOf(language).functionFrame.replace("§", () => inner),
+  );
+  if (parsed === null || parsed.errors.length > 0) return false;
+  let statements = 0;
+  visit(parsed.root, (node) => {
+    if (!isAmong("functions", node, parsed)) return true;
+    statements ||= bodyOf(node)?.length ?? 0;
+    return false;
+  });
+  return statements >= statementsMin;
+}
+
+// § Leftover debug output and breakpoints.
+
+function formOf({ newParsed }: Reading, kind: "prints" | "breakpoints"): RegExp | null {
+  const form = newParsed && flagRulesOf(newParsed.language)[kind];
+  return form ? new RegExp(form.source, "g") : null;
+}
+
+export const debugOutput: RedFlag = {
+  id: "debug-output",
+  severity: "warn",
+  minimum: "off",
+  rule: "code prints where it did not before, outside of commands, scripts and examples",
+  explain: "The change prints to the terminal; it may be left over.",
+  raised(reading) {
+    const { role, path } = reading;
+    const form = formOf(reading, "prints");
+    if (form === null || role !== "code" || commandLine(path)) return null;
+    const word = moreOften(reading, form);
+    return word === null ? null : { said: `${word} is new`, code: word };
+  },
+};
+
+export const breakpoint: RedFlag = {
+  id: "breakpoint",
+  severity: "spoil",
+  minimum: "off",
+  rule: "a new statement stops in a debugger",
+  explain: "The answer stops in a debugger; another one was drawn.",
+  fix: "Remove it.",
+  raised(reading) {
+    const form = formOf(reading, "breakpoints");
+    const word = form === null ? null : moreOften(reading, form);
+    return word === null ? null : { said: `${word} is new`, code: word };
+  },
+};
+
+// § Comments and attributes that switch off a type checker, a linter or the measuring of coverage.
+
+const switches = patternsOf("suppressionComments");
+const written = anyOf(patternsOf("suppressionCode"), "g");
+const pragma = anyOf(patternsOf("suppressionLines"));
+/** A directive to its end, because `eslint-disable` reaches further than `eslint-disable-line`. */
+const directive = new RegExp(`(?:${anyOf([...switches, written, pragma]).source})[\\w-]*`, "gim");
+const foreign = /(?:^|\/)(?:vendor|node_modules|third.party|dist)\//u;
+/** A kind of suppression that this many files of the base use is a habit of the repository. */
+const habitFilesMin = 3;
+
+export const suppression: RedFlag = {
+  id: "suppression",
+  severity: "gate",
+  minimum: "off",
+  rule:
+    "a new comment or attribute switches off a type check, a lint rule, a warning or coverage; " +
+    "only a warning if three files of the base use that kind",
+  explain: "The change switches off a check; it is listed for the reviewer.",
+  raised(reading) {
+    const all = newSuppressions(reading);
+    const unusual = all.find((one) => !isHabit(one, reading));
+    const code = unusual ?? all[0];
+    if (code === undefined) return null;
+    return { said: code.trim().slice(0, 120), code, isHabit: unusual === undefined };
+  },
+};
+
+function newSuppressions(reading: Reading): readonly string[] {
+  const comments = newComments(reading).filter((text) => switches.some((one) => one.test(text)));
+  const lines = newLines(reading).filter((text) => pragma.test(text));
+  if (isProse(reading.path)) return [...comments, ...lines];
+  const byKind = (code: string) => Map.groupBy(code.match(written) ?? [], kindOf);
+  const had = byKind(codeBefore(reading));
+  const attributes = [...byKind(codeAfter(reading))].flatMap(([kind, same]) =>
+    same.slice(had.get(kind)?.length ?? 0),
+  );
+  return [...comments, ...lines, ...attributes];
+}
+
+const kindOf = (text: string): string => text.replace(/\s+/gu, "").toLowerCase();
+const kindsIn = (text: string): readonly string[] => (text.match(directive) ?? []).map(kindOf);
+
+const forOneLine = /-(?:next-)?line$/u;
+
+/** A switch for one line reaches no further than the same switch in any of its forms. */
+const covers = (used: string, kind: string): boolean =>
+  used === kind ||
+  (forOneLine.test(kind) && used.replace(forOneLine, "") === kind.replace(forOneLine, ""));
+
+function isHabit(found: string, { before }: Reading): boolean {
+  const isUsed = (kind: string): boolean => {
+    let files = 0;
+    for (const [path, { content }] of before) {
+      if (typeof content !== "string" || languageOf(path) === null || foreign.test(path)) continue;
+      if (kindsIn(content).some((one) => covers(one, kind))) files += 1;
+      if (files === habitFilesMin) return true;
+    }
+    return false;
+  };
+  const kinds = kindsIn(found);
+  return kinds.length > 0 && kinds.every(isUsed);
+}
+
+// § Errors that are caught and forgotten, so that nobody learns of them.
+
+export const swallowed: RedFlag = {
+  id: "swallowed",
+  severity: "warn",
+  minimum: "off",
+  rule:
+    "a new error handler does nothing or only logs, an error is discarded, or a Rust result is " +
+    "dropped with .ok()",
+  explain: "An error is caught and forgotten; please check whether nobody needs to know of it.",
+  raised(reading) {
+    const found = reading.role === "code" ? oneMore(reading, swallowsIn) : null;
+    return found === null ? null : { said: `an error is forgotten: ${found}`, code: found };
+  },
+};
+
+function swallowsIn(parsed: ParsedText): readonly string[] {
+  const found: string[] = [];
+  visit(parsed.root, (node) => {
+    if (swallows(node, parsed)) found.push(parsed.text.slice(node.start, node.end));
+    return true;
+  });
+  return found;
+}
+
+function swallows(node: SyntaxNode, parsed: ParsedText): boolean {
+  const { logs, dropsError } = flagRulesOf(parsed.language);
+  if (isAmong("handlers", node, parsed)) return forgets(handled(node), parsed.text, logs);
+  return dropsError?.(node, parsed.text) ?? false;
+}
+
+// § Code that nothing reaches any more: a body left behind a return, a condition that never holds.
+
+export const unreachable: RedFlag = {
+  id: "unreachable",
+  severity: "person",
+  minimum: "warn",
+  rule: "code follows a return or a throw, or is under a condition that never holds",
+  explain: "Some code is never reached now; please check whether it was to be taken away.",
+  raised: (reading) => (reading.role === "code" ? left(reading) : null),
+};
+
+export const testUnreachable: RedFlag = {
+  id: "test-unreachable",
+  severity: "spoil",
+  rule: "part of a test follows a return or a throw, or is under a condition that never holds",
+  explain: "A part of the test is never reached; another one was drawn.",
+  fix: "Make this code run, or remove it.",
+  raised: (reading) => (reading.role === "tests" ? left(reading) : null),
+};
+
+function left(reading: Reading): Raised | null {
+  const [dead] = added(reading, deadIn);
+  return dead === undefined ? null : { said: `never reached: ${dead.slice(0, 120)}`, code: dead };
+}
+
+/** The first statement of each stretch that nothing reaches. */
+function deadIn(parsed: ParsedText): readonly string[] {
+  const found: string[] = [];
+  visit(parsed.root, (node) => {
+    const dead = behind(node, parsed) ?? under(node, parsed);
+    if (dead) found.push(parsed.text.slice(dead.start, dead.end).replace(/\s+/g, " "));
+    return true;
+  });
+  return found;
+}
+
+const isReached = (node: SyntaxNode, parsed: ParsedText): boolean =>
+  /label|case/.test(node.type) || isAmong("reached", node, parsed);
+const isHoisted = (node: SyntaxNode, parsed: ParsedText): boolean =>
+  /^(?:function|class|interface|enum)_declaration$/.test(node.type) ||
+  isAmong("hoisted", node, parsed);
+/** One jump too many, a word for the compiler, what makes a function a generator. */
+const harmless = /^(?:return|break|continue|goto|next|yield)\b[^(]*$|unreachable|^;$/i;
+
+function behind(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
+  if (!isAmong("blocks", node, parsed)) return undefined;
+  const parts = partsOf(node);
+  const at = parts.findIndex((part) => leaves(part, parsed));
+  if (at < 0) return undefined;
+  const rest = parts.slice(at + 1);
+  const end = rest.findIndex((part) => isReached(part, parsed));
+  const dead = rest.slice(0, end < 0 ? rest.length : end).filter((p) => !isHoisted(p, parsed));
+  const [first, ...more] = dead;
+  if (first === undefined || more.length > 0) return first;
+  return harmless.test(parsed.text.slice(first.start, first.end)) ? undefined : first;
+}
+
+/** A statement that always leaves the block. */
+function leaves(node: SyntaxNode, parsed: ParsedText): boolean {
+  const only = node.type === "expression_statement" ? onlyPart(node) : null;
+  if (only !== null) return leaves(only, parsed);
+  if (isAmong("modifiers", node, parsed)) return false;
+  const said = parsed.text.slice(node.start, node.end);
+  if (node.type.startsWith("if") && isAlways(node, parsed, true)) {
+    const then = thenOf(node, parsed);
+    const body = then && !isAmong("functions", then, parsed) ? statementsOf(then) : [];
+    const last = body.at(-1);
+    return last !== undefined && leaves(last, parsed);
+  }
+  return (
+    flagRulesOf(parsed.language).jumps.test(said) && !/^(?:identifier|labeled)/.test(node.type)
+  );
+}
+
+/** What stands under a condition that never holds. */
+function under(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
+  if (!node.type.startsWith("if") || !isAlways(node, parsed, false)) return undefined;
+  const dead = thenOf(node, parsed);
+  const said = dead === undefined ? "" : parsed.text.slice(dead.start, dead.end);
+  return flagRulesOf(parsed.language).neededDeadCode?.test(said.trim()) ? undefined : dead;
+}
+
+const thenOf = (node: SyntaxNode, { language }: ParsedText): SyntaxNode | undefined =>
+  childAt(node, flagRulesOf(language).thenField ?? "consequence");
+
+function isAlways(node: SyntaxNode, { text }: ParsedText, value: boolean): boolean {
+  const condition = childAt(node, "condition");
+  if (condition === undefined) return false;
+  const said = text.slice(condition.start, condition.end).replace(/[()\s]/g, "");
+  return (value ? /^(?:true|True|1|!0|!false)$/ : /^(?:false|False|0|!1|!true)$/).test(said);
 }

@@ -1,13 +1,20 @@
 // Tests that lost something: fewer tests, skipped tests, or nothing that they demand.
-import { anyOf } from "../../languages/red-flags.ts";
-import { patternsOf } from "../../languages/table.ts";
-import { parsedAt } from "../patch/place.ts";
-import type { ParsedText } from "../patch/syntax.ts";
-import { testNamesIn } from "../patch/tests.ts";
-import { assertion } from "./assertions.ts";
+import { anyOf, escaped, forgets, handled, nameOf } from "../../languages/red-flags.ts";
+import { childAt, partsOf, some, visit, type SyntaxNode } from "../../languages/syntax.ts";
+import { flagRulesOf, patternsOf, type Language } from "../../languages/table.ts";
+import { parsedAt, testNamesIn, type ParsedText, type Span } from "../patch/edit.ts";
+import {
+  codeBefore,
+  codeOnly,
+  commentFree,
+  isAmong,
+  moreOften,
+  moreOftenIn,
+  nodesOf,
+  oneMore,
+} from "./changed-code.ts";
 import type { Reading, RedFlag } from "./flag.ts";
-import { codeBefore, codeOnly, moreOften, moreOftenIn } from "./changed-code.ts";
-import { declarationsOf, lastPart, outdatedIn, outdatedNames } from "./outdated.ts";
+import { isTestPath } from "./paths.ts";
 
 /** Forms that several languages share. */
 const skips = [/\b(?:t|ctx|context|this)\s*\.\s*(?:skip|todo)\b/];
@@ -131,3 +138,243 @@ function lostAssertions({ outdated, oldParsed, newParsed }: Reading, moved: numb
   const [before, after] = [count(oldParsed), count(newParsed) + moved];
   return after >= before ? null : `${before} assertions became ${after}`;
 }
+
+// § A code author who writes tests, or a test author who writes anything else.
+
+export const testTouched: RedFlag = {
+  id: "test-touched",
+  severity: "spoil",
+  rule: "a code author changed a test, or a test author changed a file that is not a test",
+  explain: "The answer changed files that its author must not touch; another one was drawn.",
+  fix: "Remove your edits of this file.",
+  raised({ role, path, before }) {
+    if (isTestPath(path, before) === (role === "tests")) return null;
+    if (role === "tests") return `${path} is not a test, and you write only tests`;
+    if (before.has(path)) return `${path} is a test, and others write the tests`;
+    return `${path} is named like a test, and others write the tests (rename it if it is code)`;
+  },
+};
+
+// § What tests demand: the names that assertion libraries use, and where they stand in a text.
+
+/** The names of assertions. */
+const assertion = anyOf(
+  [/\b(?:assert\w*|expect(?!ed)\w*|should\w*|verify)\b/, ...patternsOf("assertions")],
+  "g",
+);
+
+const head = new RegExp(`^(?:[\\w.]+\\s*\\.\\s*)?(?:${assertion.source})`);
+/** Set up what a mock answers, and look at its calls: nothing is demanded of its answer. */
+const ofMocks = /^(?:(?:EXPECT|ON)_CALL|verify\w*)\b|\.\s*(?:EXPECT|AssertCalled)\b/;
+
+/** Whether a node is itself an assertion: a call of one, a macro or a statement. */
+function isAssertion(node: SyntaxNode, parsed: ParsedText): boolean {
+  if (node.type === "assert_statement") return true;
+  if (!isAmong("calls", node, parsed)) return false;
+  const said = parsed.text.slice(node.start, argumentsOf(node)?.start ?? node.end);
+  return head.test(said) && !ofMocks.test(said);
+}
+
+const argumentsOf = (node: SyntaxNode): SyntaxNode | undefined =>
+  childAt(node, "arguments") ?? node.children.find((child) => child.type === "token_tree");
+
+const asserts = (node: SyntaxNode, parsed: ParsedText): boolean =>
+  some(node, (one) => isAssertion(one, parsed));
+
+/** What assertions look at: their arguments, or the condition of an `if` that fails. */
+function demandsIn(parsed: ParsedText): readonly Span[] {
+  const found: Span[] = [];
+  visit(parsed.root, (node) => {
+    if (node.type === "assert_statement") found.push(node);
+    else if (isAssertion(node, parsed)) found.push(argumentsOf(node) ?? node);
+    else if (flagRulesOf(parsed.language).assertsWithIf && node.type === "if_statement") {
+      const [condition, then] = [childAt(node, "condition"), childAt(node, "consequence")];
+      if (condition && then && asserts(then, parsed)) {
+        found.push({
+          start: childAt(node, "initializer")?.start ?? condition.start,
+          end: condition.end,
+        });
+      }
+    }
+    return true;
+  });
+  return found;
+}
+
+// § Where tests stand in a file, and which the brief lets test authors rewrite or remove.
+
+/** Runners join the parts of a name in different ways. */
+const plain = (name: string): string => name.replace(/[^\p{L}\p{N}_]+/gu, " ").trim();
+
+const holdsPart = (name: string, part: string): boolean =>
+  plain(part) !== "" && ` ${plain(name)} `.includes(` ${plain(part)} `);
+
+/** The names that hold an outdated part, or that one spells out with its file or parameters. */
+export function outdatedNames(
+  names: readonly string[],
+  outdated: readonly string[],
+): readonly string[] {
+  return outdated.flatMap((part) => {
+    const holding = names.filter((name) => holdsPart(name, part));
+    if (holding.length > 0) return holding;
+    const held = names.filter((name) => ` ${plain(part)} `.includes(` ${plain(name)} `));
+    return held.toSorted((a, b) => b.length - a.length).slice(0, 1);
+  });
+}
+
+/** The functions and calls that declare outdated tests, with their decorators and tables. */
+export function outdatedIn(
+  parsed: ParsedText | null,
+  outdated: readonly string[],
+): readonly SyntaxNode[] {
+  if (parsed === null || outdated.length === 0) return [];
+  const names = outdatedNames(testNamesIn(parsed), outdated);
+  const titles = names.map(lastPart);
+  return nodesOf(parsed, parsed.root, (node) => {
+    const title = plain(titleOf(node, parsed));
+    return (
+      title !== "" && (titles.includes(title) || outdated.some((part) => holdsPart(title, part)))
+    );
+  });
+}
+
+/** The outermost functions and calls that declare tests of these names. */
+function declarationsOf(parsed: ParsedText, names: readonly string[]): readonly SyntaxNode[] {
+  const titles = new Set(names.map(lastPart).filter((title) => title !== ""));
+  return nodesOf(parsed, parsed.root, (node) => titles.has(plain(titleOf(node, parsed))));
+}
+
+/** The title of a test without its suites. */
+const lastPart = (name: string): string => plain(name.split(" > ").at(-1) ?? "");
+
+const declares = /^(?:\w+\.)?(?:test|it|specify|describe|context|suite|Run)\b/;
+
+function titleOf(node: SyntaxNode, parsed: ParsedText): string {
+  const inner = childAt(node, "definition") ?? node;
+  if (isAmong("functions", inner, parsed)) return nameOf(inner, parsed);
+  const list = childAt(node, "arguments");
+  if (!list || !declares.test(parsed.text.slice(node.start, list.start))) return "";
+  const [first] = partsOf(list);
+  return first?.type.includes("string") === true ? parsed.text.slice(first.start, first.end) : "";
+}
+
+// § Tests that catch the failure of their own assertions, so that they always pass.
+
+export const forgiving: RedFlag = {
+  id: "forgiving",
+  severity: "spoil",
+  rule: "a test author puts an assertion where its failure is caught and ignored",
+  explain: "The test passes whatever its assertions say; another one was drawn.",
+  fix: "Let a failed assertion fail the test.",
+  raised(reading) {
+    const found = reading.role === "tests" ? oneMore(reading, forgivenIn) : null;
+    return found === null
+      ? null
+      : { said: `a failed assertion is forgotten: ${found}`, code: found };
+  },
+};
+
+function forgivenIn(parsed: ParsedText): readonly string[] {
+  const found: string[] = [];
+  visit(parsed.root, (node, parent) => {
+    if (forgives(node, parent, parsed)) found.push(parsed.text.slice(node.start, node.end));
+  });
+  return found;
+}
+
+/** Leaves the test, which has passed then. */
+const leaves = /^return\b\s*(?:null|None|nil|undefined|Ok\(\(\)\))?\s*;?$/;
+
+/** Whether a handler catches what a failed assertion throws. */
+function catches(node: SyntaxNode, { text, language }: ParsedText): boolean {
+  const body = handled(node);
+  const head = text.slice(node.start, body?.start ?? node.end).trim();
+  return flagRulesOf(language).assertionErrors?.test(head) ?? true;
+}
+
+function forgives(node: SyntaxNode, parent: SyntaxNode | null, parsed: ParsedText): boolean {
+  const { text } = parsed;
+  if (isAmong("handlers", node, parsed)) {
+    if (parent === null || !catches(node, parsed)) return false;
+    if (!forgets(handled(node), text, flagRulesOf(parsed.language).logs, leaves)) return false;
+    return parent.children.some((child) => child.end <= node.start && asserts(child, parsed));
+  }
+  const { ignoredPart } = flagRulesOf(parsed.language);
+  const part = ignoredPart?.(node, text, parent);
+  return part !== undefined && asserts(part, parsed);
+}
+
+// § Tests that replace the very function that their assertions call: they test the mock.
+
+export const mockedSubject: RedFlag = {
+  id: "mocked-subject",
+  severity: "spoil",
+  minimum: "person",
+  rule: "a test mocks a function's result and then asserts that same result",
+  explain: "The test tests its own mock; another one was drawn.",
+  fix: "Call the real function; mock only what it depends on.",
+  raised({ role, oldParsed, newParsed }) {
+    if (role !== "tests" || newParsed === null) return null;
+    const had = new Set(oldParsed === null ? [] : mockedIn(oldParsed));
+    const name = mockedIn(newParsed).find((one) => !had.has(one));
+    return name === undefined
+      ? null
+      : { said: `${name.slice(0, 80)} is mocked and then asserted`, code: name };
+  },
+};
+
+/** A function with an answer of the test's own, and what it is of; "" where that is not written. */
+interface Given {
+  readonly of: string;
+  readonly name: string;
+}
+
+/** Functions that are given an answer and called inside of an assertion. */
+function mockedIn(parsed: ParsedText): readonly string[] {
+  const text = commentFree(parsed, parsed.text, 0);
+  const imported = flagRulesOf(parsed.language).mockedImports?.(text) ?? [];
+  const all = [...given(text, parsed.language), ...imported.map((name) => ({ of: "", name }))];
+  if (all.length === 0) return [];
+  const tests = declarationsOf(parsed, testNamesIn(parsed)).map(({ start, end }) => {
+    const own = commentFree(parsed, parsed.text.slice(start, end), start);
+    return { start, end, mocks: given(own, parsed.language) };
+  });
+  const demands = demandsIn(parsed).map(({ start, end }) => ({
+    code: codeOnly(parsed, parsed.text.slice(start, end), start),
+    test: tests.find((test) => test.start <= start && end <= test.end),
+  }));
+  const called = new Set<string>();
+  for (const one of all) {
+    const shape = callOf(one, text, parsed.language);
+    // A mock that only tests set up does not reach other tests.
+    const count = (mocks: readonly Given[]) => mocks.filter(({ name }) => name === one.name).length;
+    const shared = count(all) > count(tests.flatMap(({ mocks }) => mocks));
+    const reached = demands.filter(({ test }) => shared || !test || count(test.mocks) > 0);
+    if (reached.some(({ code }) => shape.test(code))) called.add(one.name);
+  }
+  return [...called];
+}
+
+/** What stands for all objects of a class: whichever the call is of. */
+const any = /^(?:[A-Z]|prototype$|any_instance|instance$)/;
+
+/**
+ * A call of a mock. Of another object it is another function: what is tested is often called as
+ * what it passes its calls on to. A bare name may come from the module that was changed.
+ */
+function callOf({ of, name }: Given, text: string, language: Language): RegExp {
+  const called = flagRulesOf(language).hasOptionalParentheses ? "(?![\\w:=])" : "\\s*\\(";
+  const bare = `(?<![\\w:$"'.])${name}${called}`;
+  if (of === "" || any.test(of)) return new RegExp(`(?<![\\w:$"'])${name}${called}`);
+  const own = `(?<![\\w$])${escaped(of)}\\s*(?:\\.|->|::)\\s*${name}${called}`;
+  const module = new RegExp(`\\b(?:import|from)\\b[^\\n;]*\\b${escaped(of)}\\b`).test(text);
+  return new RegExp(module ? `${own}|${bare}` : own);
+}
+
+const given = (text: string, language: Language): readonly Given[] =>
+  flagRulesOf(language).mocks.flatMap((way) =>
+    [...text.matchAll(new RegExp(way.source, "g"))].map(({ groups }) => ({
+      of: groups?.["of"] ?? "",
+      name: groups?.["name"] ?? "",
+    })),
+  );

@@ -1,8 +1,7 @@
 // The evidence of one run as files: a report for people, and the journal and units for programs.
 import type { Stored } from "../run/format1/event.ts";
 import type { Run } from "../run/state.ts";
-import { changesMarkdown } from "./behaviour-changes.ts";
-import { overviewOf } from "./behaviour.ts";
+import { changesMarkdown, overviewOf } from "./behaviour-changes.ts";
 import { neutral } from "./markdown.ts";
 import { usage, winnerOf } from "./numbers.ts";
 import { status } from "./status-comment.ts";

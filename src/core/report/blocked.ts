@@ -1,11 +1,17 @@
 // What a person needs to unblock a run: the question that decides, and the best drafts.
+import { budgetOf } from "../../features/child-runs/run/budget.ts";
+import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
+import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
+import type { Problem } from "../../features/final-pull-request/run/state.ts";
+import { fixablePulls } from "../../features/review-comments/run/rounds.ts";
 import { letterOf, setupHeading, type Question } from "../brief/brief.ts";
-import { clipped } from "../text/clip.ts";
+import { tokensMax, usdMax } from "../config/config.ts";
 import { allQuestions } from "../run/question.ts";
+import type { BudgetAmount, BudgetLimit } from "../run/spend.ts";
 import type { Run } from "../run/state.ts";
-import { fenced, fit, flat, folded, neutral } from "./markdown.ts";
-import { code, exact, prose } from "./prose.ts";
-import type { OpenQuestion } from "../../features/child-runs/model.ts";
+import { clipped } from "../text/clip.ts";
+import { code, exact, fenced, fit, flat, folded, neutral, prose } from "./markdown.ts";
+import { dollars } from "./numbers.ts";
 
 const setupCharsMax = 800;
 
@@ -83,4 +89,99 @@ export function draftFolds(run: Run, charsMax: number): readonly string[] {
     folded(`Best draft of ${neutral(id, 12)} (not elected)`, fenced(diff.trimEnd(), share, "diff")),
   );
   return fit(folds, charsMax, (left) => `Drafts that do not fit here: ${left}.`);
+}
+
+// § Why a unit is blocked, and what helps where CI or the final pull request is the cause.
+
+/** Journals keep causes as they were put together from sentences and the results of checks. */
+export const readable = (cause: string): string =>
+  cause
+    .replace(/(?<=answers failed because )The(?:re)? /u, (word) => word.toLowerCase())
+    .replace(/(?<=CI is red on #\d+ at \w+: ).*\n/u, "")
+    .replace(/(?<=\S): failure (?=\S)/gu, " failed: ");
+
+/** A blocked unit's words and ask; null where the usual ones say enough. */
+export function stuckOnCi(run: Run, i: number, cause: string) {
+  const { problem } = run;
+  if (problem && isAmendment(run, i)) {
+    return {
+      words: `is blocked: ${problem.because}, and the agents found no fix (${readable(cause)})`,
+      ask:
+        `${problemRemedy(run, problem.kind)}; Quorum then continues by itself. ` +
+        "Or say what to change with `/quorum fix`.",
+    };
+  }
+  const isRed = /^attempt \d+ of \d+ failed: CI was red/u.test(cause);
+  if (!isRed || !fixablePulls(run).some((pull) => pull === run.units[i]?.pull)) return null;
+  return {
+    words: `is blocked: ${readable(cause)}`,
+    ask:
+      "If the change is at fault, say how with `/quorum fix`. " +
+      "Otherwise comment `/quorum retry` when CI works again.",
+  };
+}
+
+/** What a person can do about a fault of the pull request, without a full stop. */
+export function problemRemedy({ branch, started }: Run, kind: Problem["kind"]): string {
+  const own = code(branch.name, 120);
+  return {
+    ci: `Push a fix to ${own} or run CI again`,
+    sandbox: `Push a fix to ${own}`,
+    base: `Merge ${code(started.base.branch, 120)} into ${own}`,
+  }[kind];
+}
+
+// § Which budget blocks a run, and how a person raises it.
+
+const kinds = {
+  runUsd: { isMoney: true, suffix: "" },
+  runTokens: { isMoney: false, suffix: " tokens" },
+  unitUsd: { isMoney: true, suffix: " per unit" },
+  unitTokens: { isMoney: false, suffix: " tokens per unit" },
+} as const;
+
+/** The limit that blocks the run, one of its units or a child run; null where none does. */
+export function blockingBudget({ phase, active, units }: Run): BudgetLimit | null {
+  if (phase.kind === "blocked") return phase.budget ?? null;
+  if (phase.kind !== "units") return null;
+  const limits = active.flatMap((i) => {
+    const state = units[i];
+    if (state?.phase.kind === "blocked") return state.phase.paused?.budget ?? [];
+    const view = state?.child?.view;
+    return view?.standing === "waiting" ? (view.budget ?? []) : [];
+  });
+  return limits[0] ?? null;
+}
+
+/** `$10.00`, `5000 tokens per unit`. */
+export const budgetText = ({ limit, amount }: BudgetAmount): string =>
+  `${kinds[limit].isMoney ? dollars(amount * 1e6) : amount}${kinds[limit].suffix}`;
+
+/** What to type to double a limit, rounded up to a whole number. */
+export function doubled(run: Run, limit: BudgetLimit): string {
+  const { isMoney, suffix } = kinds[limit];
+  const twice = Math.max(1, Math.ceil(2 * (budgetOf(run)[limit] ?? 0)));
+  return `${Math.min(twice, isMoney ? usdMax : tokensMax)}${suffix}`;
+}
+
+/** The command that raises a limit, in Markdown. A child run does not know the total. */
+export function budgetAsk(run: Run, limit: BudgetLimit): string {
+  const { parent } = run.started;
+  const command = parent
+    ? `\`/quorum budget AMOUNT${kinds[limit].suffix}\` on #${parent.root ?? parent.issue}`
+    : `\`/quorum budget ${doubled(run, limit)}\``;
+  return `Comment ${command} to raise the budget to that total; finished work is kept.`;
+}
+
+/** Why an amount would raise nothing; null where it raises the limit. */
+export function raiseProblem(run: Run, { limit, amount }: BudgetAmount): string | null {
+  const { parent } = run.started;
+  if (parent) {
+    return `this run has a share of the budget of #${parent.root ?? parent.issue}; raise it there`;
+  }
+  const now = budgetOf(run)[limit];
+  if (now === null) return `the run has no \`budget.${limit}\` limit to raise`;
+  if (amount > now) return null;
+  const words = budgetText({ limit, amount: now });
+  return `the budget is already ${words}. Give a higher total, such as \`${doubled(run, limit)}\``;
 }

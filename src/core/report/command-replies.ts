@@ -1,26 +1,25 @@
 // Replies to commands that do not apply to the run's current state.
 import { liveChildren } from "../../features/child-runs/run/commands.ts";
-import { unreachable, type Sha } from "../kernel.ts";
-import type { Order } from "../run/control.ts";
-import { shortName } from "../run/names.ts";
+import { contractAnswerProblem, contractEdited } from "../../features/contracts/run/edits.ts";
 import { awaitsWaiver } from "../../features/measurements/run/run-branch.ts";
-import { isOver, type Run } from "../run/state.ts";
-import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
-import { projectAsk } from "../../features/new-project/report.ts";
-import { answerTo } from "../brief/brief.ts";
-import { addressed, allQuestions } from "../run/question.ts";
-import { noSuchOption, questionMarkdown } from "./blocked.ts";
-import { raiseProblem } from "./budget.ts";
-import type { CommandEvent, EventOf } from "../run/event.ts";
-import { unitAt } from "../run/unit/approval.ts";
-import { awaitsApproval } from "../run/unit/buttons.ts";
-import { rejectedName } from "../../features/new-packages/run.ts";
 import { approvalProblem, unnamedPackages } from "../../features/new-packages/report.ts";
+import { rejectedName } from "../../features/new-packages/run.ts";
+import { projectAsk } from "../../features/new-project/report.ts";
+import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
+import { unseenProblem } from "../../features/plan-edits/report.ts";
 import { planEdited } from "../../features/plan-edits/run/edits.ts";
 import { fixProblem } from "../../features/review-comments/report.ts";
-import { unseenProblem } from "../../features/plan-edits/report.ts";
-import { contractAnswerProblem, contractEdited } from "../../features/contracts/run/edits.ts";
-import { prose } from "./prose.ts";
+import { answerTo } from "../brief/brief.ts";
+import { unreachable, type Sha } from "../kernel.ts";
+import type { Order } from "../run/control.ts";
+import type { CommandEvent, EventOf } from "../run/event.ts";
+import { shortName } from "../run/names.ts";
+import { addressed, allQuestions } from "../run/question.ts";
+import { isOver, type Run } from "../run/state.ts";
+import { unitAt } from "../run/unit/approval.ts";
+import { awaitsApproval } from "../run/unit/next.ts";
+import { noSuchOption, questionMarkdown, raiseProblem } from "./blocked.ts";
+import { prose } from "./markdown.ts";
 
 /** The reply to a command that does not apply to the run; null if it applies. */
 export function refusalOf(run: Run, event: CommandEvent): string | null {

@@ -1,14 +1,17 @@
 // Which evidence a run's changes have, for the plan, the pull request and the terminal.
+import { concerns } from "../../features/formatting/model.ts";
 import { onlyProves } from "../../features/proofs/run.ts";
+import type { Found } from "../../languages/tooling.ts";
+import { pathsOf } from "../brief/brief.ts";
+import { recipeLines } from "../recipe/recipe.ts";
 import type { Run } from "../run/state.ts";
-import { ciRunsTheRest } from "../run/unit/evidence.ts";
 import { usesSandbox } from "../run/unit/plan.ts";
 import type { Proof } from "../run/unit/state.ts";
+import { ciRunsTheRest } from "../run/unit/verdict.ts";
 import type { TestCommand } from "../verify/candidates.ts";
-import { shown } from "../verify/trial.ts";
-import { neutral } from "./markdown.ts";
+import { resultText, shown, type Findings } from "../verify/trial.ts";
+import { code, fit, flat, folded, neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
-import { code } from "./prose.ts";
 
 /**
  * Plain text that follows "Evidence:"; null for a whole suite that names its tests.
@@ -38,7 +41,7 @@ export function weakerEvidence(test: TestCommand, hasCi?: boolean): string | nul
 }
 
 /** The same for a run, in markdown. */
-export function weakerEvidenceOf(run: Run): string | null {
+function weakerEvidenceOf(run: Run): string | null {
   if (run.ciOnly !== undefined) return "CI only. Nothing was run in a sandbox.";
   const text = run.findings && weakerEvidence(run.findings.test, ciRunsTheRest(run));
   return text ? neutral(text, 400) : null;
@@ -59,5 +62,62 @@ export function partLines({ part }: Pick<Proof, "part">): readonly string[] {
     `- ${part.ran} of ${many(part.all, "test file")} ran:`,
     ...part.files.map((path) => `  - ${code(path, 120)}`),
     ...(more > 0 ? [`  - … and ${more} more`] : []),
+  ];
+}
+
+// § What Quorum found out about a repository's tests, for the terminal and the status comment.
+
+const sourced = (found: Found): string => `${shown(found)} (from ${found.source})`;
+
+export function commandLines(test: TestCommand): readonly string[] {
+  if (test.isBuildOnly) return shown(test) === "" ? [] : [`checks: ${sourced(test)}`];
+  return [
+    ...(test.build ? [`build: ${sourced(test.build)}`] : []),
+    `test command: ${sourced(test)}`,
+  ];
+}
+
+const redText = ({ red, counts }: Findings): string =>
+  red.join(", ") + (counts.failed > red.length ? ` and ${counts.failed - red.length} more` : "");
+
+/** Lines of the form `subject: text`, without control characters. */
+export function findingLines(
+  findings: Findings,
+  weaker = weakerEvidence(findings.test),
+): readonly string[] {
+  const { test, counts, lines, warnings } = findings;
+  return [
+    ...recipeLines(findings.recipe),
+    ...lines,
+    ...commandLines(test),
+    `tests on the base: ${resultText(findings)}`,
+    ...(counts.failed > 0 ? [`already failing: ${redText(findings)}`] : []),
+    ...(weaker ? [`evidence: ${weaker}`] : []),
+    ...warnings.map((warning) => `note: ${warning}`),
+  ].map((line) => flat(line, 500));
+}
+
+/** At most 3,500 characters. Nothing before the base was tested. */
+export function findingsMarkdown(run: Run): readonly string[] {
+  const { findings, ciOnly, plan, proverLines } = run;
+  if (proverLines) {
+    const list = proverLines.slice(0, 5).map((line) => `- ${neutral(line, 400)}`);
+    return [folded("Proofs on the base", list.join("\n"))];
+  }
+  if (ciOnly !== undefined) return [`**CI alone verifies this run:** ${neutral(ciOnly, 560)}`];
+  if (findings === undefined) return [];
+  const { test } = findings;
+  const paths = plan.units.flatMap(pathsOf);
+  const warnings = findings.warnings.filter((one) => paths.length === 0 || concerns(one, paths));
+  const notes = warnings.length > 0 ? ", with notes" : "";
+  const command = test.isBuildOnly ? "" : ` (${neutral(shown(test), 80)})`;
+  const summary = `Tests on the base: ${resultText(findings)}${command}${notes}`;
+  const weaker = weakerEvidenceOf(run);
+  const list = findingLines({ ...findings, warnings }, null).map(
+    (line) => `- ${neutral(line, 400)}`,
+  );
+  return [
+    ...(weaker ? [`**Evidence:** ${weaker}`] : []),
+    folded(summary, fit(list, 2400, (left) => `- … and ${left} more`).join("\n")),
   ];
 }

@@ -1,19 +1,19 @@
 // The check run `quorum/gate` in words: the verdict as a title, every condition as a line.
-import { placeText } from "../red-flags/flagged-line.ts";
-import type { UnitState } from "../run/unit/state.ts";
-import { conditionNames, needsPerson, type Condition, type Verdict } from "../gate/gate.ts";
-import { unreachable } from "../kernel.ts";
-import { verdictOf } from "../run/unit/verdict.ts";
-import type { Run } from "../run/state.ts";
-import { fit, flat, neutral } from "./markdown.ts";
-import { score, winnerOf } from "./numbers.ts";
+import { advisoryList } from "../../features/new-packages/report.ts";
 import { lint } from "../election/election.ts";
 import { regression, type Won } from "../election/winner.ts";
-import { buttonsOf } from "./buttons.ts";
-import { advisoryList } from "../../features/new-packages/report.ts";
-import { code } from "./prose.ts";
-import { meanings } from "./flags.ts";
-import { approvalAsk, unstartedNote } from "./workflow-token.ts";
+import { conditionNames, needsPerson, type Condition, type Verdict } from "../gate/gate.ts";
+import { unreachable } from "../kernel.ts";
+import { placeText } from "../red-flags/flag.ts";
+import { redFlags } from "../red-flags/table.ts";
+import type { Run } from "../run/state.ts";
+import { awaitsApproval } from "../run/unit/next.ts";
+import type { UnitState } from "../run/unit/state.ts";
+import { conclusionOf, verdictOf } from "../run/unit/verdict.ts";
+import { canRetry } from "./command-replies.ts";
+import { code, fit, flat, neutral } from "./markdown.ts";
+import { score, winnerOf } from "./numbers.ts";
+import { approvalAsk, unstartedNote } from "./repository.ts";
 
 const titleMax = 60;
 
@@ -150,3 +150,62 @@ export const neutralGates = {
       "Rely on your CI and your review.",
   },
 } as const satisfies Record<string, Words>;
+
+// § Describes the red flags of elected code.
+
+/** One line on the flags that elected code carries; null when it carries none. */
+export function flagLine(run: Run): string | null {
+  const ids = run.units.flatMap(({ phase }) =>
+    "won" in phase && phase.won ? [...phase.won.flags, ...phase.won.warned] : [],
+  );
+  const words = [...new Set(ids)].slice(0, 8).map((id) => neutral(id, 40));
+  return words.length === 0 ? null : `red flags on elected code: ${words.join(", ")}`;
+}
+
+/** What each of some flags means, for whoever reviews; unknown ones are left out. */
+export function meanings(ids: readonly string[]): readonly string[] {
+  const known = redFlags.filter(({ id }) => ids.includes(id));
+  return known.map(({ id, explain }) => `- \`${id}\`: ${explain}`);
+}
+
+// § The buttons of a unit's gate. Each stands for the command of its name.
+
+/** Source: GitHub docs, "Create a check run": at most 3, of at most 20, 40 and 20 characters. */
+export interface Button {
+  readonly label: string;
+  readonly description: string;
+  readonly identifier: string;
+}
+
+const buttons = {
+  approve: { label: "Approve", description: "Approve exactly this commit" },
+  retry: { label: "Retry", description: "Resume the blocked or stopped run" },
+  stop: { label: "Stop", description: "Stop the whole run until you retry" },
+} as const;
+
+export type ButtonVerb = keyof typeof buttons;
+
+const verbs: readonly ButtonVerb[] = ["approve", "retry", "stop"];
+
+/**
+ * The buttons that apply now. GitHub's webhook has no time, so identifiers carry the revision: it
+ * tells a later press of the same button from a replay.
+ */
+function buttonsOf(run: Run, i: number): readonly Button[] {
+  const isStopped = run.phase.kind === "stopped";
+  const isElected = run.units[i]?.phase.kind === "elected";
+  // Nothing updates a gate that has passed, so its buttons would outlast the run.
+  if (!isStopped && isElected && conclusionOf(verdictOf(run, i)) === "success") return [];
+  const applies = {
+    approve: !isStopped && isElected && awaitsApproval(run, i),
+    retry: (isStopped || !isElected) && canRetry(run),
+    stop: !isStopped,
+  };
+  return verbs
+    .filter((verb) => applies[verb])
+    .map((verb) => ({ ...buttons[verb], identifier: `${verb}:${run.revision}` }));
+}
+
+/** Null for an identifier that is not one of Quorum's. */
+export const parseButton = (identifier: string): ButtonVerb | null =>
+  verbs.find((verb) => verb === identifier.split(":")[0]) ?? null;

@@ -1,30 +1,28 @@
 // The run in one line: its state, what it is doing, and what a person is asked to do.
-import { stoppedByCommand } from "../run/control.ts";
-import { noteMarkdown, sentence } from "./prose.ts";
-import { actualSpend } from "../run/spend.ts";
-import { unreachable } from "../kernel.ts";
-import { awaitsWaiver, branchUnmeasured } from "../../features/measurements/run/run-branch.ts";
-import { awaitsProjectApproval } from "../../features/new-project/run.ts";
-import { projectAsk } from "../../features/new-project/report.ts";
-import { isSettingUp, type Run } from "../run/state.ts";
-import { capital, dollars, duration, many } from "./numbers.ts";
-import { unitWait } from "./waits.ts";
-import { chooseAsk } from "./blocked.ts";
-import { briefPending } from "./progress.ts";
-import { retiredSettings } from "../config/config.ts";
-import { budgetOf } from "../../features/child-runs/run/limits.ts";
-import { budgetAsk } from "./budget.ts";
-import { readingProgress } from "../../features/specification/report.ts";
+import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import {
   haltAsk,
   reviewAsks,
   reviewProgress,
   reviewState,
 } from "../../features/final-pull-request/report.ts";
+import { awaitsWaiver, branchUnmeasured } from "../../features/measurements/run/run-branch.ts";
+import { projectAsk } from "../../features/new-project/report.ts";
+import { awaitsProjectApproval } from "../../features/new-project/run.ts";
+import { finalExcuseAsks } from "../../features/red-ci/report.ts";
+import { readingProgress } from "../../features/specification/report.ts";
+import { retiredSettings } from "../config/config.ts";
+import { unreachable } from "../kernel.ts";
+import { stoppedByCommand } from "../run/control.ts";
+import { actualSpend } from "../run/spend.ts";
+import { isSettingUp, type Run } from "../run/state.ts";
 import { parkedBehind } from "../run/unit/ahead.ts";
 import { ciRouteOf } from "../run/unit/plan.ts";
-import { finalExcuseAsks } from "../../features/red-ci/report.ts";
-import { approvalAsk, settingAsk } from "./workflow-token.ts";
+import { budgetAsk, chooseAsk } from "./blocked.ts";
+import { noteMarkdown, sentence } from "./markdown.ts";
+import { capital, dollars, duration, many } from "./numbers.ts";
+import { approvalAsk, settingAsk } from "./repository.ts";
+import { briefPending, unitWait } from "./waits.ts";
 
 interface Headline {
   readonly state:

@@ -1,16 +1,15 @@
 // The short new comments that tell a person what waits for them: an edit notifies nobody.
-import { digest } from "../digest.ts";
-import type { OpenQuestion } from "../../features/child-runs/model.ts";
+import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
+import { digest } from "../kernel.ts";
 import { allQuestions } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
-import { chooseAsk, questionBlock } from "./blocked.ts";
-import { asks, headline, headlineSentence, waitsBelow } from "./headline.ts";
-import { neutral } from "./markdown.ts";
-import { many } from "./numbers.ts";
-import { sentence } from "./prose.ts";
-import { unitWait } from "./waits.ts";
 import type { UnitState } from "../run/unit/state.ts";
 import { conclusionOf, verdictOf } from "../run/unit/verdict.ts";
+import { chooseAsk, questionBlock } from "./blocked.ts";
+import { asks, headline, headlineSentence, waitsBelow } from "./headline.ts";
+import { neutral, sentence } from "./markdown.ts";
+import { many } from "./numbers.ts";
+import { unitWait } from "./waits.ts";
 
 interface Need {
   /** The same for as long as the run waits for this, however the words change. */

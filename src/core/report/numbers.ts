@@ -1,8 +1,8 @@
 // Formats money, durations, times of day, commits, votes.
-import type { Instant, Sha } from "../kernel.ts";
 import type { Won } from "../election/winner.ts";
-import type { UnitState } from "../run/unit/state.ts";
+import type { Instant, Sha } from "../kernel.ts";
 import { actualSpend, allInterrupted, type Spend } from "../run/spend.ts";
+import type { UnitState } from "../run/unit/state.ts";
 
 const dayMs = 86_400_000;
 

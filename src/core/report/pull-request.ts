@@ -1,44 +1,43 @@
 // Titles and bodies of pull requests: a unit's evidence, and the final one that people review.
-import { voteLines } from "./vote-lines.ts";
-import { proofsMarkdown } from "../../features/proofs/report.ts";
-import { assert } from "../kernel.ts";
-import { conditionNames } from "../gate/gate.ts";
-import type { Unit } from "../brief/plan.ts";
 import { childIssues } from "../../features/child-runs/run/parent.ts";
-import { completes } from "../run/unit/completing.ts";
-import { verdictOf } from "../run/unit/verdict.ts";
-import type { Run } from "../run/state.ts";
-import { flagMeanings } from "./gate.ts";
-import { fenced, fit, folded, neutral, plain } from "./markdown.ts";
-import { workflowOffer } from "../../features/new-project/report.ts";
+import { contractsMarkdown } from "../../features/contracts/report.ts";
+import { documentationLines, templateAbove } from "../../features/conventions/report.ts";
+import { creditsOf, formedTitle } from "../../features/conventions/run.ts";
 import { costMarkdown } from "../../features/cost-estimate/report.ts";
-import { many, short, usage, winnerOf } from "./numbers.ts";
-import { withheldPatches } from "./withheld.ts";
+import { amendmentList } from "../../features/final-pull-request/report.ts";
+import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { generatedFiles } from "../../features/generated-files/report.ts";
+import { manualList } from "../../features/manual-commits/report.ts";
+import { packageList } from "../../features/new-packages/report.ts";
+import { workflowOffer } from "../../features/new-project/report.ts";
+import { isPartial } from "../../features/plan-edits/run/edits.ts";
+import { proofsMarkdown } from "../../features/proofs/report.ts";
+import { isDecidedByProver } from "../../features/proofs/run.ts";
+import { openRounds } from "../../features/review-comments/run/remarks.ts";
+import { riskMarkdown } from "../../features/risk/report.ts";
+import { coverageMarkdown } from "../../features/specification/report.ts";
+import { summaryMarkdown } from "../../features/summary/report.ts";
 import { wholeMarkdown } from "../../features/whole-program/report.ts";
+import type { Unit } from "../brief/brief.ts";
+import { conditionNames } from "../gate/gate.ts";
+import { assert } from "../kernel.ts";
+import { withheldCharsMax } from "../patch/special-files.ts";
+import { isOwnBranch } from "../run/names.ts";
+import type { Run } from "../run/state.ts";
+import { completes } from "../run/unit/merge-order.ts";
+import { requirementsOf, unitContext } from "../run/unit/plan.ts";
+import { ciWasRed } from "../run/unit/pull-request.ts";
+import { verdictOf } from "../run/unit/verdict.ts";
+import { shown as shownCommand } from "../verify/trial.ts";
+import { changesMarkdown, overviewOf } from "./behaviour-changes.ts";
+import { decisionList, requirementLists, traceTable, unitLines } from "./brief.ts";
+import { evidenceLines, partLines } from "./evidence.ts";
+import { flagMeanings } from "./gate.ts";
+import { code, fenced, fit, folded, neutral, plain, sentence } from "./markdown.ts";
+import { many, score, short, usage, winnerOf } from "./numbers.ts";
+import { staysOpen } from "./repository.ts";
 import { inputsDigest } from "./status-comment.ts";
 import { reviewTable } from "./unit-table.ts";
-import { templateAbove } from "../../features/conventions/report.ts";
-import { staysOpen } from "./target.ts";
-import { traceTable } from "./trace.ts";
-import { overviewOf } from "./behaviour.ts";
-import { decisionList, requirementLists, unitLines } from "./brief.ts";
-import { changesMarkdown } from "./behaviour-changes.ts";
-import { documentationLines } from "../../features/conventions/report/documentation.ts";
-import { code, sentence } from "./prose.ts";
-import { isOwnBranch } from "../run/names.ts";
-import { formedTitle } from "../../features/conventions/run.ts";
-import { requirementsOf } from "../run/unit/plan.ts";
-import { amendmentList } from "../../features/final-pull-request/report.ts";
-import { manualList } from "../../features/manual-commits/report.ts";
-import { riskMarkdown } from "../../features/risk/report.ts";
-import { summaryMarkdown } from "../../features/summary/report.ts";
-import { packageList } from "../../features/new-packages/report.ts";
-import { coverageMarkdown } from "../../features/specification/report.ts";
-import { isPartial } from "../../features/plan-edits/run/edits.ts";
-import { shown as shownCommand } from "../verify/trial.ts";
-import { evidenceLines, partLines } from "./evidence.ts";
-import { contractsMarkdown } from "../../features/contracts/report.ts";
 
 interface PullText {
   readonly title: string;
@@ -328,3 +327,86 @@ function finalRecord(run: Run): string {
   };
   return fenced(JSON.stringify({ ...value, inputs: inputsDigest(run) }, null, 1), 2000, "json");
 }
+
+// § How a unit's winner was elected, for its pull request.
+
+function voteLines(run: Run, i: number): readonly string[] {
+  const won = winnerOf(run.units[i]);
+  if (won === null || won.samples === 0) return [];
+  const { unit, rules } = unitContext(run, i);
+  if (isDecidedByProver(run.started, unit)) {
+    const answers = many(won.samples, "answer");
+    return [`- The first proof that the prover and the ballots accepted won, of ${answers}.`];
+  }
+  const { unanimous, lead } = rules.rule;
+  return [
+    `- Elected ${score(won)} from ${many(won.samples, "solution")} ` +
+      `(${many(won.versions, "distinct version")}). Versions that behave alike vote together; ` +
+      `winning takes ${unanimous} unanimous votes, or a lead of ${lead} after dissent.`,
+    ...(won.repaired
+      ? ["- The best version was fixed once after review, then checked again."]
+      : []),
+  ];
+}
+
+// § The patch of a workflow file that a winning answer proposed, for a person to apply.
+
+const heading =
+  "**A workflow change for you to make.** Quorum never changes workflows, so this patch is not " +
+  "in the pull request. One agent proposed it, and nothing tested it. If you agree with it, " +
+  "apply it with `git apply` in a pull request of your own.";
+
+/** Of one unit, or of all; no block if there is none. */
+function withheldPatches(run: Run, unit?: number): readonly string[] {
+  const diffs = run.units.flatMap((state, i) =>
+    unit === undefined || i === unit ? (winnerOf(state)?.withheld ?? []) : [],
+  );
+  const blocks = [...new Set(diffs)].map((diff) => fenced(diff, withheldCharsMax, "diff"));
+  const more = (left: number) => `${left} more are in the units' pull requests.`;
+  return blocks.length === 0 ? [] : [heading, ...fit(blocks, withheldCharsMax + 500, more)];
+}
+
+// § The message of a unit's commit: what it does, which requirements it serves, and its trailers.
+
+const titleMax = 72;
+
+/**
+ * Subject, one line a requirement, and the trailers of the run, unit and accounts. Holds no
+ * closing keyword, mention or reference: a commit must not close the issue before the last merge.
+ * @param i index of a unit of the plan.
+ */
+export function commitMessage(run: Run, i: number): string {
+  const unit = run.plan.units[i];
+  assert(unit !== undefined, `unit ${i} is not in the plan`);
+  const served = unit.requirements.map((id) => {
+    const requirement = run.requirements.find((r) => r.id === id);
+    const words = requirement ? `: ${plain(requirement.says, 300)}` : "";
+    return `${plain(id, 12)}${words}`;
+  });
+  const own = [`Quorum-Run: ${run.started.run}`, `Quorum-Unit: ${plain(unit.id, 12)}`];
+  const subject = (max: number) => plain(unit.title, max) || `Unit ${plain(unit.id, 12)}`;
+  const later = laterSubject(run, i);
+  const formed = formedTitle(run, later ?? subject(120), i);
+  const lines = later === null ? served : [];
+  const body = formed === null ? lines : lines.map(wrapped);
+  return [
+    formed ?? later ?? subject(titleMax),
+    body.join("\n"),
+    [...own, ...creditsOf(run)].join("\n"),
+  ]
+    .filter((part) => part !== "")
+    .join("\n\n");
+}
+
+/** Why a commit follows the unit's first one; null if it is the first, or only has a new base. */
+function laterSubject(run: Run, i: number): string | null {
+  const { phase, pushedWon, evidence } = run.units[i] ?? {};
+  const won = phase?.kind === "elected" ? phase.won : null;
+  if (!won || !pushedWon || won.diff === pushedWon.diff || isAmendment(run, i)) return null;
+  if (openRounds(run, i).length > 0) return "Address review comments";
+  return evidence?.at(-1)?.startsWith(ciWasRed) ? "Fix the failing checks" : null;
+}
+
+/** commitlint limits the length of lines. Indented, no line can be taken for a trailer. */
+const wrapped = (line: string): string =>
+  line.match(/\S.{0,69}(?= |$)|\S{70}/gu)?.join("\n  ") ?? "";

@@ -1,9 +1,14 @@
 // What the repository's branch rules mean for a run, in words, before any work is done.
-import type { BranchRules, MergeMethod, RunRules } from "../gate/branch-rules.ts";
+import type { Choice, ChosenProject, ProjectRefusal, Subject } from "../config/base-and-project.ts";
 import type { Config } from "../config/config.ts";
+import type { BranchRules, MergeMethod, RunRules } from "../gate/branch-rules.ts";
+import type { Unapproved } from "../gate/checks.ts";
+import { unreachable } from "../kernel.ts";
 import type { Run } from "../run/state.ts";
+import { pullsSetting, type TokenTerms } from "../run/workflow-token.ts";
+import { nearest } from "../text/nearest.ts";
+import { code, neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
-import { code } from "./prose.ts";
 
 const namesMax = 5;
 
@@ -78,3 +83,154 @@ export const obstaclesOf = (rules: BranchRules): readonly string[] =>
     rules.approvals > 0 && "each unit needs a review",
     rules.linearHistory && "it cannot update a pull request with a merge commit",
   ].filter((one) => typeof one === "string");
+
+// § What people read about a run's base branch and project, and about a choice that is refused.
+
+const reasons = {
+  line: "named in the issue",
+  label: "chosen by a label",
+  default: "the default",
+  settings: "from the settings",
+  paths: "which holds the paths that the issue names",
+  option: "chosen by `--project`",
+} as const;
+
+/** Nothing for a run on the whole default branch, or for a child run. */
+export const targetMarkdown = (run: Run): readonly string[] =>
+  run.started.parent ? [] : [...baseLine(run), ...projectLine(run)];
+
+function projectLine({ started: { project } }: Run): readonly string[] {
+  if (!project) return [];
+  return [`**Project:** ${code(project.name)} in ${code(project.path)}, ${reasons[project.by]}.`];
+}
+
+/** For the terminal. */
+export const projectText = ({ name, path, by }: ChosenProject): string =>
+  `${name} in ${path}, ${reasons[by]}`;
+
+function baseLine(run: Run): readonly string[] {
+  const { base, baseChoice: choice } = run.started;
+  if (!choice || (choice.by === "default" && !choice.ignored)) return [];
+  const waits =
+    choice.needsApproval && run.phase.kind === "approval"
+      ? " The plan needs approval, because nobody with write access added that label."
+      : "";
+  const named = `**Base branch:** ${code(base.branch, 200)}, ${reasons[choice.by]}.`;
+  const ignored = choice.ignored ? ` No branch is called ${code(choice.ignored, 100)}.` : "";
+  return [named + ignored + waits + staysOpen(run)];
+}
+
+/** A sentence with a space before it; empty where a merge closes the issue. */
+export const staysOpen = ({ started }: Run): string =>
+  started.baseChoice?.isDefault === false
+    ? " GitHub closes issues only for merges into the default branch, so close " +
+      `#${started.issue.number} yourself after the merge.`
+    : "";
+
+const nouns = { base: "base branch", project: "project" } as const;
+
+export function origin({ value, label, by }: Choice): string {
+  if (label !== undefined) return `the label ${code(label, 100)}`;
+  return by === "option" ? code(`--project ${value}`) : `${code(value, 100)} in the issue's text`;
+}
+
+export const contradiction = (subject: Subject, [a, b]: readonly [Choice, Choice]): string =>
+  `This issue names more than one ${nouns[subject]}: ${origin(a)} and ${origin(b)}. Remove one`;
+
+export const suggestion = (near: string | null): string =>
+  near === null ? "" : ` Did you mean ${code(near, 200)}?`;
+
+/** Like a contradiction, it ends with what to do, without a full stop. */
+export function projectRefusal(refusal: ProjectRefusal): string {
+  switch (refusal.kind) {
+    case "contradiction":
+      return contradiction("project", refusal.choices);
+    case "unknown": {
+      const { choice, known } = refusal;
+      const names = known.slice(0, 20).map((one) => code(one));
+      return (
+        `The settings have no project for ${origin(choice)}.` +
+        suggestion(nearest(choice.value, known)) +
+        (known.length > 0 ? ` Choose one of ${names.join(", ")}` : " Add it under `projects`")
+      );
+    }
+    case "no folder":
+      return (
+        `The folder ${code(refusal.project.path)} of the project ${code(refusal.project.name)} ` +
+        "does not exist on the base branch. Correct its `path` in the settings"
+      );
+    default:
+      return unreachable(refusal);
+  }
+}
+
+// § What people must know and do because Quorum acts with a workflow's token.
+
+const namesMax__workflow_token = 3;
+
+export const appInputs = "give Quorum a GitHub App's token (the inputs `app-id` and `private-key`)";
+
+function listed__workflow_token(items: readonly string[]): string {
+  const left = items.length - namesMax__workflow_token;
+  return (
+    items.slice(0, namesMax__workflow_token).join(", ") + (left > 0 ? ` and ${left} more` : "")
+  );
+}
+
+/** A link, if the address cannot end it early; otherwise the text alone. */
+const link = (text: string, url: string | null): string =>
+  url !== null && /^https?:\/\/[\w.:/-]{1,300}$/.test(url) ? `[${text}](${url})` : text;
+
+/** Markdown that asks a person to approve the workflow runs of a pull request. */
+export function approvalAsk(run: Run, pull: number | null, runs: readonly Unapproved[]): string {
+  const root = run.started.workflowToken?.url;
+  const place =
+    pull === null ? "the pull request" : link(`#${pull}`, root ? `${root}/pull/${pull}` : null);
+  const names = listed__workflow_token(runs.map(({ name, url }) => link(neutral(name, 60), url)));
+  return (
+    `Open ${place} and select **Approve workflows to run** to start ${names} (or, ` +
+    "without that button, **Re-run all jobs**). If Quorum has not continued two minutes after CI " +
+    "ends, comment `/quorum status`. GitHub requires the approval when a workflow's token opens " +
+    `or updates a pull request. To have CI start by itself, ${appInputs}.`
+  );
+}
+
+const settingLink = ({ url }: TokenTerms): string =>
+  link(`**${pullsSetting}**`, `${url}/settings/actions`);
+
+/** What to do if `cause` is GitHub's refusal to let Actions open a pull request; otherwise null. */
+export function settingAsk({ started: { workflowToken } }: Run, cause: string): string | null {
+  if (!workflowToken || !cause.includes(pullsSetting)) return null;
+  return (
+    `Turn on ${settingLink(workflowToken)}, then comment \`/quorum retry\`. If it is greyed out, ` +
+    "the organization must allow it first. The work so far is kept."
+  );
+}
+
+export const workflowList = (paths: readonly string[]): string =>
+  listed__workflow_token(paths.map((path) => code(path, 80)));
+
+/** A paragraph on the workflows that will not check the run's commits; none if all will. */
+export function unstartedNote({ started: { workflowToken, parent } }: Run): readonly string[] {
+  if (!workflowToken?.unstarted.length || parent) return [];
+  return [
+    `**Not run on this change:** ${workflowList(workflowToken.unstarted)}. A workflow's token ` +
+      "starts no `push` workflow, and Quorum does not wait for one. " +
+      `Add \`pull_request\` to its \`on:\`, or ${appInputs}.`,
+  ];
+}
+
+/** Paragraphs for the status comment. */
+export function tokenNotes(run: Run): readonly string[] {
+  const { workflowToken: terms, parent, config } = run.started;
+  if (!terms || parent || run.noChange) return [];
+  const isEarly = run.phase.kind === "briefing" || run.phase.kind === "approval";
+  const notes = [
+    isEarly &&
+      `Quorum will need ${settingLink(terms)}. GitHub does not show that setting to a workflow, ` +
+        "so check that it is on.",
+    config.merge.into === "base" &&
+      "Merges with a workflow's token start no `push` workflows, such as deployments.",
+  ];
+  return [...unstartedNote(run), ...notes.filter((one) => typeof one === "string")];
+}

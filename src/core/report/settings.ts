@@ -1,10 +1,9 @@
 // What the check on a pull request says about the settings files that it changes.
-import { retiredSettings } from "../config/config.ts";
+import { defaultConfig, retiredKeys, retiredSettings } from "../config/config.ts";
 import type { InvalidSettings } from "../config/file.ts";
 import type { Settings } from "../config/shared.ts";
 import type { Result } from "../kernel.ts";
-import { fenced, flat } from "./markdown.ts";
-import { noteMarkdown } from "./prose.ts";
+import { code, fenced, flat, folded, noteMarkdown } from "./markdown.ts";
 
 type Checked = Result<Settings, InvalidSettings>;
 
@@ -54,4 +53,34 @@ function section(result: Checked): string {
   const retired = retiredSettings(config).map(named).join(", ");
   const note = retired && ` These no longer do anything and can be removed: ${retired}.`;
   return `Once this is merged, new runs use ${from}.${note}`;
+}
+
+// § The reply to `/quorum config`: the settings that a new run would get, and where they come from.
+
+const charsMax = 12_000;
+
+export function settingsInEffect({ config, sources, notes = [] }: Settings): string {
+  const [all, usual] = [linesOf(config), linesOf(defaultConfig)];
+  const changed = all.filter((line) => !usual.includes(line));
+  const list = (lines: readonly string[]): string => fenced(lines.join("\n"), charsMax, "yaml");
+  const origin =
+    sources.length === 0
+      ? "There is no `.github/quorum.yml` on the default branch, so the defaults apply."
+      : `The settings come from ${sources.map((path) => code(path)).join(", which overrides ")}.`;
+  return [
+    `${origin} A run in progress keeps the settings that it started with.`,
+    ...notes.map(noteMarkdown),
+    ...(changed.length > 0 ? ["These differ from the defaults:", list(changed)] : []),
+    folded("All settings", list(all)),
+  ].join("\n\n");
+}
+
+/** Such as `vote.lead: 5`. */
+function linesOf(group: object, prefix = ""): readonly string[] {
+  return Object.entries(group).flatMap(([name, value]: [string, unknown]) => {
+    const key = prefix + name;
+    if (value === undefined || retiredKeys.includes(key)) return [];
+    const isGroup = typeof value === "object" && value !== null && !Array.isArray(value);
+    return isGroup ? linesOf(value, `${key}.`) : `${key}: ${JSON.stringify(value)}`;
+  });
 }

@@ -1,28 +1,28 @@
 // What a unit is waiting for, as one line of unescaped text.
 import { isFundable } from "../../features/child-runs/run/budget.ts";
-import { partsAhead } from "../../features/child-runs/run/ownership.ts";
-import { unreachable } from "../kernel.ts";
-import { isChild } from "../brief/plan.ts";
-import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
-import { dueIn } from "../run/next.ts";
-import { parkedBehind } from "../run/unit/ahead.ts";
-import { deferralOf } from "../run/unit/deferral.ts";
-import { aheadOf, turnOf } from "../run/unit/merge-order.ts";
-import type { Run } from "../run/state.ts";
-import type { UnitPhase, UnitState } from "../run/unit/state.ts";
-import { verdictOf } from "../run/unit/verdict.ts";
-import { many, short } from "./numbers.ts";
-import { questionOf } from "../run/question.ts";
-import { chooseAsk } from "./blocked.ts";
-import { briefPending, unitPending } from "./progress.ts";
-import { budgetAsk } from "./budget.ts";
+import { partsAhead } from "../../features/child-runs/run/unit.ts";
 import { hasManual } from "../../features/manual-commits/run.ts";
-import { packageText } from "../../languages/packages.ts";
-import { isUnprepared, preparingTurn, unapproved } from "../../features/new-packages/run.ts";
 import { packagesAsk } from "../../features/new-packages/report.ts";
+import { isUnprepared, preparingTurn, unapproved } from "../../features/new-packages/run.ts";
 import { excuseAsk } from "../../features/red-ci/report.ts";
-import { readable, stuckOnCi } from "./stuck.ts";
-import { approvalAsk } from "./workflow-token.ts";
+import { packageText } from "../../languages/packages.ts";
+import { isChild } from "../brief/brief.ts";
+import { decideBrief } from "../election/briefs.ts";
+import type { Election, Open, Role } from "../election/election.ts";
+import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
+import { unreachable } from "../kernel.ts";
+import { dueIn } from "../run/next.ts";
+import { questionOf } from "../run/question.ts";
+import type { Run } from "../run/state.ts";
+import { deferralOf, parkedBehind } from "../run/unit/ahead.ts";
+import { aheadOf, turnOf } from "../run/unit/merge-order.ts";
+import { unitContext } from "../run/unit/plan.ts";
+import type { UnitPhase, UnitState } from "../run/unit/state.ts";
+import { resultOf } from "../run/unit/transitions.ts";
+import { verdictOf } from "../run/unit/verdict.ts";
+import { budgetAsk, chooseAsk, readable, stuckOnCi } from "./blocked.ts";
+import { many, short } from "./numbers.ts";
+import { approvalAsk } from "./repository.ts";
 
 interface Wait {
   readonly on: "units" | "agents" | "sandbox" | "GitHub" | "CI" | "person" | "nothing";
@@ -278,4 +278,40 @@ function onCondition(
   if (open.state === "waits")
     return wait("GitHub", `is waiting for the status of ${pull}: ${name}`);
   return wait("person", `cannot be merged: ${name}: ${open.detail}`, "Comment `/quorum why`.");
+}
+
+// § What an open election waits for, in a few words.
+
+/** What a sample of each role is called. */
+export const sampleNames: Readonly<Record<Role, string>> = {
+  reading: "reading",
+  brief: "proposal",
+  approval: "ballot",
+  tests: "test suite",
+  code: "solution",
+  script: "comparison script",
+  review: "review",
+  repair: "fix",
+  amend: "test update",
+};
+
+function pending({ tasks, observing }: Open): string {
+  const samples = [...Map.groupBy(tasks, ({ role }) => role)].map(([role, { length }]) =>
+    many(length, sampleNames[role]),
+  );
+  const runs = observing.length > 0 ? [many(observing.length, "sandbox run")] : [];
+  return [...samples, ...runs].join(" and ");
+}
+
+/** `2 ballots`: what the election of a brief waits for. */
+export function briefPending(run: Run, election: Election): string {
+  const result = decideBrief(election, run.started.config.vote);
+  return result.kind === "open" ? pending(result) : "the count";
+}
+
+/** Who the election of unit `i` waits for, and for what: `3 solutions and 2 test suites`. */
+export function unitPending(run: Run, i: number, election: Election) {
+  const result = resultOf(election, unitContext(run, i));
+  if (result.kind !== "open") return { on: "agents", what: "the count" } as const;
+  return { on: result.tasks.length > 0 ? "agents" : "sandbox", what: pending(result) } as const;
 }

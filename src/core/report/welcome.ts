@@ -1,11 +1,10 @@
 // The welcome issue: what Quorum found in a repository, what is in its way, and how to begin.
+import type { Found } from "../../languages/tooling.ts";
 import type { Config } from "../config/config.ts";
 import type { RunRules } from "../gate/branch-rules.ts";
 import type { Result } from "../kernel.ts";
-import type { Found } from "../../languages/tooling.ts";
 import type { Started } from "../run/started.ts";
-import { neutral } from "./markdown.ts";
-import { code, prose } from "./prose.ts";
+import { code, neutral, prose } from "./markdown.ts";
 import { exempt, needsOf, obstaclesOf, rulesRefusal } from "./repository.ts";
 
 interface Seen {

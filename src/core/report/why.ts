@@ -1,17 +1,16 @@
 // The answer to `/quorum why`: what the run and each unit wait for, and what would move them.
+import { catchesLine } from "../../features/contracts/report.ts";
 import type { Instant } from "../kernel.ts";
 import type { ActionKind } from "../run/action.ts";
 import { dueIn, type Place } from "../run/next.ts";
 import type { Run } from "../run/state.ts";
-import { asks, headline, headlineSentence, statusLine } from "./headline.ts";
-import { flagLine } from "./flags.ts";
-import { fenced, fit, neutral } from "./markdown.ts";
-import { capital, many, utc } from "./numbers.ts";
-import { stage } from "./stage.ts";
-import { unitWait } from "./waits.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
-import { prose, sentence } from "./prose.ts";
-import { catchesLine } from "../../features/contracts/report.ts";
+import { flagLine } from "./gate.ts";
+import { asks, headline, headlineSentence, statusLine } from "./headline.ts";
+import { fenced, fit, neutral, prose, sentence } from "./markdown.ts";
+import { capital, many, utc } from "./numbers.ts";
+import { stage } from "./unit-table.ts";
+import { unitWait } from "./waits.ts";
 
 /**
  * Explains a run to people, in markdown of at most 50,000 characters: the cause, the evidence and

@@ -1,9 +1,9 @@
 // The actions of a run and their arguments. Performing an action twice is harmless.
-import type { Observing, Task } from "../election/task.ts";
+import type { Merge } from "../../features/final-pull-request/run/state.ts";
+import { today, type Observing, type Seat, type Task } from "../election/election.ts";
 import type { Pass } from "../gate/gate.ts";
 import type { Instant, Sha } from "../kernel.ts";
-import type { ElectionRef } from "./event.ts";
-import type { Merge } from "../../features/final-pull-request/run/state.ts";
+import type { ElectionRef, Event } from "./event.ts";
 
 type Attempt = { unit: number; attempt: number };
 
@@ -66,3 +66,346 @@ export interface Due {
   readonly key: string;
   readonly due: Instant;
 }
+
+// § The rows of the action table for red CI and for review comments.
+
+const write = { access: "write", flush: true } as const;
+
+const mendingRows = {
+  /** Runs the failed jobs of one attempt of a workflow run again. */
+  rerunJobs: {
+    key: (a: ActionOf<"rerunJobs">) => `rerunJobs/run${a.id}/${a.attempt}`,
+    ...write,
+    by: "other-failures",
+    events: ["jobsRerun"],
+  },
+  /** Merges a base branch on which a check was fixed into the run branch. */
+  mergeBase: {
+    key: () => "merge/base",
+    lane: () => "merge",
+    ...write,
+    by: "other-failures",
+    events: ["lineMoved"],
+  },
+  /** Reads the reviews of a pull request, once their authors have paused. */
+  readRemarks: {
+    key: (a: ActionOf<"readRemarks">) => `readRemarks/pull${a.pull}`,
+    access: "read",
+    by: "remarks",
+    events: ["remarksRead"],
+  },
+  /** Tells a reviewer what came of one remark. */
+  answerRemark: {
+    key: (a: ActionOf<"answerRemark">) => `answerRemark/round${a.round}`,
+    ...write,
+    by: "remarks",
+    events: ["remarkAnswered"],
+  },
+} as const;
+
+// § How each action is identified, scheduled and performed, one row each.
+
+interface Row<K extends ActionKind> {
+  /** Identifies the action within its run. Journals store keys, so they must not change. */
+  readonly key: (action: ActionOf<K>) => string;
+  /** Actions of one lane never run at the same time. Defaults to the key. */
+  readonly lane?: (action: ActionOf<K>) => string;
+  /**
+   * - `compute` uses models or the sandbox, and is aborted when the run stops.
+   * - `read` changes nothing on GitHub.
+   * - `poll` is a read that repeats; a webhook or a child run makes it due at once.
+   * - `write` changes GitHub; after a restart it waits until an earlier write would be visible.
+   */
+  readonly access: "compute" | "read" | "poll" | "write";
+  /** The journal is flushed first, so that no effect outlives its cause in a crash. */
+  readonly flush?: true;
+  /** The feature, or file in src/engine/actions, that has a function with the action's name. */
+  readonly by: string;
+  /** What that function may return. Errors and costs are recorded separately. */
+  readonly events: readonly Event["kind"][];
+}
+
+type WritesFlush = { access: "compute" | "read" | "poll" } | { flush: true };
+
+const table = {
+  /** One agent answers one question about the tree of `onto`. */
+  sample: {
+    key: (a) => sampleKey(a, a.task),
+    access: "compute",
+    by: "election",
+    events: ["answered"],
+  },
+  /** Runs scripts and tests on one version of a unit's code. */
+  observe: {
+    key: (a) => observeKey(a, a.observing.version?.key ?? today),
+    access: "compute",
+    by: "election",
+    events: ["observed"],
+  },
+  /** Cuts the documents that the issue points to into sections, or refuses them. */
+  loadSpec: {
+    key: () => "loadSpec",
+    access: "read",
+    by: "specification",
+    events: ["specLoaded", "failed"],
+  },
+  /** Mines the history of the base branch, beside the run's work. */
+  learnRisk: { key: () => "learnRisk", access: "read", by: "risk", events: ["riskLearned"] },
+  /** Checks, before any model call, that the test command names its tests on the base. */
+  testBase: {
+    key: () => "rehearse",
+    access: "compute",
+    by: "verification",
+    events: ["rehearsed"],
+  },
+  /** Compares the head of a pull request with its merge base. */
+  checkPull: {
+    key: () => "checkPull",
+    access: "compute",
+    by: "check",
+    events: ["rehearsed", "checked"],
+  },
+  /** Writes the files that a unit gets from Quorum: manifests with its approved packages. */
+  prepareFiles: {
+    key: (a) => `prepareFiles/${a.unit}/${a.attempt}/${a.onto}`,
+    lane: () => "prepareFiles",
+    access: "compute",
+    flush: true,
+    by: "prepare",
+    events: ["filesPrepared"],
+  },
+  /** Verifies the elected code and tests in the sandbox. */
+  verify: {
+    key: (a) => `verify/${a.unit}/${a.attempt}/${a.onto}`,
+    access: "compute",
+    by: "verification",
+    events: ["verified", "pushed", "merged", "displaced", "lineMoved"],
+  },
+  /** Runs the `measures` commands of the requirements that a unit completes. */
+  measure: {
+    key: (a) => `measure/${a.unit}/${a.attempt}/${a.onto}`,
+    access: "compute",
+    by: "verification",
+    events: ["measured"],
+  },
+  /** Runs them for all requirements on the finished run branch. */
+  measureBranch: {
+    key: (a) => `measureLine/${a.head}`,
+    access: "compute",
+    by: "verification",
+    events: ["lineMeasured", "lineMoved"],
+  },
+  /** Commits the elected change. One at a time: a second would be rebuilt after the first. */
+  push: {
+    key: (a) => `push/${a.unit}/${a.attempt}/${a.onto}`,
+    lane: () => "push",
+    access: "write",
+    flush: true,
+    by: "pull-request",
+    events: ["pushed", "merged", "displaced", "lineMoved"],
+  },
+  /** Opens the unit's pull request, or updates its description. */
+  open: {
+    key: (a) => `open/${a.unit}`,
+    access: "write",
+    flush: true,
+    by: "pull-request",
+    events: ["opened", "displaced", "lineMoved"],
+  },
+  /** Reads the state, reviews and CI of the unit's pull request. */
+  pollPull: {
+    key: (a) => `look/${a.unit}/${a.head}`,
+    access: "poll",
+    by: "pull-request",
+    events: ["looked", "pushed", "merged", "mergeResumed", "displaced", "lineMoved", "reviewsSeen"],
+  },
+  /** Posts the gate's verdict as a check run. */
+  postGate: {
+    key: (a) => `postGate/${a.unit}/${a.head}/${a.conclusion}`,
+    access: "write",
+    flush: true,
+    by: "pull-request",
+    events: ["gatePosted"],
+  },
+  /** One at a time: a second merge would go onto a head that it was not verified on. */
+  merge: {
+    key: (a) => `merge/${a.unit}/${a.pass.head}`,
+    lane: () => "merge",
+    access: "write",
+    flush: true,
+    by: "merge",
+    events: ["merged", "mergeDeferred", "mergeResumed", "pushed", "displaced", "lineMoved"],
+  },
+  /** Removes the unit's pull request from the merge queue. */
+  dequeue: {
+    key: (a) => `dequeue/${a.unit}`,
+    access: "write",
+    flush: true,
+    by: "merge",
+    events: ["mergeResumed"],
+  },
+  ...mendingRows,
+  /** Reads what people pushed to the unit's branch. */
+  takeOver: {
+    key: (a) => `takeOver/${a.unit}/${a.attempt}/${a.onto}`,
+    access: "read",
+    by: "takeover",
+    events: ["takenOver", "merged", "lineMoved"],
+  },
+  /** Creates the run branch, or reads the head of the base branch if units go there. */
+  openBranch: {
+    key: () => "openLine",
+    access: "write",
+    flush: true,
+    by: "run",
+    events: ["lineOpened"],
+  },
+  /** Reads CI on the run branch. */
+  pollBranch: {
+    key: () => "lookLine",
+    access: "poll",
+    by: "run",
+    events: ["lineLooked", "finalOpened", "lineMoved"],
+  },
+  /** Opens the pull request from the run branch to the base branch. */
+  openFinal: {
+    key: (a) => `openFinal/${a.draft ? "draft" : "ready"}`,
+    access: "write",
+    flush: true,
+    by: "run",
+    events: ["finalOpened", "lineMoved"],
+  },
+  /** Reads the final pull request; not during a push, whose commit it would take for a person's. */
+  pollFinal: {
+    key: () => "pollFinal",
+    lane: () => "final",
+    access: "poll",
+    by: "review-poll",
+    events: ["finalLooked", "baseRenamed", "reviewsSeen"],
+  },
+  /** Verifies the final pull request, merged with a commit of its base. */
+  verifyFinal: {
+    key: (a) => `verifyFinal/${a.head}/${a.merge.base}`,
+    access: "compute",
+    by: "review",
+    events: ["finalVerified"],
+  },
+  /** Commits an update or an amendment to the final pull request. */
+  pushFinal: {
+    key: () => "pushFinal",
+    lane: () => "final",
+    access: "write",
+    flush: true,
+    by: "review",
+    events: ["finalPushed", "updateRefused", "displaced", "lineMoved"],
+  },
+  /** Posts the gate on the final pull request, and describes its amendments. */
+  gateFinal: {
+    key: () => "gateFinal",
+    access: "write",
+    flush: true,
+    by: "review",
+    events: ["finalGated"],
+  },
+  /** Reopens the final pull request after a retry. */
+  reopenFinal: {
+    key: () => "reopenFinal",
+    access: "write",
+    flush: true,
+    by: "review",
+    events: ["finalReopened"],
+  },
+  /** Closes the pull requests of a run whose issue was closed. */
+  closePulls: {
+    key: () => "closePulls",
+    access: "write",
+    flush: true,
+    by: "leftovers",
+    events: ["pullsClosed"],
+  },
+  /** Deletes the branches of a merged run. */
+  deleteBranches: {
+    key: () => "deleteBranches",
+    access: "write",
+    flush: true,
+    by: "leftovers",
+    events: ["branchesDeleted"],
+  },
+  /** Creates or updates the status comment, or a pull request's check run and comment. */
+  publish: {
+    key: () => "publish",
+    access: "write",
+    flush: true,
+    by: "run",
+    events: ["published"],
+  },
+  /** Opens the sub-issue of a child run. */
+  openChild: {
+    key: (a) => `openChild/${a.unit}/${a.attempt}`,
+    access: "write",
+    flush: true,
+    by: "children",
+    events: ["childNamed"],
+  },
+  /** Starts the child run from the run branch. */
+  startChild: {
+    key: (a) => `startChild/${a.unit}/${a.attempt}`,
+    lane: (a) => `child/${a.unit}`,
+    access: "read",
+    flush: true,
+    by: "children",
+    events: ["childStarted"],
+  },
+  /** Passes on raised budgets and commands, and reads the child run's state. */
+  pollChild: {
+    key: (a) => `lookChild/${a.unit}/${a.attempt}`,
+    access: "poll",
+    flush: true,
+    by: "children",
+    events: ["childSeen"],
+  },
+  /** Stops, resumes or ends the child run. An order sent during `startChild` would be lost. */
+  tellChild: {
+    key: (a) => `tellChild/${a.unit}/${a.attempt}/${a.order}`,
+    lane: (a) => `child/${a.unit}`,
+    access: "read",
+    flush: true,
+    by: "children",
+    events: ["childTold"],
+  },
+  /** Closes the pull request of an abandoned child run, with the reason. */
+  closeChild: {
+    key: (a) => `closeChild/${a.unit}/${a.attempt}`,
+    access: "write",
+    flush: true,
+    by: "children",
+    events: ["childClosed"],
+  },
+  /** Closes the unmerged work of a run whose journal has format 1. */
+  upgrade: {
+    key: () => "upgrade",
+    access: "write",
+    flush: true,
+    by: "upgrade",
+    events: ["upgraded", "childSeen", "merged", "lineMoved"],
+  },
+} as const satisfies { [K in ActionKind]: Row<K> & WritesFlush };
+
+/** The rows as literal types, against which the engine's functions are checked. */
+export type ActionTable = typeof table;
+
+export const actions: { readonly [K in ActionKind]: Row<K> } = table;
+
+export const keyOf = <K extends ActionKind>(action: ActionOf<K>): string =>
+  actions[action.kind].key(action);
+
+export const laneOf = <K extends ActionKind>(action: ActionOf<K>, key: string): string =>
+  actions[action.kind].lane?.(action) ?? key;
+
+/** The key of the action that draws a sample. */
+export const sampleKey = ({ unit, attempt }: ElectionRef, { role, round, n }: Seat): string =>
+  `sample/${unit ?? "run"}/${attempt}/${role}.${round}/${n}`;
+
+/** The key of the action that observes a version, given by its key. */
+export const observeKey = ({ unit, attempt }: ElectionRef, of: string): string =>
+  `observe/${unit}/${attempt}/${of}`;

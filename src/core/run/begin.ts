@@ -2,13 +2,13 @@
 import { hasProvers } from "../../features/proofs/run.ts";
 import { issueRefusal } from "../brief/issue.ts";
 import { emptyElection } from "../election/election.ts";
+import type { StopRule } from "../election/stop-rule.ts";
+import { runBranch } from "./names.ts";
 import type { Spend } from "./spend.ts";
 import type { Started } from "./started.ts";
-import { runBranch } from "./names.ts";
 import type { Run } from "./state.ts";
 import { ciNotAllowed, hasCiOnUnits, whereToSet } from "./test-commands.ts";
 import { sandboxes } from "./unit/plan.ts";
-import type { StopRule } from "../election/stop-rule.ts";
 
 const noSpend: Spend = {
   reserved: 0,

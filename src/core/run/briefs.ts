@@ -1,24 +1,21 @@
 // How an elected brief enters the run: the run's own, or a new one for a unit that failed.
-import { addDesign } from "../../features/modules/run/design.ts";
-import { withRevisions } from "../../features/modules/run.ts";
-import type { Brief } from "../brief/brief.ts";
-import { isChild, lastNumber, type Unit } from "../brief/plan.ts";
-import { splitInPlace } from "../brief/split.ts";
-import { decideBrief } from "../election/briefs.ts";
-import { emptyElection, recorded, type Sampled } from "../election/election.ts";
-import { environmentCause } from "../election/environment.ts";
-import type { Blocked } from "../election/task.ts";
-import { mayStartProject } from "../../features/new-project/run.ts";
-import { untestable } from "./test-commands.ts";
-import { verifiesWhole } from "../../features/whole-program/run/scope.ts";
 import { forecastOf } from "../../features/cost-estimate/run/forecast.ts";
-import { runBranch } from "./names.ts";
-import type { Run } from "./state.ts";
-import type { UnitState } from "./unit/state.ts";
-import { restarted } from "./unit/transitions.ts";
-import { withUnitRevised, closed, revised, openUnits, planned, withUnit } from "./unit/plan.ts";
+import { addDesign, withRevisions } from "../../features/modules/run.ts";
+import { mayStartProject } from "../../features/new-project/run.ts";
 import { divided } from "../../features/plan-edits/model.ts";
 import { replaced, withPlanning } from "../../features/plan-edits/run/wishes.ts";
+import { verifiesWhole } from "../../features/whole-program/run/units.ts";
+import { isChild, lastNumber, type Brief, type Unit } from "../brief/brief.ts";
+import { splitInPlace } from "../brief/unit-graph.ts";
+import { decideBrief } from "../election/briefs.ts";
+import { emptyElection, recorded, type Blocked, type Sampled } from "../election/election.ts";
+import { environmentCause } from "../election/samples.ts";
+import { runBranch } from "./names.ts";
+import type { Run } from "./state.ts";
+import { untestable } from "./test-commands.ts";
+import { closed, openUnits, planned, revised, withUnit, withUnitRevised } from "./unit/plan.ts";
+import type { UnitState } from "./unit/state.ts";
+import { restarted } from "./unit/transitions.ts";
 
 /** The run with a fresh election of its brief. @param note what its agents are told. */
 export function briefingAgain(run: Run, note?: string): Run {

@@ -1,13 +1,15 @@
 // Applies commands to a run, each comment at most once.
+import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { answerForwarded } from "../../features/child-runs/run/commands.ts";
-import { budgetRaised } from "./raise.ts";
-import { isOrder, ordered } from "./control.ts";
-import { chosen } from "./question.ts";
-import type { CommandEvent, Event } from "./event.ts";
-import { fixRequested } from "../../features/review-comments/run/rounds.ts";
-import type { HandledCommand, Run } from "./state.ts";
-import { planEdited } from "../../features/plan-edits/run/edits.ts";
 import { contractEdited } from "../../features/contracts/run/edits.ts";
+import { planEdited } from "../../features/plan-edits/run/edits.ts";
+import { fixRequested } from "../../features/review-comments/run/rounds.ts";
+import { continued, isOrder, ordered } from "./control.ts";
+import type { CommandEvent, Event, EventOf } from "./event.ts";
+import { chosen } from "./question.ts";
+import type { BudgetLimit } from "./spend.ts";
+import { isOver, type HandledCommand, type Run } from "./state.ts";
+import { revised, withUnit } from "./unit/plan.ts";
 
 export const isCommand = (event: Event): event is CommandEvent =>
   isOrder(event) ||
@@ -47,3 +49,69 @@ function applied(run: Run, event: CommandEvent): Run {
   }
   return event.kind === "budgetRaised" ? budgetRaised(run, event) : run;
 }
+
+// § Raising a budget: what it blocked continues with every sample kept. Limits only grow, so the
+// same event twice, or an older one late, changes nothing.
+
+/** The run with a higher limit. A stopped run stays stopped, and other blocks stay as well. */
+function budgetRaised(run: Run, { limit, amount }: EventOf<"budgetRaised">): Run {
+  const before = budgetOf(run)[limit];
+  if (isOver(run) || before === null || amount <= before) return run;
+  let after = revised({ ...run, raises: [...(run.raises ?? []), { limit, amount }] });
+  for (const i of run.active) {
+    after = withUnit(shared(after, i, limit, amount - before), i, (state) => {
+      const paused = state.phase.kind === "blocked" ? state.phase.paused : undefined;
+      return paused?.budget === limit ? { ...state, phase: paused.phase } : state;
+    });
+  }
+  return unblocked(after, limit);
+}
+
+/** Resumes the calls that waited for room under a limit. */
+export function unblocked(run: Run, limit: BudgetLimit): Run {
+  const waiting = [...run.retries].filter(([, { budget }]) => budget !== limit);
+  const { phase } = run;
+  if (phase.kind !== "blocked" || phase.question || !isBlockedBy(run, limit)) {
+    return { ...run, retries: new Map(waiting) };
+  }
+  // Another cause that the budget's block replaced is tried again, and blocks again if it remains.
+  const retries = new Map(waiting.filter(([, { lasting }]) => !lasting));
+  return continued({ ...run, retries, phase: phase.resume });
+}
+
+/** Older journals name no limit: there it is a sample that was refused, and not by a model. */
+function isBlockedBy({ phase, retries }: Run, limit: BudgetLimit): boolean {
+  if (phase.kind !== "blocked") return false;
+  if (phase.budget) return phase.budget === limit;
+  return [...retries].some(
+    ([key, { model, because }]) =>
+      key.startsWith("sample/") && model === 0 && because === phase.cause,
+  );
+}
+
+/**
+ * The next poll of a child run, due now, passes on what it needs. In older journals it gets half of
+ * the increase.
+ */
+function shared(run: Run, i: number, limit: BudgetLimit, increase: number): Run {
+  const state = run.units[i];
+  if (state?.phase.kind !== "child" || state.child === null) return run;
+  const share = state.child.concurrent ? 0 : increase;
+  const microUsd = limit === "runUsd" ? Math.floor((share * 1e6) / 2) : 0;
+  const tokens = limit === "runTokens" ? Math.floor(share / 2) : 0;
+  const { grant, view } = state.child;
+  const child = {
+    ...state.child,
+    seenAt: 0,
+    view: view?.budget === limit ? { ...view, ...continuing } : view,
+    grant: {
+      microUsd: grant.microUsd + microUsd,
+      tokens: grant.tokens === null ? null : grant.tokens + tokens,
+    },
+  };
+  const held = run.spend.granted;
+  const granted = { microUsd: held.microUsd + microUsd, tokens: held.tokens + tokens };
+  return withUnit({ ...run, spend: { ...run.spend, granted } }, i, () => ({ ...state, child }));
+}
+
+const continuing = { standing: "working", because: "its budget was raised" } as const;

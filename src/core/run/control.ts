@@ -1,18 +1,18 @@
 // Approving, rejecting, stopping, retrying and blocking a run.
 import { retryForwarded } from "../../features/child-runs/run/commands.ts";
+import { reviewRetried, rewatched } from "../../features/final-pull-request/run/begin.ts";
+import { missedOnBranch, waived } from "../../features/measurements/run/run-branch.ts";
+import { packageRejected, packagesApproved } from "../../features/new-packages/run.ts";
+import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
+import { briefRejected } from "../../features/plan-edits/run/edits.ts";
+import { withPlanning } from "../../features/plan-edits/run/wishes.ts";
 import { briefed } from "./briefs.ts";
 import type { Event, EventOf } from "./event.ts";
-import { waived, missedOnBranch } from "../../features/measurements/run/run-branch.ts";
-import { reviewRetried, rewatched } from "../../features/final-pull-request/run/begin.ts";
-import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
+import type { BudgetLimit } from "./spend.ts";
 import type { Phase, Run } from "./state.ts";
 import { headApproved } from "./unit/approval.ts";
-import * as unit from "./unit/transitions.ts";
-import { closed, revised, openUnits, withUnit } from "./unit/plan.ts";
-import type { BudgetLimit } from "./spend.ts";
-import { packageRejected, packagesApproved } from "../../features/new-packages/run.ts";
-import { briefRejected } from "../../features/plan-edits/run/anew.ts";
-import { withPlanning } from "../../features/plan-edits/run/wishes.ts";
+import { closed, openUnits, revised, withUnit } from "./unit/plan.ts";
+import { retried } from "./unit/transitions.ts";
 
 /** What people tell a run. */
 export type Order = (typeof orders)[number];
@@ -64,7 +64,7 @@ function retriedRun(before: Run): Run {
   const final = run.branchCi?.unapproved ? ungated(run) : run.final;
   let after: Run = revised({ ...run, ...fresh, final, phase: resumed });
   for (const i of run.active) {
-    after = withUnit(after, i, (s, f) => unit.retried(s, f));
+    after = withUnit(after, i, (s, f) => retried(s, f));
   }
   return continued(after);
 }

@@ -1,27 +1,28 @@
 // Facts in the past tense; the journal is a list of them, and the fold of the list is the run.
 // Kinds and fields are stored, so they are never renamed. In them, `line` is the run branch.
-import type { Sampled } from "../election/election.ts";
-import type { Check } from "../gate/checks.ts";
-import type { CiReading } from "../gate/confirm.ts";
-import type { Instant, Sha } from "../kernel.ts";
-import type { UnseenImages } from "../../features/linked-material/model/material.ts";
-import type { BudgetAmount, BudgetLimit } from "./spend.ts";
-import type { ChildEvent } from "../../features/child-runs/model.ts";
-import type { Actor, Started } from "./started.ts";
-import type { ReviewEvent } from "../../features/final-pull-request/run/state.ts";
-import type { RemarkEvent } from "../../features/review-comments/run/remarks.ts";
-import type { JobsRerun } from "../../features/red-ci/model/rerun-event.ts";
-import type { SandboxEvent } from "./sandbox-event.ts";
-import type { TakenOver } from "../../features/manual-commits/model.ts";
-import type { DeferralEvent } from "./merge-event.ts";
-import type { Setup } from "../../features/setup-agent/model.ts";
-import type { Findings } from "../verify/trial.ts";
-import type { FilesPrepared } from "../../features/new-packages/model/prepared.ts";
-import type { RiskLearned } from "../../features/risk/model.ts";
-import type { SpecLoaded } from "../../features/specification/model/section.ts";
-import type { IssueEdited, PlanEdit } from "../../features/plan-edits/model/event.ts";
-import type { ContractEdit } from "../../features/contracts/model/event.ts";
 import type { CheckResult } from "../../features/check/model.ts";
+import type { ChildEvent } from "../../features/child-runs/run/event.ts";
+import type { ContractEdit, ContractsChecked } from "../../features/contracts/model/event.ts";
+import type { ReviewEvent } from "../../features/final-pull-request/run/state.ts";
+import type { UnseenImages } from "../../features/linked-material/model/material.ts";
+import type { TakenOver } from "../../features/manual-commits/model.ts";
+import type { Reading } from "../../features/measurements/model.ts";
+import type { FilesPrepared } from "../../features/new-packages/model.ts";
+import type { IssueEdited, PlanEdit } from "../../features/plan-edits/model.ts";
+import type { Checked } from "../../features/proofs/model/verdict.ts";
+import type { JobsRerun } from "../../features/red-ci/model.ts";
+import type { RemarkEvent } from "../../features/review-comments/run/remarks.ts";
+import type { RiskLearned } from "../../features/risk/model.ts";
+import type { Setup } from "../../features/setup-agent/model.ts";
+import type { SpecLoaded } from "../../features/specification/model/section.ts";
+import type { Observation, Sampled } from "../election/election.ts";
+import type { Deferral } from "../gate/branch-rules.ts";
+import type { Check, CiReading } from "../gate/checks.ts";
+import type { Instant, Sha } from "../kernel.ts";
+import type { PartRun } from "../verify/affected-tests.ts";
+import type { Findings } from "../verify/trial.ts";
+import type { BudgetAmount, BudgetLimit } from "./spend.ts";
+import type { Actor, Started } from "./started.ts";
 
 /** Who sent a command, and when. */
 export interface Sent {
@@ -250,3 +251,72 @@ export type Event =
   | { readonly kind: "failed"; readonly at: Instant; readonly because: string };
 
 export type EventOf<K extends Event["kind"]> = Extract<Event, { readonly kind: K }>;
+
+// § Facts about what was run in the sandbox for a unit: observations, verifications, measures.
+
+type SandboxEvent =
+  /** The whole test suite was started once more. */
+  | { readonly kind: "tested"; readonly at: Instant }
+  /** A unit's elected code and tests were verified on a tree. */
+  | {
+      readonly kind: "verified";
+      readonly at: Instant;
+      readonly unit: number;
+      readonly attempt: number;
+      /** The commit that the tree was built on. */
+      readonly onto: Sha;
+      readonly verdict: "passed" | "failed" | "inconclusive";
+      readonly because: string;
+      readonly tests: number;
+      /** With `passed`: names of the unit's own new tests, and how often each passed. */
+      readonly own?: { readonly names: readonly string[]; readonly runs: number };
+      /** The first tests that fail both on the base and with the unit. */
+      readonly red?: readonly string[];
+      /** With `passed`, where the whole suite is too long to run. */
+      readonly part?: PartRun;
+      /** With `failed`: only the whole suite shows the failure, so no try could have. */
+      readonly missed?: true;
+      /** With `passed`, where contracts bind the unit. */
+      readonly contracts?: ContractsChecked;
+      /** What each prover of the settings reported on this tree. */
+      readonly provers?: readonly Checked[];
+    }
+  /** The settings' commands were run for the numbers that the unit must show, on its tree. */
+  | {
+      readonly kind: "measured";
+      readonly at: Instant;
+      readonly unit: number;
+      readonly attempt: number;
+      /** The commit that the tree was built on. */
+      readonly onto: Sha;
+      /** Digest of the tree that was measured; absent where it could not be built. */
+      readonly tree?: string;
+      readonly found: readonly Reading[];
+    }
+  /** The same on the finished run branch, before it is proposed to the base branch. */
+  | {
+      readonly kind: "lineMeasured";
+      readonly at: Instant;
+      readonly head: Sha;
+      readonly found: readonly Reading[];
+    }
+  /** Scripts and tests were run on one version of a unit's code, or on today's. */
+  | {
+      readonly kind: "observed";
+      readonly at: Instant;
+      readonly unit: number;
+      readonly attempt: number;
+      readonly observation: Observation;
+    };
+
+// § The events of a merge that GitHub defers.
+
+interface OfUnit {
+  readonly at: Instant;
+  readonly unit: number;
+}
+
+export type DeferralEvent =
+  | (OfUnit & Deferral & { readonly kind: "mergeDeferred"; readonly head: Sha })
+  /** The branch's rules are satisfied now, or the pull request has left the merge queue. */
+  | (OfUnit & { readonly kind: "mergeResumed" });

@@ -1,52 +1,53 @@
 // The only writer of a run's state: total and pure. An event that no longer fits changes nothing.
+import { recordResult } from "../../features/check/run.ts";
+import { aboutChild, isAboutChild } from "../../features/child-runs/run/parent.ts";
+import { withChildContracts } from "../../features/contracts/run/edits.ts";
+import { aboutReview, isAboutReview } from "../../features/final-pull-request/run/transitions.ts";
+import { takenOver } from "../../features/manual-commits/run.ts";
+import { measured } from "../../features/measurements/run/unit.ts";
+import { filesPrepared } from "../../features/new-packages/run.ts";
+import { issueEdited } from "../../features/plan-edits/run/edits.ts";
+import { withBriefTime } from "../../features/plan-edits/run/wishes.ts";
+import { jobsRerun, withReruns } from "../../features/red-ci/run.ts";
+import {
+  aboutRemarks,
+  isAboutRemarks,
+  withRounds,
+} from "../../features/review-comments/run/rounds.ts";
+import { specLoaded } from "../../features/specification/run.ts";
+import { skipBlockedRefactorings } from "../../features/whole-program/run/rounds.ts";
 import { assert, unreachable } from "../kernel.ts";
-import { baseTested } from "./test-commands.ts";
 import { begin } from "./begin.ts";
+import { commanded, isCommand } from "./commands.ts";
+import type { Event, EventOf } from "./event.ts";
+import type { Stored } from "./format1/event.ts";
+import { readStored, upgraded } from "./format1/read.ts";
+import { markPullsClosed } from "./leftovers.ts";
+import { replaceModels } from "./models.ts";
+import { actionFailed, settledBy } from "./retries.ts";
 import {
   baseRenamed,
-  finalOpened,
-  branchPolled,
   branchMeasured,
   branchMoved,
   branchOpened,
+  branchPolled,
+  finalOpened,
 } from "./run-branch.ts";
-import { aboutChild, isAboutChild } from "../../features/child-runs/run/parent.ts";
-import { commanded, isCommand } from "./commands.ts";
-import { replaceModels } from "./models.ts";
 import { answered, called, observed } from "./samples.ts";
-import type { Event, EventOf } from "./event.ts";
-import type { Stored } from "./format1/event.ts";
-import { readStored } from "./format1/read.ts";
-import { upgraded } from "./format1/upgrade.ts";
-import { markPullsClosed } from "./leftovers.ts";
-import { published } from "./publishing.ts";
-import { aboutRemarks, isAboutRemarks } from "../../features/review-comments/run/rounds.ts";
-import { withRounds } from "../../features/review-comments/run/mend-rounds.ts";
-import { jobsRerun, withReruns } from "../../features/red-ci/run.ts";
-import { actionFailed, settledBy } from "./retries.ts";
-import { aboutReview, isAboutReview } from "../../features/final-pull-request/run/transitions.ts";
+import { published } from "./schedule.ts";
 import type { Run } from "./state.ts";
-import { measured } from "../../features/measurements/run/unit.ts";
-import { withUnitsAhead } from "./unit/ahead.ts";
-import { deferralChanged } from "./unit/deferral.ts";
-import { filesPrepared } from "../../features/new-packages/run.ts";
+import { baseTested } from "./test-commands.ts";
+import { deferralChanged, withUnitsAhead } from "./unit/ahead.ts";
 import { revised, withUnitRevised } from "./unit/plan.ts";
 import {
   displaced,
   gatePosted,
-  pullPolled,
   mergedUnit,
   opened,
+  pullPolled,
   pushed,
 } from "./unit/pull-request.ts";
-import { takenOver } from "../../features/manual-commits/run.ts";
 import { verified } from "./unit/transitions.ts";
-import { specLoaded } from "../../features/specification/run.ts";
-import { issueEdited } from "../../features/plan-edits/run/anew.ts";
-import { withBriefTime } from "../../features/plan-edits/run/wishes.ts";
-import { withChildContracts } from "../../features/contracts/run/edits.ts";
-import { skipBlockedRefactorings } from "../../features/whole-program/run/rounds.ts";
-import { recordResult } from "../../features/check/run.ts";
 
 /**
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.

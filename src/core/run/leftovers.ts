@@ -1,12 +1,12 @@
 // What a run leaves on GitHub: open pull requests when its issue is closed, and merged branches.
-import type { Timed } from "./action.ts";
 import { childOrders } from "../../features/child-runs/run/parent.ts";
-import { ungated } from "./control.ts";
-import type { EventOf } from "./event.ts";
 import { rewatched } from "../../features/final-pull-request/run/begin.ts";
 import { mayBeMerged } from "../../features/final-pull-request/run/next.ts";
+import type { Timed } from "./action.ts";
+import { ungated } from "./control.ts";
+import type { EventOf } from "./event.ts";
 import type { Closing, Run } from "./state.ts";
-import { mustDequeue } from "./unit/deferral.ts";
+import { mustDequeue } from "./unit/ahead.ts";
 import { revised, withUnit } from "./unit/plan.ts";
 
 /** The pull requests that are open as far as the run knows. */

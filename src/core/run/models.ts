@@ -1,6 +1,6 @@
 // A run's models: which one does a kind of work, and which take over when they are gone.
 import type { Config } from "../config/config.ts";
-import type { Task } from "../election/task.ts";
+import type { Task } from "../election/election.ts";
 import type { EventOf } from "./event.ts";
 import type { Started } from "./started.ts";
 import type { Run } from "./state.ts";

@@ -1,25 +1,21 @@
 // The actions that are due, computed from the run's state alone.
-import type { Sha } from "../kernel.ts";
-import type { Due, Timed } from "./action.ts";
-import { keyOf } from "./action-table.ts";
-import { branchUnmeasured } from "../../features/measurements/run/run-branch.ts";
-import { childClosings, childOrders } from "../../features/child-runs/run/parent.ts";
-import { beforeUpgrade } from "./format1/upgrade.ts";
-import { leftoverActions } from "./leftovers.ts";
-import { nextPollAt } from "./schedule.ts";
-import { publishAt } from "./publishing.ts";
-import { fixedBaseActions } from "../../features/red-ci/run/fixed-base.ts";
-import { remarkActions } from "../../features/review-comments/run/rounds.ts";
-import { rerunActions } from "../../features/red-ci/run.ts";
-import { heldUntil } from "./retries.ts";
-import { mayBeMerged, reviewActions } from "../../features/final-pull-request/run/next.ts";
-import { riskActions } from "../../features/risk/run.ts";
-import type { Run } from "./state.ts";
-import { haltedGate } from "./unit/buttons.ts";
-import { briefActions, unitActions } from "./unit/next.ts";
-import { ciRouteOf } from "./unit/plan.ts";
-import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";
 import { checkActions } from "../../features/check/run.ts";
+import { childClosings, childOrders } from "../../features/child-runs/run/parent.ts";
+import { mayBeMerged, reviewActions } from "../../features/final-pull-request/run/next.ts";
+import { branchUnmeasured } from "../../features/measurements/run/run-branch.ts";
+import { fixedBaseActions, rerunActions } from "../../features/red-ci/run.ts";
+import { remarkActions } from "../../features/review-comments/run/rounds.ts";
+import { riskActions } from "../../features/risk/run.ts";
+import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";
+import type { Sha } from "../kernel.ts";
+import { keyOf, type Due, type Timed } from "./action.ts";
+import { beforeUpgrade } from "./format1/read.ts";
+import { leftoverActions } from "./leftovers.ts";
+import { heldUntil } from "./retries.ts";
+import { nextPollAt, publishAt } from "./schedule.ts";
+import type { Run } from "./state.ts";
+import { briefActions, haltedGate, unitActions } from "./unit/next.ts";
+import { ciRouteOf } from "./unit/plan.ts";
 
 /** A part of the run whose actions can be asked for alone: the run itself, or one unit. */
 export type Place = "run" | number;

@@ -1,13 +1,12 @@
 // The question that a run has for a person, and what their answer does.
-import type { OpenQuestion } from "../../features/child-runs/model.ts";
 import { liveChildren } from "../../features/child-runs/run/commands.ts";
-import { answerTo } from "../brief/brief.ts";
-import { lastNumber } from "../brief/plan.ts";
+import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
+import { contractAnswered, contractAnswerProblem } from "../../features/contracts/run/edits.ts";
+import { answerTo, lastNumber } from "../brief/brief.ts";
 import type { EventOf } from "./event.ts";
 import type { Run } from "./state.ts";
+import { revised, withUnitRevised } from "./unit/plan.ts";
 import { decided } from "./unit/transitions.ts";
-import { withUnitRevised, revised } from "./unit/plan.ts";
-import { contractAnswered, contractAnswerProblem } from "../../features/contracts/run/edits.ts";
 
 /** The open questions of the run itself. */
 export function ownQuestions({

@@ -1,10 +1,9 @@
 // Retries of failed actions. A success resets the count, so only consecutive failures block a run.
 import type { Instant } from "../kernel.ts";
-import type { Action } from "./action.ts";
-import { actions, keyOf, observeKey, sampleKey } from "./action-table.ts";
+import { actions, keyOf, observeKey, sampleKey, type Action } from "./action.ts";
 import { blocked } from "./control.ts";
-import { modelsOf } from "./sample-origin.ts";
 import type { Event, EventOf } from "./event.ts";
+import { modelsOf } from "./sample-origin.ts";
 import { isOver, type Retry, type Run } from "./state.ts";
 import { revised, withUnitRevised } from "./unit/plan.ts";
 import { halted } from "./unit/transitions.ts";

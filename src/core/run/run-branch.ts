@@ -1,14 +1,13 @@
 // How events about the run branch change the run. Stored events call that branch `line`.
-import { awaitsCi, awaitsStart, readingOf } from "../gate/confirm.ts";
-import { missedOnBranch } from "../../features/measurements/run/run-branch.ts";
-import { movedBy, movedTo } from "./branch-state.ts";
-import { blocked, ungated } from "./control.ts";
-import type { EventOf } from "./event.ts";
-import { withSilentCi } from "./schedule.ts";
 import { ciFailed, mayAmend } from "../../features/final-pull-request/run/amendments.ts";
 import { ready, rewatched } from "../../features/final-pull-request/run/begin.ts";
 import { pushedByPerson } from "../../features/final-pull-request/run/transitions.ts";
-import type { Run } from "./state.ts";
+import { missedOnBranch } from "../../features/measurements/run/run-branch.ts";
+import { awaitsCi, awaitsStart, readingOf } from "../gate/checks.ts";
+import { blocked, ungated } from "./control.ts";
+import type { EventOf } from "./event.ts";
+import { withSilentCi } from "./schedule.ts";
+import { movedBy, movedTo, type Run } from "./state.ts";
 import { openUnits, revised, withUnit } from "./unit/plan.ts";
 import { mergedUnit } from "./unit/pull-request.ts";
 

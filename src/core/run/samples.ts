@@ -1,17 +1,17 @@
 // Model calls and finished samples as they enter the run.
-import { addInterrupted } from "./spend.ts";
-import { recorded } from "../election/election.ts";
-import { briefed, rebriefed } from "./briefs.ts";
-import { advanced } from "../../features/whole-program/run/rounds.ts";
-import { blocked } from "./control.ts";
-import type { EventOf } from "./event.ts";
-import { isSettingUp, type Run } from "./state.ts";
-import { charged, halted, counted } from "./unit/transitions.ts";
-import { revised, withUnit } from "./unit/plan.ts";
-import { batchRead } from "../../features/specification/run.ts";
 import { breachesOf } from "../../features/contracts/model/breaches.ts";
 import { withBreaches } from "../../features/contracts/run/record.ts";
 import type { UnseenImages } from "../../features/linked-material/model/material.ts";
+import { batchRead } from "../../features/specification/run.ts";
+import { advanced } from "../../features/whole-program/run/rounds.ts";
+import { recorded } from "../election/election.ts";
+import { briefed, rebriefed } from "./briefs.ts";
+import { blocked } from "./control.ts";
+import type { EventOf } from "./event.ts";
+import { addInterrupted } from "./spend.ts";
+import { isSettingUp, type Run } from "./state.ts";
+import { revised, withUnit } from "./unit/plan.ts";
+import { charged, counted, halted } from "./unit/transitions.ts";
 
 /** A model call is paid for, whatever becomes of its sample. */
 export function called(run: Run, event: EventOf<"called">): Run {

@@ -1,19 +1,18 @@
 // The first event of a run: everything that is frozen when it starts. Fields are never renamed.
 import type { WrittenProbe } from "../../features/check/model.ts";
-import type { Config } from "../config/config.ts";
+import type { Parent } from "../../features/child-runs/run/event.ts";
 import type { Conventions } from "../../features/conventions/model/conventions.ts";
+import type { Material } from "../../features/linked-material/model/material.ts";
+import type { Risk } from "../../features/risk/model.ts";
+import type { Setup } from "../../features/setup-agent/model.ts";
+import type { BaseChoice, ChosenProject } from "../config/base-and-project.ts";
+import type { Config } from "../config/config.ts";
 import type { RunRules } from "../gate/branch-rules.ts";
 import type { Instant, Sha } from "../kernel.ts";
-import type { Material } from "../../features/linked-material/model/material.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import type { Risk } from "../../features/risk/model.ts";
-import type { BaseChoice } from "../config/base-and-project.ts";
-import type { ChosenProject } from "../config/project.ts";
-import type { Setup } from "../../features/setup-agent/model.ts";
 import type { Findings } from "../verify/trial.ts";
-import type { UnitCost } from "./spend.ts";
-import type { Parent } from "../../features/child-runs/model.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
+import type { UnitCost } from "./spend.ts";
 import type { TokenTerms } from "./workflow-token.ts";
 
 /** The issue as it was read at the trigger. Only edits before the approval reach the run. */

@@ -1,34 +1,31 @@
 // The state of a run: what the fold of its journal says, each phase carrying only its own data.
-import type { Risk } from "../../features/risk/model.ts";
-import type { NoChange, Question } from "../brief/brief.ts";
-import type { Plan } from "../brief/plan.ts";
-import type { Requirement } from "../brief/requirement.ts";
-import type { Serving } from "../brief/serving.ts";
-import type { Election } from "../election/election.ts";
-import type { Check } from "../gate/checks.ts";
-import type { CiReading } from "../gate/confirm.ts";
-import type { Instant, Sha } from "../kernel.ts";
-import type { UnseenImages } from "../../features/linked-material/model/material.ts";
-import type { Round } from "../../features/whole-program/model/round.ts";
-import type { BranchMeasurement, RunBranch } from "./branch-state.ts";
-import type { BudgetAmount, BudgetLimit, RunForecast, Spend, Sum } from "./spend.ts";
-import type { Started } from "./started.ts";
-import type { Format1 } from "./format1-state.ts";
+import type { CheckResult } from "../../features/check/model.ts";
 import type {
   Amendments,
   Problem,
   Review,
   Watch,
 } from "../../features/final-pull-request/run/state.ts";
+import type { UnseenImages } from "../../features/linked-material/model/material.ts";
+import type { Reading } from "../../features/measurements/model.ts";
+import type { Planning } from "../../features/plan-edits/model.ts";
+import type { Rerun } from "../../features/red-ci/model.ts";
 import type { Remarks } from "../../features/review-comments/run/remarks.ts";
-import type { Rerun } from "../../features/red-ci/model/rerun-event.ts";
-import type { UnitState } from "./unit/state.ts";
-import type { StopRule } from "../election/stop-rule.ts";
+import type { Risk } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
-import type { Findings } from "../verify/trial.ts";
 import type { Specification } from "../../features/specification/model/section.ts";
-import type { Planning } from "../../features/plan-edits/model/event.ts";
-import type { CheckResult } from "../../features/check/model.ts";
+import type { Round } from "../../features/whole-program/model/round.ts";
+import type { NoChange, Plan, Question, Requirement } from "../brief/brief.ts";
+import type { Serving } from "../brief/unit-graph.ts";
+import type { Election } from "../election/election.ts";
+import type { StopRule } from "../election/stop-rule.ts";
+import type { Check, CiReading } from "../gate/checks.ts";
+import type { Instant, Sha } from "../kernel.ts";
+import type { Findings } from "../verify/trial.ts";
+import type { ChoicePoll, OldPlan, OldVerified, Vote } from "./format1/event.ts";
+import type { BudgetAmount, BudgetLimit, RunForecast, Spend, Sum } from "./spend.ts";
+import type { Started } from "./started.ts";
+import type { UnitState } from "./unit/state.ts";
 
 /**
  * What a run waits for.
@@ -242,4 +239,90 @@ export interface Retry {
   /** A retry cannot help before somebody acts: the action waits until the run is woken. */
   readonly lasting: boolean;
   readonly budget?: BudgetLimit;
+}
+
+// § The branch that units are merged into, and the heads that it is known to have had.
+
+const headsMax = 64;
+
+/** The integration branch, or the base branch when units merge straight into it. */
+interface RunBranch {
+  readonly name: string;
+  /** When it was opened or created again; 0 before. */
+  readonly openedAt: Instant;
+  readonly head: Sha | null;
+  /** Known heads, newest first, at most 64: a read that shows an older one lags. */
+  readonly heads: readonly Sha[];
+  readonly lost: boolean;
+  /** Heads that somebody else moved it to, but for merges of units: at most 64. */
+  readonly foreign: readonly Sha[];
+}
+
+/** The run branch with a new head, which was read or made. */
+export const movedTo = (branch: RunBranch, head: Sha): RunBranch => ({
+  ...branch,
+  head,
+  heads: [head, ...branch.heads].slice(0, headsMax),
+  lost: false,
+});
+
+/** The run branch where somebody else has moved it to. */
+export const movedBy = (branch: RunBranch, head: Sha): RunBranch => ({
+  ...movedTo(branch, head),
+  foreign: [head, ...branch.foreign].slice(0, headsMax),
+});
+
+/** The run branch after a merge of ours, and after whatever somebody else has put on top of it. */
+export function mergedInto(branch: RunBranch, commit: Sha, head: Sha): RunBranch {
+  const known = branch.heads.includes(head);
+  const foreign = branch.foreign.filter((one) => one !== commit);
+  if (known) return { ...branch, foreign };
+  const own = { ...branch, foreign };
+  return head === commit ? movedTo(own, head) : movedBy(own, head);
+}
+
+/** What the `measures` commands gave on the finished run branch. */
+interface BranchMeasurement {
+  readonly head: Sha;
+  readonly found: readonly Reading[];
+  /** Who waived the missed thresholds; null if nobody did. */
+  readonly passedBy: string | null;
+}
+
+// § What the reader of format 1 keeps beside the run until the run is upgraded.
+
+/** The samples of one choice between proposals. */
+export type Choice = Readonly<Record<ChoicePoll["kind"], readonly Vote[]>>;
+
+export const emptyChoice: Choice = { propose: [], choose: [] };
+
+/** The newest attempt and step that events of a unit have named. */
+export interface Progress {
+  readonly attempt: number;
+  readonly step: number;
+  readonly votes: readonly Vote[];
+  readonly runoff: readonly Vote[];
+  readonly checks: readonly OldVerified[];
+  /** Later votes of this attempt change nothing. */
+  readonly closed: boolean;
+  /** The choice of a new plan in this attempt; null once it has ended. */
+  readonly replan: Choice | null;
+  /** The first attempt under the unit's present plan whose code contradicted its tests. */
+  readonly doubted: number | null;
+}
+
+export interface Format1 {
+  /** The run's own choice that is open, or was last. */
+  readonly of: ChoicePoll["of"];
+  readonly round: number;
+  readonly retry: number;
+  readonly choice: Choice;
+  /** The plan as far as its parts are split. */
+  readonly plan: OldPlan;
+  /** Whether a winner of a step needed more than its margin. */
+  readonly cautious: boolean;
+  /** By the unit's index. */
+  readonly progress: ReadonlyMap<number, Progress>;
+  /** Units whose budget is used up: their samples do not count until a retry. */
+  readonly halted: readonly number[];
 }

@@ -1,11 +1,11 @@
 // The commands that test a run's changes, whether configured or detected.
 import { hasProvers } from "../../features/proofs/run.ts";
-import { withJunitFiles } from "../test-output/junit-file.ts";
+import { withJunitFiles } from "../test-output/junit.ts";
 import { setupWith } from "../verify/candidates.ts";
-import { actualSpend } from "./spend.ts";
-import type { Run } from "./state.ts";
 import type { EventOf } from "./event.ts";
+import { actualSpend } from "./spend.ts";
 import type { Started } from "./started.ts";
+import type { Run } from "./state.ts";
 import { revised } from "./unit/plan.ts";
 
 /** Use this in place of `config.test` and `config.setup`. `test` is null while none is known. */

@@ -1,5 +1,15 @@
 // Reads JUnit's XML, which runners of many languages write: Gradle, Maven, PHPUnit, GoogleTest.
-import { collect, type Reader, type Status } from "./reader.ts";
+import {
+  asserted,
+  collect,
+  failure,
+  failuresMax,
+  nested,
+  type Failure,
+  type FailureReader,
+  type Reader,
+  type Status,
+} from "./reader.ts";
 
 const attribute = /([\w.:-]+)\s*=\s*(?:"([^"]*)"|'([^']*)')/gu;
 const tag = /<(\/?)([\w.:-]+)((?:\s+[\w.:-]+\s*=\s*(?:"[^"]*"|'[^']*'))*)\s*(\/?)>/uy;
@@ -132,7 +142,7 @@ function nestedPathOf(test: Open, [root, ...suites]: readonly Open[]): readonly 
 }
 
 /** The parts of a test case's name. ctest repeats the name as the class. */
-export function pathOf(attributes: Attributes): readonly string[] {
+function pathOf(attributes: Attributes): readonly string[] {
   const { classname = "", name = "" } = attributes;
   if (classname === name && /^\w+\.\w+$/u.test(name)) return name.split(".");
   if (classname === "" || classname === name) return [name];
@@ -142,10 +152,124 @@ export function pathOf(attributes: Attributes): readonly string[] {
 const entities: Attributes = { lt: "<", gt: ">", amp: "&", quot: '"', apos: "'" };
 
 /** XML text with its entities and character references decoded. */
-export const plain = (text: string): string =>
+const plain = (text: string): string =>
   text.replace(/&(#?\w+);/gu, (whole, name: string) => {
     if (!name.startsWith("#"))
       return Object.hasOwn(entities, name) ? (entities[name] ?? "") : whole;
     const code = Number(`0${name.slice(1)}`);
     return code <= 0x10ffff ? String.fromCodePoint(code) : whole;
   });
+
+// § Reads why tests failed from JUnit XML.
+
+const attributes = `(?:\\s+[\\w.:-]+\\s*=\\s*(?:"[^"]*"|'[^']*'))*`;
+const element = new RegExp(`<(testcase|failure|error)(${attributes})\\s*(/?)>`, "gu");
+const opening = /<system-(?:out|err)>/u;
+/** Characters of an element's text that are looked at. */
+const bodyMax = 16_000;
+
+/** An element inside its test case: type and message as attributes, the stack as its text. */
+export const whyJunit: FailureReader = (_, whole) => {
+  const text = withoutOutput(whole.join("\n").replace(bare, withOutput));
+  const failures: Failure[] = [];
+  let test = "";
+  for (const match of text.matchAll(element)) {
+    if (failures.length >= failuresMax) break;
+    const [tag, name = "", list = "", end] = match;
+    if (name === "testcase") {
+      test = caseOf(list);
+      continue;
+    }
+    // The command's own output says more than this, which is all that Bun writes.
+    if (end === "/" && list.trim() === 'type="AssertionError"') continue;
+    const from = match.index + tag.length;
+    const near = end === "/" ? "" : text.slice(from, from + bodyMax);
+    const close = near.indexOf(`</${name}>`);
+    const body = close < 0 ? near : near.slice(0, close);
+    const content = plain(body.replace(/<!\[CDATA\[|\]\]>/gu, "")).split("\n");
+    failures.push(failure(test, [headOf(name, list, content), ...content]));
+  }
+  return failures;
+};
+
+/** ctest says only how a program ended; the reason is in its output. */
+const bare =
+  /<failure message="([^"<]*)"\/>(?:\s*<\/?propert[^<>]*>)*\s*<system-out>([^<]*)<\/system-out>/gu;
+
+function withOutput(_: string, message: string, output: string): string {
+  const name = /^(?:Failed)?$/u.test(message) ? "failure" : "error";
+  const lines = output.split("\n").filter((line) => !/\bPASS$|^\[ +(?:OK|RUN) +\]/u.test(line));
+  return `<${name} message="${message}">${lines.slice(-40).join("\n")}</${name}>`;
+}
+
+/** The text without what tests printed, up to the first element of it that has no end. */
+function withoutOutput(text: string): string {
+  const kept: string[] = [];
+  let rest = text;
+  for (let found = opening.exec(rest); found; found = opening.exec(rest)) {
+    const close = `</${found[0].slice(1)}`;
+    const end = rest.indexOf(close, found.index);
+    if (end < 0) break;
+    kept.push(rest.slice(0, found.index));
+    rest = rest.slice(end + close.length);
+  }
+  return [...kept, rest].join("");
+}
+
+const typed = /^(?:[\w$]+[.\\])*\w*(?:Error|Exception|Failure|Failed)\b/u;
+
+/**
+ * Runners differ in where they put the error's type, and some call every error a failure: it is
+ * looked for as Node's cause, in the message, in the text, and in the attribute.
+ */
+function headOf(element: string, list: string, content: readonly string[]): string {
+  const message = plain(attribute__junit_failures(list, "message"));
+  const type = attribute__junit_failures(list, "type");
+  const causes = content.flatMap((line) => /^ *cause: (.+)$/u.exec(line)?.[1] ?? []);
+  const lines = [...causes, message, ...content.map((line) => line.trim())];
+  const said = lines.find((line) => typed.test(line));
+  if (said !== undefined) return said;
+  if (typed.test(type)) return `${type}: ${message}`;
+  return element === "failure" ? `${asserted}${message}` : message;
+}
+
+function caseOf(list: string): string {
+  const [classname, name] = [
+    plain(attribute__junit_failures(list, "classname")),
+    plain(attribute__junit_failures(list, "name")),
+  ];
+  return pathOf({ classname, name })
+    .filter((part) => part !== "")
+    .join(nested);
+}
+
+const attribute__junit_failures = (list: string, key: string): string =>
+  new RegExp(`\\s${key}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`, "u").exec(list)?.slice(1).find(Boolean) ??
+  "";
+
+// § The way in which any test runner names its tests: it writes JUnit XML to a known place.
+
+/** A command writes to this path with `.xml` or another ending, or into a folder of this name. */
+export const junitPath = "/tmp/quorum-junit";
+
+const heading = "--- JUnit XML that the command wrote ---";
+
+/** The command, followed by its reports if it names their place. Its exit code stays. */
+export const withJunitFiles = (command: string): string =>
+  command.includes(junitPath)
+    ? `(${command}\n); r=$?; echo; echo '${heading}'; ` +
+      `find ${junitPath}* -type f -name '*.xml' -print0 2>/dev/null | sort -z | ` +
+      `xargs -0r awk 'FNR == 1 { print "\\f" } 1'; exit $r`
+    : command;
+
+/** The files of the reports. A form feed precedes each, because XML cannot contain one. */
+export const filesIn = (reports: string): readonly string[] =>
+  reports.split("\f\n").filter((text) => text.trim() !== "");
+
+/** Separates what a command printed from its reports, so that no test is counted twice. */
+export function splitAtJunit(output: string): { printed: string; reports: string | null } {
+  const at = output.lastIndexOf(`\n${heading}\n`);
+  if (at === -1) return { printed: output, reports: null };
+  const reports = output.slice(at + heading.length + 2);
+  return { printed: output.slice(0, at), reports: reports.trim() === "" ? null : reports };
+}

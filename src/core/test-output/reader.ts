@@ -1,5 +1,5 @@
 // What a reader of one runner's output gives back, and the collecting that all readers share.
-import { withoutCodes } from "../text/terminal-codes.ts";
+import { withoutCodes } from "../text/sanitize.ts";
 
 export type Status = "passed" | "failed" | "skipped";
 
@@ -69,3 +69,166 @@ export function onlyMatch(lines: readonly string[], pattern: RegExp) {
 /** The number in a capture group; 0 when the group is absent. */
 export const numberIn = (match: RegExpExecArray | null | undefined, group = 1): number =>
   Number(match?.[group] ?? 0);
+
+// § What a runner says about a test that failed: an excerpt of its report.
+
+export interface Failure {
+  /** The test as this part of the report names it: often without its file or its suites. */
+  readonly test: string;
+  /**
+   * The error's type and message first (`TypeError: f is not a function`), then its stack. Where
+   * the runner itself tells failed assertions from errors, or prints no type for them, they begin
+   * with `assertion: `.
+   */
+  readonly text: string;
+}
+
+/**
+ * Reads why tests failed out of the lines of one runner. A test may be named several times, since
+ * what tests print can look like a failure: who judges must hold all of them against it.
+ */
+export type FailureReader = (
+  lines: readonly string[],
+  whole: readonly string[],
+) => readonly Failure[];
+
+/** Begins the text of a failure that the runner calls a failed assertion. */
+export const asserted = "assertion: ";
+
+/** Failures that are read of one report. */
+export const failuresMax = 500;
+/** Lines that are kept of a failure. */
+export const linesMax = 60;
+const charsMax = 4000;
+
+/** At most 60 lines and 4,000 characters of a failure's text, without the indent of its first. */
+export function failure(test: string, lines: readonly string[]): Failure {
+  const from = lines.findIndex((line) => line.trim() !== "");
+  const shown = from < 0 ? [] : lines.slice(from, from + linesMax);
+  return {
+    test: withoutCodes(test),
+    text: withoutCodes(shown.join("\n")).trim().slice(0, charsMax),
+  };
+}
+
+const flat = (name: string): string => name.replaceAll(nested, " ");
+
+/**
+ * All that a report says about one test: of the failures that name it best, each, and those of the
+ * tests inside it.
+ */
+export function failuresOf(all: readonly Failure[], name: string): readonly Failure[] {
+  const ways: readonly ((test: string) => boolean)[] = [
+    (test) => flat(test) === flat(name),
+    (test) => endsIn(test, name) || endsIn(name, test),
+    (test) => flat(test).endsWith(` ${flat(name)}`),
+  ];
+  for (const way of ways) {
+    const found = all.filter(({ test }) => way(test));
+    if (found.length === 0) continue;
+    const inside = (test: string): boolean =>
+      found.some((outer) => test.startsWith(`${outer.test}${nested}`));
+    return [...found, ...all.filter(({ test }) => inside(test))];
+  }
+  return [];
+}
+
+/** Lines cut into parts, each from a line that opens one to the line before the next or the end. */
+export function parts<Head>(
+  lines: readonly string[],
+  opens: (line: string, i: number) => Head | null,
+  ends: (line: string) => boolean,
+): readonly { readonly head: Head; readonly lines: readonly string[] }[] {
+  const list: { head: Head; lines: string[] }[] = [];
+  let open: string[] | null = null;
+  for (const [i, line] of lines.entries()) {
+    const head = opens(line, i);
+    if (head !== null) list.push({ head, lines: (open = []) });
+    else if (ends(line)) open = null;
+    else open?.push(line);
+  }
+  return list;
+}
+
+// § How a test that a text names is found among the full names that its runner prints.
+
+/** A name without the number that tells it from earlier ones. */
+export const once = (name: string): string => name.replace(/ #\d+$/u, "");
+
+/**
+ * The statuses of a test: of every one that has exactly this name, else of every one that ends so,
+ * behind its file or package and before its parameters: `a.py > x[1]`, `A > x(int)[1]`.
+ * @param name `suite > name`, as texts name tests.
+ */
+export function statusesOf(tests: ReadonlyMap<string, Status>, name: string): readonly Status[] {
+  const all = [...tests];
+  const same = all.filter(([full]) => full === name || once(full) === name);
+  const found = same.length > 0 ? same : all.filter(([full]) => endsIn(full, name));
+  return found.map(([, status]) => status);
+}
+
+/** Whether a full name is that of a test which a text names so. */
+export function endsIn(full: string, name: string): boolean {
+  const plain = once(full);
+  return [plain, plain.replace(/(?:\([^)]*\))?(?:\[[^\]]*\])?$/u, "")].some(
+    (text) => text === name || text.endsWith(`${nested}${name}`),
+  );
+}
+
+// § Reads the output of a command that runs several packages or runners in turn.
+
+/** The index ranges of the parts of an output. @param isStart whether a line begins a new part. */
+export function rangesOf(lines: readonly string[], isStart: (i: number) => boolean) {
+  const starts = [...lines.keys()].filter((i) => i === 0 || isStart(i));
+  return starts.map((start, i) => [start, starts[i + 1] ?? lines.length] as const);
+}
+
+/** A reader of the sum of the parts' reports, which is complete if each of them is. */
+export const inTurn =
+  (read: Reader, split: (lines: readonly string[]) => ReturnType<typeof rangesOf>): Reader =>
+  (lines, whole) =>
+    sumOf(
+      split(lines).flatMap((range) => read(lines.slice(...range), whole.slice(...range)) ?? []),
+    );
+
+/**
+ * The tests of all reports; null if there is none. A change must be reported by the same runners as
+ * its base, so another runner's report that code prints beside the real one still fails it.
+ */
+export function sumOf(reports: readonly Report[]): Report | null {
+  const [first] = reports;
+  if (first === undefined || reports.length === 1) return first ?? null;
+  const found = collect();
+  for (const { tests } of reports) {
+    for (const [name, status] of tests)
+      found.add([tests.has(once(name)) ? once(name) : name], status);
+  }
+  const size = reports.reduce((sum, { tests }) => sum + tests.size, 0);
+  const complete = found.tests.size === size && reports.every((report) => report.complete);
+  const runner = [...new Set(reports.map((report) => report.runner))].join("+");
+  const unbuilt = reports.flatMap((report) => report.unbuilt ?? []);
+  return { runner, tests: found.tests, complete, ...(unbuilt.length > 0 && { unbuilt }) };
+}
+
+/**
+ * Applies a reader of one run to each run.
+ * @param isLast whether a line ends a run.
+ * @param started matches a line of a run that is under way: after the last end, one was cut off.
+ */
+export const eachRun =
+  (
+    read: Reader,
+    isLast: (line: string, i: number, lines: readonly string[]) => boolean,
+    started: RegExp,
+  ): Reader =>
+  (lines, whole) => {
+    const ends = lines.flatMap((line, i) => (isLast(line, i, lines) ? [i + 1] : []));
+    const reports = ends.map((end, i) =>
+      read(lines.slice(ends[i - 1], end), whole.slice(ends[i - 1], end)),
+    );
+    const sum = sumOf(reports.filter((report) => report !== null));
+    if (sum === null) return null;
+    const isCut =
+      reports.includes(null) || lines.slice(ends.at(-1)).some((line) => started.test(line));
+    return { ...sum, complete: sum.complete && !isCut };
+  };

@@ -1,8 +1,53 @@
 // Reads TAP: `node --test` with subtests, and the flat form that other runners write.
-import { failure, type FailureReader } from "./failure.ts";
-import { inTurn, rangesOf } from "./in-turn.ts";
-import { collect, lineMax, type Report, type Status } from "./reader.ts";
-import { endsWithDuration, titled, withoutPrinted } from "./tap-dialects.ts";
+import {
+  collect,
+  failure,
+  inTurn,
+  lineMax,
+  nested,
+  rangesOf,
+  type FailureReader,
+  type Report,
+  type Status,
+} from "./reader.ts";
+
+// § What the runners that write TAP do differently, recognized by their closing comments.
+
+/** Node and node-tap announce subtests, and keep what tests print apart from their own points. */
+const endsWithDuration = (lines: readonly string[]): boolean =>
+  lines.some((text) => /^# (?:duration_ms |time=)\d/u.test(text));
+
+/** Ava's prefix depends on which other test files exist, so adding one would rename every test. */
+export const withoutAvaFile = (title: string): string => title.replace(/^.* › /u, "");
+
+const point__tap_dialects = /^((?:not )?ok \d+ (?:- )?)(.*)$/u;
+
+/** The lines with a stable, telling name in each point. */
+function titled(lines: readonly string[]): readonly string[] {
+  if (endsWithDuration(lines)) return lines;
+  const isTape = lines.some((text) => /^# pass {2}\d/u.test(text));
+  const isAva = lines.some((text) => /^# pass \d/u.test(text));
+  let title = "";
+  return lines.map((text) => {
+    if (text.startsWith("# ")) title = text.slice(2).replace(/[\\#]/gu, "\\$&") + nested;
+    const [, start, name = ""] = point__tap_dialects.exec(text) ?? [];
+    if (start === undefined) return text;
+    // Tape's points are assertions, most of them named alike: each gets the title of its test.
+    if (isTape) return start + title + name;
+    return isAva ? start + withoutAvaFile(name) : text;
+  });
+}
+
+/**
+ * The lines without what a test printed before a point on the same line. If that hid a real point
+ * behind a printed one, both are there now, and the numbering shows it.
+ */
+function withoutPrinted(lines: readonly string[]): readonly string[] {
+  if (endsWithDuration(lines)) return lines;
+  return lines.map((text) => text.replace(/^(?! ).*?(?=(?:not )?ok \d+ )/u, ""));
+}
+
+// § Reads TAP: `node --test` with subtests, and the flat form that other runners write.
 
 /** A title may hold U+2028 or U+2029, which a dot would not match. */
 const point = /^( *)(ok|not ok) (\d+)(?: -)? ?([^\n\r]*)$/u;

@@ -1,7 +1,43 @@
 // Takes out of people's text what a reader of the rendered issue cannot see, before models read it.
-import { blocksOf, type Block } from "./blocks.ts";
-import { invisiblePattern } from "./spelling.ts";
-import { withoutCodesInProse, withoutPastedCodes } from "./terminal-codes.ts";
+
+// § Invisible characters that belong to the spelling of a word or an emoji, and so hide nothing.
+
+const scripts = (names: string): string =>
+  String.raw`(?!\p{Default_Ignorable_Code_Point})` +
+  `[${names.replace(/(\w+) ?/g, String.raw`\p{Script=$1}`)}]`;
+
+const cursive = scripts("Arabic Syriac Nko Mongolian");
+const indic = scripts(
+  "Devanagari Bengali Gurmukhi Gujarati Oriya Tamil Telugu Kannada Malayalam Sinhala " +
+    "Khmer Myanmar Tibetan",
+);
+const unspaced = scripts("Thai Lao Khmer Myanmar");
+const emoji = String.raw`\p{Extended_Pictographic}`;
+const tagged = (code: string): string =>
+  code.replace(/./g, (letter) => String.fromCodePoint(0xe0000 + letter.charCodeAt(0)));
+
+/** Sources: Unicode UAX #31 §2.3 (joiners), UTS #51 (emoji), UTS #37 (variants of ideographs). */
+const spelling = [
+  String.raw`(?<=${cursive}\p{M}{0,3})[\u200C\u200D](?![\w\p{Cf}])`,
+  String.raw`(?<=[^\p{Cf}])[\u200C\u200D](?=${cursive})`,
+  String.raw`(?<=${indic})[\u200C\u200D]`,
+  String.raw`(?<=${unspaced})\u200B(?=${unspaced})`,
+  String.raw`(?<=[\u1820-\u18AA])[\u180B-\u180F]`,
+  String.raw`(?<=\p{Script=Han})[\uFE00-\uFE02\u{E0100}-\u{E010F}]`,
+  String.raw`(?<=${emoji}[\uFE0F\p{Emoji_Modifier}]?)\u200D(?=${emoji})`,
+  String.raw`(?<=${emoji})[\uFE0E\uFE0F]`,
+  String.raw`(?<=[\d#*])\uFE0F(?=\u20E3)`,
+  String.raw`(?<=\u{1F3F4})(?:${["gbeng", "gbsct", "gbwls"].map(tagged).join("|")})\u{E007F}`,
+].join("|");
+
+/**
+ * @param ranges the inside of a character class.
+ * @returns a global pattern for those characters; its group `spelling` is set where they are such.
+ */
+export const invisiblePattern = (ranges: string): RegExp =>
+  new RegExp(`(?=[${ranges}])(?:(?<spelling>${spelling})|[${ranges}])`, "gu");
+
+// § Takes out of people's text what a reader of the rendered issue cannot see, before models read it.
 
 /** Fillers, joiners, bidi, tags, variation selectors, C0 and C1 controls but tab and newline. */
 const invisible = invisiblePattern(
@@ -122,3 +158,179 @@ function character(hex: string | undefined, dec: string | undefined): string {
   const valid = point > 0 && point <= 0x10ffff && !(point >= 0xd800 && point <= 0xdfff);
   return valid ? String.fromCodePoint(point) : "";
 }
+
+// § Markdown divided into code, raw HTML and prose; the blocks, joined by newlines, are the text.
+
+export interface Block {
+  readonly kind: "fenced" | "indented" | "html" | "prose";
+  readonly text: string;
+}
+
+/** Indentation and the markers of quotes and list items before a line's content. */
+const prefix = /^(?:[ \t>]|(?:[-+*]|\d{1,9}[.)])[ \t])*/;
+const fence = /^(?:`{3,}(?=[^`]*$)|~{3,})/;
+const headingOrRule = /^(?:#{1,6}(?:[ \t]|$)|[-=_*]+[ \t]*$)/;
+const loneTag = /^<\/?[a-z][\w-]*(?:[\s/].*)?>[ \t]*$/i;
+const blockTag = new RegExp(
+  "^<(?:[!?]|/?(?:address|article|aside|base|basefont|blockquote|body|caption|center|col|" +
+    "colgroup|d[dlt]|details|dialog|di[rv]|fieldset|figcaption|figure|footer|form|frame|" +
+    "frameset|h[1-6r]|head|header|html|iframe|legend|li|link|main|menu|menuitem|nav|noframes|" +
+    "[ou]l|optgroup|option|p|param|pre|script|search|section|source|style|summary|table|tbody|" +
+    "t[dhr]|textarea|tfoot|thead|title|track)(?:[\\s/>]|$))",
+  "i",
+);
+
+interface Line {
+  readonly text: string;
+  readonly content: string;
+  /** How many block quotes it is in. */
+  readonly depth: number;
+  /** Columns before the content, after the last quote marker. */
+  readonly indent: number;
+  readonly isItem: boolean;
+}
+
+/**
+ * Follows CommonMark 0.31 §4, with lists and quotes read by their indentation and markers alone.
+ * @param markdown with LF line ends.
+ */
+export function blocksOf(markdown: string): readonly Block[] {
+  const lines = markdown.split("\n").map(lineOf);
+  const blocks: Block[] = [];
+  let margin = 0;
+  let open: { readonly kind: Block["kind"]; readonly takes: Takes } | null = null;
+  for (const line of lines) {
+    const goesOn: boolean = open?.takes(line, margin) ?? false;
+    if (!goesOn && line.indent === 0 && line.content !== "") margin = 0;
+    const mayBeItem = (!goesOn || open?.kind === "prose") && line.text.search(/\S/) < margin + 4;
+    if (line.isItem && mayBeItem) margin = line.indent;
+    if (open === null || !goesOn) open = opened(line, margin);
+    const before = goesOn ? `${blocks.pop()?.text ?? ""}\n` : "";
+    blocks.push({ kind: open.kind, text: before + line.text });
+  }
+  return blocks;
+}
+
+function lineOf(text: string): Line {
+  const lead = prefix.exec(text)?.[0] ?? "";
+  return {
+    text,
+    content: text.slice(lead.length),
+    depth: lead.split(">").length - 1,
+    indent: lead.replace(/^.*> ?/, "").replaceAll("\t", "    ").length,
+    isItem: /[^ \t>]/.test(lead),
+  };
+}
+
+/** Whether the next line belongs to the block; `margin` is where the latest list item's text is. */
+type Takes = (line: Line, margin: number) => boolean;
+
+const isBlank = (line: Line): boolean => line.content === "" && !line.isItem;
+
+function opened(first: Line, margin: number): { kind: Block["kind"]; takes: Takes } {
+  if (isBlank(first)) return { kind: "prose", takes: () => false };
+  if (first.indent >= margin + 4) {
+    const takes: Takes = (line) => isInside(line, first.depth, margin + 4);
+    return { kind: "indented", takes };
+  }
+  const mark = fence.exec(first.content)?.[0];
+  if (mark !== undefined) return { kind: "fenced", takes: fenced(first, mark, margin) };
+  if (blockTag.test(first.content) || loneTag.test(first.content)) {
+    return { kind: "html", takes: html(first) };
+  }
+  return { kind: "prose", takes: headingOrRule.test(first.content) ? () => false : paragraph };
+}
+
+const paragraph: Takes = (line, margin) =>
+  !isBlank(line) &&
+  ((line.indent >= margin + 4 && !line.isItem) ||
+    ![fence, blockTag, headingOrRule].some((start) => start.test(line.content)));
+
+/** Code ends with the quote or list item that holds it. */
+function isInside(line: Line, depth: number, indent: number): boolean {
+  if (line.depth < depth) return false;
+  const rest = line.text.replace(new RegExp(`^(?:[^>]*> ?){${depth}}`), "");
+  const column = rest.replaceAll("\t", "    ").search(/[^ ]/);
+  return column < 0 || column >= indent;
+}
+
+function fenced(first: Line, mark: string, margin: number): Takes {
+  let closed = false;
+  return (line) => {
+    if (closed || !isInside(line, first.depth, Math.min(margin, first.indent))) return false;
+    const inPlace = !line.isItem && line.depth === first.depth && line.indent < margin + 4;
+    closed = inPlace && line.content.startsWith(mark) && /^(?:`+|~+)[ \t]*$/.test(line.content);
+    return true;
+  };
+}
+
+/** Up to a blank line or its own end, but never ended inside a comment. */
+function html(first: Line): Takes {
+  const verbatim = /^<(pre|script|style|textarea)\b/i.exec(first.content)?.[1]?.toLowerCase();
+  const end = first.content.startsWith("<!--") ? "-->" : verbatim && `</${verbatim}>`;
+  let last = first.text;
+  let inComment = false;
+  return (line) => {
+    const [opens, closes] = [last.lastIndexOf("<!--"), last.lastIndexOf("-->")];
+    if (opens !== closes) inComment = opens > closes;
+    const ended = end ? last.toLowerCase().includes(end) : isBlank(line);
+    last = line.text;
+    return inComment || !ended;
+  };
+}
+
+// § Terminal escape sequences, in the output of programs and in the text that people paste from it.
+
+/** ECMA-48, in its 7-bit and 8-bit forms. No sequence reaches beyond its line. */
+const sequence = [
+  // Control sequences: colours, cursor movement, erasing.
+  String.raw`(?:\x1b\[|\x9b)[0-?]*[ -/]*[@-~]`,
+  // Control strings: links, window titles, images.
+  String.raw`(?:\x1b[\]PX^_]|[\x90\x98\x9d-\x9f])` +
+    String.raw`[^\x07\x1b\x90\x98\x9c-\x9f\n]*(?:\x07|\x1b\\|\x9c)`,
+  // All others: character sets, saving the cursor, keypad modes.
+  String.raw`\x1b[!-/]{0,3}[0-~]`,
+].join("|");
+
+/** How GitHub, editors and pagers show the escape character. */
+const standIn = String.raw`(?:\uFFFD|\u241B|\^\[)`;
+
+/**
+ * After a stand-in only what terminal programs commonly print counts, because a stand-in has other
+ * meanings: `^[[:alpha:]]` is a regular expression, and U+FFFD is any character that was lost.
+ */
+const shownSequence =
+  standIn +
+  String.raw`(?:\[(?:\??\d[\d;:]*[A-HJKSTfhlmn]|[JKm]|H(?=${standIn}))|` +
+  String.raw`\]\d+;[^\x07\uFFFD\u241B^\n]*(?:${standIn}\\|[\x07\uFFFD\u2407]|\^G)|` +
+  String.raw`(?:\(B|[78=>])(?=${standIn}\[))`;
+
+const printed = new RegExp(sequence, "gu");
+const pasted = new RegExp(`${sequence}|${shownSequence}`, "gu");
+
+/** For what a program printed, where the escape character is still itself. */
+export const withoutCodes = (output: string): string => output.replace(printed, "");
+
+/** For a log that went through a clipboard or a page. Codes written as `\x1b[32m` stay. */
+const withoutPastedCodes = (log: string): string => log.replace(pasted, "");
+
+/**
+ * For a title or a paragraph. A code in backticks, or a single one that stands as a word, is what
+ * the sentence is about: it stays, with `\x1b` for an escape character that cannot be read.
+ */
+function withoutCodesInProse(prose: string): string {
+  const codes = [...prose.matchAll(pasted)];
+  const [first] = codes;
+  if (first === undefined) return prose;
+  const isWord =
+    /[ "']/u.test(prose.charAt(first.index - 1)) &&
+    /^[\s"'.,]?$/u.test(prose.charAt(first.index + first[0].length));
+  if (codes.length === 1 && isWord) return spellCodes(prose);
+  return prose
+    .split(/(`[^`\n]+`)/u)
+    .map((part, i) => (i % 2 === 1 ? spellCodes(part) : withoutPastedCodes(part)))
+    .join("");
+}
+
+const spellCodes = (text: string): string =>
+  text.replace(pasted, (code) => code.replace(/[\x1b\uFFFD]/gu, String.raw`\x1b`));

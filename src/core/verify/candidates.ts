@@ -1,5 +1,5 @@
 // The commands that may run a repository's tests, in the order in which they are tried.
-import type { Config } from "../config/config.ts";
+import { hintsIn, inFolder, subtree } from "../../languages/manifests.ts";
 import {
   languageOf,
   supportAt,
@@ -7,16 +7,15 @@ import {
   supportOf,
   type Language,
 } from "../../languages/table.ts";
-import { inFolder, subtree } from "../../languages/folder.ts";
-import { hintsIn } from "../../languages/hints.ts";
 import {
-  type Found,
   mapScript,
+  type Found,
   type TestCandidate,
   type TestScript,
 } from "../../languages/tooling.ts";
-import type { RecipeSettings } from "../recipe/stated.ts";
-import type { ChosenProject } from "../config/project.ts";
+import type { ChosenProject } from "../config/base-and-project.ts";
+import type { Config } from "../config/config.ts";
+import type { RecipeSettings } from "../recipe/workflows.ts";
 import { isTestPath } from "../red-flags/paths.ts";
 import { textAt, type Tree } from "../tree.ts";
 import { workflowCommands, type WorkflowCommands } from "./workflow.ts";

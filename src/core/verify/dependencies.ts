@@ -1,11 +1,21 @@
 // The installs and toolchains of a job: the repository's, or those of one project's folder.
 import { packagingOf } from "../../features/new-packages/model.ts";
-import { supportAt, supported } from "../../languages/table.ts";
-import { inFolder, isInFolder, pathIn, subtree, upFrom } from "../../languages/folder.ts";
-import type { Install, ToolchainNeed, Tooling } from "../../languages/tooling.ts";
-import { parseStoredPath, type Path, type Tree } from "../tree.ts";
-import { recipeInstall } from "./recipe-install.ts";
-import type { Project } from "./sandbox-port.ts";
+import { inFolder, isInFolder, pathIn, subtree, upFrom } from "../../languages/manifests.ts";
+import { languageOf, supportAt, supported } from "../../languages/table.ts";
+import type { BuildCache } from "../../languages/testing.ts";
+import {
+  offlineVariables,
+  publicRegistries,
+  type Install,
+  type InstallOptions,
+  type ToolchainNeed,
+  type Tooling,
+} from "../../languages/tooling.ts";
+import { compilePattern } from "../checkout/attributes.ts";
+import type { Recipe } from "../recipe/recipe.ts";
+import { isTestPath, protectedPath } from "../red-flags/paths.ts";
+import { parsePath, parseStoredPath, type Change, type Path, type Tree } from "../tree.ts";
+import type { Project, SandboxJob } from "./sandbox-port.ts";
 
 interface Dependencies {
   readonly tooling: Tooling;
@@ -103,3 +113,154 @@ function placed(install: Install, folder: string): Install {
     ),
   };
 }
+
+// § The install that a recipe spells out. Its commands may call any package manager.
+
+const prelude = (part: keyof NonNullable<Tooling["recipePrelude"]>): readonly string[] =>
+  supported.flatMap(({ tooling }) => tooling?.recipePrelude?.[part] ?? []);
+
+/** Lets every package manager in a command find the registry proxy. */
+export const throughProxy = (command: string): string => [...prelude("proxy"), command].join("\n");
+
+/** A syntax error in every language. */
+const hiddenCodeMark = ") Quorum hides this code from the install (";
+
+/** Not every runner shows the line of a syntax error. */
+export const mayShowHiddenCode = (output: string): boolean =>
+  output.includes(hiddenCodeMark) || /SyntaxError|cannot import name/u.test(output);
+
+export const hiddenCodeAdvice =
+  "The recipe's install does not get the repository's code, so that tests never run an old copy " +
+  "of it. Build that code before the tests, install it as editable, and name each script that " +
+  "the install runs in `install.files`.";
+
+const versionFile = /(?:^|\/)_*(?:version|about)_*\.\w+$/u;
+const emptyModule = `"${hiddenCodeMark}"\ndef __getattr__(_): raise AttributeError(__doc__)\n`;
+const versionLine = /^__version__\b[^=\n]*= *(["'])[^"'\n]+\1/mu;
+
+/**
+ * An install is kept for jobs on changed trees, so it must not be able to copy or compile code that
+ * agents change. An editable install reads only the package's version, and perhaps its docstring.
+ */
+function withoutCode(tree: Tree, shown: ReadonlySet<string>): Tree {
+  const hidden = new Map(tree);
+  for (const [path, entry] of tree) {
+    if (languageOf(path) === null || !entry.mode.startsWith("100")) continue;
+    if (shown.has(path) || protectedPath(path) || versionFile.test(path)) continue;
+    const version = typeof entry.content === "string" && versionLine.exec(entry.content)?.[0];
+    const content = version ? `${emptyModule}${version}\n` : `${hiddenCodeMark}\n`;
+    hidden.set(path, { ...entry, content });
+  }
+  return hidden;
+}
+
+/** @param detected the installs that it replaces, whose manifests still decide the result. */
+function recipeInstall(
+  { source, install }: Required<Pick<Recipe, "source" | "install">>,
+  tree: Tree,
+  scripts: InstallOptions["scripts"],
+  detected: readonly Install[],
+): Install {
+  const off = scripts === false ? prelude("scriptsOff") : [];
+  const script = (lines: readonly string[], command: string) =>
+    [...prelude("always"), ...lines, "set -e", command].join("\n");
+  // `scripts: true` gives scripts the registries, wherever the recipe runs them.
+  const { download, build } =
+    scripts === true
+      ? { download: `(${install.download}\n)\n${install.build ?? ""}`, build: undefined }
+      : install;
+  // A name may be a pattern or a folder.
+  const patterns = install.files
+    .map((name) => name.replace(/^\.?\/|\/$/gu, ""))
+    .flatMap((name) => [compilePattern(name), compilePattern(`${name}/**`)]);
+  const named = [...tree.keys()].filter(
+    (path) => install.files.includes(path) || patterns.some((matches) => matches(path)),
+  );
+  const manifests = detected.flatMap(({ inputs }) => inputs);
+  const refresh = detected.find((one) => one.refresh !== undefined)?.refresh;
+  return {
+    manager: "the recipe",
+    source,
+    shown: install.download,
+    command: throughProxy(script(scripts === "offline" ? prelude("scriptsLater") : off, download)),
+    ...(build !== undefined && { build: script(off, build) }),
+    ...(refresh !== undefined && { refresh }),
+    inputs: [...new Set([...named, ...manifests])],
+    tree: withoutCode(tree, new Set([...install.files, ...manifests])),
+    registries: publicRegistries,
+    programs: install.path ?? [],
+    env: Object.fromEntries(Object.values(offlineVariables).flatMap((one) => Object.entries(one))),
+  };
+}
+
+// § The compilers' caches of a project, and which of them a changed tree may use.
+
+const known__caches = new WeakMap<
+  Tree,
+  { folder: string | undefined; caches: readonly BuildCache[] }
+>();
+
+/** With commands and paths for the top of the tree. Asked for every job, so a tree is read once. */
+export function cachesOf(project: Project): readonly BuildCache[] {
+  const { tree } = project.base;
+  const found = known__caches.get(tree);
+  if (found && found.folder === project.folder) return found.caches;
+  const caches = dependenciesOf(project)
+    .flatMap(({ tooling, folder }) => {
+      const support = supported.find((one) => one.tooling === tooling);
+      return (support?.caches?.(subtree(tree, folder)) ?? []).map((one) =>
+        placed__caches(one, folder),
+      );
+    })
+    .filter(({ paths }) => paths.every((path) => isUntracked(tree, path)));
+  known__caches.set(tree, { folder: project.folder, caches });
+  return caches;
+}
+
+function placed__caches(cache: BuildCache, folder: string): BuildCache {
+  if (folder === "") return cache;
+  const moved = (path: string): string => (path.startsWith("~/") ? path : `${folder}/${path}`);
+  const { paths, fill, volatile } = cache;
+  return {
+    ...cache,
+    paths: paths.map(moved),
+    ...(fill !== undefined && { fill: inFolder(folder, fill) }),
+    ...(volatile && { volatile: volatile.map(moved) }),
+  };
+}
+
+/** A repository's own settings name some of these paths, so they may also lead outside. */
+const isUntracked = (tree: Tree, path: string): boolean =>
+  path.startsWith("~/") ||
+  (parsePath(path) === path && ![...tree.keys()].some((one) => `${one}/`.startsWith(`${path}/`)));
+
+const enteringFolder = /^cd '?[\w./@ -]+'? \|\| exit; /u;
+
+/** Whether the job lets the cache's tool renew the files before anything else can use them. */
+export function isRenewedIn(
+  { isRenewedBy, fill }: BuildCache,
+  { setup, command, workspace }: Pick<SandboxJob, "setup" | "command" | "workspace">,
+): boolean {
+  if (isRenewedBy === undefined) return true;
+  const renews = (text: string): boolean => isRenewedBy(text.replace(enteringFolder, ""));
+  // Without `fill`, it holds only what the same setup builds again.
+  if (fill === undefined) return renews(setup ?? "");
+  // An agent's commands decide no verdict.
+  return (!setup || renews(setup)) && (workspace !== undefined || renews(command));
+}
+
+/** Whether the cache's tool notices each of these changes, and leaves no old output behind. */
+export function isValidAfter(cache: BuildCache, base: Tree, changes: readonly Change[]): boolean {
+  const { sources, standalone, volatile = [] } = cache;
+  if (sources === undefined) return true;
+  return changes.every(({ path, entry }) => {
+    const old = base.get(path);
+    if (volatile.includes(path) || [old, entry].some((one) => one?.mode === "120000")) return false;
+    if (old === undefined || entry === null) return standalone?.test(path) === true;
+    return sources.test(path) || (path.endsWith(".md") && !isTestPath(path, base));
+  });
+}
+
+/** The commands that do in turn what a build does; none if it cannot be split. */
+export const splitBuild = (tree: Tree, command: string): readonly string[] =>
+  supported.flatMap(({ tooling }) => tooling?.splitBuild?.(tree, command) ?? []);

@@ -1,16 +1,18 @@
 // One run of a candidate test command on the base: whether it can verify changes, and why not.
-import { clipped } from "../text/clip.ts";
+import type { StyleTool } from "../../features/formatting/model.ts";
+import { inFolder, subtree } from "../../languages/manifests.ts";
+import { supported } from "../../languages/table.ts";
 import type { Found } from "../../languages/tooling.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import { junitPath } from "../test-output/junit-file.ts";
+import { testJobsIn } from "../recipe/workflows.ts";
+import { isTestPath } from "../red-flags/paths.ts";
+import { junitPath, splitAtJunit } from "../test-output/junit.ts";
 import { plainLines, type Report, type Status } from "../test-output/reader.ts";
-import type { StyleTool } from "../../features/formatting/model/tools.ts";
-import type { TestCommand } from "./candidates.ts";
-import { causeIn, namesError } from "./cause.ts";
-import { readOutcome } from "./exit-code.ts";
-import { readFailures, readReport } from "./test-report.ts";
-import { runners } from "./runners.ts";
+import { clipped } from "../text/clip.ts";
+import { textAt, type Tree } from "../tree.ts";
+import { hasMainTests, makefile, type TestCommand, type TestSettings } from "./candidates.ts";
 import type { Prepared, SandboxOutcome } from "./sandbox-port.ts";
+import { readFailures, readOutcome, readReport, runners } from "./test-report.ts";
 
 type Ended = Exclude<SandboxOutcome, { readonly kind: "unavailable" }>;
 type Counts = Readonly<Record<Status, number>>;
@@ -223,3 +225,111 @@ function adviceOn({ test, outcome, report }: Trial, all: readonly Trial[]): stri
     `ideally one that ${named}`
   );
 }
+
+// § Finds the line of a command's output that says why it failed.
+
+/** The most specific first. */
+const causes = [
+  /\b(?:EROFS|ENOSPC|ENOMEM|EAI_AGAIN|ENOTFOUND|ENETUNREACH)\b|Read-only file|No space left/u,
+  /(?::|command) not found|No module named|cannot (?:find (?:module|package)|load such file)/iu,
+  /^(?:E +)?[\w.:]*(?:Error|Exception)(?: \[\w+\])?: +\S/u,
+  /\b(?:error(?:\[\w+\]| \w+\d)?|fatal|panic): +\S/u,
+  /not found|No such file|Permission denied|out of memory|could not|unable to|^\S+:\d+:\d+: /iu,
+  /\b(?:error|fatal|cannot|unknown|unrecognized|invalid|missing|requires)\b.*\w/iu,
+];
+/** Passed tests, warnings, stack frames, echoed scripts and source, and parts of reports. */
+const irrelevant = /^(?:[✓✔√>$] |ok \d|at |throw |raise |Subtest: |(?:\w+ |\[)?warn|[<{"])/iu;
+const passed = /\bPASS(?:ED)?\b|\.{3} ok$/u;
+const property = /^(?:code|errno|syscall|path|name|type): |^\w+: [|>]\d?-?$/u;
+const charsMax = 240;
+
+/** The lines of an output as people and agents should read them. */
+export const readableLines = (output: string): readonly string[] =>
+  supported.reduce(
+    (lines, { testing }) => (testing.readable ? lines.map(testing.readable) : lines),
+    plainLines(splitAtJunit(output).printed),
+  );
+
+/** One line of plain text: the likeliest cause, else the last line with words; "" for none. */
+export function causeIn(output: string): string {
+  const all = readableLines(output)
+    .map((line) => line.slice(0, 400).trim().replace(/^# +/u, ""))
+    .filter((line) => /\p{L}/u.test(line));
+  const lines = all.filter((line) => ![irrelevant, passed, property].some((one) => one.test(line)));
+  for (const cause of causes) {
+    const found = lines.find((line) => cause.test(line));
+    if (found === undefined) continue;
+    // Cargo says first what failed, and then why.
+    const [next, reason] = lines.slice(lines.indexOf(found) + 1);
+    const text = next === "Caused by:" && reason ? `${found}: ${reason}` : found;
+    return clipped(text.replace(/ [{[]$/u, ""), charsMax);
+  }
+  return clipped(lines.at(-1) ?? all.at(-1) ?? "", charsMax);
+}
+
+/** Whether a text has a line that names an error, as opposed to just "test failed". */
+const namesError = (text: string): boolean =>
+  causes.slice(0, 4).some((cause) => cause.test(causeIn(text)));
+
+// § Recognizes a repository without tests, and finds the checks that it has in their place.
+
+export const hasTestFiles = (tree: Tree): boolean =>
+  [...tree.keys()].some((path) => isTestPath(path, tree));
+
+const saysNoTests = /\bno tests? (?:specified|(?:files? |were )?found|ran)\b|\bRan 0 tests\b/iu;
+
+/**
+ * True only where nothing points to tests. One that cannot run is a fault to mend, and no reason
+ * to go on without tests.
+ * @param trials of all candidates.
+ */
+export function lacksTests(tree: Tree, trials: readonly Trial[]): boolean {
+  const mayHideTests = ({ outcome, report }: Trial): boolean =>
+    report.tests.size > 0 ||
+    outcome.kind === "limit" ||
+    (outcome.code !== 0 && !saysNoTests.test(outcome.output));
+  if (hasTestFiles(tree) || hasMainTests(tree) || trials.some(mayHideTests)) return false;
+  return trials.length > 0 || testJobsIn(tree).length === 0;
+}
+
+/** The build, type check and linter, and candidates that passed without testing anything named. */
+export function checksOf(
+  whole: Tree,
+  { project, lint }: TestSettings,
+  trials: readonly Trial[],
+): readonly Found[] {
+  const folder = project?.path ?? "";
+  const tree = subtree(whole, folder);
+  const stated = supported
+    .flatMap(({ tooling }) => tooling?.checks?.(tree) ?? [])
+    .filter(({ isLinter }) => !isLinter || lint !== false);
+  const own = (stated.length > 0 ? stated : ofMakefile(tree)).map(({ command, source }): Found => ({
+    command: folder === "" ? command : inFolder(folder, command),
+    source,
+    shown: command,
+  }));
+  const builds = own.length > 0 ? [] : trials.flatMap(({ test }) => test.build ?? []).slice(0, 1);
+  const scripts = trials
+    .filter(
+      ({ outcome, report }) => outcome.kind === "finished" && !outcome.code && !report.complete,
+    )
+    .map(({ test }) => test);
+  return [...own, ...builds, ...scripts.slice(0, 1)];
+}
+
+/** Only a target whose name says that it builds: the first one may as well deploy. */
+function ofMakefile(tree: Tree): readonly Found[] {
+  const source = [...tree.keys()].find((path) => makefile.test(path));
+  const target = source && /^(?:build|all)(?= *:(?!=))/mu.exec(textAt(tree, source) ?? "");
+  return target ? [{ command: `make ${target[0]}`, source }] : [];
+}
+
+/** The checks as one command, whose exit code stands in for tests. */
+export const joinChecks = (checks: readonly Found[]): TestCommand => ({
+  command: checks.map(({ command }) => `(${command}\n)`).join(" && ") || "true",
+  shown: checks.map(({ command, shown }) => shown ?? command).join(" && "),
+  source: [...new Set(checks.map(({ source }) => source))].join(", "),
+  build: null,
+  byExitCode: true,
+  isBuildOnly: true,
+});

@@ -1,8 +1,18 @@
 // The verdict on a change, from the reports of the base and of the change.
-import { newlyUnbuilt, type Baseline } from "./baseline.ts";
-import { exitCode } from "./exit-code.ts";
-import { endsIn, once, statusesOf } from "../test-output/names.ts";
-import type { Report } from "../test-output/reader.ts";
+import { supportAt } from "../../languages/table.ts";
+import { isTestPath, protectedPath } from "../red-flags/paths.ts";
+import { endsIn, once, statusesOf, type Report } from "../test-output/reader.ts";
+import {
+  isSameEntry,
+  pathsReplaced,
+  withChanges,
+  type Change,
+  type Entry,
+  type Path,
+  type Tree,
+} from "../tree.ts";
+import { newlyUnbuilt, type Baseline } from "./cases.ts";
+import { exitCode } from "./test-report.ts";
 
 export type Verdict =
   | { readonly kind: "passed" }
@@ -103,4 +113,73 @@ function told(after: Report, names: readonly string[]): string {
 export function listed(names: readonly string[]): string {
   const shown = names.slice(0, 5).join(", ");
   return names.length > 5 ? `${shown} and ${names.length - 5} more` : shown;
+}
+
+// § The control of a verification: the same tree with failing tests, which a true report must show.
+
+/** What a run of the test command came to. */
+export interface Ran extends Report {
+  readonly code: number;
+}
+
+/**
+ * Code under test can print a report and end the process before its tests fail. Such a report looks
+ * the same whatever the tests are, so the same command is run once more on the candidate with a
+ * failing test at the end of every test file.
+ * @returns null when no file is known to hold tests that can be added to.
+ */
+export function controlTree(tree: Tree): Tree | null {
+  const changes: Change[] = [];
+  tree.forEach((entry, path) => {
+    const testing = supportAt(path)?.testing;
+    if (!testing?.withFailingTest || typeof entry.content !== "string") return;
+    if (!testing.hasInlineTests && !isTestPath(path, tree)) return;
+    const n = changes.length + 1;
+    let known = controls.get(entry);
+    if (known?.n !== n || known.path !== path) {
+      const content = testing.withFailingTest(entry.content, n);
+      controls.set(
+        entry,
+        (known = { n, path, entry: content === null ? null : { ...entry, content } }),
+      );
+    }
+    if (known.entry) changes.push(known);
+  });
+  return changes.length === 0 ? null : withChanges(tree, changes);
+}
+
+/** Most files get the same failing test as last time, and then need not be hashed again. */
+const controls = new WeakMap<Entry, Change & { readonly n: number }>();
+
+/** Whether the control's failing tests can be seen: beside the same run without them. */
+export function seesFailure(plain: Ran, control: Ran): boolean {
+  if (!control.complete || control.code !== plain.code) return true;
+  return [...control.tests].some(
+    ([name, status]) => status === "failed" && plain.tests.get(name) !== "failed",
+  );
+}
+
+// § The tree that a verification runs: the candidate's, with what judges it as the base has it.
+
+interface Protected {
+  readonly tree: Tree;
+  /** Paths that the candidate wrote, deleted or added and must not have; sorted. */
+  readonly restored: readonly Path[];
+}
+
+/**
+ * Takes tests, fixtures, test and build configuration, CI and lock files back to the base's copy:
+ * changed ones are put back, deleted ones return, added ones vanish. The tests of the unit's own
+ * test authors stay, unless their path controls tools or CI.
+ * @param elected paths that the unit's test authors write.
+ */
+export function protect(base: Tree, candidate: Tree, elected: readonly Path[]): Protected {
+  const own = new Set(elected);
+  const guarded = (path: Path): boolean =>
+    protectedPath(path) || (isTestPath(path, base) && !own.has(path));
+  const restored = pathsReplaced(base, candidate)
+    .filter((path) => guarded(path) && !isSameEntry(base.get(path), candidate.get(path)))
+    .sort();
+  const changes = restored.map((path) => ({ path, entry: base.get(path) ?? null }));
+  return { tree: withChanges(candidate, changes), restored };
 }

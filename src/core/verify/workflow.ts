@@ -1,21 +1,21 @@
 // What the test workflow runs: as commands for the sandbox, and as the measure of a chosen suite.
-import { clipped } from "../text/clip.ts";
-import { inFolder, isInFolder } from "../../languages/folder.ts";
-import { hasFile, pathFrom, shellWord } from "../../languages/manifests.ts";
+import { hasFile, inFolder, isInFolder, pathFrom, shellWord } from "../../languages/manifests.ts";
 import type { Found } from "../../languages/tooling.ts";
-import { callsRunner, testedBy } from "../recipe/commands.ts";
-import type { Step } from "../recipe/job.ts";
-import { statedRecipe, variablesOf, type RecipeSettings } from "../recipe/stated.ts";
+import { callsRunner, testedBy, type Step } from "../recipe/job.ts";
 import {
   mainTestJob,
   shareTestedBy,
+  statedRecipe,
   testJobsIn,
   testsOf,
+  variablesOf,
+  type RecipeSettings,
   type TestJob,
 } from "../recipe/workflows.ts";
-import type { Path, Tree } from "../tree.ts";
 import type { Status } from "../test-output/reader.ts";
-import { suiteFilesIn } from "./part.ts";
+import { clipped } from "../text/clip.ts";
+import type { Path, Tree } from "../tree.ts";
+import { suiteFilesIn } from "./affected-tests.ts";
 
 interface Settings extends RecipeSettings {
   readonly setup: string | null;

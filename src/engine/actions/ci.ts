@@ -1,21 +1,23 @@
 // Reads CI on one commit: the checks, and once they have passed, whether more will come.
 import {
   ciSummary,
+  confirm,
+  isCi,
   nothingUpcoming,
   readCi,
   reliesOnSkip,
+  unheard,
   type Checks,
+  type CiReading,
   type Unapproved,
 } from "../../core/gate/checks.ts";
-import { confirm, type CiReading } from "../../core/gate/confirm.ts";
-import { isCi, unheard } from "../../core/gate/systems.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { Run } from "../../core/run/state.ts";
-import { actionsApp } from "../../core/run/workflow-token.ts";
-import { ciRunsTheRest } from "../../core/run/unit/evidence.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
-import type { GitHubContext } from "./context.ts";
+import { ciRunsTheRest } from "../../core/run/unit/verdict.ts";
+import { actionsApp } from "../../core/run/workflow-token.ts";
 import { triage, type Polled } from "../../features/red-ci/engine.ts";
+import type { GitHubContext } from "./context.ts";
 
 interface Asked {
   readonly head: Sha;

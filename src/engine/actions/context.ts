@@ -1,20 +1,19 @@
 // What the function that performs an action receives and returns.
 import type { Instant } from "../../core/kernel.ts";
-import type { ActionKind, ActionOf } from "../../core/run/action.ts";
-import type { ActionTable } from "../../core/run/action-table.ts";
+import type { ActionKind, ActionOf, ActionTable } from "../../core/run/action.ts";
 import type { Event, EventOf } from "../../core/run/event.ts";
-import type { Started } from "../../core/run/started.ts";
 import type { RunId } from "../../core/run/names.ts";
+import type { Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
+import type { Checker } from "../../features/check/engine/context.ts";
+import type { Images } from "../../features/linked-material/engine.ts";
+import type { Setups } from "../../features/setup-agent/engine/agent.ts";
 import type { Agents } from "../agents/agents.ts";
 import type { Spending } from "../budget/model-call.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
-import type { Images } from "../../features/linked-material/engine/images.ts";
 import type { Ports, Repository } from "../ports.ts";
-import type { Setups } from "../../features/setup-agent/engine/known.ts";
 import type { Trees } from "../tree/trees.ts";
 import type { ActionSandbox } from "../verification/sandbox.ts";
-import type { Checker } from "../../features/check/engine/checker.ts";
 
 /** Performs an action once. Throws OutsideError or Aborted; the run's state decides on retries. */
 export type Performer<K extends ActionKind> = (

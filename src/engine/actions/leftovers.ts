@@ -1,13 +1,12 @@
 // Closes the pull requests of a run whose issue was closed, and deletes those branches of a merged
 // run that GitHub does not delete itself.
 import type { ActionOf } from "../../core/run/action.ts";
-import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { openPullsOf } from "../../core/run/leftovers.ts";
 import { runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
-import { closeUntouchedPull } from "./close-pull.ts";
-import { loading } from "../journal/not-loaded.ts";
-import type { MergedBranch } from "../ports.ts";
+import { branchOf } from "../../features/child-runs/run/parent.ts";
+import { loading } from "../journal/fold.ts";
+import type { MergedBranch, Repository } from "../ports.ts";
 import type { ActionContext, Outcome, Runs } from "./context.ts";
 
 export async function closePulls(
@@ -54,3 +53,19 @@ const unitBranchesOf = (run: Run, runs: Runs): readonly MergedBranch[] =>
     const own = { name: branchOf(run, i), head: phase.head };
     return [...(inner ? unitBranchesOf(inner, runs) : []), own];
   });
+
+// § Closes a pull request of a closed issue, for live runs and for those that have ended.
+
+/**
+ * One with somebody else's commits stays open: an issue's author can close the issue without any
+ * permission, and must not discard a maintainer's work that way. Throws OutsideError.
+ * @returns whether it is closed without a merge now.
+ */
+export async function closeUntouchedPull(github: Repository, number: number): Promise<boolean> {
+  const { state, base, head } = await github.pull(number);
+  if (state !== "open") return state === "closed";
+  const target = base === undefined ? null : await github.head(base);
+  if (target !== null && (await github.compare(target, head)).commits.length > 0) return false;
+  await github.close(number);
+  return true;
+}

@@ -1,12 +1,11 @@
 // Turns changes that others made to branches and pull requests into events.
 import { assert, type Instant, type Sha } from "../../core/kernel.ts";
-import type { Action } from "../../core/run/action.ts";
-import { keyOf } from "../../core/run/action-table.ts";
-import { branchOf } from "../../features/child-runs/run/parent.ts";
+import { keyOf, type Action } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { GitHubContext } from "./context.ts";
+import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { OutsideError, type PullState } from "../ports.ts";
+import type { GitHubContext } from "./context.ts";
 
 /** What was found, as far as nothing larger explains it. */
 type Found = Pick<EventOf<"displaced">, "because" | "detail">;

@@ -1,37 +1,41 @@
 // Performs an action as its row in core/run/action.ts says. The loop records the returned events.
 import { assert, type Instant } from "../../core/kernel.ts";
-import type { Action, ActionKind, ActionOf } from "../../core/run/action.ts";
-import { actions, type ActionTable } from "../../core/run/action-table.ts";
+import {
+  actions,
+  type Action,
+  type ActionKind,
+  type ActionOf,
+  type ActionTable,
+} from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { Outcome, Performer, Runs } from "./context.ts";
-import type { Spending } from "../budget/model-call.ts";
+import { checkPull } from "../../features/check/engine/pull-request.ts";
+import * as children from "../../features/child-runs/engine.ts";
+import * as review from "../../features/final-pull-request/engine.ts";
+import * as reviewPoll from "../../features/final-pull-request/engine.ts";
+import { openImages } from "../../features/linked-material/engine.ts";
+import * as takeover from "../../features/manual-commits/engine.ts";
+import * as prepare from "../../features/new-packages/engine.ts";
+import * as otherFailures from "../../features/red-ci/engine.ts";
+import * as remarks from "../../features/review-comments/engine.ts";
+import * as risk from "../../features/risk/engine.ts";
+import { openSetups } from "../../features/setup-agent/engine/agent.ts";
+import * as specification from "../../features/specification/engine.ts";
 import type { Agents } from "../agents/agents.ts";
-import { loading } from "../journal/not-loaded.ts";
+import type { Spending } from "../budget/model-call.ts";
+import { loading } from "../journal/fold.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
 import { openRepositorySlots } from "../loop/slots.ts";
-import { openImages } from "../../features/linked-material/engine/images.ts";
 import type { Ports, Repository } from "../ports.ts";
-import { openSetups } from "../../features/setup-agent/engine/known.ts";
 import { openTrees } from "../tree/trees.ts";
-import { projectOf } from "../verification/project.ts";
-import { openRunSandboxes } from "../verification/sandbox.ts";
-import * as children from "../../features/child-runs/engine.ts";
+import { openRunSandboxes, projectOf } from "../verification/sandbox.ts";
+import type { Outcome, Performer, Runs } from "./context.ts";
 import * as election from "./election.ts";
 import * as leftovers from "./leftovers.ts";
-import * as merge from "./merge.ts";
-import * as prepare from "../../features/new-packages/engine.ts";
+import * as merge from "./pull-request.ts";
 import * as pullRequest from "./pull-request.ts";
-import * as remarks from "../../features/review-comments/engine.ts";
-import * as review from "../../features/final-pull-request/engine.ts";
-import * as reviewPoll from "../../features/final-pull-request/engine/review-poll.ts";
-import * as otherFailures from "../../features/red-ci/engine/other-failures.ts";
-import * as risk from "../../features/risk/engine.ts";
 import * as ofRun from "./run.ts";
-import * as specification from "../../features/specification/engine.ts";
-import * as takeover from "../../features/manual-commits/engine.ts";
 import * as upgrade from "./upgrade.ts";
 import * as verification from "./verification.ts";
-import { checkPull } from "../../features/check/engine/pull-request.ts";
 
 /** The functions that the table expects of one file. */
 type Exports<File> = {

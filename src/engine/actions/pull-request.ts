@@ -1,22 +1,22 @@
 // The actions on a unit's branch and pull request, from the push to the gate's check.
-import { pushToRemember, unrecordedPush } from "./unrecorded-push.ts";
 import type { Sha } from "../../core/kernel.ts";
-import { commitMessage } from "../../core/report/commit.ts";
 import { gateCheck } from "../../core/report/gate.ts";
-import { unitPull } from "../../core/report/pull-request.ts";
+import { commitMessage, unitPull } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import { branchOf } from "../../features/child-runs/run/parent.ts";
-import { gateCheckId, gateName } from "../../core/run/names.ts";
+import type { EventOf } from "../../core/run/event.ts";
+import { gateCheckId, gateName, isOwnBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
-import { completes } from "../../core/run/unit/completing.ts";
-import { deferralOf } from "../../core/run/unit/deferral.ts";
-import { draftsInto, isDraft } from "../../core/run/unit/drafts.ts";
-import type { UnitState } from "../../core/run/unit/state.ts";
-import { runsWorkflows } from "../../core/run/unit/verdict.ts";
+import { deferralOf } from "../../core/run/unit/ahead.ts";
 import { approversOf } from "../../core/run/unit/approval.ts";
+import { completes, draftsInto, isDraft } from "../../core/run/unit/merge-order.ts";
+import type { UnitState } from "../../core/run/unit/state.ts";
+import { runsWorkflows, verdictOf } from "../../core/run/unit/verdict.ts";
+import { branchOf } from "../../features/child-runs/run/parent.ts";
+import { newReviews } from "../../features/review-comments/engine.ts";
+import { OutsideError, type PullDraft } from "../ports.ts";
+import { changesBetween } from "../tree/trees.ts";
 import { pollCi } from "./ci.ts";
-import { newReviews } from "../../features/review-comments/engine/new-reviews.ts";
-import type { TreeContext, GitHubContext, Outcome } from "./context.ts";
+import type { GitHubContext, Outcome, TreeContext } from "./context.ts";
 import {
   adopted,
   branchElsewhere,
@@ -25,7 +25,6 @@ import {
   missingBranch,
   pushedTo,
 } from "./outside-changes.ts";
-import { OutsideError, type PullDraft } from "../ports.ts";
 
 export async function push(action: ActionOf<"push">, context: TreeContext): Outcome<"push"> {
   const { run, github, trees, now } = context;
@@ -200,4 +199,110 @@ export async function postGate(
     ...gateCheck(run, unit),
   });
   return [{ kind: "gatePosted", at: now(), unit, head, conclusion }];
+}
+
+// § A push can succeed while its response is lost. If the target branch moves before the retry, the
+// same push is never repeated, and its commit would be mistaken for somebody else's.
+
+/** The missing event, if `head` is exactly the unit's change on a known head of the target. */
+export async function unrecordedPush(
+  unit: number,
+  head: Sha | null,
+  { run, github, trees, now }: TreeContext,
+): Promise<EventOf<"pushed"> | null> {
+  const state = run.units[unit];
+  const { head: target, heads } = run.branch;
+  if (state?.phase.kind !== "elected" || !head || !target || head === state.branch) return null;
+  const found = await github.compare(target, head).catch((error: unknown) => {
+    // An unrelated history can never be compared, and must not block the whole run.
+    const isRepeated = [...run.retries].some(
+      ([key, { times }]) => key.split("/")[1] === String(unit) && times >= 2,
+    );
+    if (error instanceof OutsideError && (error.lasting || isRepeated)) return null;
+    throw error;
+  });
+  const { push } = state.phase;
+  const newer = push ? heads.slice(0, heads.indexOf(push.onto)) : heads;
+  if (!found || found.commits.length > 0 || !newer.includes(found.base)) return null;
+  const built = await trees.built(run, unit, found.base);
+  if (!built.ok || changesBetween(built.value.tree, await trees.at(run, head)).length > 0)
+    return null;
+  return { kind: "pushed", at: now(), unit, attempt: state.attempt, head, onto: found.base };
+}
+
+/** The same before an attempt is given up: the next one would not recognize this one's commit. */
+export const pushToRemember = async (unit: number, context: TreeContext) =>
+  await unrecordedPush(unit, await context.github.head(branchOf(context.run, unit)), context);
+
+// § Merges a unit that has passed the gate, or takes it out of the merge queue.
+
+/** Only a run that starts with a workflow's token finds out which workflows that cannot start. */
+const tokenChanged =
+  "this run began with an App's token. With the workflow's token, `push` workflows may not have " +
+  "run, so nothing is merged into the base branch. Give Quorum the App's token again";
+
+export async function merge(action: ActionOf<"merge">, context: TreeContext): Outcome<"merge"> {
+  const { run, github, now } = context;
+  const { unit, pass } = action;
+  const state = run.units[unit];
+  if (!state || verdictOf(run, unit).kind !== "open") return [];
+  if (github.usesWorkflowToken && !run.started.workflowToken && !isOwnBranch(pass.target)) {
+    throw new OutsideError(tokenChanged, { outcome: "none", lasting: true });
+  }
+  const target = await github.head(run.branch.name);
+  // A merge queue brings the pull request up to date itself, and its base is seldom still.
+  const hasQueue = async () => target !== null && (await github.rules(run.branch.name)).mergeQueue;
+  if (target !== pass.onto && (isOwnBranch(run.branch.name) || !(await hasQueue()))) {
+    const pull = await github.pull(pass.pull);
+    if (pull.state === "merged") return adopted(unit, pull, context);
+    if (target !== null && run.branch.heads.includes(target)) {
+      const message = "GitHub still shows an older head of the target branch";
+      throw new OutsideError(message, { outcome: "none" });
+    }
+    const at = now();
+    return [target === null ? missingBranch(run, at) : { kind: "lineMoved", at, head: target }];
+  }
+  const done = await github.merge(pass);
+  if (done.ok) {
+    const commit = done.value;
+    return [{ kind: "merged", at: now(), unit, head: pass.head, commit, line: commit }];
+  }
+  if (typeof done.error === "object") {
+    return [{ kind: "mergeDeferred", at: now(), unit, head: pass.head, ...done.error }];
+  }
+  if (done.error === "head moved") return whichMoved(action, context);
+  const latest = await github.head(run.branch.name);
+  if (latest !== null && latest !== pass.onto && !run.branch.heads.includes(latest)) {
+    return [{ kind: "lineMoved", at: now(), head: latest }];
+  }
+  const because = "pull closed";
+  const what =
+    done.error === "retargeted"
+      ? `#${pass.pull} was not merged, because its base branch was changed`
+      : `GitHub did not merge #${pass.pull} (${done.error})`;
+  const detail = `${what}; \`/quorum retry\` tries again`;
+  return [await displaced(unit, { because, detail }, context)];
+}
+
+/** Finds out whether the unit's branch or the target branch moved during a merge. */
+async function whichMoved(action: ActionOf<"merge">, context: TreeContext): Outcome<"merge"> {
+  const { run, github, now } = context;
+  const { unit, pass } = action;
+  const events = await pollPull({ kind: "pollPull", unit, head: pass.head }, context);
+  const changes = events.filter((event) => event.kind !== "looked" && event.kind !== "reviewsSeen");
+  if (changes.length > 0) return changes;
+  const target = await github.head(run.branch.name);
+  if (target === null || !run.branch.heads.includes(target)) {
+    return [{ kind: "lineMoved", at: now(), head: target }];
+  }
+  const message = "GitHub refused the merge because a head moved, and does not show yet which";
+  throw new OutsideError(message, { outcome: "none" });
+}
+
+export async function dequeue(
+  { unit, pull }: ActionOf<"dequeue">,
+  { github, now }: GitHubContext,
+): Outcome<"dequeue"> {
+  await github.dequeue(pull);
+  return [{ kind: "mergeResumed", at: now(), unit }];
 }

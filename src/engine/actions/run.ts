@@ -1,20 +1,20 @@
 // The actions on the run as a whole: its branch, its final pull request and its status comment.
-import { readingOf } from "../../core/gate/confirm.ts";
+import { readingOf } from "../../core/gate/checks.ts";
 import type { Sha } from "../../core/kernel.ts";
-import { finalGate } from "../../features/final-pull-request/report/final-gate.ts";
+import { noticesOf } from "../../core/report/notices.ts";
 import { finalPull } from "../../core/report/pull-request.ts";
 import { statusComment } from "../../core/report/status-comment.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName, runBranch, statusMarker } from "../../core/run/names.ts";
-import { draftsInto } from "../../core/run/unit/drafts.ts";
+import { draftsInto } from "../../core/run/unit/merge-order.ts";
 import type { Tree } from "../../core/tree.ts";
+import { publishCheck } from "../../features/check/engine/pull-request.ts";
+import { finalGate } from "../../features/final-pull-request/report.ts";
+import { OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/trees.ts";
 import { pollCi } from "./ci.ts";
 import type { ActionContext, GitHubContext, Outcome, TreeContext } from "./context.ts";
 import { branchElsewhere, lookTwice, missingBranch } from "./outside-changes.ts";
-import { OutsideError } from "../ports.ts";
-import { notify } from "./notices.ts";
-import { publishCheck } from "../../features/check/engine/pull-request.ts";
 
 export async function openBranch(
   action: ActionOf<"openBranch">,
@@ -146,3 +146,27 @@ const gone = (branch: string): OutsideError =>
     outcome: "none",
     lasting: true,
   });
+
+// § Writes the comments that notify people, after the status comment that they link to.
+
+/**
+ * Throws OutsideError; a retry finds what was written by its marker.
+ * @param status the id of the status comment. @returns the fields for the `published` event.
+ */
+export async function notify({ run, github }: GitHubContext, status: number) {
+  const { number } = run.started.issue;
+  const page = github.url ? `${github.url}/issues/${number}` : "";
+  const notices = noticesOf(run, `${page}#issuecomment-${status}`);
+  if (notices === null) return {};
+  // After a crash or a failure, the status comment may have been created without these words.
+  const isCreated = run.published === null && run.resumedAt === null && !run.retries.has("publish");
+  for (const { marker, body } of isCreated ? [] : notices.comments) {
+    try {
+      await github.comment(number, marker, body);
+    } catch (error) {
+      // A locked conversation takes no new comment, which is no reason to block the run.
+      if (!(error instanceof OutsideError && error.lasting)) throw error;
+    }
+  }
+  return { asked: notices.asked };
+}

@@ -1,14 +1,14 @@
 // Ends what a run of format 1 left open, so that a new brief can take over. Every part of it can be
 // repeated after a crash.
-import { childView } from "../../features/child-runs/report/child-view.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import { branchOf, childRunId } from "../../features/child-runs/run/parent.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
+import { childView } from "../../features/child-runs/report.ts";
+import { branchOf, childRunId } from "../../features/child-runs/run/parent.ts";
+import type { PullState, Repository } from "../ports.ts";
 import type { ActionContext, Outcome, Runs } from "./context.ts";
 import { adopted } from "./outside-changes.ts";
-import type { PullState, Repository } from "../ports.ts";
 
 const marker = "<!-- quorum:upgraded -->";
 const reason =

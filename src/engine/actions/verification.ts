@@ -1,43 +1,46 @@
 // The actions that run tests and `measures` commands. They throw OutsideError without a sandbox.
-import { readMeasure, type Reading } from "../../features/measurements/model.ts";
+import { isChild, pathsOf } from "../../core/brief/brief.ts";
 import { asksQuestion } from "../../core/brief/issue.ts";
 import type { Sha } from "../../core/kernel.ts";
-import { isChild, pathsOf } from "../../core/brief/plan.ts";
-import { regeneratedIn } from "../../features/generated-files/model.ts";
-import { buildFile } from "../../core/red-flags/protected.ts";
+import { buildFile } from "../../core/red-flags/files.ts";
 import { isBuildFile, isTestPath } from "../../core/red-flags/paths.ts";
+import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
-import { explainStale } from "../../features/generated-files/engine.ts";
-import { mayUseCiAlone, commandsOf } from "../../core/run/test-commands.ts";
-import type { ActionOf } from "../../core/run/action.ts";
-import { keyOf } from "../../core/run/action-table.ts";
-import { branchMeasures } from "../../features/measurements/run/run-branch.ts";
-import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
+import { commandsOf, mayUseCiAlone } from "../../core/run/test-commands.ts";
 import type { ElectedPhase } from "../../core/run/unit/state.ts";
+import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
+import { narrowing } from "../../core/verify/affected-tests.ts";
+import {
+  commandLimitMs,
+  type Sandbox,
+  type SandboxOutcome,
+} from "../../core/verify/sandbox-port.ts";
+import { hasTestFiles } from "../../core/verify/trial.ts";
+import { protect } from "../../core/verify/verdict.ts";
+import { budgetOf } from "../../features/child-runs/run/budget.ts";
+import { withUnitContracts } from "../../features/contracts/engine.ts";
+import { judgeFinal } from "../../features/final-pull-request/engine.ts";
+import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
+import { explainStale } from "../../features/generated-files/engine.ts";
+import { regeneratedIn } from "../../features/generated-files/model.ts";
+import type { Manual } from "../../features/manual-commits/model.ts";
+import { readMeasure, type Reading } from "../../features/measurements/model.ts";
+import { branchMeasures } from "../../features/measurements/run/run-branch.ts";
 import { measuresOf, type Measuring } from "../../features/measurements/run/unit.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
-import type { Manual } from "../../features/manual-commits/model.ts";
-import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
-import { narrowing } from "../../core/verify/narrow.ts";
-import { protect } from "../../core/verify/protect.ts";
-import { commandLimitMs } from "../../core/verify/time-limits.ts";
-import { hasTestFiles } from "../../core/verify/untested.ts";
-import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
-import type { ActionContext, Outcome } from "./context.ts";
-import { adopted, branchElsewhere, pushedTo } from "./outside-changes.ts";
-import { setupMeansOf } from "./setup.ts";
-import { pushToRemember } from "./unrecorded-push.ts";
+import { judgeWithProofs } from "../../features/proofs/engine.ts";
+import { hasSpentShare, type SetupAgent } from "../../features/setup-agent/engine/agent.ts";
+import { Aborted } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";
-import { withFiles } from "../tree/prepared.ts";
-import { treeDigest } from "../tree/trees.ts";
-import { judgeFinal } from "../../features/final-pull-request/engine/final.ts";
-import { said, type Judged } from "../verification/judge.ts";
-import { noSandbox, runJob } from "../verification/sandbox.ts";
-import { judgeWithinLimit } from "../verification/part.ts";
-import { judgeWithProofs } from "../../features/proofs/engine/proofs.ts";
+import { treeDigest, withFiles } from "../tree/trees.ts";
+import type { SetupMeans } from "../verification/find-tests.ts";
+import { judgeWithinLimit, said, type Judged } from "../verification/judge.ts";
+import { noSandbox, projectOf, runJob } from "../verification/sandbox.ts";
 import { findVerifiers } from "../verification/verifiers.ts";
-import { projectOf } from "../verification/project.ts";
-import { withUnitContracts } from "../../features/contracts/engine/verification-contracts.ts";
+import type { ActionContext, Outcome } from "./context.ts";
+import { openCalls, replacesModels } from "./election.ts";
+import { adopted, branchElsewhere, pushedTo } from "./outside-changes.ts";
+import { pushToRemember } from "./pull-request.ts";
 
 export async function testBase(
   action: ActionOf<"testBase">,
@@ -273,4 +276,37 @@ function readingOf(
   }
   const read = readMeasure(outcome.output, metric);
   return "value" in read ? { ...read, because: "" } : { value: null, ...read };
+}
+
+// § What a run gives its setup agent: the earlier results, and model calls within the run's budget.
+
+/** Nothing for a child run, which has its parent's recipe. */
+export function setupMeansOf(
+  action: ActionOf<"testBase" | "checkPull">,
+  context: ActionContext,
+): SetupMeans | undefined {
+  const { run, loaded, ports, setups, signal } = context;
+  const { repository, parent, hasSetupAgent, seed, imported } = run.started;
+  const { sandbox } = ports;
+  if (parent || repository === null || sandbox === null) return undefined;
+  if (!hasSetupAgent && !ports.setups) return undefined;
+  async function open(box: Sandbox): Promise<SetupAgent> {
+    if (signal.aborted || replacesModels(context)) throw new Aborted();
+    return {
+      ...openCalls(action, context),
+      seed: `${seed} ${run.started.run}`,
+      sandbox: { ...box, run: (job) => runJob(box, { ...job, signal }) },
+      isShortOfMoney() {
+        const { spent: microUsd, tokens } = loaded.run.spend;
+        return hasSpentShare({ microUsd, tokens }, budgetOf(loaded.run));
+      },
+    };
+  }
+  const known = setups.of(repository.id);
+  return {
+    // Anybody with write access can have chosen the base and the settings of an imported run.
+    known: imported ? { ...known, keep() {} } : known,
+    agent: hasSetupAgent && { budget: budgetOf(run), open: () => open(sandbox) },
+    inTurn: (work) => setups.inTurn(repository.id, work),
+  };
 }

@@ -1,15 +1,14 @@
 // What the engine asks of agents: samples and observations. A simulation puts its own in place.
-import type { Image, Prompt } from "../../core/prompts/prompt.ts";
-import type { Answered } from "../../core/prompts/reply.ts";
 import type { Answer, Observation } from "../../core/election/election.ts";
+import type { Image, Prompt } from "../../core/prompts/prompt.ts";
+import type { Answered } from "../../core/prompts/tools.ts";
 import type { Flagged } from "../../core/red-flags/flag.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
+import type { Contract, Strength } from "../../features/contracts/model/contract.ts";
 import type { SavedConversation } from "../loop/conversations.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
-import type { Contract } from "../../features/contracts/model/contract.ts";
-import type { Strength } from "../../features/contracts/model/result.ts";
 
 export interface Workplace {
   readonly run: Run;

@@ -1,31 +1,27 @@
 // One agent's job: what it works with, and how its answers are checked.
-import { designSection } from "../../features/modules/run/design.ts";
-import { interfaceSections } from "../../features/modules/run.ts";
-import type { Asked, Section } from "../../core/prompts/question.ts";
-import { spoiled, type Handed } from "../../core/prompts/reply.ts";
-import { setupHeading } from "../../core/brief/brief.ts";
-import { isNewCode } from "../../features/modules/model/brief.ts";
-import { isDocument } from "../../core/context/places.ts";
-import { issueText } from "../../core/brief/issue.ts";
-import type { Unit } from "../../core/brief/plan.ts";
-import { requirementsText, unitText } from "../../core/brief/text.ts";
+import { setupHeading, type Unit } from "../../core/brief/brief.ts";
+import { issueText, requirementsText, unitText } from "../../core/brief/issue.ts";
 import { excerpts } from "../../core/context/excerpts.ts";
-import type { Sources } from "../../core/context/look.ts";
-import type { Answer, Spoiled } from "../../core/election/election.ts";
-import type { Task } from "../../core/election/task.ts";
-import type { Syntax } from "../../core/patch/syntax.ts";
-import { recipeForAgents } from "../../core/recipe/describe.ts";
+import type { Sources } from "../../core/context/file.ts";
+import { guideCharsMax, guidesText } from "../../core/context/guides.ts";
+import { parseRef } from "../../core/context/parts.ts";
+import { isDocument } from "../../core/context/places.ts";
+import type { Answer, Spoiled, Task } from "../../core/election/election.ts";
+import type { Syntax } from "../../core/patch/edit.ts";
+import type { Asked, Section } from "../../core/prompts/question.ts";
+import { spoiled, type Handed } from "../../core/prompts/tools.ts";
+import { recipeForAgents } from "../../core/recipe/recipe.ts";
 import type { Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import type { Tree } from "../../core/tree.ts";
-import type { Workplace } from "./agents.ts";
-import type { Draft } from "./draft.ts";
-import { specSection, unitSpecText } from "../../features/specification/run/shown.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
-import { droppedText, reasonsText } from "../../features/plan-edits/run/planning-wishes.ts";
-import { guideCharsMax, guidesText } from "../../core/context/guides.ts";
-import { parseRef } from "../../core/context/refs.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
+import { isNewCode } from "../../features/modules/model/brief.ts";
+import { designSection, interfaceSections } from "../../features/modules/run.ts";
+import { droppedText, reasonsText } from "../../features/plan-edits/run/wishes.ts";
+import { specSection, unitSpecText } from "../../features/specification/run.ts";
+import type { Workplace } from "./agents.ts";
+import type { Draft } from "./workspace.ts";
 
 export interface Context extends Workplace {
   /** The unit's index in the plan; null for the run's brief. */

@@ -1,28 +1,36 @@
 // What changes for callers: the jobs of writing scripts and judging results, and the runs between.
-import { provedSection } from "../../features/proofs/engine.ts";
+import { letterOf } from "../../core/brief/brief.ts";
+import { requirementsText } from "../../core/brief/issue.ts";
+import { unreachedText } from "../../core/comparison/coverage.ts";
+import { compareTrees } from "../../core/comparison/difference.ts";
+import { isDirectCall } from "../../core/comparison/pasteable-calls.ts";
+import {
+  today,
+  type Answer,
+  type Observation,
+  type Patch,
+  type TaskOf,
+} from "../../core/election/election.ts";
+import { assert } from "../../core/kernel.ts";
+import { diffOf, linesOf } from "../../core/patch/diff.ts";
+import type { Syntax } from "../../core/patch/edit.ts";
+import { askReview, markRepeats, numbered, readReview } from "../../core/prompts/ballot.ts";
+import type { Section } from "../../core/prompts/question.ts";
+import { askScript, nextScript, rowsRule } from "../../core/prompts/script.ts";
+import { fencedIn, spoiled } from "../../core/prompts/tools.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import { commandsOf } from "../../core/run/test-commands.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { clipped } from "../../core/text/clip.ts";
+import { textAt, type Tree } from "../../core/tree.ts";
+import { withContract } from "../../features/contracts/model/brief.ts";
 import { comparable } from "../../features/modules/engine.ts";
 import { isNewCode } from "../../features/modules/model/brief.ts";
-import { fencedIn, spoiled } from "../../core/prompts/reply.ts";
-import { askReview, markRepeats, numbered, readReview } from "../../core/prompts/ballot.ts";
-import { askScript, nextScript, rowsRule } from "../../core/prompts/script.ts";
-import { requirementsText } from "../../core/brief/text.ts";
-import { today, type Answer, type Observation, type Patch } from "../../core/election/election.ts";
-import type { TaskOf } from "../../core/election/task.ts";
-import { assert } from "../../core/kernel.ts";
-import type { ActionOf } from "../../core/run/action.ts";
-import { requirementsOf } from "../../core/run/unit/plan.ts";
-import type { Section } from "../../core/prompts/question.ts";
-import { letterOf } from "../../core/brief/brief.ts";
-import { diffOf } from "../../core/patch/diff.ts";
-import { isDirectCall } from "../../core/comparison/pasteable-calls.ts";
-import { textAt, type Tree } from "../../core/tree.ts";
-import { clipped } from "../../core/text/clip.ts";
-import { unreachedText } from "../../core/comparison/coverage.ts";
-import type { Harness } from "../../languages/scripts.ts";
-import { linesOf } from "../../core/patch/lines.ts";
-import type { Syntax } from "../../core/patch/syntax.ts";
-import type { RunSandbox } from "../verification/sandbox.ts";
+import { provedSection } from "../../features/proofs/engine.ts";
+import { checkedSection } from "../../features/whole-program/engine/checks.ts";
+import type { Harness, ProbeJob } from "../../languages/scripts.ts";
 import { changesBetween } from "../tree/trees.ts";
+import { ran, type RunSandbox } from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";
 import {
   codeOf,
@@ -34,15 +42,20 @@ import {
   unitWithoutMeans,
   wordsOf,
   type Checked,
+  type Context,
   type Job,
   type UnitContext,
 } from "./assignment.ts";
-import { variedSection } from "./varied.ts";
-import { runProbe } from "./probes.ts";
-import { cellsOf, examplesScript, harnessOf, isSlip, unreachedBy } from "./scripts.ts";
+import { recordCalls, runProbe, variationsOf, varyCalls } from "./probes.ts";
+import {
+  cellsOf,
+  changedSources,
+  examplesScript,
+  harnessOf,
+  isSlip,
+  unreachedBy,
+} from "./scripts.ts";
 import { edited, failuresIn, leavesIn, tryTests } from "./suites.ts";
-import { checkedSection } from "../../features/whole-program/engine/duty.ts";
-import { withContract } from "../../features/contracts/model/brief.ts";
 
 /** @returns null where no script can call the unit's code. */
 export async function scriptJob(task: TaskOf<"script">, context: UnitContext): Promise<Job | null> {
@@ -234,4 +247,39 @@ export async function observe(
     suites: tried,
     ...(unreached.length > 0 && { unreached: unreached.map(unreachedText) }),
   };
+}
+
+// § What varying the calls of today's tests shows about a unit's versions. A script's author chooses
+// among these calls, so that no input which only a machine would send divides an election.
+
+/** Recording costs a run of the suite, which pays only if that is quick and makes many calls. */
+const [testsMin, suiteMsMax] = [100, 30_000];
+const [versionsMax, callsMax, limitMs] = [2, 8, 5000];
+
+async function variedSection(versions: readonly Tree[], context: Context): Promise<Section> {
+  const name = "calls whose result a version changes, found by machine; include those of real use";
+  const { run, tree: base, sandbox, syntax } = context;
+  const [{ findings }, { test: command }] = [run, commandsOf(run)];
+  const isQuick = !findings?.test.part && (findings?.test.time?.baseMs ?? Infinity) <= suiteMsMax;
+  const isWorthIt = isQuick && (findings?.counts.passed ?? 0) >= testsMin;
+  if (!sandbox || !command || !isWorthIt) return [name, ""];
+
+  const outputOf = async (job: ProbeJob) => ran(await sandbox.command(job, 1)).output;
+  const lines = new Set<string>();
+  let recorded: readonly string[] | null = null;
+  for (const [i, tree] of versions.slice(0, versionsMax).entries()) {
+    // No test of today calls a new file.
+    const edited = changedSources(base, tree).filter((path) => base.has(path));
+    const change = compareTrees(base, tree, edited);
+    if (variationsOf(change).length === 0) continue;
+    recorded ??= [await outputOf(recordCalls({ tree, command }, change, syntax))];
+    const { probes } = await varyCalls(change, { tree, recorded, syntax, limitMs }, outputOf);
+    const calls = probes.flatMap(({ setup, suspects }) =>
+      suspects.map(({ call }) => ({ setup, call })),
+    );
+    for (const { setup, call } of calls.slice(0, callsMax)) {
+      lines.add(setup).add(`${letterOf(i)}: ${clipped(call, 300)}`);
+    }
+  }
+  return [name, [...lines].join("\n")];
 }

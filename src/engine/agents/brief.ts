@@ -1,44 +1,50 @@
 // The jobs of proposing a brief and of approving briefs: for a run, a part, or a unit that failed.
+import { pathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
+import { requirementsText, unitText } from "../../core/brief/issue.ts";
+import { briefMistakes, type Bounds } from "../../core/brief/mistakes.ts";
+import { commandIn, contractMistakes, readBrief, withTestUnits } from "../../core/brief/read.ts";
+import { harnessFor } from "../../core/comparison/harness.ts";
+import { installSettings, unitLinesMax } from "../../core/config/config.ts";
+import { overview } from "../../core/context/overview.ts";
+import { faultsOfRefusedBriefs } from "../../core/election/briefs.ts";
+import type { Answer, TaskOf } from "../../core/election/election.ts";
+import { mentionsWorkflows } from "../../core/patch/special-files.ts";
+import { askApproval, askBrief, readApproval } from "../../core/prompts/brief.ts";
+import type { Section } from "../../core/prompts/question.ts";
+import { spoiled } from "../../core/prompts/tools.ts";
+import { isOffLimits, isTestPath } from "../../core/red-flags/paths.ts";
+import type { Run } from "../../core/run/state.ts";
+import { shownTestCommand } from "../../core/run/test-commands.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { clipped } from "../../core/text/clip.ts";
+import { resolvePath, type Tree } from "../../core/tree.ts";
+import { isOutdated } from "../../core/verify/cases.ts";
+import { homeOf } from "../../core/verify/dependencies.ts";
+import { listed } from "../../core/verify/verdict.ts";
+import { isOthers } from "../../features/child-runs/run/unit.ts";
+import { offersContracts, tryBriefContracts } from "../../features/contracts/engine.ts";
+import { isDocumentation } from "../../features/conventions/model/documentation.ts";
+import { doubtGenerators } from "../../features/generated-files/engine.ts";
+import { moduleBounds } from "../../features/modules/engine.ts";
+import { withModules } from "../../features/modules/model/brief.ts";
+import { designSection, interfaceSections } from "../../features/modules/run.ts";
+import { manifestsIn, packageMistake } from "../../features/new-packages/model.ts";
+import { withWishes } from "../../features/plan-edits/run/wishes.ts";
 import {
   briefProofSection,
   proofMistakes,
   shownRefs,
   withProofs,
 } from "../../features/proofs/engine.ts";
-import { moduleBounds } from "../../features/modules/engine.ts";
-import { withModules } from "../../features/modules/model/brief.ts";
-import { designSection } from "../../features/modules/run/design.ts";
-import { interfaceSections } from "../../features/modules/run.ts";
-import { isOthers } from "../../features/child-runs/run/ownership.ts";
-import { askApproval, readApproval } from "../../core/prompts/approval.ts";
-import { askBrief } from "../../core/prompts/brief.ts";
-import { faultsOfRefusedBriefs } from "../../core/election/briefs.ts";
-import type { Section } from "../../core/prompts/question.ts";
-import { spoiled } from "../../core/prompts/reply.ts";
-import { briefMistakes, type Bounds } from "../../core/brief/mistakes.ts";
-import { manifestsIn, packageMistake } from "../../features/new-packages/model.ts";
-import { commandIn, contractMistakes, readBrief, withTestUnits } from "../../core/brief/read.ts";
-import { requirementsText, unitText } from "../../core/brief/text.ts";
-import { installSettings, unitLinesMax } from "../../core/config/config.ts";
-import { verifiesWhole } from "../../features/whole-program/run/scope.ts";
+import { outlineSections, scopeOf } from "../../features/specification/run.ts";
 import { wholeNote } from "../../features/whole-program/prompts.ts";
-import { overview } from "../../core/context/overview.ts";
-import type { Answer } from "../../core/election/election.ts";
-import type { TaskOf } from "../../core/election/task.ts";
-import { isOffLimits, isTestPath } from "../../core/red-flags/paths.ts";
-import { requirementsOf } from "../../core/run/unit/plan.ts";
-import { harnessFor } from "../../core/comparison/harness.ts";
-import { resolvePath } from "../../core/tree.ts";
-import { mentionsWorkflows } from "../../core/patch/special-files.ts";
-import { isInFolder } from "../../languages/folder.ts";
-import { homeOf } from "../../core/verify/dependencies.ts";
-import { isDocumentation } from "../../features/conventions/model/documentation.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { verifiesWhole } from "../../features/whole-program/run/units.ts";
+import { isInFolder } from "../../languages/manifests.ts";
 import { ran, type RunSandbox } from "../verification/sandbox.ts";
-import { tryBrief } from "./examples.ts";
+import type { Workplace } from "./agents.ts";
 import {
-  faultsSection,
   codeOf,
+  faultsSection,
   issueOf,
   issueSections,
   issueWithMaterial,
@@ -52,14 +58,9 @@ import {
   type Context,
   type Job,
 } from "./assignment.ts";
-import type { Brief } from "../../core/brief/brief.ts";
-import type { Run } from "../../core/run/state.ts";
-import { checksOf } from "./suites.ts";
-import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { outlineSections, scopeOf } from "../../features/specification/run/shown.ts";
-import { withWishes } from "../../features/plan-edits/run/planning-wishes.ts";
-import type { Unit } from "../../core/brief/plan.ts";
-import { offersContracts } from "../../features/contracts/engine/contracts.ts";
+import { runProbe } from "./probes.ts";
+import { examplesScript, harnessOf, isSlip } from "./scripts.ts";
+import { checksOf, reportOf } from "./suites.ts";
 
 /** A requirement for it could only be read, and would make the unit wait for a person. */
 const docsSection = ({ run }: Context): Section => [
@@ -303,4 +304,91 @@ function situation(context: Context): readonly Section[] {
         : "",
     ],
   ];
+}
+
+// § The try of a brief: examples and contracts run on today's code, and outdated tests must exist.
+
+type Change = Extract<Brief, { readonly kind: "change" }>;
+
+/**
+ * @returns the brief with today's result in each example and without those that did not run, and
+ * what its author should look at again.
+ */
+async function tryBrief(brief: Change, place: Workplace) {
+  const { tree, sandbox } = place;
+  const doubts = [
+    ...(await unknownTests(brief, place)),
+    ...(await doubtGenerators(brief.units, place)),
+  ];
+  const results = new Map<string, string>();
+  for (const unit of brief.units) {
+    const own = brief.requirements.filter((r) => r.example && unit.requirements.includes(r.id));
+    const harness = harnessOf(tree, unit);
+    const script = harness ? examplesScript(harness, own) : "";
+    if (sandbox === null || harness === null || script === "") continue;
+    const { rows, noise } = await runProbe({ harness, script }, { tree, sandbox });
+    if (rows.length < own.length) doubts.push(`Not all examples ran:\n${noise}`);
+    own.forEach(({ id, kind }, i) => {
+      const row = rows[i];
+      if (!row) return;
+      const unrun = kind === "stays" ? isSlip(row.result) : staysMissing(row.result, unit, tree);
+      // Only its author can tell a mistyped call from code that throws this error.
+      const unparsed = /^throws SyntaxError|^does not compile: syntax/u.test(row.result);
+      if (unrun || unparsed) doubts.push(`${row.input} gives ${row.result}`);
+      if (!unrun) results.set(id, clipped(row.result, 600));
+    });
+  }
+  const contracts = await tryBriefContracts(brief, place);
+  doubts.push(...contracts.doubts);
+  const requirements = contracts.requirements.map((one) => {
+    const today = results.get(one.id);
+    return {
+      ...one,
+      example: one.example && today !== undefined ? { ...one.example, today } : null,
+    };
+  });
+  const plain = (text: string): string => text.replaceAll("'", '"');
+  const musts = requirements.filter(({ kind }) => kind === "must");
+  if (
+    musts.length > 0 &&
+    musts.every(({ example: e }) => e && plain(e.today) === plain(e.expected))
+  ) {
+    doubts.push(
+      "Every must's example gives its result on today's code already. If all that the issue " +
+        "asks for holds, answer with `kind: holds`; otherwise give an example that fails today.",
+    );
+  }
+  return { brief: { ...brief, requirements }, doubts };
+}
+
+/** Whether a result lacks a name or a module that the unit neither mentions nor creates. */
+function staysMissing(result: string, unit: Unit, tree: Tree): boolean {
+  const [, name, module] =
+    /\b(\w+)'? is not defined|(?:find module|module named) '(.*?)'/u.exec(result) ?? [];
+  const missing = name ?? module;
+  if (missing === undefined || unitText(unit).includes(missing)) return false;
+  const known = new Set<string>(tree.keys());
+  return pathsOf({ ...unit, tests: [] }).every((path) => known.has(path));
+}
+
+async function unknownTests(
+  { units }: Change,
+  { run, sandbox, tree }: Workplace,
+): Promise<readonly string[]> {
+  // Only a whole suite that names its tests shows which do not exist.
+  if (run.findings?.test.part || run.findings?.test.byExitCode) return [];
+  const outdated = units.flatMap((unit) => unit.outdated);
+  if (sandbox === null || outdated.length === 0) return [];
+  const names = [...(await reportOf(sandbox, tree)).tests.keys()];
+  return outdated
+    .filter((one) => !names.some((name) => isOutdated(name, [one])))
+    .map((one) => {
+      const shared = (name: string) =>
+        one
+          .split(/\W+/u)
+          .filter((word) => name.includes(word))
+          .join("").length;
+      const nearest = names.toSorted((a, b) => shared(b) - shared(a)).slice(0, 5);
+      return `The test command runs no test named "${one}". The nearest are: ${listed(nearest)}`;
+    });
 }

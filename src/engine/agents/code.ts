@@ -1,29 +1,42 @@
 // The job of writing or repairing code. A try runs types, tests, refused inputs and contracts.
-import { proofSection, shownRefs, tryProofs } from "../../features/proofs/engine.ts";
-import { onlyProves } from "../../features/proofs/run.ts";
-import { moveForm } from "../../core/patch/move.ts";
+import { filesMaxOf } from "../../core/brief/brief.ts";
+import { testExcerpts } from "../../core/context/excerpts.ts";
+import { isDocument } from "../../core/context/places.ts";
+import type { Lessons, Patch, TaskOf } from "../../core/election/election.ts";
+import { moveForm } from "../../core/patch/apply.ts";
 import { mentionsWorkflows } from "../../core/patch/special-files.ts";
-import { missingExports } from "../../features/modules/model/exports.ts";
+import { askCode, askOnlyTests, refusedText } from "../../core/prompts/code.ts";
+import { spoiled } from "../../core/prompts/tools.ts";
+import { isTestPath } from "../../core/red-flags/paths.ts";
+import { shownTestCommand } from "../../core/run/test-commands.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { withChanges, type Tree } from "../../core/tree.ts";
+import { affectedTests } from "../../core/verify/affected-tests.ts";
+import { isOutdated } from "../../core/verify/cases.ts";
+import { plantedFault } from "../../core/verify/test-report.ts";
+import { newTypeErrors, typeCommand } from "../../core/verify/type-check.ts";
+import { listed } from "../../core/verify/verdict.ts";
+import { contractTries } from "../../features/contracts/engine.ts";
+import {
+  tryDocumentation,
+  withDocumentation,
+  withNamedDocuments,
+} from "../../features/conventions/engine.ts";
 import {
   asModuleJob,
   comparable,
   mayRebrief,
   typesControl,
 } from "../../features/modules/engine.ts";
-import { askCode, refusedText } from "../../core/prompts/code.ts";
-import { spoiled } from "../../core/prompts/reply.ts";
-import { isDocument } from "../../core/context/places.ts";
-import type { Patch } from "../../core/election/election.ts";
-import type { Lessons, TaskOf } from "../../core/election/task.ts";
-import { isTestPath } from "../../core/red-flags/paths.ts";
-import { requirementsOf } from "../../core/run/unit/plan.ts";
-import type { Tree } from "../../core/tree.ts";
-import { dutySections, joinPatches, tryDuty } from "../../features/whole-program/engine/duty.ts";
-import { affectedTests } from "../../core/verify/affected-tests.ts";
+import { missingExports } from "../../features/modules/model/interface.ts";
+import { importSection, settingsSection } from "../../features/new-project/prompts.ts";
+import { proofSection, shownRefs, tryProofs } from "../../features/proofs/engine.ts";
+import { onlyProves } from "../../features/proofs/run.ts";
+import { reviewedEdits } from "../../features/review-comments/engine.ts";
+import { testDuties } from "../../features/specification/run.ts";
+import { withSummary } from "../../features/summary/engine.ts";
+import { dutySections, joinPatches, tryDuty } from "../../features/whole-program/engine/checks.ts";
 import { changesBetween } from "../tree/trees.ts";
-import { isOutdated } from "../../core/verify/cases.ts";
-import { newTypeErrors, typeCommand } from "../../core/verify/type-check.ts";
-import { listed } from "../../core/verify/verdict.ts";
 import { ran, type RunSandbox } from "../verification/sandbox.ts";
 import {
   codeOf,
@@ -34,24 +47,22 @@ import {
   share,
   unitSections,
   wordsOf,
+  type Checked,
+  type Job,
+  type UnitContext,
 } from "./assignment.ts";
-import type { Checked, Job, UnitContext } from "./assignment.ts";
-import {
-  tryDocumentation,
-  withDocumentation,
-  withNamedDocuments,
-} from "../../features/conventions/engine.ts";
-import { filesMaxOf } from "../../core/brief/plan.ts";
-import { onlyTestsJob } from "./only-tests.ts";
 import { failed, patching } from "./patching.ts";
-import { reviewedEdits } from "../../features/review-comments/engine/revision.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
-import { withSummary } from "../../features/summary/engine.ts";
-import { checksOf, edited, failuresIn, failuresText, leavesIn, tryTests } from "./suites.ts";
-import { importSection, settingsSection } from "../../features/new-project/prompts.ts";
-import { testDuties } from "../../features/specification/run/shown.ts";
+import {
+  checksOf,
+  edited,
+  failuresIn,
+  failuresText,
+  leavesIn,
+  reportOf,
+  tryTests,
+} from "./suites.ts";
 import { testSections, trySuite } from "./tests.ts";
-import { contractTries } from "../../features/contracts/engine/contracts.ts";
 
 const workflowNote =
   "If the unit needs a change to a workflow file, send that edit with the others. It will be " +
@@ -271,4 +282,71 @@ async function repeatedIn(
   return results.filter((one) =>
     cells.some((c) => c.script === one.script && c.input === one.input && c.result === one.result),
   );
+}
+
+// § The job of a unit whose work is tests. They are elected like code, and must pass on today's code.
+
+async function onlyTestsJob(task: TaskOf<"code" | "repair">, context: UnitContext): Promise<Job> {
+  const { unit, run, read } = context;
+  const start = task.role === "repair" ? task.version.edits : reviewedEdits(context, "tests");
+  const patches = patching(context, "tests", start, (patch) => tryOnToday(patch, context));
+  const [words, chars] = [wordsOf(context), share(context, 10_000)];
+  const shown = await read(
+    patches.tree(),
+    (sources) =>
+      [
+        ["code", codeOf({ files: unit.context, context: [] }, sources, words, chars)],
+        ["test files", testExcerpts(unit.files, sources, words, chars)],
+      ] as const,
+  );
+  const sections = [
+    ...unitSections(context),
+    ...evidenceSections(context),
+    ["test command", shownTestCommand(run)],
+    checksOf(run),
+    ...shown,
+  ] as const;
+  const asked = askOnlyTests(sections, task);
+  return withSummary({ task, asked, effort: 2 / 3, ...patches }, context);
+}
+
+async function tryOnToday(patch: Patch, context: UnitContext): Promise<Checked> {
+  const { sandbox, unit, tree } = context;
+  if (sandbox === null) return { answer: { kind: "code", ...patch, newCases: [] } };
+  const refuse = (cause: string, problem: string) =>
+    failed({ ...spoiled("check", cause), draft: patch.diff }, problem);
+  const tried = await tryTests({ ...context, sandbox }, unit, [], patch.edits);
+  const failures = failuresIn(tried);
+  if (failures.length > 0) {
+    return refuse(
+      tried.broken ?? `tests fail on today's code: ${listed(failures.map(({ name }) => name))}`,
+      `With your edits, these fail on today's code:\n${failuresText(failures)}`,
+    );
+  }
+  const areNew = patch.edits.every(({ path }) => !tree.has(path));
+  if (
+    tried.fresh.length === 0 &&
+    areNew &&
+    !(await showsInExitCode(patch, { ...context, sandbox }))
+  ) {
+    const cause = "the test command runs no new case";
+    return refuse(cause, `With your edits, ${cause}. Name and place tests like the existing ones.`);
+  }
+  return { answer: { kind: "code", ...patch, newCases: tried.fresh } };
+}
+
+/** An exit code names no cases, but the command fails if a file that it runs is broken. */
+async function showsInExitCode(
+  { edits }: Patch,
+  { run, tree, sandbox }: UnitContext & { readonly sandbox: RunSandbox },
+): Promise<boolean> {
+  if (!run.findings?.test.byExitCode) return false;
+  // Nothing runs them here, so they are read, and a person reviews them.
+  if (run.findings.test.isBuildOnly) return true;
+  const entry = { mode: "100755", content: plantedFault } as const;
+  const broken = withChanges(
+    tree,
+    edits.map(({ path }) => ({ path, entry })),
+  );
+  return (await reportOf(sandbox, broken, 1, "part", tree)).code !== 0;
 }

@@ -1,26 +1,38 @@
 // One agent's conversation: it uses its tools until an answer passes its check. Money and the
 // model's window bound it, and it is saved at each step, so that no reply is bought twice.
-import type { About, Image, Turn } from "../../core/prompts/prompt.ts";
-import { opening, quoted, within, type Section, type Terms } from "../../core/prompts/question.ts";
-import { spoiled, type Answered, type Handed } from "../../core/prompts/reply.ts";
-import { readUses, toolsOffered, type ToolName, type Use } from "../../core/prompts/tools.ts";
-import { withinWindow } from "../../core/prompts/window.ts";
-import { clipped } from "../../core/text/clip.ts";
-import { lookUp } from "../../core/context/requests.ts";
-import { digest } from "../../core/digest.ts";
 import type { Config } from "../../core/config/config.ts";
+import { lookUp } from "../../core/context/requests.ts";
 import type { Answer, Spoiled } from "../../core/election/election.ts";
-import { allSections } from "../../features/specification/run/shown.ts";
-import { isSectionRequest, lookUpSections } from "../../features/specification/model/outline.ts";
+import { digest } from "../../core/kernel.ts";
+import type { About, Image, Turn } from "../../core/prompts/prompt.ts";
+import {
+  opening,
+  quoted,
+  within,
+  withinWindow,
+  type Section,
+  type Terms,
+} from "../../core/prompts/question.ts";
+import {
+  readUses,
+  spoiled,
+  toolsOffered,
+  type Answered,
+  type Handed,
+  type ToolName,
+  type Use,
+} from "../../core/prompts/tools.ts";
+import { clipped } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
-import { commandLimitMs } from "../../core/verify/time-limits.ts";
-import { messagesOf } from "../budget/tokens.ts";
+import { commandLimitMs } from "../../core/verify/sandbox-port.ts";
+import { isSectionRequest, lookUpSections } from "../../features/specification/model/outline.ts";
+import { allSections } from "../../features/specification/run.ts";
+import { messagesOf } from "../budget/model-call.ts";
 import { OutsideError } from "../ports.ts";
 import { publicFingerprint } from "../tree/digest.ts";
 import { tooLong, type Call, type Workplace } from "./agents.ts";
 import { guideSection, malformed, type Checked, type Context, type Job } from "./assignment.ts";
-import { openDraft, type Draft } from "./draft.ts";
-import { runCommand, type Shell, type Workspace } from "./workspace.ts";
+import { openDraft, runCommand, type Draft, type Shell, type Workspace } from "./workspace.ts";
 
 /** Answers that the author of a large unit may hand in; each costs a run of the tests. */
 const answersMax = 6;

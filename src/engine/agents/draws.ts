@@ -1,14 +1,12 @@
 // How each sample is drawn: model, prompt variant, temperature, seed and reasoning effort.
-import { nonceOf } from "../../core/prompts/nonce.ts";
-import type { Draw, Effort } from "../../core/prompts/prompt.ts";
-import { variants } from "../../core/prompts/question.ts";
-import type { Task } from "../../core/election/task.ts";
+import type { Task } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
-import type { ActionOf } from "../../core/run/action.ts";
-import { keyOf } from "../../core/run/action-table.ts";
+import type { Draw, Effort, Prompt, Sample } from "../../core/prompts/prompt.ts";
+import { nonceOf, variants } from "../../core/prompts/question.ts";
+import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import { modelForRole } from "../../core/run/models.ts";
 import { modelOf, modelsOf, roundOf, variantOf } from "../../core/run/sample-origin.ts";
 import type { Run } from "../../core/run/state.ts";
-import { modelForRole } from "../../core/run/models.ts";
 
 /** Strata that samples take turns in: models × prompt variants, at most 31. */
 export const strataOf = (models: number): number => Math.min(31, models * variants);
@@ -91,3 +89,15 @@ function seedOf(key: string): number {
   for (const char of nonceOf("draw", key)) seed = (seed * 36 + parseInt(char, 36)) % 0x7fffffff;
   return seed;
 }
+
+// § Raises the output limit, once, for a model that uses it up on thinking.
+
+/** Apply it before the call's cost is reserved, so that every budget sees the higher limit. */
+export const withRaisedLimit = (prompt: Prompt): Prompt => ({
+  ...prompt,
+  outputTokensMax: 4 * prompt.outputTokensMax,
+});
+
+/** False where the server allowed less than the prompt's limit, or was already given more. */
+export const needsRaisedLimit = (prompt: Prompt, sample: Sample): boolean =>
+  sample.kind === "answered" && sample.thinkingCutAt === prompt.outputTokensMax;

@@ -1,38 +1,35 @@
 // The agents of a real run: each task becomes a job, and each job a conversation with a model.
-import { nonceOf } from "../../core/prompts/nonce.ts";
-import type { Task } from "../../core/election/task.ts";
-import { conversationTokens } from "../../core/prompts/window.ts";
-import { digest } from "../../core/digest.ts";
-import { assert } from "../../core/kernel.ts";
-import type { Syntax } from "../../core/patch/syntax.ts";
+import type { Role, Task } from "../../core/election/election.ts";
+import { assert, digest } from "../../core/kernel.ts";
+import type { Syntax } from "../../core/patch/edit.ts";
+import { conversationTokens, nonceOf } from "../../core/prompts/question.ts";
+import { spoiled } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/paths.ts";
-import { keyOf } from "../../core/run/action-table.ts";
+import { keyOf } from "../../core/run/action.ts";
 import { variantOf } from "../../core/run/sample-origin.ts";
+import { clipped } from "../../core/text/clip.ts";
 import { affectedTests } from "../../core/verify/affected-tests.ts";
-import { changesBetween } from "../tree/trees.ts";
-import type { Agents } from "./agents.ts";
-import { mayStartProject } from "../../features/new-project/run.ts";
+import { checkChange } from "../../features/check/engine/check.ts";
+import type { Checker } from "../../features/check/engine/context.ts";
+import { measureStrength, refusedUnasked } from "../../features/contracts/engine.ts";
+import { flagManual } from "../../features/manual-commits/engine.ts";
 import { starterJob } from "../../features/new-project/engine.ts";
-import { openIndexes, type Indexes } from "../tree/indexes.ts";
-import { isBranchVersion } from "../../features/whole-program/model/round.ts";
+import { mayStartProject } from "../../features/new-project/run.ts";
+import { withRemarks } from "../../features/review-comments/engine.ts";
+import { shortened } from "../../features/short-prompts/engine.ts";
+import { readingJob } from "../../features/specification/engine.ts";
 import { observeBranch } from "../../features/whole-program/engine/checks.ts";
 import { conformanceJob } from "../../features/whole-program/engine/conformance.ts";
-import { inTurns, type Turns } from "../tree/turns.ts";
+import { isBranchVersion } from "../../features/whole-program/model/round.ts";
+import { inTurns, openIndexes, type Indexes, type Turns } from "../tree/indexes.ts";
+import { changesBetween } from "../tree/trees.ts";
+import type { Agents } from "./agents.ts";
+import type { Context, Job } from "./assignment.ts";
 import { observe, reviewJob, scriptJob } from "./behaviour.ts";
 import { approvalJob, briefJob } from "./brief.ts";
 import { codeJob } from "./code.ts";
 import { converse, inShrinkingRoom } from "./conversation.ts";
-import { refusedUnasked } from "../../features/contracts/engine/contracts.ts";
-import type { Context, Job } from "./assignment.ts";
-import { withEnvironmentComplaint } from "./environment.ts";
-import { flagManual } from "../../features/manual-commits/engine/manual.ts";
-import { withRemarks } from "../../features/review-comments/engine/revision.ts";
-import { shortened } from "../../features/short-prompts/engine.ts";
 import { testsJob } from "./tests.ts";
-import { readingJob } from "../../features/specification/engine/reading.ts";
-import { measureStrength } from "../../features/contracts/engine/strength.ts";
-import { checkChange } from "../../features/check/engine/check.ts";
-import type { Checker } from "../../features/check/engine/checker.ts";
 
 /**
  * @param turns when others have theirs while code is read.
@@ -110,4 +107,39 @@ function jobOf(task: Task, context: Context): Job | Promise<Job | null> {
     case "review":
       return reviewJob(task, own);
   }
+}
+
+// § Lets an author say that the test command or the environment is wrong, in place of its answer.
+
+const roles: readonly Role[] = ["brief", "code", "tests"];
+const wordsCharsMax = 500;
+
+const form =
+  "Only if no right work could pass, because the test command is wrong or the environment lacks " +
+  "something, answer with just one line: `wrong environment: what you saw, and what must change`.";
+
+/** The words of an answer that consists of such a line. */
+function complaintIn(body: string): string | null {
+  const words = /^[`* ]*wrong (?:environment|test command):[`* ]*(\S[^]*)/iu.exec(body.trim())?.[1];
+  if (words === undefined || /^@@ /mu.test(body)) return null;
+  return clipped(words.replace(/\s+/gu, " "), wordsCharsMax);
+}
+
+/** A ballot checks a brief that says so; of a unit's authors of code, it takes two. */
+function withEnvironmentComplaint(job: Job, { sandbox }: Context): Job {
+  if (sandbox === null || job.opening || !roles.includes(job.task.role)) return job;
+  return {
+    ...job,
+    asked: { ...job.asked, form: `${job.asked.form}\n${form}` },
+    check(reply) {
+      const text = complaintIn(reply.body);
+      if (text === null) return job.check(reply);
+      if (job.task.role !== "brief")
+        return { answer: { ...spoiled("declined", text), blamesEnvironment: true } };
+      const question = { text, options: [] };
+      return {
+        answer: { kind: "brief", brief: { kind: "question", question, blamesEnvironment: true } },
+      };
+    },
+  };
 }

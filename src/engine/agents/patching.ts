@@ -1,35 +1,36 @@
 // Answers that are edits: read, applied and checked for red flags before they are tried.
-import { proversOf } from "../../features/proofs/model/provers.ts";
-import { movesIn, movesText, withMoves } from "../../core/patch/move.ts";
-import { redFlags as allFlags } from "../../core/red-flags/table.ts";
-import { isModular } from "../../features/modules/run.ts";
-import { allowances } from "../../features/modules/engine.ts";
-import { stemOf } from "../../features/modules/model/brief.ts";
-import { isOthers } from "../../features/child-runs/run/ownership.ts";
-import { exemptFiles, filesMaxOf, pathsOf } from "../../core/brief/plan.ts";
-import { spoiled } from "../../core/prompts/reply.ts";
-import { unitText } from "../../core/brief/text.ts";
+import { exemptFiles, filesMaxOf, pathsOf } from "../../core/brief/brief.ts";
+import { unitText } from "../../core/brief/issue.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
-import { clipped } from "../../core/text/clip.ts";
-import { isDocumentation } from "../../features/conventions/model/documentation.ts";
-import { digest } from "../../core/digest.ts";
 import { lint, type Answer, type Patch } from "../../core/election/election.ts";
-import { applyEdits } from "../../core/patch/apply.ts";
+import { digest } from "../../core/kernel.ts";
+import { applyEdits, movesIn, movesText, withMoves } from "../../core/patch/apply.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
-import { regeneratedIn } from "../../features/generated-files/model.ts";
-import { verifiesWhole } from "../../features/whole-program/run/scope.ts";
 import { voteKey } from "../../core/patch/vote-key.ts";
-import type { Proposed } from "../../core/red-flags/flag.ts";
-import { flaggedField, linesText } from "../../core/red-flags/flagged-line.ts";
+import { spoiled } from "../../core/prompts/tools.ts";
+import { flaggedField, linesText, type Proposed } from "../../core/red-flags/flag.ts";
 import { flagWithGenerated } from "../../core/red-flags/judge.ts";
 import { isOffLimits, isSnapshot, isTestPath } from "../../core/red-flags/paths.ts";
-import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { redFlags as allFlags } from "../../core/red-flags/table.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
-import { applyStyle } from "../../features/formatting/model.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { clipped } from "../../core/text/clip.ts";
 import { withChanges, type Path } from "../../core/tree.ts";
-import { isReadme } from "../../features/whole-program/model/readme.ts";
+import { isOthers } from "../../features/child-runs/run/unit.ts";
+import { isDocumentation } from "../../features/conventions/model/documentation.ts";
+import { applyStyle } from "../../features/formatting/model.ts";
+import { regenerateEdits, showGenerated } from "../../features/generated-files/engine.ts";
+import { regeneratedIn } from "../../features/generated-files/model.ts";
+import { allowances } from "../../features/modules/engine.ts";
+import { stemOf } from "../../features/modules/model/brief.ts";
+import { isModular } from "../../features/modules/run.ts";
+import { proversOf } from "../../features/proofs/model/provers.ts";
+import { isRevision } from "../../features/review-comments/engine.ts";
+import { unitSpecText } from "../../features/specification/run.ts";
+import { isReadme } from "../../features/whole-program/model/code.ts";
+import { verifiesWhole } from "../../features/whole-program/run/units.ts";
 import { ran } from "../verification/sandbox.ts";
 import {
   issueWithMaterial,
@@ -39,11 +40,8 @@ import {
   type Job,
   type UnitContext,
 } from "./assignment.ts";
-import { openDraft, unappliedText, type Draft } from "./draft.ts";
-import { regenerateEdits, showGenerated } from "../../features/generated-files/engine.ts";
-import { isRevision } from "../../features/review-comments/engine/revision.ts";
 import { edited } from "./suites.ts";
-import { unitSpecText } from "../../features/specification/run/shown.ts";
+import { openDraft, unappliedText, type Draft } from "./workspace.ts";
 
 /** Room for twice the lines that a unit is planned to have. */
 const diffCharsMax = 120_000;

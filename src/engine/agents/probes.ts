@@ -3,17 +3,21 @@ import { markLines, type Unreached } from "../../core/comparison/coverage.ts";
 import {
   findDifferences,
   isRestored,
+  readVaried,
   slowMsMin,
   steadyRows,
+  undoHunk,
   type Difference,
+  type Hunk,
   type Probe,
 } from "../../core/comparison/difference.ts";
-import { undoHunk, type Hunk } from "../../core/comparison/hunks.ts";
-import { works } from "../../core/election/findings.ts";
-import type { Compared } from "../../languages/variation.ts";
-import type { Syntax } from "../../core/patch/syntax.ts";
+import { harnessFor } from "../../core/comparison/harness.ts";
 import { readRows, type Row } from "../../core/comparison/script-output.ts";
+import { works } from "../../core/election/election.ts";
+import type { Syntax } from "../../core/patch/edit.ts";
 import type { Tree } from "../../core/tree.ts";
+import type { Compared, Parser, ProbeJob } from "../../languages/scripts.ts";
+import { supportAt } from "../../languages/table.ts";
 import { ran, type RunSandbox } from "../verification/sandbox.ts";
 
 /** A version of the code, and the sandbox that has its dependencies. */
@@ -107,4 +111,54 @@ export async function findCauses(
     }
   }
   return causes;
+}
+
+// § Probes that no model wrote: the calls of the repository's tests, varied until a result differs.
+
+/** One for each language of the change whose calls can be varied. */
+export const variationsOf = ({ head, lines }: Compared) =>
+  [...Map.groupBy(lines.keys(), (path) => supportAt(path)?.variation)].flatMap(
+    ([variation, paths]) => {
+      const harness = harnessFor(head, paths);
+      return variation && harness ? { variation, harness } : [];
+    },
+  );
+
+interface VariedProbe extends Probe {
+  readonly setup: string;
+  /** One for each row, in order. */
+  readonly suspects: readonly { readonly call: string; readonly isExpected: boolean | null }[];
+}
+
+interface Varying {
+  /** The head, perhaps with markers of coverage. */
+  readonly tree: Tree;
+  readonly recorded: readonly string[];
+  readonly syntax: Parser;
+  readonly limitMs: number;
+}
+
+/** The job of the tests, which then also prints their calls. */
+export const recordCalls = (tests: ProbeJob, change: Compared, syntax: Parser): ProbeJob =>
+  variationsOf(change).reduce((job, { variation }) => variation.record(job, change, syntax), tests);
+
+/** @param run gives the output of a job. */
+export async function varyCalls(
+  change: Compared,
+  { tree, recorded, syntax, limitMs }: Varying,
+  run: (job: ProbeJob) => Promise<string>,
+): Promise<{ readonly calls: number; readonly probes: readonly VariedProbe[] }> {
+  const probes: VariedProbe[] = [];
+  let calls = 0;
+  for (const { variation, harness } of variationsOf(change)) {
+    const job = variation.vary(tree, change, recorded, limitMs, syntax);
+    const varied = readVaried(job ? await run(job) : "");
+    calls += varied.calls;
+    const groups = [...Map.groupBy(varied.suspects, ({ setup }) => setup)];
+    for (const [setup, suspects] of groups) {
+      const texts = suspects.map(({ call }) => call);
+      probes.push({ harness, script: harness.scriptOf(setup, texts), setup, suspects });
+    }
+  }
+  return { calls, probes };
 }

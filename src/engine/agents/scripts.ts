@@ -1,18 +1,16 @@
 // Scripts in the sandbox: those that agents write, and the one made of a brief's examples.
-import { pathsOf, type Unit } from "../../core/brief/plan.ts";
-import type { Requirement } from "../../core/brief/requirement.ts";
+import { pathsOf, type Requirement, type Unit } from "../../core/brief/brief.ts";
 import type { Unreached } from "../../core/comparison/coverage.ts";
-import { compareTrees } from "../../core/comparison/hunks.ts";
+import { compareTrees } from "../../core/comparison/difference.ts";
+import { harnessOrShellFor, shellHarness } from "../../core/comparison/harness.ts";
 import type { Cell } from "../../core/election/election.ts";
-import type { Harness } from "../../languages/scripts.ts";
-import type { Syntax } from "../../core/patch/syntax.ts";
+import type { Syntax } from "../../core/patch/edit.ts";
 import { isTestPath } from "../../core/red-flags/paths.ts";
-import { harnessOrShellFor } from "../../core/comparison/harness.ts";
-import { shellHarness } from "../../core/comparison/shell.ts";
 import type { Path, Tree } from "../../core/tree.ts";
-import { findUnreached, observeSteadily } from "./probes.ts";
+import type { Harness } from "../../languages/scripts.ts";
 import { changesBetween } from "../tree/trees.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
+import { findUnreached, observeSteadily } from "./probes.ts";
 
 /** The harness for the code that a unit changes; null where that is no code that can be called. */
 export const harnessOf = (tree: Tree, unit: Unit): Harness | null =>

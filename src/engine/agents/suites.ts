@@ -1,38 +1,36 @@
 // Test runs during an election: the existing tests on new code, and one author's tests on any code.
-import { checksSection } from "../../core/prompts/weak-evidence.ts";
-import type { Section } from "../../core/prompts/question.ts";
-import type { Run } from "../../core/run/state.ts";
-import { commandLimitMs } from "../../core/verify/time-limits.ts";
-import type { Unit } from "../../core/brief/plan.ts";
+import type { Unit } from "../../core/brief/brief.ts";
 import type { SuiteRun } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import type { Edit } from "../../core/patch/edit.ts";
-import { pathIn } from "../../languages/folder.ts";
+import type { Section } from "../../core/prompts/question.ts";
+import { checksSection } from "../../core/prompts/weak-evidence.ts";
+import type { Run } from "../../core/run/state.ts";
+import { commandsOf } from "../../core/run/test-commands.ts";
 import { withChanges, type Path, type Tree } from "../../core/tree.ts";
+import { narrowing, withoutCases } from "../../core/verify/affected-tests.ts";
 import {
   baselineOf,
-  maybeFlaky,
-  newlyUnbuilt,
-  steadyBaseline,
-} from "../../core/verify/baseline.ts";
-import {
   casesOf,
   errorsOf,
   isOutdated,
+  maybeFlaky,
+  newlyUnbuilt,
   retiredIn,
+  steadyBaseline,
   tailOf,
   type Cases,
 } from "../../core/verify/cases.ts";
-import { narrowing, withoutCases } from "../../core/verify/narrow.ts";
-import { causeIn } from "../../core/verify/cause.ts";
-import { exitCode, readOutcome } from "../../core/verify/exit-code.ts";
+import { commandLimitMs } from "../../core/verify/sandbox-port.ts";
+import { exitCode, readOutcome } from "../../core/verify/test-report.ts";
+import { causeIn } from "../../core/verify/trial.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
-import type { Workplace } from "./agents.ts";
+import { pathIn } from "../../languages/manifests.ts";
+import { partOf } from "../verification/judge.ts";
 import { machineFault } from "../verification/machine-faults.ts";
-import { partOf } from "../verification/part.ts";
 import { ran, withoutFiles, type RunSandbox, type Scope } from "../verification/sandbox.ts";
-import { commandsOf } from "../../core/run/test-commands.ts";
+import type { Workplace } from "./agents.ts";
 
 /** The tree after edits that were applied to it before. */
 export function edited(tree: Tree, edits: readonly Edit[]): Tree {

@@ -1,28 +1,35 @@
 // The job of writing or amending tests, and the try of those that come with a solution. A try on
 // today's code tells new cases from keeping ones.
-import { moveForm } from "../../core/patch/move.ts";
-import { findPath } from "../../core/tree.ts";
+import { pathsOf } from "../../core/brief/brief.ts";
+import { signatures, testExcerpts } from "../../core/context/excerpts.ts";
+import type { Patch, Suite, TaskOf } from "../../core/election/election.ts";
+import { moveForm } from "../../core/patch/apply.ts";
+import { askTests } from "../../core/prompts/code.ts";
+import type { Section } from "../../core/prompts/question.ts";
+import { spoiled } from "../../core/prompts/tools.ts";
+import { isTestPath } from "../../core/red-flags/paths.ts";
+import { shownTestCommand } from "../../core/run/test-commands.ts";
+import { findPath, type Tree } from "../../core/tree.ts";
+import { listed } from "../../core/verify/verdict.ts";
 import { stemOf } from "../../features/modules/model/brief.ts";
 import { testsRule } from "../../features/modules/prompts.ts";
-import { spoiled } from "../../core/prompts/reply.ts";
-import { askTests } from "../../core/prompts/tests.ts";
-import { pathsOf } from "../../core/brief/plan.ts";
-import type { Section } from "../../core/prompts/question.ts";
-import type { Tree } from "../../core/tree.ts";
-import { signatures, testExcerpts } from "../../core/context/excerpts.ts";
-import type { Patch, Suite } from "../../core/election/election.ts";
-import type { TaskOf } from "../../core/election/task.ts";
-import { isTestPath } from "../../core/red-flags/paths.ts";
-import { listed } from "../../core/verify/verdict.ts";
-import type { RunSandbox } from "../verification/sandbox.ts";
-import { evidenceSections, goalsOf, isLarge, share, unitSections, wordsOf } from "./assignment.ts";
-import type { Checked, Job, UnitContext } from "./assignment.ts";
-import { failed, patching } from "./patching.ts";
-import { isRevision, reviewedEdits } from "../../features/review-comments/engine/revision.ts";
-import { checksOf, failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
-import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { testDuties, untested } from "../../features/specification/run/shown.ts";
 import { importSection } from "../../features/new-project/prompts.ts";
+import { isRevision, reviewedEdits } from "../../features/review-comments/engine.ts";
+import { testDuties, untested } from "../../features/specification/run.ts";
+import type { RunSandbox } from "../verification/sandbox.ts";
+import {
+  evidenceSections,
+  goalsOf,
+  isLarge,
+  share,
+  unitSections,
+  wordsOf,
+  type Checked,
+  type Job,
+  type UnitContext,
+} from "./assignment.ts";
+import { failed, patching } from "./patching.ts";
+import { checksOf, failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
 
 type Running = UnitContext & { readonly sandbox: RunSandbox };
 

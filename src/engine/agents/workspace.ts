@@ -1,9 +1,16 @@
 // The commands that an agent runs in its workspace, and what it is told about each.
+import { applyEdits } from "../../core/patch/apply.ts";
+import { editsBetween } from "../../core/patch/between.ts";
+import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
+import { readEdits } from "../../core/patch/format.ts";
+import { withheldDiff } from "../../core/patch/special-files.ts";
+import { redrafted, redraftedOrAnew, withoutScratch } from "../../core/prompts/draft.ts";
 import { clipped } from "../../core/text/clip.ts";
-import { withoutCodes } from "../../core/text/terminal-codes.ts";
+import { withoutCodes } from "../../core/text/sanitize.ts";
+import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { ran, type RunSandbox } from "../verification/sandbox.ts";
-import type { Draft } from "./draft.ts";
+import { edited } from "./suites.ts";
 
 export type Shell = Pick<RunSandbox, "shell" | "release">;
 
@@ -88,3 +95,138 @@ function readOn(lines: readonly string[] | undefined, from: number, charsMax: nu
     text += `\n${lines[next - 1]}`;
   return next > lines.length ? text : `${text}\n${cutNote(next, lines.length)}`;
 }
+
+// § An agent's edits so far: those that it wrote as text, and those that its commands made.
+
+/** The state of a workspace. The sandbox's folder only keeps what is ignored beside it. */
+export interface Draft {
+  /** The tree that the agent first saw, which its edits apply to. */
+  readonly first: Tree;
+  /** All of its state, which is saved and restored with the conversation. */
+  readonly memory: object;
+  tree(): Tree;
+  edits(): readonly Edit[];
+  /** The edits that make an answer: without scratch files. */
+  solution(issue: string, planned: readonly string[]): readonly Edit[];
+  /** Throws its edits away. */
+  clear(): void;
+  /** Takes over what a command changed. @returns why each of the other changes is undone. */
+  adopt(changes: readonly Change[]): readonly string[];
+  /** @returns why each edit that was not applied could not be. */
+  apply(edits: readonly Edit[]): readonly string[];
+  /** The same for edits in the text form. @returns the problem, if there is one. */
+  applyText(text: string): string | null;
+  /** The diff of its latest edits of workflow files, which are never applied. */
+  withheld(): string | null;
+  /** Counts what its tools did to it, so that an answer can tell whether anything is new. */
+  toolUses(): number;
+}
+
+/** @param forbidden why the agent may not write a path; null where it may. */
+export function openDraft(
+  first: Tree,
+  forbidden: (path: Path) => string | null = () => null,
+): Draft {
+  const memory = { edits: [] as readonly Edit[], withheld: null as string | null, toolUses: 0 };
+  const tree = () => edited(first, memory.edits);
+  const withhold = (edits: readonly Edit[]): void =>
+    void (memory.withheld = withheldDiff(first, edits) ?? memory.withheld);
+  const apply: Draft["apply"] = (fresh) => {
+    withhold(fresh);
+    // Starting over would throw away the work of tools, which no reply repeats.
+    const redraft = memory.toolUses === 0 ? redraftedOrAnew : redrafted;
+    const draft = redraft(first, memory.edits, fresh, forbidden);
+    memory.edits = draft.edits;
+    return draft.errors;
+  };
+  return {
+    first,
+    memory,
+    tree,
+    apply,
+    edits: () => memory.edits,
+    withheld: () => memory.withheld,
+    toolUses: () => memory.toolUses,
+    solution(issue, planned) {
+      const edits = withoutRewrites(first, memory.edits);
+      return memory.toolUses === 0 ? edits : withoutScratch(edits, issue, planned);
+    },
+    clear: () => void (memory.edits = []),
+    adopt(changes) {
+      const { allowed = [], refused = [] } = Object.groupBy(changes, ({ path }) =>
+        forbidden(path) === null ? "allowed" : "refused",
+      );
+      if (refused.length > 0) withhold(editsBetween(first, withChanges(first, refused)));
+      const all = editsAfter(first, memory.edits, allowed);
+      const large = findTooLarge(all, allowed);
+      const kept = allowed.filter(({ path }) => !large.has(path));
+      const next = large.size === 0 ? all : editsAfter(first, memory.edits, kept);
+      const applied = applyEdits(first, next);
+      if (!applied.ok) return [`all changes of this command. ${applied.error}`];
+      if (kept.length > 0) [memory.edits, memory.toolUses] = [next, memory.toolUses + 1];
+      return [
+        ...refused.flatMap(({ path }) => forbidden(path) ?? []),
+        ...[...large].map((path) => `${path} makes your changes too large. ${largeAdvice}`),
+      ];
+    },
+    applyText(text) {
+      const read = readEdits(text, tree());
+      if (!read.ok) return read.error;
+      if (read.value.length === 0) return 'There is no edit. Each starts with a line "@@ path".';
+      memory.toolUses += 1;
+      const errors = apply(read.value);
+      return errors.length === 0 ? null : unappliedText(errors, errors.length < read.value.length);
+    },
+  };
+}
+
+/**
+ * Edits of files that were only edited, and not by this command, stay word for word, so that they
+ * are recognized when a reply repeats them.
+ */
+function editsAfter(first: Tree, edits: readonly Edit[], changes: readonly Change[]): Edit[] {
+  const redone = new Set(changes.map(({ path }) => path));
+  for (const { path, kind } of edits) {
+    if (!first.has(path) || kind === "copy" || kind === "delete") redone.add(path);
+  }
+  const kept = edits.filter(({ path }) => !redone.has(path));
+  const after = withChanges(edited(first, edits), changes);
+  return [...kept, ...editsBetween(edited(first, kept), after)];
+}
+
+/**
+ * A file that is deleted and created again would overwrite whatever others change in it before the
+ * merge. Small edits keep such a change, or fail.
+ */
+function withoutRewrites(first: Tree, edits: readonly Edit[]): readonly Edit[] {
+  const hasRewrite = edits.some(({ kind, path }) => kind === "create" && first.has(path));
+  return hasRewrite ? editsBetween(first, edited(first, edits)) : edits;
+}
+
+const largeAdvice = "Keep build output in /tmp, and change a huge file with an edit.";
+
+/** The changed files with the longest edits, without which the others fit. */
+function findTooLarge(edits: readonly Edit[], changes: readonly Change[]): ReadonlySet<Path> {
+  const chars = new Map<Path, number>();
+  let total = 0;
+  for (const edit of edits) {
+    const { length } = JSON.stringify(edit);
+    chars.set(edit.path, (chars.get(edit.path) ?? 0) + length);
+    total += length;
+  }
+  const charsOf = ({ path }: Change): number => chars.get(path) ?? 0;
+  const large = new Set<Path>();
+  for (const change of changes.toSorted((a, b) => charsOf(b) - charsOf(a))) {
+    if (total <= editCharsMax) break;
+    large.add(change.path);
+    total -= charsOf(change);
+  }
+  return large;
+}
+
+export const unappliedText = (errors: readonly string[], areOthersApplied: boolean): string =>
+  [
+    "Edits that could not be applied:",
+    ...errors.slice(0, 6),
+    areOthersApplied ? "All others are applied." : "No edit is applied.",
+  ].join("\n");

@@ -1,8 +1,8 @@
 // Daily spending in money and tokens, for the operator's limits and for each repository's.
 import type { Instant } from "../../core/kernel.ts";
 import type { Sum } from "../../core/run/spend.ts";
-import { dayOf, untilTomorrowMs, type DayStore } from "../stores.ts";
 import { OutsideError } from "../ports.ts";
+import { dayOf, untilTomorrowMs, type DayStore } from "../stores.ts";
 
 /** Limits for one UTC day. A measure whose limit is null is not counted. */
 export type DayLimits = Readonly<Record<keyof Sum, number | null>>;

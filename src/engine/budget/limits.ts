@@ -1,11 +1,11 @@
 // The budgets of a run, its units and its repository: held against what is spent and promised.
-import { budgetOf } from "../../features/child-runs/run/limits.ts";
 import type { BudgetLimit, Sum } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
-import { plus } from "./headroom.ts";
-import { DayLedger } from "./ledger.ts";
+import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
 import { OutsideError, type Ports } from "../ports.ts";
+import { plus } from "./headroom.ts";
+import { DayLedger } from "./ledger.ts";
 
 interface Account {
   readonly limit: number | null;

@@ -1,5 +1,8 @@
 // The hash chain of a run's journal. Stores keep these hashes, so the formula must not change.
 import { hash } from "node:crypto";
+import type { Instant } from "../../core/kernel.ts";
+import type { RunId } from "../../core/run/names.ts";
+import type { Version } from "../ports.ts";
 
 /** What precedes a run's first record. */
 export const chainStart = "0".repeat(64);
@@ -12,7 +15,7 @@ export const chained = (previous: string, run: string, version: number, body: st
   hash("sha256", `${previous}\n${run}\n${version}\n${body}`);
 
 /** Events that were written without hashes, and when they got them. */
-export interface Late {
+interface Late {
   readonly from: number;
   readonly to: number;
   readonly at: number;
@@ -25,7 +28,7 @@ export function lateNote(run: string, { from, to, at }: Late): string {
 }
 
 /** @returns null if the text is not made of the run's notes. */
-export function parseLate(run: string, text: string): readonly Late[] | null {
+function parseLate(run: string, text: string): readonly Late[] | null {
   const notes = text
     .split("\n")
     .slice(0, -1)
@@ -34,4 +37,114 @@ export function parseLate(run: string, text: string): readonly Late[] | null {
       return { from, to, at };
     });
   return notes.map((note) => lateNote(run, note)).join("") === text ? notes : null;
+}
+
+// § A run as a store holds it, byte for byte, with its hashes. Nothing in it has been verified.
+
+export interface StoredRecord {
+  /** How many events the run has with this record. */
+  readonly version: Version;
+  readonly body: string;
+  /** Empty if the record has none. */
+  readonly hash: string;
+}
+
+/** The end of a run's chain. It outlives the run. */
+export interface ChainEnd {
+  readonly version: Version;
+  readonly hash: string;
+  /** The lines of `lateNote`, for events that were chained after they were written. */
+  readonly late: string;
+  readonly forgottenAt: Instant | null;
+}
+
+export interface StoredRun {
+  readonly run: RunId;
+  /** 0 for a run that was forgotten. */
+  readonly version: Version;
+  readonly ended: boolean;
+  /** Null in a journal that only older versions of Quorum have opened. */
+  readonly chain: ChainEnd | null;
+  readonly records: readonly StoredRecord[];
+}
+
+/** Both methods reject with OutsideError. */
+export interface StoredRuns {
+  /** Oldest first, with forgotten runs, and with ids that are not valid. */
+  ids(): Promise<readonly string[]>;
+  stored(run: RunId): Promise<StoredRun | null>;
+}
+
+// § Compares a stored run with its hash chain, and finds the first event that does not fit.
+
+interface Intact {
+  readonly kind: "intact";
+  /** One for each record, computed from its bytes. */
+  readonly hashes: readonly { readonly version: Version; readonly hash: string }[];
+  /** How many events the stored hashes cover. An older version of Quorum wrote the rest. */
+  readonly chainedTo: Version;
+  readonly late: readonly Late[];
+}
+
+export interface Changed {
+  readonly kind: "changed";
+  /** The first event that cannot be trusted, counted from 1. */
+  readonly event: number;
+  readonly because: string;
+}
+
+interface Forgotten {
+  readonly kind: "forgotten";
+  readonly at: Instant;
+  readonly version: Version;
+  readonly hash: string;
+}
+
+export type Verdict = Intact | Changed | Forgotten;
+
+export const changed = (event: number, because: string): Changed => ({
+  kind: "changed",
+  event,
+  because,
+});
+
+export function verify({ run, version, chain, records }: StoredRun): Verdict {
+  if (chain && chain.forgottenAt !== null) {
+    if (version > 0 || records.length > 0) return changed(1, "it is marked as forgotten");
+    return { kind: "forgotten", at: chain.forgottenAt, version: chain.version, hash: chain.hash };
+  }
+  const end = chain ?? { version: 0, hash: chainStart, late: "" };
+  const hashes: Intact["hashes"][number][] = [];
+  let last = { version: 0, hash: chainStart };
+  let lastChained = last;
+  for (const record of records) {
+    const hash = chained(last.hash, run, record.version, record.body);
+    const isChained = record.version <= end.version;
+    if (record.hash !== (isChained ? hash : "")) {
+      return changed(last.version + 1, mismatch(last.version + 1, record.version, isChained));
+    }
+    last = { version: record.version, hash };
+    hashes.push(last);
+    if (isChained) lastChained = last;
+  }
+  if (lastChained.version !== end.version) {
+    return changed(lastChained.version + 1, `events up to ${end.version} are missing`);
+  }
+  if (lastChained.hash !== end.hash) {
+    return changed(end.version, "the run's last hash is not that of its records");
+  }
+  if (last.version !== version || version === 0) {
+    const because = `the run's row counts ${version} events, and its records ${last.version}`;
+    return changed(Math.min(last.version, version) + 1, because);
+  }
+  const late = parseLate(run, end.late);
+  if (late === null) return changed(1, "the note of when it was chained is damaged");
+  return { kind: "intact", hashes, chainedTo: end.version, late };
+}
+
+function mismatch(from: number, to: number, isChained: boolean): string {
+  if (!isChained) return "its record has a hash, but lies beyond the end of the chain";
+  return to > from
+    ? `the record that ends with event ${to} does not match its hash, or one before it is missing`
+    : "its record does not match its hash";
 }

@@ -1,8 +1,8 @@
 // The state of a run as its journal tells it, and how far the journal could be read.
+import { blocked } from "../../core/run/control.ts";
 import { evolve } from "../../core/run/evolve.ts";
 import type { Stored } from "../../core/run/format1/event.ts";
 import type { RunId } from "../../core/run/names.ts";
-import { blocked } from "../../core/run/control.ts";
 import type { Run } from "../../core/run/state.ts";
 import { OutsideError, type Journal, type Version } from "../ports.ts";
 
@@ -63,4 +63,29 @@ export function openFolds(journal: Pick<Journal, "read">, isDormant: (id: RunId)
       return folded;
     },
   };
+}
+
+// § Reads of runs from a journal that has to fetch them first.
+
+/** The journal has begun to load the run, so the same read succeeds once `loaded` resolves. */
+export class NotLoaded extends OutsideError {
+  readonly loaded: Promise<void>;
+
+  constructor(run: string, loaded: Promise<void>) {
+    super(`the journal of the run ${run} is being loaded`, { outcome: "none" });
+    this.loaded = loaded;
+    loaded.catch(() => {});
+  }
+}
+
+/** Repeats the work until all runs that it reads are loaded, so it must be safe to repeat. */
+export async function loading<T>(work: () => T | Promise<T>): Promise<T> {
+  for (;;) {
+    try {
+      return await work();
+    } catch (error) {
+      if (!(error instanceof NotLoaded)) throw error;
+      await error.loaded;
+    }
+  }
 }

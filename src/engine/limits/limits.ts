@@ -1,4 +1,5 @@
 // The port for limits on model calls and GitHub writes. Waiting repositories are served in turn.
+import type { Instant } from "../../core/kernel.ts";
 
 /** At most `max` starts in any `ms` milliseconds. */
 export interface Window {
@@ -83,3 +84,109 @@ export function limitsOf(make: Limits["open"]): Limits {
     views: () => [...opened.values()].map((limit) => limit.view()),
   };
 }
+
+// § The arithmetic of a limit's rates and pauses, on a state that can be stored as JSON.
+
+export interface PaceState {
+  at: Instant;
+  /** What was taken from each budget and had not been refilled by `at`. */
+  requests: number;
+  tokens: number;
+  pausedUntil: Instant;
+  /** Within the longest window, oldest first. */
+  starts: { at: Instant; repository: number }[];
+}
+
+export const freshPace = (): PaceState => ({
+  at: 0,
+  requests: 0,
+  tokens: 0,
+  pausedUntil: 0,
+  starts: [],
+});
+
+const minuteMs = 60_000;
+
+/** A state at one instant. Its methods change that state. */
+export class Pace {
+  readonly #state: PaceState;
+  readonly #rule: Rule;
+  readonly #windows: readonly Window[];
+  readonly now: Instant;
+
+  /** A clock that was set back refills nothing, and starts of its future count as starts of now. */
+  constructor(state: PaceState, rule: Rule, now: Instant) {
+    [this.#state, this.#rule, this.#windows, this.now] = [state, rule, rule.windows ?? [], now];
+    const refilled = (taken: number, perMinute = 0): number =>
+      Math.max(0, taken - (Math.max(0, now - state.at) * perMinute) / minuteMs);
+    state.requests = refilled(state.requests, rule.requestsPerMinute);
+    state.tokens = refilled(state.tokens, rule.tokensPerMinute);
+    state.at = now;
+    const longestMs = Math.max(0, ...this.#windows.map(({ ms }) => ms));
+    state.starts = state.starts.filter(({ at }) => at > now - longestMs);
+    for (const start of state.starts) start.at = Math.min(start.at, now);
+  }
+
+  /** When the next call may start, whichever repository it is for. */
+  readyAt({ tokens = 0 }: Ask): Instant {
+    const [state, rule] = [this.#state, this.#rule];
+    return Math.max(
+      state.pausedUntil,
+      this.#refilledAt(state.requests, 1, rule.requestsPerMinute),
+      this.#refilledAt(state.tokens, tokens, rule.tokensPerMinute),
+      ...this.#windows.map(({ max, ms, spare = 0 }) => roomAt(state.starts, max + spare, ms)),
+    );
+  }
+
+  /** When this repository's next call needs no spare start, or may have one. */
+  shareAt({ repository = 0 }: Ask): Instant {
+    const { starts } = this.#state;
+    const ends = this.#windows.map(({ max, ms, spare = 0 }) => {
+      if (spare === 0 || starts.length < max) return -Infinity;
+      const own = starts.filter((start) => start.repository === repository);
+      return Math.min(roomAt(starts, max, ms), roomAt(own, Math.ceil(spare / 2), ms));
+    });
+    return Math.max(...ends);
+  }
+
+  /** More tokens than a minute's worth count as a minute's worth. */
+  take({ tokens = 0, repository = 0 }: Ask): void {
+    if (this.#rule.requestsPerMinute !== undefined) this.#state.requests += 1;
+    this.#state.tokens += Math.min(tokens, this.#rule.tokensPerMinute ?? 0);
+    if (this.#windows.length > 0) this.#state.starts.push({ at: this.now, repository });
+  }
+
+  giveBack(takenTokens: number, usedTokens: number): void {
+    const unused = Math.min(takenTokens, this.#rule.tokensPerMinute ?? 0) - usedTokens;
+    this.#state.tokens = Math.max(0, this.#state.tokens - Math.max(0, unused));
+  }
+
+  /** Corrects the latest start, if it was counted at `from` and took place later. */
+  postpone(from: Instant, to: Instant): void {
+    const latest = this.#state.starts.at(-1);
+    if (latest?.at === from) latest.at = Math.max(from, to);
+  }
+
+  pause(ms: number): void {
+    this.#state.pausedUntil = Math.max(this.#state.pausedUntil, this.now + ms);
+  }
+
+  view() {
+    return {
+      atOnceMax: this.#rule.atOnceMax,
+      pausedMs: Math.max(0, this.#state.pausedUntil - this.now),
+      readyInMs: this.readyAt({}) - this.now,
+      starts: this.#state.starts.length,
+    };
+  }
+
+  #refilledAt(taken: number, amount: number, perMinute: number | undefined): Instant {
+    if (perMinute === undefined) return -Infinity;
+    const missing = taken + Math.min(amount, perMinute) - perMinute;
+    return missing <= 0 ? -Infinity : this.now + Math.ceil((missing * minuteMs) / perMinute);
+  }
+}
+
+/** When a window that holds `max` starts has room again. */
+const roomAt = (starts: PaceState["starts"], max: number, ms: number): Instant =>
+  (starts.at(-max)?.at ?? -Infinity) + ms;

@@ -15,3 +15,61 @@ export function makeTurns(): Turns {
     return mine;
   };
 }
+
+// § A queue that serves its keys in turn, and the items of one key in order.
+
+type Key = string | number | undefined;
+
+export class Turns__turns<T> {
+  /** In the order of their turns. `since` is when a key arrived or was last served. */
+  readonly #lines = new Map<Key, { readonly items: Set<T>; readonly since: number }>();
+  readonly #keys = new Map<T, Key>();
+
+  get size(): number {
+    return this.#keys.size;
+  }
+
+  add(key: Key, item: T, now = 0): void {
+    const line = this.#lines.get(key) ?? { items: new Set<T>(), since: now };
+    this.#lines.set(key, line);
+    line.items.add(item);
+    this.#keys.set(item, key);
+  }
+
+  /** Removes an item without using its key's turn. @returns whether it was there. */
+  remove(item: T): boolean {
+    const key = this.#keys.get(item);
+    const items = this.#lines.get(key)?.items;
+    if (!items?.delete(item)) return false;
+    this.#keys.delete(item);
+    if (items.size === 0) this.#lines.delete(key);
+    return true;
+  }
+
+  /** Removes an item and puts its key last. @returns whether it was there. */
+  serve(item: T, now = 0): boolean {
+    const key = this.#keys.get(item);
+    if (!this.remove(item)) return false;
+    const line = this.#lines.get(key);
+    this.#lines.delete(key);
+    if (line) this.#lines.set(key, { items: line.items, since: now });
+    return true;
+  }
+
+  /** Every item, in the order in which they would be served now. Change nothing meanwhile. */
+  *inTurn(now = 0): Generator<{ readonly item: T; readonly since: number }> {
+    const later: Iterator<T>[] = [];
+    for (const { items, since } of this.#lines.values()) {
+      const rest = items.values();
+      const first = rest.next();
+      if (!first.done) yield { item: first.value, since };
+      later.push(rest);
+    }
+    for (const rest of later) {
+      const next = rest.next();
+      if (next.done) continue;
+      yield { item: next.value, since: now };
+      later.push(rest);
+    }
+  }
+}

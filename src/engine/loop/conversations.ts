@@ -1,10 +1,10 @@
 // The conversations of a run's unfinished samples: saved as they grow, so that a retry or the next
 // process buys no reply again, and removed when nobody can continue them.
-import { sampleKey } from "../../core/run/action-table.ts";
+import { sampleKey } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
+import type { RunId } from "../../core/run/names.ts";
 import { allDue } from "../../core/run/next.ts";
 import { unitOfKey } from "../../core/run/retries.ts";
-import type { RunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { causeOf, type Log } from "../log.ts";
 import { OutsideError, type ConversationStore } from "../ports.ts";

@@ -1,10 +1,10 @@
 // Keeps only some open runs in memory. The others are dormant: known by their snapshots, and loaded
 // from the journal when something is due or concerns them.
 import type { Instant } from "../../core/kernel.ts";
-import { actions } from "../../core/run/action-table.ts";
+import { actions } from "../../core/run/action.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { takeSnapshot, type RunSnapshot } from "../../core/run/snapshot.ts";
-import { NotLoaded } from "../journal/not-loaded.ts";
+import { NotLoaded } from "../journal/fold.ts";
 import type { Clock } from "../ports.ts";
 import type { LoadedRun } from "./loaded-run.ts";
 

@@ -1,7 +1,7 @@
 // Shows that runs are alive: what each is doing right now, and a line about that in the log.
 import { duration } from "../../core/report/numbers.ts";
-import { activityLine, firstActivities, spentText } from "../../core/report/terminal/activity.ts";
-import { actions } from "../../core/run/action-table.ts";
+import { activityLine, firstActivities, spentText } from "../../core/report/terminal/live.ts";
+import { actions } from "../../core/run/action.ts";
 import { allDue } from "../../core/run/next.ts";
 import type { Working } from "../interface.ts";
 import type { Log } from "../log.ts";

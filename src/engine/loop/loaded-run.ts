@@ -1,15 +1,18 @@
 // A run that this process has loaded: its state and its actions in progress.
 import type { Instant } from "../../core/kernel.ts";
-import type { Action, Due } from "../../core/run/action.ts";
-import { keyOf, actions, laneOf } from "../../core/run/action-table.ts";
+import { actions, keyOf, laneOf, type Action, type Due } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
-import { isRoutine } from "../../core/run/awaited.ts";
+import type { RunId } from "../../core/run/names.ts";
 import { allDue, blockedUnits, dueIn, type Place } from "../../core/run/next.ts";
+import { accessKey, retryAt } from "../../core/run/retries.ts";
+import { isRoutine } from "../../core/run/snapshot.ts";
 import type { Sum } from "../../core/run/spend.ts";
-import { retryAt } from "../../core/run/retries.ts";
-import type { Run } from "../../core/run/state.ts";
+import { isOver, type Run } from "../../core/run/state.ts";
+import { childOrders, childRunId } from "../../features/child-runs/run/parent.ts";
 import { Headroom, plus } from "../budget/headroom.ts";
-import type { Version } from "../ports.ts";
+import type { Log } from "../log.ts";
+import { OutsideError, type Version } from "../ports.ts";
+import { redact } from "../secrets.ts";
 import type { Conversations } from "./conversations.ts";
 
 export interface LoadedRun {
@@ -166,4 +169,58 @@ export function requestPoll(parent: LoadedRun, { started }: Run): void {
   if (unit === undefined) return;
   parent.pollAt.set(keyOf({ kind: "pollChild", unit, attempt: units[unit]?.attempt ?? 1 }), 0);
   parent.dirty.add(unit);
+}
+
+// § Which work is aborted when a run stops. Aborted work records its cost and no failure.
+
+/** Ends an action whose result nobody waits for; it starts again when it is due. */
+export class Aborted extends Error {}
+
+/** Aborts the run's queued and running model calls and sandbox jobs, but none that start later. */
+export function abort(loaded: LoadedRun): void {
+  loaded.work.abort(new Aborted());
+  loaded.work = new AbortController();
+}
+
+/** Where the run is stopped, over or without access, aborts its work and its descendants'. */
+export function abortIfStopped(loaded: LoadedRun, runs: ReadonlyMap<RunId, LoadedRun>): void {
+  const { run } = loaded;
+  if (run.phase.kind !== "stopped" && !isOver(run) && !run.retries.has(accessKey)) return;
+  abort(loaded);
+  for (const other of runs.values()) if (awaitsStop(other.run, runs)) abort(other);
+}
+
+/**
+ * Whether an ancestor's stop has yet to reach this run. That takes a flush for each level, during
+ * which its queued calls would take the places that the ancestor's calls have left.
+ */
+export function awaitsStop({ started }: Run, runs: ReadonlyMap<RunId, LoadedRun>): boolean {
+  const parent = started.parent && runs.get(started.parent.run)?.run;
+  if (!parent) return false;
+  const stops = (action: Action): boolean =>
+    action.kind === "tellChild" &&
+    action.order !== "retried" &&
+    childRunId(parent, action.unit, action.attempt) === started.run;
+  return childOrders(parent).some(([action]) => stops(action)) || awaitsStop(parent, runs);
+}
+
+// § Turns an action's error into an event: an outside error is retried, a bug fails the run.
+
+/** The event to record for an action that threw; logged as what it is. */
+export function failure(run: Run, key: string, error: unknown, at: Instant, log: Log): Event {
+  const id = run.started.run;
+  if (error instanceof OutsideError) {
+    const { message: because, outcome, retryAfterMs, lasting, model, unit, budget } = error;
+    log.warn({ run: id, key, because, outcome }, "an action failed");
+    const event = { kind: "faltered", at, key, because, outcome, retryAfterMs, lasting } as const;
+    return {
+      ...event,
+      ...(model === null ? {} : { model }),
+      ...(unit === null ? {} : { unit }),
+      ...(budget === null ? {} : { budget }),
+    };
+  }
+  const because = redact(error instanceof Error ? error.message : String(error));
+  log.error({ run: id, key, because, stack: error instanceof Error ? error.stack : "" }, "a bug");
+  return { kind: "failed", at, because: `${key}: ${because}` };
 }

@@ -1,8 +1,9 @@
 // Schedules the polls that webhooks ask for: a burst shares one, and each repository has a limit.
 import type { Instant } from "../../core/kernel.ts";
-import { actions, laneOf } from "../../core/run/action-table.ts";
-import { mayChange, placesOf, type News } from "../../core/run/news.ts";
+import { actions, laneOf } from "../../core/run/action.ts";
 import { dueIn } from "../../core/run/next.ts";
+import { mayChange, placesOf, type News } from "../../core/run/snapshot.ts";
+import type { Clock } from "../ports.ts";
 import type { LoadedRun } from "./loaded-run.ts";
 
 /** Polls of one repository that need not wait for their turn. */
@@ -43,5 +44,35 @@ export function openWakes(): (loaded: LoadedRun, news: News, now: Instant) => bo
       }
     }
     return loaded.dirty.size > 0;
+  };
+}
+
+// § Time that never goes back: a machine's clock may be set back, and no wait may grow by that.
+
+interface MonotonicClock extends Clock {
+  /** Ensures that the clock never returns a time before this one, which a journal recorded. */
+  notBefore(instant: Instant): void;
+}
+
+/** Wraps a clock and compensates for every backward jump. */
+export function monotonic(clock: Clock): MonotonicClock {
+  let ahead = 0;
+  let last = Number.NEGATIVE_INFINITY;
+
+  function now(): Instant {
+    const seen = clock.now() + ahead;
+    if (seen < last) ahead += last - seen;
+    last = Math.max(last, seen);
+    return last;
+  }
+
+  return {
+    now,
+    at: (when, wake) => clock.at(when - ahead, wake),
+    notBefore(instant) {
+      if (now() >= instant) return;
+      ahead += instant - last;
+      last = instant;
+    },
   };
 }

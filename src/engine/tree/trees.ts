@@ -1,22 +1,29 @@
 // Trees that the engine works on: read once per commit, patched by elected texts, kept while hot.
-import { isChild } from "../../core/brief/plan.ts";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
-import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
-import { pathsReplaced, withChanges, type Change, type Entry, type Tree } from "../../core/tree.ts";
+import { isChild } from "../../core/brief/brief.ts";
 import type { Won } from "../../core/election/winner.ts";
-import { branchOf } from "../../features/child-runs/run/parent.ts";
-import type { Manual } from "../../features/manual-commits/model.ts";
-import type { Ahead } from "../../core/run/unit/state.ts";
-import type { Merge } from "../../features/final-pull-request/run/state.ts";
-import type { Run } from "../../core/run/state.ts";
+import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
+import type { Run } from "../../core/run/state.ts";
+import type { Ahead } from "../../core/run/unit/state.ts";
+import {
+  pathsReplaced,
+  withChanges,
+  type Change,
+  type Entry,
+  type Path,
+  type Tree,
+} from "../../core/tree.ts";
+import { branchOf } from "../../features/child-runs/run/parent.ts";
+import type { Merge } from "../../features/final-pull-request/run/state.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
-import { digestOf } from "./digest.ts";
-import { mergeTrees, type Merged } from "./merge.ts";
-import { preparedChanges, withFiles } from "./prepared.ts";
-import { rebased } from "./rebase.ts";
+import type { Manual } from "../../features/manual-commits/model.ts";
+import type { PreparedFile } from "../../features/new-packages/model.ts";
+import { preparedFiles } from "../../features/new-packages/run.ts";
 import type { Ports } from "../ports.ts";
+import { digestOf } from "./digest.ts";
+import { mergeTrees, rebased, type Merged } from "./merge.ts";
 
 const treesMax = 6;
 /** Each of the parts that work at the same time reads its own base and head. */
@@ -179,3 +186,45 @@ export function treeDigest(tree: Tree): string {
   treeDigests.set(tree, digest);
   return digest;
 }
+
+// § Trees with the files that Quorum prepared for a unit.
+
+export function digestAt(tree: Tree, path: Path): string | null {
+  const entry = tree.get(path);
+  return entry ? digestOf(entry) : null;
+}
+
+const holds = (tree: Tree, { path, entry }: PreparedFile): boolean =>
+  digestAt(tree, path) === digestOf(entry);
+
+/** The files that the tree lacks; an error if one would overwrite somebody else's change. */
+export function preparedChanges(
+  run: Run,
+  unit: number,
+  tree: Tree,
+): Result<readonly PreparedFile[], string> {
+  const files = preparedFiles(run, unit).filter((file) => !holds(tree, file));
+  const stale = files.find(({ path, replaces }) => digestAt(tree, path) !== replaces);
+  return stale ? no(`${stale.path} has changed on ${run.branch.name}`) : ok(files);
+}
+
+/** Indexes are cached by the identity of a tree, so all samples of a unit get the same one. */
+const made = new WeakMap<Tree, WeakMap<readonly PreparedFile[], Tree>>();
+
+export function withFiles(tree: Tree, files: readonly PreparedFile[]): Tree {
+  if (files.length === 0) return tree;
+  const known = made.get(tree) ?? new WeakMap<readonly PreparedFile[], Tree>();
+  const after = known.get(files) ?? withChanges(tree, files);
+  made.set(tree, known.set(files, after));
+  return after;
+}
+
+/**
+ * The tree to install from for a job: the run's base with the prepared files that the job's tree
+ * is built on. Nothing is taken from the job's tree, so no other manifest is ever installed.
+ */
+export const manifestsFor = (run: Run, base: Tree, tree: Tree): Tree =>
+  run.units
+    .flatMap(({ prepared }) => (prepared?.files.some((file) => holds(tree, file)) ? prepared : []))
+    .sort((a, b) => a.at - b.at)
+    .reduce((all, { files }) => withFiles(all, files), base);

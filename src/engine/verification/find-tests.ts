@@ -1,23 +1,11 @@
 // Finds a repository's recipe and tests, by the cheapest way that works: the recipe that an agent
 // found earlier, detection, and at last a setup agent.
-import type { Proposal } from "../../features/setup-agent/prompts.ts";
+import type { Recipe } from "../../core/recipe/recipe.ts";
+import { statedRecipe } from "../../core/recipe/workflows.ts";
 import { clipped } from "../../core/text/clip.ts";
-import { subtree } from "../../languages/folder.ts";
-import { statedRecipe } from "../../core/recipe/stated.ts";
-import { passedShareOf, setupInputsOf, setupSource } from "../../features/setup-agent/model.ts";
-import {
-  isImprovement,
-  shortfallIn,
-  type Accepted,
-  type Setup,
-} from "../../features/setup-agent/model.ts";
-import { workflowInputsOf } from "../../features/setup-agent/model.ts";
-import { shown } from "../../core/verify/trial.ts";
-import { hasTestFiles } from "../../core/verify/untested.ts";
+import { hasTestFiles, shown } from "../../core/verify/trial.ts";
+import { listed } from "../../core/verify/verdict.ts";
 import { shortfallOf as shortfallToCi } from "../../core/verify/workflow.ts";
-import type { KnownSetups } from "../ports.ts";
-import { redact } from "../secrets.ts";
-import { inspect, type Inspection, type Progress } from "./inspect-base.ts";
 import {
   findRecipe,
   type Assignment,
@@ -33,7 +21,21 @@ import {
   type Bench,
   type Tried,
 } from "../../features/setup-agent/engine/check.ts";
-import { inspectStated } from "./stated.ts";
+import {
+  isImprovement,
+  passedShareOf,
+  setupInputsOf,
+  setupSource,
+  shortfallIn,
+  workflowInputsOf,
+  type Accepted,
+  type Setup,
+} from "../../features/setup-agent/model.ts";
+import type { Proposal } from "../../features/setup-agent/prompts.ts";
+import { subtree } from "../../languages/manifests.ts";
+import type { KnownSetups } from "../ports.ts";
+import { redact } from "../secrets.ts";
+import { inspect, isWorthRepeating, type Inspection, type Progress } from "./inspect-base.ts";
 
 export interface SetupMeans {
   readonly known: KnownSetups;
@@ -230,4 +232,68 @@ function withFailure(result: Inspection, { failure, budget, workflows }: Setup):
   const cause = clipped(result.because, 500).replace(/\.$/u, "");
   const because = `${cause}. A setup agent found no recipe either. ${failure}. ${again}`;
   return { ...result, because };
+}
+
+// § Runs the tests under the recipe that the repository states. Nobody asked for the services and
+// variables of a workflow, so they never stop tests that work without them.
+
+/** The findings hold the recipe that worked. */
+export async function inspectStated(bench: Bench, progress: Progress = {}): Promise<Tried> {
+  const stated = statedRecipe(bench.project.base.tree, bench.settings);
+  const first = await inspectWith(stated, bench, progress);
+  const failure = first.result;
+  if (!("unserved" in failure) || bench.settings.recipe?.services) {
+    return tryWithoutVariables(first, stated, bench, progress);
+  }
+  const { services: all = [], ...rest } = stated;
+  const services = all.filter((one) => !failure.unserved?.includes(one));
+  const recipe = { ...rest, ...(services.length > 0 && { services }) };
+  // The settings decide whether a workflow's calls of a database client are taken.
+  const settings = { ...bench.settings, recipe: { ...bench.settings.recipe, services } };
+  const reduced = { ...bench, settings };
+  const second = await inspectWith(recipe, reduced, progress);
+  const tried = await tryWithoutVariables(second, recipe, reduced, progress);
+  const both = { report: `${first.report}\n${tried.report}`, lacksServices: first.lacksServices };
+  if (tried.result.kind === "found") {
+    const warning = `${failure.because} Tests that need it verify nothing.`;
+    return { ...tried, ...both, result: withNotes(tried.result, [warning]) };
+  }
+  const kind = failure.kind === "unavailable" ? failure.kind : tried.result.kind;
+  const because = `${failure.because} Without it: ${tried.result.because}`;
+  return { ...tried, ...both, result: { ...tried.result, kind, because } };
+}
+
+/** A variable may point to a server that is missing, or turn on tests that need a network. */
+async function tryWithoutVariables(
+  tried: Tried,
+  { env, ...recipe }: Recipe,
+  bench: Bench,
+  progress: Progress,
+): Promise<Tried> {
+  const { result } = tried;
+  if (!env || bench.settings.recipe?.env || !mayImprove(result, bench)) return tried;
+  const plain = await inspectWith(recipe, bench, progress);
+  if (!isBetter__stated(plain.result, result)) return tried;
+  const names = listed(Object.keys(env));
+  const warning = `Tests do better without the workflow's variables, so these are unset: ${names}.`;
+  return { ...plain, result: withNotes(plain.result, [warning]) };
+}
+
+function mayImprove(result: Inspection, { settings }: Bench): boolean {
+  if (result.kind !== "found")
+    return result.kind === "unusable" && !result.unserved && !result.isSlow;
+  // The first limit is long, so it is spent twice only on a command that a person chose.
+  if (result.findings.test.part) return settings.test !== null;
+  return result.findings.counts.failed > 0 && isWorthRepeating(result.trial);
+}
+
+function isBetter__stated(plain: Inspection, stated: Inspection): boolean {
+  if (plain.kind !== "found") return false;
+  const { test, counts } = plain.findings;
+  // Tests that only the variables bring to light must not give way to none.
+  if (test.isBuildOnly || counts.passed === 0) return false;
+  if (stated.kind !== "found") return true;
+  if (test.part ?? stated.findings.test.part) return !test.part;
+  const before = stated.findings.counts;
+  return counts.passed >= before.passed && counts.failed < before.failed;
 }

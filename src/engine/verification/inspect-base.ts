@@ -1,11 +1,10 @@
 // Finds out how a repository is tested: installs its dependencies and tries commands on the base.
-import { cautionsOf } from "../../core/checkout/cautions.ts";
+import { cautionsOf } from "../../core/checkout/files.ts";
 import { ok } from "../../core/kernel.ts";
-import { inFolder, subtree } from "../../languages/folder.ts";
-import type { Found } from "../../languages/tooling.ts";
-import { recipeWarnings } from "../../core/recipe/describe.ts";
-import { withJunitFiles } from "../../core/test-output/junit-file.ts";
+import { recipeWarnings } from "../../core/recipe/recipe.ts";
+import { withJunitFiles } from "../../core/test-output/junit.ts";
 import { withChanges } from "../../core/tree.ts";
+import { charsIn, samplePart, suiteFilesIn } from "../../core/verify/affected-tests.ts";
 import {
   hasMainTests,
   isMainRunner,
@@ -15,18 +14,24 @@ import {
   type TestCommand,
   type TestSettings,
 } from "../../core/verify/candidates.ts";
-import { withPlantedFault } from "../../core/verify/exit-code.ts";
-import { hasNoCode } from "../../features/new-project/model/no-code.ts";
-import type {
-  Prepared,
-  PrepareFailure,
-  Project,
-  SandboxJob,
-} from "../../core/verify/sandbox-port.ts";
-import { setupSource, shortfallIn } from "../../features/setup-agent/model.ts";
 import {
+  baseLimitMs,
+  commandLimitMs,
+  testLimitMs,
+  type Prepared,
+  type PrepareFailure,
+  type Project,
+  type SandboxJob,
+} from "../../core/verify/sandbox-port.ts";
+import { withPlantedFault } from "../../core/verify/test-report.ts";
+import {
+  causeIn,
+  checksOf,
   countsSoFar,
+  hasTestFiles,
   isCutShort,
+  joinChecks,
+  lacksTests,
   namesWith,
   noCommand,
   refusalOf,
@@ -36,14 +41,13 @@ import {
   type Findings,
   type Trial,
 } from "../../core/verify/trial.ts";
-import { causeIn } from "../../core/verify/cause.ts";
-import { probeStyle, type Execute } from "../../features/formatting/model/tools.ts";
-import { charsIn, samplePart, suiteFilesIn } from "../../core/verify/part.ts";
-import { baseLimitMs, commandLimitMs, testLimitMs } from "../../core/verify/time-limits.ts";
-import { checksOf, hasTestFiles, joinChecks, lacksTests } from "../../core/verify/untested.ts";
 import { workflowsRunSuite } from "../../core/verify/workflow.ts";
-import { withoutInstall } from "./project.ts";
-import type { TrialSandbox } from "./sandbox.ts";
+import { probeStyle, type Execute } from "../../features/formatting/model.ts";
+import { hasNoCode } from "../../features/new-project/model.ts";
+import { setupSource, shortfallIn } from "../../features/setup-agent/model.ts";
+import { inFolder, subtree } from "../../languages/manifests.ts";
+import type { Found } from "../../languages/tooling.ts";
+import { withoutInstall, type TrialSandbox } from "./sandbox.ts";
 
 type Unserved = Pick<PrepareFailure, "unserved">;
 

@@ -1,22 +1,42 @@
 // Verifies a change: runs the tests on the base and on the change, and compares results by name.
+import { many } from "../../core/report/numbers.ts";
+import type { EventOf } from "../../core/run/event.ts";
+import type { Run } from "../../core/run/state.ts";
+import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
+import {
+  caseFilesIn,
+  partFor,
+  recordOf,
+  withoutCases,
+  type Part,
+} from "../../core/verify/affected-tests.ts";
 import {
   baselineOf,
+  casesOf,
+  errorsOf,
   maybeFlaky,
+  retiredIn,
   steadyBaseline,
+  tailOf,
   type Baseline,
-} from "../../core/verify/baseline.ts";
-import { controlTree, seesFailure, type Ran } from "../../core/verify/control.ts";
-import { casesOf, errorsOf, retiredIn, tailOf } from "../../core/verify/cases.ts";
-import { exitCode } from "../../core/verify/exit-code.ts";
-import { caseFilesIn, withoutCases } from "../../core/verify/narrow.ts";
-import { protect } from "../../core/verify/protect.ts";
-import { listed, verdict, type Verdict } from "../../core/verify/verdict.ts";
-import type { EventOf } from "../../core/run/event.ts";
-import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
-import { citedIn, firstCiting } from "../../features/specification/model/citations.ts";
-import { attempt, without, type Attempt, type Tests } from "./attempt.ts";
+} from "../../core/verify/cases.ts";
+import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import { exitCode, readOutcome } from "../../core/verify/test-report.ts";
+import { limitText } from "../../core/verify/trial.ts";
+import {
+  controlTree,
+  listed,
+  protect,
+  seesFailure,
+  verdict,
+  type Ran,
+  type Verdict,
+} from "../../core/verify/verdict.ts";
+import { hasProvers } from "../../features/proofs/run.ts";
+import { citedIn, firstCiting } from "../../features/specification/model/section.ts";
+import { changesBetween } from "../tree/trees.ts";
+import { testsOn, withoutFiles, type RunSandbox, type Scope, type Tested } from "./sandbox.ts";
 import { brokenStep, type ScriptCheck } from "./test-script.ts";
-import { many } from "../../core/report/numbers.ts";
 
 export interface Candidate {
   readonly base: Tree;
@@ -298,4 +318,78 @@ async function isControlledIn({ near, unaffected }: Affected, tree: Tree, { ran:
   if (!agrees || tests.size === 0 || tests.size >= whole.tests.size) return false;
   const failing = await attempt(near, control, 1);
   return failing.kind === "ran" && seesFailure(part.ran, failing.ran);
+}
+
+// § One run of the test command for a verification, and what its report says.
+
+/** Runs the test command on a tree, for the first time (1) or again. */
+export type Tests = (tree: Tree, time: number, scope?: Scope) => Promise<Tested>;
+
+/** The same tests without some of their files; null where none is deleted. */
+const without = (tests: Tests, deletions: readonly Change[] = []): Tests | null =>
+  deletions.length === 0
+    ? null
+    : (tree, time) => tests(withoutCases(tree, deletions), time, "part");
+
+interface Attempt {
+  readonly kind: "ran";
+  readonly ran: Ran;
+  readonly output: string;
+}
+
+type Attempted =
+  | Attempt
+  | { readonly kind: "limit"; readonly because: string }
+  | Extract<SandboxOutcome, { readonly kind: "unavailable" }>;
+
+async function attempt(tests: Tests, tree: Tree, time: number): Promise<Attempted> {
+  const outcome = await tests(tree, time);
+  switch (outcome.kind) {
+    case "unavailable":
+      return outcome;
+    case "limit":
+      return { kind: "limit", because: limitText(outcome) };
+    case "finished": {
+      const ran = { ...readOutcome(outcome, outcome.byExitCode), code: outcome.code };
+      return { kind: "ran", ran, output: outcome.output };
+    }
+  }
+}
+
+// § Runs only the tests near a change, where the whole suite is too long.
+
+/** Null where the whole suite runs. @param affected test files; null where any may be. */
+export function partOf(
+  { findings, started }: Run,
+  { base, tree }: { readonly base: Tree; readonly tree: Tree },
+  affected: readonly string[] | null,
+  required: readonly Path[] = [],
+): Part | null {
+  if (!findings?.test.part) return null;
+  const changed = [...changesBetween(base, tree).map(({ path }) => path), ...required];
+  const { command, part } = findings.test;
+  return partFor({ base, tree, changed }, affected, {
+    command,
+    folder: started.project?.path,
+    ...part,
+  });
+}
+
+/** Judges a candidate by the whole suite, or by the same part of it on the base and the change. */
+export async function judgeWithinLimit(
+  run: Run,
+  given: Candidate,
+  sandbox: RunSandbox,
+  affected: readonly string[] | null = null,
+): Promise<Judged> {
+  const candidate = {
+    ...given,
+    mayLackTests: run.findings?.test.time !== undefined && !hasProvers(run.started),
+  };
+  const part = partOf(run, candidate, affected);
+  if (part === null) return judge(candidate, testsOn(sandbox, candidate.base));
+  const deletions = { unaffected: [], others: candidate.deletions?.others ?? [] };
+  const tests = testsOn(withoutFiles(sandbox, part.deletions), candidate.base);
+  const judged = await judge({ ...candidate, deletions }, tests);
+  return judged.verdict === "passed" ? { ...judged, part: recordOf(part) } : judged;
 }

@@ -1,9 +1,8 @@
 // Tells a run of the tests that the machine spoiled from one that the change did.
 import { errorsOf } from "../../core/verify/cases.ts";
-import { causeIn } from "../../core/verify/cause.ts";
-import { readOutcome } from "../../core/verify/exit-code.ts";
-import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
-import { patience, slowerMax } from "../../core/verify/time-limits.ts";
+import { patience, slowerMax, type SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import { readOutcome } from "../../core/verify/test-report.ts";
+import { causeIn } from "../../core/verify/trial.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import { OutsideError } from "../ports.ts";
 

@@ -1,28 +1,27 @@
 // The sandbox as one run uses it; a command that ran on a tree is not run there again.
-import { ok } from "../../core/kernel.ts";
-import type { GeneratorJob } from "../../features/generated-files/model.ts";
+import { installSettings, type Config } from "../../core/config/config.ts";
+import { assert, ok } from "../../core/kernel.ts";
+import type { Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
-import { samplePart } from "../../core/verify/part.ts";
+import { commandsOf } from "../../core/run/test-commands.ts";
+import { withChanges, type Change, type Tree } from "../../core/tree.ts";
+import { samplePart } from "../../core/verify/affected-tests.ts";
 import {
   baseLimitMs,
   commandLimitMs,
   patience,
   testLimitMs,
-} from "../../core/verify/time-limits.ts";
-import { withChanges, type Change, type Tree } from "../../core/tree.ts";
-import { commandsOf } from "../../core/run/test-commands.ts";
-import type {
-  Project,
-  Sandbox,
-  SandboxJob,
-  SandboxOutcome,
+  type Project,
+  type Sandbox,
+  type SandboxJob,
+  type SandboxOutcome,
 } from "../../core/verify/sandbox-port.ts";
-import { Aborted } from "../loop/abort.ts";
+import type { GeneratorJob } from "../../features/generated-files/model.ts";
+import { Aborted } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";
 import { secretFingerprint } from "../tree/digest.ts";
-import { treeDigest } from "../tree/trees.ts";
+import { manifestsFor, treeDigest, type Trees } from "../tree/trees.ts";
 import { withoutMachineFaults } from "./machine-faults.ts";
-import { openOutcomes, type Kept } from "./outcomes.ts";
 
 /** The whole suite on a commit or on a change of it, or a part of the suite on either. */
 export type Scope = "base" | "change" | "part";
@@ -282,3 +281,101 @@ export function ran(outcome: SandboxOutcome): Exclude<SandboxOutcome, { kind: "u
   if (outcome.kind !== "unavailable") return outcome;
   throw new OutsideError(outcome.because, { outcome: "none", lasting: outcome.lasting ?? false });
 }
+
+// § Outcomes of recent sandbox jobs. Those of base commits are kept apart: no try pushes them out.
+
+interface Kept {
+  readonly outcome: Promise<SandboxOutcome>;
+  /** The id of the repository that the job belongs to. */
+  readonly owner: number | null;
+}
+
+const othersMax = 128;
+const basesMax = 4096;
+const baseCharsMax = 32_000_000;
+
+/** The least recently used go first. A job that threw or had no sandbox is not kept. */
+function openOutcomes() {
+  const [bases, others] = [new Map<string, Kept>(), new Map<string, Kept>()];
+  const chars = new WeakMap<Kept, number>();
+
+  function drop(key: string, kept: Kept): void {
+    for (const shelf of [bases, others]) if (shelf.get(key) === kept) shelf.delete(key);
+  }
+
+  function trim(): void {
+    for (const key of others.keys()) if (others.size > othersMax) others.delete(key);
+    let size = [...bases.values()].reduce((sum, kept) => sum + (chars.get(kept) ?? 0), 0);
+    for (const [key, kept] of bases) {
+      if (bases.size <= 1 || (bases.size <= basesMax && size <= baseCharsMax)) return;
+      bases.delete(key);
+      size -= chars.get(kept) ?? 0;
+    }
+  }
+
+  function touch(key: string, kept: Kept, isBase: boolean): void {
+    const shelf = isBase || bases.has(key) ? bases : others;
+    drop(key, kept);
+    shelf.set(key, kept);
+  }
+
+  return {
+    /** A change that was merged is asked for as a base, and is kept as one from then on. */
+    find(key: string, isBase: boolean): Kept["outcome"] | undefined {
+      const kept = bases.get(key) ?? others.get(key);
+      if (kept) touch(key, kept, isBase);
+      return kept?.outcome;
+    },
+    keep(key: string, kept: Kept, isBase: boolean): void {
+      touch(key, kept, isBase);
+      const ended = (outcome: SandboxOutcome): void => {
+        if (outcome.kind === "unavailable") return drop(key, kept);
+        chars.set(kept, outcome.output.length);
+        trim();
+      };
+      kept.outcome.then(ended, () => drop(key, kept));
+    },
+    forget(owner: Kept["owner"]): void {
+      for (const [key, kept] of [...bases, ...others]) if (kept.owner === owner) drop(key, kept);
+    },
+  };
+}
+
+// § The project of a sandbox job, which decides its toolchains and dependencies.
+
+/** The project of every job that a run starts on a tree. */
+export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<Project> {
+  const { repository, base, config, project: chosen } = run.started;
+  assert(repository !== null, "a run with a sandbox has a repository");
+  // A pull request that is kept up to date needs the dependencies of the base that it has.
+  const { review, amendments } = run;
+  const head = (review?.update ?? amendments?.merges)?.base ?? review?.base?.common ?? base.head;
+  const tree = await trees.at(run, head);
+  const recipe = run.findings?.recipe ?? run.started.inheritedRecipe;
+  const project = {
+    ...baseProject(repository, { head, tree }, config, chosen?.path),
+    ...(recipe && { recipe }),
+  };
+  const manifests = manifestsFor(run, tree, of);
+  if (manifests !== tree) return { ...project, manifests };
+  // A run from before toolchain detection keeps the Node that its recorded results come from.
+  if (run.baseTests === "passed" && !run.findings && !run.withoutCode)
+    return { ...project, usesOwnNode: true };
+  return run.findings?.withoutInstall ? withoutInstall(project) : project;
+}
+
+/** A project that installs from its base commit. */
+export function baseProject(
+  { owner, name }: NonNullable<Started["repository"]>,
+  base: Project["base"],
+  config: Config,
+  folder?: string,
+): Project {
+  const [id, install] = [`${owner}/${name}`, installSettings(config)];
+  return { id, base, manifests: base.tree, install, ...(folder !== undefined && { folder }) };
+}
+
+export const withoutInstall = (project: Project): Project => ({
+  ...project,
+  install: { ...project.install, enabled: false },
+});

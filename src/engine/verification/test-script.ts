@@ -1,9 +1,9 @@
 // Enforces the parts of a test script and of a build that the detected commands leave out.
-import type { Found, TestScript } from "../../languages/tooling.ts";
 import type { Tree } from "../../core/tree.ts";
 import { tailOf } from "../../core/verify/cases.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { shown } from "../../core/verify/trial.ts";
+import type { Found, TestScript } from "../../languages/tooling.ts";
 import { changesBetween } from "../tree/trees.ts";
 import { ran } from "./sandbox.ts";
 

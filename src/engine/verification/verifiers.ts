@@ -1,12 +1,12 @@
 // Finds out what verifies a repository's changes: its provers, its tests, or both.
-import { proversOf } from "../../features/proofs/model/provers.ts";
 import type { TestSettings } from "../../core/verify/candidates.ts";
 import type { Project, SandboxJob } from "../../core/verify/sandbox-port.ts";
 import { noCommand } from "../../core/verify/trial.ts";
+import { inspectProvers } from "../../features/proofs/engine.ts";
+import { proversOf } from "../../features/proofs/model/provers.ts";
 import { OutsideError } from "../ports.ts";
 import { findTests, type AboutSetup, type SetupMeans, type SetupProgress } from "./find-tests.ts";
 import type { Inspection } from "./inspect-base.ts";
-import { inspectProvers } from "../../features/proofs/engine/proofs.ts";
 import type { TrialSandbox } from "./sandbox.ts";
 
 export type Verifiers =

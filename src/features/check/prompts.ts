@@ -1,9 +1,9 @@
 // What the agents of a check are asked, and how their answers are read.
+import { escaped } from "../../core/comparison/script-output.ts";
+import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Asked, Section } from "../../core/prompts/question.ts";
 import { around } from "../../core/text/clip.ts";
-import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Harness } from "../../languages/scripts.ts";
-import { escaped } from "../../core/comparison/escape.ts";
 import type { Finding } from "./model.ts";
 
 const probeTask = `Find out what a change breaks for those who use this code today. Read the \

@@ -1,10 +1,9 @@
 // The result of a check for people: in the terminal, in Markdown, and as annotations.
-import { around } from "../../core/text/clip.ts";
 import { unreachedText } from "../../core/comparison/coverage.ts";
-import { redactShapes } from "../../core/text/redact.ts";
-import { fenced, fit, flat, folded, neutral, visible } from "../../core/report/markdown.ts";
+import { code, fenced, fit, flat, folded, neutral, visible } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
-import { code } from "../../core/report/prose.ts";
+import { around } from "../../core/text/clip.ts";
+import { redactShapes } from "../../core/text/redact.ts";
 import { needsAttention, type CheckResult, type Finding } from "./model.ts";
 
 /** How text that others wrote is shown: names and code, and sentences. */

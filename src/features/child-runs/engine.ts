@@ -1,18 +1,16 @@
 // A parent's actions on its child runs. A child's id is derived from its unit and attempt, so
 // repeating an action is harmless.
 import { unreachable } from "../../core/kernel.ts";
-import { childView } from "./report/child-view.ts";
-import { childClosing, childIssue } from "./report.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import { budgetOf, childBudget } from "./run/limits.ts";
-import { budgetLimits } from "../../core/run/spend.ts";
-import type { Child, ChildView } from "./model.ts";
-import { childRunId } from "./run/parent.ts";
-import { childStart } from "./run/start.ts";
 import type { Event } from "../../core/run/event.ts";
+import { budgetLimits } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { ActionContext, Outcome } from "../../engine/actions/context.ts";
-import { issuesBefore } from "./run/ownership.ts";
+import { childClosing, childIssue, childView } from "./report.ts";
+import { budgetOf, childBudget } from "./run/budget.ts";
+import type { Child, ChildView } from "./run/event.ts";
+import { childRunId, childStart } from "./run/parent.ts";
+import { issuesBefore } from "./run/unit.ts";
 
 export async function openChild(
   { unit, attempt }: ActionOf<"openChild">,

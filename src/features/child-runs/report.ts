@@ -1,13 +1,27 @@
 // The issue of a child run: what it works from, and what people read on it.
-import { scopeOf } from "./run/ownership.ts";
+import { isChild } from "../../core/brief/brief.ts";
+import { requirementsText, unitText } from "../../core/brief/issue.ts";
 import { assert } from "../../core/kernel.ts";
-import { requirementsText, unitText } from "../../core/brief/text.ts";
-import { topOf } from "./run/start.ts";
-import type { Dropped } from "./model.ts";
+import { blockingBudget } from "../../core/report/blocked.ts";
+import { canRetry } from "../../core/report/command-replies.ts";
+import { headline, waitsBelow } from "../../core/report/headline.ts";
+import { fenced, fit, flat, neutral, plain, sentence } from "../../core/report/markdown.ts";
+import { dollars, many } from "../../core/report/numbers.ts";
+import { unitWait } from "../../core/report/waits.ts";
+import type { RunId } from "../../core/run/names.ts";
+import { allQuestions } from "../../core/run/question.ts";
+import { actualSpend, allInterrupted, type Sum } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
-import { fit, fenced, neutral, plain } from "../../core/report/markdown.ts";
-import { sentence } from "../../core/report/prose.ts";
+import { changedContracts } from "../contracts/run/edits.ts";
+import { hasManual, manualCommits } from "../manual-commits/run.ts";
+import { replacedDesign, revisionsFor } from "../modules/run.ts";
+import { coverageOf } from "../specification/run.ts";
+import { isFundable, shortfallOf } from "./run/budget.ts";
+import { liveChildren } from "./run/commands.ts";
+import type { ChildView, Dropped, PartRow } from "./run/event.ts";
+import { childIssues, progressOf, topOf } from "./run/parent.ts";
+import { isNews, scopeOf } from "./run/unit.ts";
 
 /** Below the length at which a run refuses its issue. */
 const textMax = 31_000;
@@ -99,3 +113,151 @@ function textOf(run: Run, i: number): string {
   ];
   return lines.join("\n");
 }
+
+// § A child run as its parent and the parent's readers see it.
+
+const partsMax = 12;
+const needsMax = 5;
+
+/** @param run the child, as it stands. */
+export function childView(run: Run): ChildView {
+  const { state, doing, merged, units } = headline(run);
+  const { spend, final, branch } = run;
+  const budget = blockingBudget(run);
+  const manual = run.units.filter(hasManual);
+  const touched = branch.foreign.length > 0;
+  const interrupted = allInterrupted(spend);
+  const shortfall = shortfallOf(run);
+  return {
+    standing: standings[state],
+    because: flat(doing, 300),
+    ...(budget && { budget }),
+    merged,
+    units,
+    pull: final === null || final.draft ? null : final.pull,
+    head: branch.head,
+    ...(run.spec && state === "done" && { coverage: coverageOf(run) }),
+    ...(state === "done" && { ...revisionsFor(run), ...replacedDesign(run) }),
+    ...changedContracts(run),
+    touched,
+    ...((touched || manual.length > 0) && { manual: manual.flatMap(manualCommits) }),
+    microUsd: spend.spent + spend.children.microUsd,
+    tokens: spend.tokens + spend.children.tokens,
+    ...(interrupted.calls > 0 && { interrupted }),
+    issues: childIssues(run),
+    progress: progressOf(run),
+    parts: partRows(run, "active").slice(0, partsMax),
+    needs: {
+      questions: allQuestions(run).slice(0, needsMax),
+      waits: waitsOf(run).slice(0, needsMax),
+      retry: canRetry(run),
+    },
+    ...(shortfall && { shortfall }),
+  };
+}
+
+/** What the run and its descendants wait for besides answers, for readers of the top issue. */
+function waitsOf(run: Run) {
+  const { phase, started, active, units, plan } = run;
+  const wait = (cause: string, ask: string) => [
+    { because: `in issue ${started.issue.number}: ${flat(cause, 400)}`, ask },
+  ];
+  if (phase.kind === "approval") {
+    return wait("the brief is ready", `Follow the instructions in #${started.issue.number}.`);
+  }
+  if (phase.kind === "stopped") return wait(headline(run).doing, "Comment `/quorum retry`.");
+  if (phase.kind === "blocked" && !phase.question && !phase.budget) {
+    return wait(phase.cause, "Fix the cause, then comment `/quorum retry`.");
+  }
+  if (phase.kind !== "units") return [];
+  return active.flatMap((i) => {
+    const own = units[i]?.phase;
+    if (own?.kind === "blocked" && own.question) return [];
+    const { words, ask } = unitWait(run, i);
+    return waitsBelow(run, i) ?? (ask === null ? [] : wait(`${plan.units[i]?.id} ${words}`, ask));
+  });
+}
+
+/** Whether no descendant can move before a person acts, and the run knows their present state. */
+export function areChildrenIdle(run: Run, read: (id: RunId) => Run | null): boolean {
+  if (run.phase.kind !== "units" && run.phase.kind !== "blocked") return true;
+  return liveChildren(run).every(([, known]) => {
+    const child = known.run && read(known.run);
+    if (!child) return true;
+    if (known.view?.standing !== "waiting" || known.outbox?.length) return false;
+    if (isFundable(run, known) || isNews(known.view, childView(child))) return false;
+    return areChildrenIdle(child, read);
+  });
+}
+
+const standings = {
+  working: "working",
+  "waiting for approval": "waiting",
+  "needs a person": "waiting",
+  "ready for review": "done",
+  stopped: "waiting",
+  done: "done",
+  failed: "failed",
+} as const;
+
+// § The tree of a run's parts with its progress and cost, in a size that does not depend on the tree.
+
+export const hasParts = (run: Run): boolean => run.plan.units.some(isChild);
+
+/** Each part, and below one in progress its own active parts. Active parts come first. */
+function partRows(run: Run, which: "active" | "all"): readonly PartRow[] {
+  const begun = run.active.filter((i) => run.units[i]?.child);
+  const order = new Set([...begun, ...(which === "all" ? run.plan.units.keys() : [])]);
+  return [...order].flatMap((i) => {
+    const [unit, state] = [run.plan.units[i], run.units[i]];
+    if (!unit || !state || !isChild(unit)) return [];
+    const { child, phase } = state;
+    const view = child?.view;
+    const { merged = 0, units = 0 } = view?.progress ?? view ?? {};
+    const live = view?.standing === "waiting" ? "needs you" : "working";
+    const stage = phase.kind === "child" ? live : phase.kind === "elected" ? "merging" : phase.kind;
+    const facts = [
+      child ? stage : "not started",
+      ...(units > 0 ? [`${merged} of ${many(units, "unit")}`] : []),
+      ...(view?.microUsd ? [dollars(view.microUsd - (view.interrupted?.microUsd ?? 0))] : []),
+    ].join(", ");
+    const own = { depth: 0, issue: child?.issue ?? null, title: flat(unit.title, 60), facts };
+    const below = phase.kind === "child" ? (view?.parts ?? []) : [];
+    return [own, ...below.map((row) => ({ ...row, depth: row.depth + 1 }))];
+  });
+}
+
+function totals(run: Run): string {
+  const { merged, units, unsplit, ...done } = progressOf(run);
+  const { spent, tokens, children } = actualSpend(run.spend);
+  const used: Sum = { microUsd: spent + children.microUsd, tokens: tokens + children.tokens };
+  const measure = used.microUsd > 0 ? "microUsd" : "tokens";
+  const shown = (sum: number): string =>
+    measure === "microUsd" ? dollars(sum) : `${Math.round(sum).toLocaleString("en-US")} tokens`;
+  const briefs = run.forecast?.before[measure] ?? 0;
+  const expected = Math.max(used[measure], briefs + (done[measure] / merged) * units);
+  // The setup of a new project costs nothing, so it gives no rate.
+  const hasRate = merged > 0 && done[measure] > 0;
+  return [
+    `${merged} of ${unsplit > 0 ? "about " : ""}${many(units, "unit")} merged`,
+    ...(unsplit > 0 ? [`${many(unsplit, "part")} not split yet`] : []),
+    `${shown(used[measure])} so far`,
+    ...(hasRate && merged < units ? [`about ${shown(expected)} in all at this rate`] : []),
+  ].join(" · ");
+}
+
+function list(run: Run, charsMax: number, escaped: typeof flat): readonly string[] {
+  const lines = partRows(run, "all").map(
+    ({ depth, issue, title, facts }) =>
+      `${"  ".repeat(depth)}- ${issue === null ? "" : `#${issue} `}${escaped(title, 60)}: ${facts}`,
+  );
+  return fit(lines, charsMax, (left) => `- … and ${many(left, "more part")}`);
+}
+
+/** One block of about 6,000 characters at most; none for a run without parts. */
+export const partsMarkdown = (run: Run): readonly string[] =>
+  hasParts(run) ? [[`**Parts:** ${totals(run)}`, ...list(run, 6000, neutral)].join("\n")] : [];
+
+/** The same for a terminal. */
+export const partsText = (run: Run): readonly string[] =>
+  hasParts(run) ? [[`Parts: ${totals(run)}`, ...list(run, 2000, flat)].join("\n")] : [];

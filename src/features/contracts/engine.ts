@@ -1,10 +1,30 @@
 // Runs contracts on a tree in the sandbox.
-import type { Contract } from "./model/contract.ts";
-import { contractJob, defaultSeed, placeOf, readResult } from "./model/job.ts";
-import type { ContractResult, NotRun } from "./model/result.ts";
-import type { Tree } from "../../core/tree.ts";
+import type { Brief } from "../../core/brief/brief.ts";
+import { harnessFor } from "../../core/comparison/harness.ts";
+import type { Answer, Breach } from "../../core/election/election.ts";
+import { applyEdits } from "../../core/patch/apply.ts";
+import type { Syntax } from "../../core/patch/edit.ts";
+import { spoiled } from "../../core/prompts/tools.ts";
+import { textAt, type Tree } from "../../core/tree.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import type { ActionContext } from "../../engine/actions/context.ts";
+import type { Workplace } from "../../engine/agents/agents.ts";
+import type { Checked, UnitContext } from "../../engine/agents/assignment.ts";
+import { failed } from "../../engine/agents/patching.ts";
+import { edited, failuresIn, tryTests } from "../../engine/agents/suites.ts";
+import { OutsideError } from "../../engine/ports.ts";
+import { said, type Judged } from "../../engine/verification/judge.ts";
 import { ran, type RunSandbox } from "../../engine/verification/sandbox.ts";
+import { breachCause, wasAsked } from "./model/breaches.ts";
+import { counterText, isMistyped, statesRule, triedToday, withContract } from "./model/brief.ts";
+import type { Contract, ContractResult, NotRun, Strength } from "./model/contract.ts";
+import type { ContractsChecked } from "./model/event.ts";
+import { contractJob, defaultSeed, placeOf, readResult, whyUnsupported } from "./model/job.ts";
+import { mutantsFor, strengthOf } from "./model/mutants.ts";
+import { resultText } from "./model/text.ts";
+import { breachOffer, breachText } from "./prompts.ts";
+import { isByPerson } from "./run/edits.ts";
+import { caughtIn, contractKey, contractsOf, hasContract, type Contracted } from "./run/record.ts";
 
 /**
  * One job for each contract, so each has the whole time limit and is not run twice on a tree.
@@ -33,11 +53,11 @@ export const checkContracts = (
   );
 
 /** Whether a result says nothing about the contract or the code, and may differ later. */
-export const isOutage = (result: ContractResult): result is NotRun & { cause: "registry" } =>
+const isOutage = (result: ContractResult): result is NotRun & { cause: "registry" } =>
   result.kind === "not run" && result.cause === "registry";
 
 /** Why a job has no result. */
-export function stopped(outcome: Exclude<SandboxOutcome, { kind: "unavailable" }>): NotRun {
+function stopped(outcome: Exclude<SandboxOutcome, { kind: "unavailable" }>): NotRun {
   const limits = { wall: "time (`limits.scriptSeconds`)", memory: "memory", output: "output" };
   const last = outcome.output.trim().slice(-400).toWellFormed().replace(/\s+/gu, " ");
   const because =
@@ -45,4 +65,224 @@ export function stopped(outcome: Exclude<SandboxOutcome, { kind: "unavailable" }
       ? `The job exceeded its limit of ${limits[outcome.which]}.`
       : `The job ended with code ${outcome.code} and no result.${last && ` It printed: ${last}`}`;
   return { kind: "not run", cause: "stopped", because };
+}
+
+// § Measures how many mutants of its function a contract kills.
+
+/**
+ * One job runs the contract on the tree and, if it holds there, on at most 24 mutants. Those that
+ * do not fit into the time limit are left out. Throws OutsideError where the sandbox cannot run it.
+ */
+export async function measureStrength(
+  sandbox: Pick<RunSandbox, "command">,
+  syntax: Syntax,
+  tree: Tree,
+  contract: Contract,
+  seed = defaultSeed,
+): Promise<Strength> {
+  const place = placeOf(tree, contract);
+  if (!place.ok) return { kind: "not measured", because: place.error.because };
+  const { runner, path } = place.value;
+  const text = textAt(tree, path) ?? "";
+  const mutants = mutantsFor(syntax, path, text, contract.name);
+  if (!mutants.ok) return { kind: "not measured", because: mutants.error };
+  const trials = [
+    { contract, path },
+    ...mutants.value.map((mutant) => ({ contract, path, mutant })),
+  ];
+  const outcome = ran(await sandbox.command(contractJob(tree, runner, trials, seed), 1));
+  const own = readResult(outcome.output, 0) ?? stopped(outcome);
+  if (own.kind !== "holds") {
+    const because = `The contract does not hold on the code itself. ${resultText(own)}`;
+    return { kind: "not measured", because };
+  }
+  const results = mutants.value.map((mutant, index) => ({
+    mutant,
+    result: readResult(outcome.output, index + 1),
+  }));
+  return strengthOf(path, text, results);
+}
+
+// § Contracts in the tries of agents: a brief's on today's code, and a unit's on each answer.
+
+/** @param paths the files that the issue seems to be about, the likeliest first. */
+export function offersContracts(
+  issue: string,
+  paths: readonly string[],
+  place: Workplace,
+): boolean {
+  if (place.sandbox === null || !statesRule(issue)) return false;
+  const source = paths.find((path) => harnessFor(place.tree, [path]));
+  return source !== undefined && whyUnsupported(source) === null;
+}
+
+/** The requirements without the contracts that cannot bind, and doubts for the brief's author. */
+export async function tryBriefContracts(
+  { requirements, units }: Extract<Brief, { readonly kind: "change" }>,
+  { tree, sandbox }: Workplace,
+) {
+  const tried = await Promise.all(
+    requirements.map(async (one) => {
+      if (!hasContract(one)) return { requirement: one, doubts: [] };
+      const [result] = sandbox ? await checkContracts(sandbox, tree, [one.contract]) : [];
+      if (result) return triedToday(one, result, units, new Set(tree.keys()));
+      const note = "A contract was left out: nothing can be run here.";
+      return { requirement: withContract(one, null, note), doubts: [] };
+    }),
+  );
+  return {
+    requirements: tried.map(({ requirement }) => requirement),
+    doubts: tried.flatMap(({ doubts }) => doubts),
+  };
+}
+
+/**
+ * Runs people's contracts on the unit's base, so that a typo in one costs no code from a model.
+ * @returns the answer in place of that code; null if all can run, or a person has kept them.
+ */
+export async function refusedUnasked(context: UnitContext): Promise<Answer | null> {
+  const { run, index, tree, sandbox } = context;
+  if (sandbox === null) return null;
+  const { broken } = await checkAll(sandbox, tree, contractsOf(run, index).filter(isByPerson));
+  for (const { of, result } of broken) {
+    if (result.kind !== "not run" || wasAsked(run.decisions, result.because)) continue;
+    if (!isMistyped(of.contract, result, run.plan.units, new Set(tree.keys()))) continue;
+    const about = { requirement: of.id, contract: contractKey(of), problem: result.because };
+    const breach = { ...about, ran: false, key: "", passedTests: false, edits: [] };
+    return { ...spoiled("check", breachCause(breach)), breaches: [breach] };
+  }
+  return null;
+}
+
+/** The contracts of one sample of code: `check` ends each try, `finish` records the refusals. */
+export function contractTries(context: UnitContext) {
+  const { run, index, tree, sandbox } = context;
+  const found = { breaches: [] as readonly Breach[] };
+  return {
+    found,
+    /** @param usual the try so far. No answer counts that a contract has not passed. */
+    check: async (usual: Checked): Promise<Checked> => {
+      const [{ answer, feedback }, contracts] = [usual, contractsOf(run, index)];
+      if (answer.kind !== "code" || sandbox === null || contracts.length === 0) return usual;
+      const { broken } = await checkAll(sandbox, edited(tree, answer.edits), contracts);
+      const [first] = broken;
+      if (!first) return usual;
+      const { of, result } = first;
+      const ran = result.kind !== "not run";
+      const breach: Breach = {
+        requirement: of.id,
+        contract: contractKey(of),
+        ran,
+        problem: ran ? counterText(result) : result.because,
+        key: answer.key,
+        passedTests: !feedback,
+        edits: ran && !feedback ? answer.edits : [],
+      };
+      found.breaches = [...found.breaches.filter(({ key }) => key !== answer.key), breach];
+      const out = { ...spoiled("check", breachCause(breach)), draft: answer.diff };
+      // No edit would bring the library.
+      if (!ran && result.cause === "library") return { answer: out };
+      const problems = broken
+        .slice(0, 3)
+        .map((one) => breachText(one.of.id, one.of.contract, one.result));
+      return failed(
+        out,
+        [...(feedback ? [feedback.problem] : []), ...problems].join("\n\n"),
+        breachOffer,
+      );
+    },
+    finish: (answer: Answer): Answer =>
+      found.breaches.length > 0 && (answer.kind === "code" || answer.kind === "spoiled")
+        ? { ...answer, breaches: found.breaches }
+        : answer,
+  };
+}
+
+// § Contracts in a verification: code passes only if each of them ran and held.
+
+type Context = Pick<ActionContext, "run" | "sandbox" | "agents">;
+
+/** Refused answers of one unit on which its new tests are run; each takes a job. */
+const retestedMax = 6;
+
+/** Counter-examples come first in `broken`. Throws OutsideError if sandbox or registry fail. */
+export async function checkAll(sandbox: RunSandbox, tree: Tree, all: readonly Contracted[]) {
+  const results = await checkContracts(
+    sandbox,
+    tree,
+    all.map(({ contract }) => contract),
+  );
+  const outage = results.find(isOutage);
+  if (outage) {
+    sandbox.forget();
+    throw new OutsideError(outage.because, { outcome: "none" });
+  }
+  const pairs = all.flatMap((of, i) => results.slice(i, i + 1).map((result) => ({ of, result })));
+  const broken = pairs.flatMap(({ of, result }) => (result.kind === "holds" ? [] : { of, result }));
+  return {
+    held: pairs.flatMap(({ of, result }) => (result.kind === "holds" ? { of, result } : [])),
+    broken: broken.toSorted((a, b) => a.result.kind.localeCompare(b.result.kind)),
+  };
+}
+
+/** The verdict of the tests, or a failure if they passed and a contract does not hold. */
+export async function withContracts(
+  judged: Judged,
+  sandbox: RunSandbox,
+  tree: Tree,
+  all: readonly Contracted[],
+): Promise<Judged> {
+  if (judged.verdict !== "passed" || all.length === 0) return judged;
+  const { held, broken } = await checkAll(sandbox, tree, all);
+  const lines = broken.map(({ of, result }) => `the contract of ${of.id}: ${resultText(result)}`);
+  if (lines.length > 0) return said("failed", lines.join("\n"), judged.tests);
+  const results = held.map(({ of, result }) => ({ contract: contractKey(of), result }));
+  return { ...judged, contracts: { held: results, retested: [] } };
+}
+
+/** The same for a unit. What only informs people is measured when its code first passes. */
+export async function withUnitContracts(
+  tested: Judged,
+  unit: number,
+  { base, tree }: { readonly base: Tree; readonly tree: Tree },
+  context: Context,
+): Promise<Judged> {
+  const { run, sandbox, agents } = context;
+  const [all, phase] = [contractsOf(run, unit), run.units[unit]?.phase];
+  const judged = await withContracts(tested, sandbox, tree, all);
+  if (!judged.contracts) return judged;
+  const isFirst = phase?.kind === "elected" && phase.proof === null;
+  const known = isFirst ? [] : (run.units[unit]?.contracts?.held ?? []);
+  const own = all.filter(({ id }) => run.plan.units[unit]?.requirements.includes(id));
+  const held = judged.contracts.held.map(async (one) => {
+    const isMeasured = known.some(({ contract }) => contract === one.contract);
+    const of = isMeasured ? undefined : own.find((mine) => contractKey(mine) === one.contract);
+    const strength = of && (await agents.strength?.(sandbox, tree, of.contract));
+    return { ...one, ...(strength && { strength }) };
+  });
+  const contracts = {
+    held: await Promise.all(held),
+    retested: isFirst ? await retested(unit, base, context) : [],
+  };
+  return { ...judged, contracts };
+}
+
+/** Tries see only the existing tests, so they cannot tell what the new ones would have caught. */
+async function retested(
+  i: number,
+  tree: Tree,
+  { run, sandbox }: Context,
+): Promise<ContractsChecked["retested"]> {
+  const [unit, phase] = [run.plan.units[i], run.units[i]?.phase];
+  const tests = phase?.kind === "elected" ? (phase.won?.tests ?? []) : [];
+  if (!unit || tests.length === 0) return [];
+  const drafts = [...new Map(caughtIn(run, i).map((one) => [one.key, one])).values()]
+    .filter(({ edits }) => applyEdits(tree, [...edits, ...tests]).ok)
+    .slice(0, retestedMax);
+  return await Promise.all(
+    drafts.map(async ({ key, edits }) => {
+      const tried = await tryTests({ run, tree, sandbox }, unit, edits, tests);
+      return { key, passed: failuresIn(tried).length === 0 };
+    }),
+  );
 }

@@ -1,7 +1,6 @@
 // What agents are told about contracts: how to propose one, and that their code breaks one.
-import type { Contract } from "./model/contract.ts";
-import type { CounterExample, NotRun } from "./model/result.ts";
-import { contractInstructions, contractText } from "./model/contract-text.ts";
+import type { Contract, CounterExample, NotRun } from "./model/contract.ts";
+import { contractInstructions, contractText } from "./model/text.ts";
 
 /** Ends the form of a brief whose issue may state a rule for all inputs. */
 export const contractRule = `

@@ -1,13 +1,20 @@
 // What people read about contracts: on the plan, and what was checked, caught and not seen.
-import type { Requirement } from "../../core/brief/requirement.ts";
-import type { Strength } from "./model/result.ts";
-import { contractText, resultText } from "./model/contract-text.ts";
-import { contractKey, contractsOf, hasContract } from "./run/binding.ts";
-import { catchesOf } from "./run/record.ts";
-import type { Run } from "../../core/run/state.ts";
-import { fenced, fit, flat, folded, neutral } from "../../core/report/markdown.ts";
+import type { Requirement } from "../../core/brief/brief.ts";
+import {
+  code,
+  exact,
+  fenced,
+  fit,
+  flat,
+  folded,
+  neutral,
+  prose,
+} from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
-import { code, exact, prose } from "../../core/report/prose.ts";
+import type { Run } from "../../core/run/state.ts";
+import type { Strength } from "./model/contract.ts";
+import { contractText, resultText } from "./model/text.ts";
+import { catchesOf, contractKey, contractsOf, hasContract } from "./run/record.ts";
 
 /** A contract that detects a smaller share of its mutants is called weak. */
 const strengthMin = 0.7;

@@ -1,27 +1,33 @@
 // What authors of code are told about documentation, and its part of their try.
-import type { Asked } from "../../core/prompts/question.ts";
-import { spoiled } from "../../core/prompts/reply.ts";
-import { codePathsOf, type Unit } from "../../core/brief/plan.ts";
-import { documentationIn, expectedOf, waivesReadme } from "./model/documentation.ts";
-import type { Documenting } from "./model/documentation.ts";
-import { examplesOnlyIn, faultsIn } from "./model/examples.ts";
-import type { Example, Fault } from "./model/examples.ts";
-import { exportsOf } from "./model/interface.ts";
-import { typeOf } from "./model/title.ts";
-import { isDocument } from "../../core/context/places.ts";
-import { digest } from "../../core/digest.ts";
-import { supportAt } from "../../languages/table.ts";
-import { isTestPath, protectedPath } from "../../core/red-flags/paths.ts";
-import { isOthers } from "../child-runs/run/ownership.ts";
-import { isAmendment } from "../final-pull-request/run/begin.ts";
-import { describedBy } from "./run.ts";
-import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { codePathsOf, type Unit } from "../../core/brief/brief.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
+import { isDocument } from "../../core/context/places.ts";
+import { digest } from "../../core/kernel.ts";
+import type { Asked } from "../../core/prompts/question.ts";
+import { spoiled } from "../../core/prompts/tools.ts";
+import { isTestPath, protectedPath } from "../../core/red-flags/paths.ts";
+import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts";
 import type { Checked, UnitContext } from "../../engine/agents/assignment.ts";
 import { failed } from "../../engine/agents/patching.ts";
 import { runProbe } from "../../engine/agents/probes.ts";
 import { edited } from "../../engine/agents/suites.ts";
+import { supportAt } from "../../languages/table.ts";
+import { isOthers } from "../child-runs/run/unit.ts";
+import { isAmendment } from "../final-pull-request/run/begin.ts";
+import { typeOf } from "./model/conventions.ts";
+import {
+  documentationIn,
+  examplesOnlyIn,
+  expectedOf,
+  exportsOf,
+  faultsIn,
+  waivesReadme,
+  type Documenting,
+  type Example,
+  type Fault,
+} from "./model/documentation.ts";
+import { describedBy } from "./run.ts";
 
 const examplesMax = 8;
 

@@ -1,6 +1,6 @@
 // What a unit or a whole run changes, for its title, and the trailers of the run's commits.
-import { titleIn, type Described } from "./model/title.ts";
 import type { Run } from "../../core/run/state.ts";
+import { titleIn, type Described } from "./model/conventions.ts";
 
 /** Of unit `i`, or of the whole run as it was proposed, so that its title stays. */
 export function describedBy({ plan, units, started, amendments }: Run, i?: number): Described {

@@ -1,7 +1,7 @@
 // Statistics of the newest finished runs; each journal is read once.
-import { noPast, pastOf, together, type Past } from "./run/past-runs.ts";
 import type { RunId } from "../../core/run/names.ts";
 import type { Journal } from "../../engine/ports.ts";
+import { noPast, pastOf, together, type Past } from "./run/past-runs.ts";
 
 /** Older runs say little about today's models, and reading them costs time. */
 const runsMax = 200;

@@ -1,8 +1,8 @@
 // What a run is expected to cost and what it did cost, its brief and child runs included.
-import { budgetOf } from "../child-runs/run/limits.ts";
-import { actualSpend, allInterrupted, type Sum, type RunForecast } from "../../core/run/spend.ts";
+import { dollars, interruptedCost, many } from "../../core/report/numbers.ts";
+import { actualSpend, allInterrupted, type RunForecast, type Sum } from "../../core/run/spend.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
-import { interruptedCost, dollars, many } from "../../core/report/numbers.ts";
+import { budgetOf } from "../child-runs/run/budget.ts";
 
 const tokens = (n: number): string => `${n.toLocaleString("en-US")} tokens`;
 const roughTokens = (n: number): string => tokens(Number(n.toPrecision(2)));

@@ -1,29 +1,38 @@
 // The actions that keep the final pull request up to date, verified and open.
-import { hasProvers } from "../proofs/run.ts";
-import { clipped } from "../../core/text/clip.ts";
-import { assert, no, ok, type Result } from "../../core/kernel.ts";
+import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { isTestPath, protectedPath } from "../../core/red-flags/paths.ts";
-import { commitMessage } from "../../core/report/commit.ts";
-import { reviewGate, updateMessage } from "./report.ts";
-import { finalPull, unitPull } from "../../core/report/pull-request.ts";
-import type { ActionOf } from "../../core/run/action.ts";
-import { keyOf } from "../../core/run/action-table.ts";
+import { commitMessage, finalPull, unitPull } from "../../core/report/pull-request.ts";
+import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName } from "../../core/run/names.ts";
-import type { Conflict } from "./run/state.ts";
 import type { Run } from "../../core/run/state.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
+import { clipped } from "../../core/text/clip.ts";
 import { isUndecodable, parseStoredPath, type Tree } from "../../core/tree.ts";
-import { OutsideError, WorkflowRefused, type PullDraft } from "../../engine/ports.ts";
-import type { Merged } from "../../engine/tree/merge.ts";
-import { changesBetween } from "../../engine/tree/trees.ts";
-import { judgeFinal } from "./engine/final.ts";
+import { pollCi } from "../../engine/actions/ci.ts";
 import type {
   ActionContext,
   GitHubContext,
   Outcome,
   TreeContext,
 } from "../../engine/actions/context.ts";
+import {
+  OutsideError,
+  WorkflowRefused,
+  type PullDraft,
+  type PullState,
+} from "../../engine/ports.ts";
+import type { Merged } from "../../engine/tree/merge.ts";
+import { changesBetween, withFiles } from "../../engine/tree/trees.ts";
+import { judgeWithinLimit, type Judged } from "../../engine/verification/judge.ts";
+import { withContracts } from "../contracts/engine.ts";
+import { hasContract } from "../contracts/run/record.ts";
+import { preparedFiles } from "../new-packages/run.ts";
+import { judgeWithProofs } from "../proofs/engine.ts";
+import { hasProvers } from "../proofs/run.ts";
+import { newReviews } from "../review-comments/engine.ts";
+import { reviewGate, updateMessage } from "./report.ts";
+import type { BaseReading, Conflict, Found } from "./run/state.ts";
 
 /** So often an inconclusive verification is repeated before that is its result. */
 const repeatsMax = 2;
@@ -155,4 +164,94 @@ export async function reopenFinal(
   const made = await github.propose(pullDraft(run));
   if (made.ok) return [{ kind: "finalReopened", at: now(), pull: made.value }];
   throw new OutsideError(made.error.because, { outcome: "none", lasting: !made.error.mayLag });
+}
+
+// § Reads the final pull request: its state, its head, how far it is behind its base, and its CI.
+
+export async function pollFinal(
+  { pull: number }: ActionOf<"pollFinal">,
+  context: GitHubContext,
+): Outcome<"pollFinal"> {
+  const { run, github, now } = context;
+  const { review, branch, started } = run;
+  const pull = await github.pull(number);
+  const { state, head } = pull;
+  const looked = { kind: "finalLooked", pull: number, state, from: branch.head } as const;
+  const mayLag = now() < (review?.wroteAt ?? 0) + started.pace.quietMs;
+  if (state === "closed" && mayLag) throw lagging(number);
+  if (state !== "open" || !review || isPushing(run)) return [{ ...looked, at: now() }];
+  // GitHub retargets it when its base is renamed, and a person may choose another.
+  if (pull.base !== undefined && pull.base !== started.base.branch) {
+    return [{ kind: "baseRenamed", at: now(), to: pull.base }];
+  }
+  if (head !== branch.head) {
+    const isOld = mayLag && branch.heads.includes(head);
+    if (isOld || (await github.head(branch.name)) !== head) throw lagging(number);
+  }
+  const found = await read(pull, context);
+  const reviews = await newReviews(number, pull, context);
+  return [...reviews, { ...looked, at: now(), ...(found && { found }) }];
+}
+
+const lagging = (pull: number): OutsideError =>
+  new OutsideError(`#${pull} does not show its latest change yet`, { outcome: "none" });
+
+/** A push whose response was lost would look like a person's, so the push finds out itself. */
+const isPushing = ({ phase, review, active, units }: Run): boolean =>
+  (phase.kind === "review" && review?.update?.isVerified === true) ||
+  (phase.kind === "units" && active.some((i) => units[i]?.phase.kind === "elected"));
+
+/** Null where the base branch is gone, with which GitHub closes the pull request. */
+async function read(pull: PullState, context: GitHubContext): Promise<Found | null> {
+  const { run, github } = context;
+  const { review, branch, branchCi: last, started } = run;
+  const { head, approvedBy, changesRequestedBy, blocksMerge = false } = pull;
+  const target = await github.head(started.base.branch);
+  if (target === null) return null;
+  const known = review?.base?.head === head ? review.base : null;
+  const { base, common, commits, overlaps } =
+    known?.base === target ? known : await compared(target, head, context);
+  const reading = { head, base, common, commits, overlaps, blocksMerge };
+  const found = { head, base: reading, approvedBy, changesRequestedBy };
+  const asked = { head, branch: branch.name, last, demanded: started.ciRoute !== "none" };
+  return { ...found, ci: await pollCi({ ...asked, isIdle: true }, context) };
+}
+
+async function compared(base: Sha, head: Sha, { github }: GitHubContext) {
+  const { base: common, commits, paths } = await github.compare(base, head);
+  const theirs = common === base ? [] : (await github.compare(head, base)).paths;
+  const overlaps = theirs.some((path) => paths.includes(path));
+  return { base, common, commits, overlaps } satisfies Partial<BaseReading>;
+}
+
+// § Verifies the final pull request as a whole, against a commit of the base branch.
+
+/**
+ * Its tests and protected files are taken as they are: each came with a verified unit, or from a
+ * person, whose commits leave the gate neutral. Throws OutsideError without a sandbox.
+ */
+export async function judgeFinal(
+  tree: Tree,
+  onto: Sha,
+  { run, trees, sandbox }: Pick<ActionContext, "run" | "trees" | "sandbox">,
+): Promise<Judged> {
+  // Without a starter's files, there are no tests to compare with.
+  const setup = run.plan.units.flatMap((unit, i) => (unit.starter ? preparedFiles(run, i) : []));
+  const base = withFiles(await trees.at(run, onto), setup);
+  const changes = changesBetween(base, tree);
+  const paths = changes.map(({ path }) => path).filter((path) => isTestPath(path, base));
+  const candidate = {
+    base,
+    tree,
+    prepared: changes.filter(({ path }) => protectedPath(path)),
+    elected: { paths, names: [] },
+    outdated: run.plan.units.flatMap(({ outdated }) => outdated),
+    runs: 1,
+    script: run.findings?.test.script && { ...run.findings.test.script, run: sandbox.step },
+  };
+  const judged = await judgeWithProofs(run, { base, tree, refs: [] }, sandbox, () =>
+    judgeWithinLimit(run, candidate, sandbox),
+  );
+  if (judged.verdict === "inconclusive") sandbox.forget();
+  return await withContracts(judged, sandbox, tree, run.requirements.filter(hasContract));
 }

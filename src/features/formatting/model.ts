@@ -1,12 +1,23 @@
 // Formats and lints the files of a change, and leaves alone what the base already gets wrong.
+import { rewrite } from "../../core/patch/between.ts";
 import type { Edit } from "../../core/patch/edit.ts";
-import { rewrite } from "../../core/patch/rewrite.ts";
-import { inFolder, pathIn } from "../../languages/folder.ts";
-import { shellWord } from "../../languages/manifests.ts";
-import { inSections, readSections } from "../../languages/sections.ts";
+import { writtenLines, type FlaggedLine } from "../../core/red-flags/flag.ts";
+import { clipped } from "../../core/text/clip.ts";
+import { redactShapes } from "../../core/text/redact.ts";
+import { withoutCodes } from "../../core/text/sanitize.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
-import { newComplaints, objects, type NewComplaint } from "./model/complaints.ts";
-import { reads, type Execute, type StyleTool } from "./model/tools.ts";
+import {
+  inFolder,
+  inSections,
+  isInFolder,
+  pathIn,
+  readSections,
+  shellWord,
+  subtree,
+  type Section,
+} from "../../languages/manifests.ts";
+import { usedTools, type StyleCommands } from "../../languages/style.ts";
+import { supportAt, supported } from "../../languages/table.ts";
 
 interface Draft {
   readonly base: Tree;
@@ -119,4 +130,205 @@ async function pass(
     return { ...one, texts: new Map([...texts, ...inner]) };
   });
   return { texts, linted };
+}
+
+// § Finds a repository's formatters and linters, and which of them run in the sandbox.
+
+export interface StyleTool extends StyleCommands {
+  readonly name: string;
+  readonly source: string;
+  /** As in `StyleRow`; null for all files. */
+  readonly extensions: string | null;
+  /** It runs in this folder, on the files there. Absent for the top. */
+  readonly folder?: string;
+}
+
+/** A command replaces detection, and false turns it off. */
+interface StyleSettings {
+  readonly format?: string | false | null;
+  readonly lint?: string | false | null;
+  readonly project?: (Pick<StyleSettings, "format" | "lint"> & { path: string }) | undefined;
+}
+
+type Step = "format" | "lint";
+
+/** Runs a command in the sandbox and returns its output. */
+export type Execute = (tree: Tree, command: string) => Promise<string>;
+
+const reads = (
+  { extensions, folder = "" }: Pick<StyleTool, "extensions" | "folder">,
+  path: string,
+): boolean =>
+  isInFolder(folder, path) &&
+  (extensions?.split(" ").some((one) => path.endsWith(`.${one}`)) ?? true);
+
+/** False for the warning about a tool that reads none of these files. */
+export function concerns(warning: string, paths: readonly string[]): boolean {
+  const rows = supported.flatMap(({ style = [] }) => style);
+  const row = rows.find(({ name }) => warning.startsWith(`${name} (from `));
+  return !row || paths.some((path) => reads(row, path));
+}
+
+/** For a project, each step is the repository's unless the project sets it or has a tool for it. */
+export function styleTools(tree: Tree, settings: StyleSettings): readonly StyleTool[] {
+  const { project } = settings;
+  if (!project) return toolsAt(tree, settings);
+  const { path: folder } = project;
+  const wanted = (step: Step) => project[step] ?? (settings[step] === false ? false : null);
+  const own = toolsAt(subtree(tree, folder), { format: wanted("format"), lint: wanted("lint") });
+  const left = (step: Step) =>
+    project[step] === false || own.some((tool) => tool[step]) ? false : (settings[step] ?? null);
+  return [
+    ...own.map((tool) => ({ ...tool, folder, probe: `(${inFolder(folder, tool.probe)}\n)` })),
+    ...toolsAt(tree, { format: left("format"), lint: left("lint") }),
+  ];
+}
+
+function toolsAt(tree: Tree, settings: StyleSettings): readonly StyleTool[] {
+  const rows = supported.flatMap(({ style = [] }) => style);
+  const detects = (step: Step): boolean => (settings[step] ?? null) === null;
+  const found = usedTools(rows, tree).map(({ row, source, options }): StyleTool => {
+    const { format, lint, fix, ...rest } = row.commands(options, tree);
+    const fixing = settings.format === false ? lint : (fix ?? lint);
+    return {
+      ...rest,
+      name: row.name,
+      extensions: row.extensions,
+      source,
+      ...(format && detects("format") && { format }),
+      ...(fixing && detects("lint") && { lint: fixing }),
+    };
+  });
+  const set = (["format", "lint"] as const).flatMap((step): readonly StyleTool[] => {
+    const command = settings[step];
+    if (!command) return [];
+    const program = /^[\w./-]+(?= |$)/u.exec(command)?.[0] ?? "sh";
+    const probe = `type ${shellWord(program)}`;
+    const about = { name: clipped(command, 60), source: "the settings", extensions: null, probe };
+    return [{ ...about, [step]: command.replaceAll("{files}", () => '"$@"') }];
+  });
+  return [...set, ...found.filter(({ format, lint }) => format ?? lint)];
+}
+
+/**
+ * Tries the tools in one job, or in none if there is no tool.
+ * @param causeIn picks the line of an output that says why it failed.
+ */
+export async function probeStyle(
+  tree: Tree,
+  settings: StyleSettings,
+  execute: Execute,
+  causeIn: (output: string) => string,
+) {
+  const all = styleTools(tree, settings);
+  const output = all.length === 0 ? "" : await execute(tree, inSections(all.map((t) => t.probe)));
+  const sections = readSections(output, all.length);
+  const tools = all.filter((_, i) => sections?.[i]?.code === 0);
+  const named = ({ name, source }: StyleTool): string => `${name} (from ${source})`;
+  const line = (title: string, some: readonly StyleTool[]): readonly string[] =>
+    some.length === 0 ? [] : [`${title}: ${some.map(named).join(", ")}`];
+  const warnings = all.flatMap((tool, i) => {
+    // A formatter that is only used for documents or settings has no say in the code.
+    const isRead = [...tree.keys()].some((path) => reads(tool, path) && supportAt(path));
+    if (tools.includes(tool) || !isRead) return [];
+    const cause = causeIn(sections?.[i]?.output ?? "") || "it did not finish";
+    return [`${named(tool)} cannot run in the sandbox, so CI may object to the style: ${cause}`];
+  });
+  const [formatters, linters] = [tools.filter((t) => t.format), tools.filter((t) => t.lint)];
+  return { tools, warnings, lines: [...line("formatter", formatters), ...line("linter", linters)] };
+}
+
+// § Reads what linters print, and tells new complaints from those that the base has too.
+
+interface Complaint {
+  readonly path: string;
+  readonly line: number;
+  readonly message: string;
+  /** The line of output. */
+  readonly printed: string;
+}
+
+/** One run of a linter, and the texts of the changed files after it. */
+interface Linted extends Section {
+  readonly texts: ReadonlyMap<string, string>;
+}
+
+const forms = [
+  // Workflow commands of GitHub Actions.
+  /^::(?:error|warning) (?:.*?,)??file=(?<path>[^,]+),line=(?<line>\d+)(?:,.*?)??::(?<message>.+)/u,
+  // `path:line:column: message`, as compilers print it.
+  /^(?:\w+: )?(?<path>[^:]+\.\w+):(?<line>\d+)(?::\d+)?:? (?<message>.+)/u,
+  // `line:column message` below a line with the path.
+  /^(?<line>\d+):\d+ +(?<message>(?:error|warning) .+)/u,
+];
+
+const linesIn = (output: string): readonly string[] =>
+  withoutCodes(output)
+    .split("\n")
+    .map((line) => line.slice(0, 600).trim())
+    .filter((line) => line !== "");
+
+function complaintsIn(output: string): readonly Complaint[] {
+  let heading = "";
+  return linesIn(output).flatMap((printed) => {
+    const found = forms.map((form) => form.exec(printed)?.groups).find((one) => one);
+    if (!found && /^\.?\/.*\.\w+$/u.test(printed)) heading = printed;
+    if (!found) return [];
+    const path = (found["path"] ?? heading).replace(/^(?:\/w\/)?(?:\.\/)?/u, "");
+    const message = (found["message"] ?? "").replace(/\s+/gu, " ");
+    return [{ path, line: Number(found["line"]), message, printed }];
+  });
+}
+
+/** Whether a linter failed or complained. */
+const objects = ({ code, output }: Section): boolean =>
+  code !== 0 || complaintsIn(output).length > 0;
+
+/** Numbers in a message change when code moves or grows. */
+const kindOf = ({ path, message }: Complaint): string => `${path} ${message.replace(/\d+/gu, "")}`;
+
+const sourceOf = ({ path, line }: Complaint, { texts }: Linted): string =>
+  texts.get(path)?.split("\n")[line - 1]?.trim().slice(0, 200) ?? "";
+
+/** Removing the last use of a name brings a complaint about its declaration, which is old. */
+const unused = /\bunused\b|\b(?:never|not) used\b/iu;
+
+interface NewComplaint {
+  readonly said: string;
+  /** Absent where the linter's output cannot be read. */
+  readonly place?: Omit<FlaggedLine, "id">;
+}
+
+/**
+ * The complaints about lines that were written, beyond those of the same kind in the base.
+ * @param ignored matches printed lines that do not count.
+ */
+export function newComplaints(
+  after: Linted,
+  base: Linted,
+  ignored?: string,
+): readonly NewComplaint[] {
+  const all = complaintsIn(after.output);
+  if (all.length === 0) {
+    const tail = linesIn(after.output).slice(-12).join("\n");
+    return after.code !== 0 && base.code === 0 ? [{ said: tail || `exit code ${after.code}` }] : [];
+  }
+  const written = new Map(
+    [...after.texts].map(([path, text]) => [path, writtenLines(base.texts.get(path) ?? "", text)]),
+  );
+  const isWritten = ({ path, line }: Complaint): boolean => written.get(path)?.has(line) === true;
+  const known = Map.groupBy(complaintsIn(base.output), kindOf);
+  const counted = all.filter(({ printed }) => !ignored || !new RegExp(ignored, "u").test(printed));
+  return [...Map.groupBy(counted, kindOf)].flatMap(([kind, same]) =>
+    same
+      .toSorted((a, b) => Number(isWritten(a)) - Number(isWritten(b)))
+      .slice(known.get(kind)?.length ?? 0)
+      .filter((one) => isWritten(one) || unused.test(one.message))
+      .map((one) => {
+        const { path, line, message } = one;
+        const text = sourceOf(one, after);
+        const said = `${path}:${line}: ${message}\n  ${text}`.trim();
+        return { said, place: { path, line, text: redactShapes(text) } };
+      }),
+  );
 }

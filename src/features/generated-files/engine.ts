@@ -1,27 +1,32 @@
 // The generators of a unit, in an answer's try and in the verification of the winner.
-import { spoiled } from "../../core/prompts/reply.ts";
-import { pathsOf, type Unit } from "../../core/brief/plan.ts";
+import { pathsOf, type Unit } from "../../core/brief/brief.ts";
 import type { Patch, Spoiled } from "../../core/election/election.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
+import { diffOf } from "../../core/patch/diff.ts";
 import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
-import { findStale, probeGenerator, regenerate, regeneratedIn } from "./model.ts";
-import type { Generation } from "../../core/patch/generated.ts";
-import type { Generating, Generator } from "./model.ts";
-import { isTestPath } from "../../core/red-flags/paths.ts";
-import { isOthers } from "../child-runs/run/ownership.ts";
-import { isRepositoryCommand } from "../../core/red-flags/commands.ts";
+import type { Generation } from "../../core/patch/special-files.ts";
+import { spoiled } from "../../core/prompts/tools.ts";
+import { isRepositoryCommand, isTestPath } from "../../core/red-flags/paths.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { clipped } from "../../core/text/clip.ts";
-import { diffOf } from "../../core/patch/diff.ts";
 import { isSameEntry, type Change, type Tree } from "../../core/tree.ts";
 import { listed } from "../../core/verify/verdict.ts";
-import { ran, type RunSandbox } from "../../engine/verification/sandbox.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
 import type { UnitContext } from "../../engine/agents/assignment.ts";
 import { edited } from "../../engine/agents/suites.ts";
+import { ran, type RunSandbox } from "../../engine/verification/sandbox.ts";
+import { isOthers } from "../child-runs/run/unit.ts";
+import {
+  findStale,
+  probeGenerator,
+  regenerate,
+  regeneratedIn,
+  type Generating,
+  type Generator,
+} from "./model.ts";
 
 const shownCharsMax = 12_000;
 

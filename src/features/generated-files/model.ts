@@ -1,17 +1,23 @@
 // Runs a repository's generators on a change, so that the committed files which they write are
 // part of it. What a generator also changes on the untouched base is not the change's.
-import { owns } from "../../core/brief/plan.ts";
+import { owns } from "../../core/brief/brief.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import { shellWord } from "../../languages/manifests.ts";
-import { inSections, readSections } from "../../languages/sections.ts";
-import { isTestPath, protectedPath } from "../../core/red-flags/paths.ts";
-import { isSameEntry, textAt, withChanges } from "../../core/tree.ts";
-import type { Change, Entry, Path, Tree } from "../../core/tree.ts";
-import { tailOf } from "../../core/verify/cases.ts";
-import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { changedLines } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
-import { isMarkedGenerated, type Generation } from "../../core/patch/generated.ts";
+import { isMarkedGenerated, type Generation } from "../../core/patch/special-files.ts";
+import { isTestPath, protectedPath } from "../../core/red-flags/paths.ts";
+import {
+  isSameEntry,
+  textAt,
+  withChanges,
+  type Change,
+  type Entry,
+  type Path,
+  type Tree,
+} from "../../core/tree.ts";
+import { tailOf } from "../../core/verify/cases.ts";
+import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import { inSections, readSections, shellWord } from "../../languages/manifests.ts";
 
 export interface Generator {
   readonly command: string;

@@ -1,8 +1,7 @@
 // The files of a change that generators wrote, for its pull request and for a terminal.
-import type { Run } from "../../core/run/state.ts";
-import { fit, flat } from "../../core/report/markdown.ts";
+import { code, fit, flat } from "../../core/report/markdown.ts";
 import { winnerOf } from "../../core/report/numbers.ts";
-import { code } from "../../core/report/prose.ts";
+import type { Run } from "../../core/run/state.ts";
 
 /** Of one unit, or of all; no block if no generator changed anything. */
 export const generatedFiles = (run: Run, unit?: number): readonly string[] =>

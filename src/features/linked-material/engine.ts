@@ -2,21 +2,35 @@
 import { hash } from "node:crypto";
 import pLimit from "p-limit";
 import { sharesOf } from "../../core/context/view.ts";
-import { contentOf } from "./model/content.ts";
+import { no } from "../../core/kernel.ts";
+import type { Image } from "../../core/prompts/prompt.ts";
+import type { IssueSnapshot } from "../../core/run/started.ts";
+import type { Run } from "../../core/run/state.ts";
+import { sanitize, sanitizeLog, sanitizePlain } from "../../core/text/sanitize.ts";
 import {
+  OutsideError,
+  type Bytes,
+  type Ports,
+  type Sources,
+  type Trust,
+} from "../../engine/ports.ts";
+import { redact } from "../../engine/secrets.ts";
+import { pointersIn } from "../specification/model/find.ts";
+import {
+  contentOf,
+  imageLabel,
   materialLimits as limits,
   type Material,
   type StoredImage,
   type Unread,
 } from "./model/material.ts";
-import { assetIdOf, referencesIn, type Reference } from "./model/references.ts";
-import type { IssueSnapshot } from "../../core/run/started.ts";
-import { sanitize, sanitizeLog, sanitizePlain } from "../../core/text/sanitize.ts";
-import { pointersIn } from "../specification/model/pointers.ts";
-import { OutsideError } from "../../engine/ports.ts";
-import { redact } from "../../engine/secrets.ts";
-import { readFile, type FileReference } from "./engine/files.ts";
-import type { Sources, Trust } from "../../engine/sources.ts";
+import {
+  assetIdOf,
+  otherRepository,
+  referencesIn,
+  referenceTo,
+  type Reference,
+} from "./model/references.ts";
 
 interface Mention {
   readonly reference: Reference;
@@ -218,4 +232,141 @@ function startAndEnd(text: string, charsMax: number): string {
   const start = clean(text.slice(0, half + marginChars)).slice(0, half);
   const end = clean(text.slice(-half - marginChars)).slice(-half);
   return (start + gap + end).toWellFormed();
+}
+
+// § Reads the bytes behind one reference: an attachment, a file at a commit, or one beside the issue.
+
+type FileReference = Extract<Reference, { kind: "attachment" | "code" | "file" }>;
+
+interface FileRead {
+  readonly bytes: Bytes;
+  /** Tells agents which file this is. */
+  readonly heading: string;
+}
+
+/** How many slashes are tried as part of a branch's name. */
+const branchSlashesMax = 4;
+
+export const isHash = (revision: string): boolean => /^[0-9a-f]{4,40}$/iu.test(revision);
+
+/** Anybody can write to the head of a pull request, so only branches, tags and hashes count. */
+const isRevision = (text: string): boolean =>
+  /^[\p{L}\d_][\p{L}\d_./+@#=,-]*$/u.test(text) && !/\.\.|^(?:refs\/)?pull\/\d/u.test(text);
+
+const isPlainPath = (path: string): boolean =>
+  path.split("/").every((part) => !/^\.{0,2}$|\p{Cc}/u.test(part));
+
+/** Throws OutsideError when GitHub's API fails. */
+async function readFile(
+  reference: FileReference,
+  shownIn: number | null,
+  sources: Sources,
+): Promise<FileRead> {
+  if (reference.kind === "code") return await readCode(reference, sources);
+  const heading = `The file ${reference.name}`;
+  if (reference.kind === "attachment") {
+    return { heading, bytes: await sources.attachment(reference.target, shownIn) };
+  }
+  const { local } = sources;
+  const path = reference.path.replace(/^\.?\//u, "");
+  const bytes =
+    (shownIn === null ? local?.beside(reference.path) : null) ??
+    (isPlainPath(path) ? await (local ?? sources).committed("HEAD", path) : null);
+  const where = local && shownIn === null ? "beside the issue or " : "";
+  return {
+    heading,
+    bytes: bytes ?? no({ because: `there is no such file ${where}in the repository` }),
+  };
+}
+
+/** An address does not show where the revision ends and the path begins, so each place is tried. */
+async function readCode(
+  { segments: written, isOwnRepository, name }: Extract<Reference, { kind: "code" }>,
+  sources: Sources,
+): Promise<FileRead> {
+  const segments = written
+    .join("/")
+    .replace(/^refs\/(?:heads|tags)\//u, "")
+    .split("/");
+  for (let cut = 1; cut < Math.min(segments.length, branchSlashesMax + 2); cut += 1) {
+    const [revision, path] = [segments.slice(0, cut).join("/"), segments.slice(cut).join("/")];
+    if (!isRevision(revision) || !isPlainPath(path)) continue;
+    // A commit in the checkout's own history is the same under the name of any fork.
+    const isOurs = isOwnRepository || isHash(revision);
+    const bytes =
+      (isOurs ? sources.local?.committed(revision, path) : null) ??
+      (isOwnRepository ? await sources.committed(revision, path) : null);
+    const at = isHash(revision) ? `commit ${revision.slice(0, 12)}` : revision;
+    if (bytes) return { bytes, heading: `${path} at ${at}, which may differ from today's code` };
+    if (revision.length === 40 && isHash(revision)) break;
+  }
+  const because = isOwnRepository ? "the repository has no such commit or file" : otherRepository;
+  return { heading: name, bytes: no({ because }) };
+}
+
+// § Gets the bytes of a run's images for its prompts. The journal has only their addresses and
+// hashes, so each process reads them again and keeps the latest in memory.
+
+/** Throws OutsideError when it has to be tried again. `lost` has the hashes of those now gone. */
+export type Images = (
+  run: Run,
+) => Promise<{ readonly images: readonly Image[]; readonly lost: readonly string[] }>;
+
+const keptCharsMax = 64_000_000;
+
+export function openImages(ports: Pick<Ports, "repository">): Images {
+  /** The least recently used first. */
+  const kept = new Map<string, { readonly base64: Promise<string | null>; chars: number }>();
+
+  const remember = async (key: string, read: () => Promise<string | null>) => {
+    const entry = kept.get(key) ?? { base64: read(), chars: 0 };
+    kept.delete(key);
+    kept.set(key, entry);
+    try {
+      entry.chars = (await entry.base64)?.length ?? 0;
+    } finally {
+      if (entry.chars === 0) kept.delete(key);
+    }
+    let chars = [...kept.values()].reduce((sum, one) => sum + one.chars, 0);
+    for (const [oldest, one] of kept) {
+      if (chars <= keptCharsMax) break;
+      chars -= one.chars;
+      kept.delete(oldest);
+    }
+    return await entry.base64;
+  };
+
+  return async ({ started: { material, repository }, unseenImages }) => {
+    const [images, lost]: [Image[], string[]] = [[], []];
+    for (const [i, image] of (material?.images ?? []).entries()) {
+      const { sha256, mediaType } = image;
+      if (repository === null || unseenImages?.lost.includes(sha256)) continue;
+      const base64 = await remember(`${repository.id} ${sha256}`, () =>
+        readAgain(image, ports.repository(repository).sources),
+      );
+      if (base64 === null) lost.push(sha256);
+      else images.push({ name: imageLabel(i), mediaType, base64 });
+    }
+    return { images, lost };
+  };
+}
+
+/** @returns base64; null if the image is gone or is another one now. */
+async function readAgain(image: StoredImage, sources: Sources | undefined): Promise<string | null> {
+  const bytes = sources?.local ? sources.local.kept(image.sha256) : await download(image, sources);
+  const isSame = bytes !== null && hash("sha256", bytes) === image.sha256;
+  return isSame ? Buffer.from(bytes).toString("base64") : null;
+}
+
+/** The address is checked again, since people with write access can edit the Action's journal. */
+async function download({ name, target, shownIn }: StoredImage, sources: Sources | undefined) {
+  const reference = sources && referenceTo(target, sources.site);
+  if (!reference || reference.kind === "thread" || reference.kind === "elsewhere") return null;
+  const { bytes } = await readFile(reference, shownIn, sources);
+  if (bytes.ok) return bytes.value;
+  if (!bytes.error.isPassing) return null;
+  throw new OutsideError(
+    `The issue's image ${name} was not read: ${bytes.error.because}. Quorum retries automatically.`,
+    { outcome: "none" },
+  );
 }

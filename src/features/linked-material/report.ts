@@ -1,8 +1,7 @@
 // Tells people which of the things that their issue refers to reached the agents, and which not.
-import type { Unread } from "./model/material.ts";
+import { code, fit, flat, neutral } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
-import { fit, flat, neutral } from "../../core/report/markdown.ts";
-import { code } from "../../core/report/prose.ts";
+import type { Unread } from "./model/material.ts";
 
 /** A child run works from the same material, so it tells only what went missing since. */
 function accountOf({ started: { material, parent }, unseenImages }: Run) {

@@ -1,15 +1,25 @@
 // Reads what people changed on a unit's branch, so that the unit continues from there.
-import { flaggedField } from "../../core/red-flags/flagged-line.ts";
-import type { Sha } from "../../core/kernel.ts";
+import { pathsOf } from "../../core/brief/brief.ts";
+import { unitText } from "../../core/brief/issue.ts";
+import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
+import { assert, type Sha } from "../../core/kernel.ts";
+import type { Syntax } from "../../core/patch/edit.ts";
+import { flaggedField } from "../../core/red-flags/flag.ts";
+import { flagChange } from "../../core/red-flags/judge.ts";
+import { isTestPath } from "../../core/red-flags/paths.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import { branchOf } from "../child-runs/run/parent.ts";
 import type { EventOf } from "../../core/run/event.ts";
-import type { Manual } from "./model.ts";
-import { isUndecodable, parseStoredPath } from "../../core/tree.ts";
+import { isUndecodable, parseStoredPath, withChanges } from "../../core/tree.ts";
 import type { ActionContext, Outcome } from "../../engine/actions/context.ts";
 import { adopted, branchElsewhere } from "../../engine/actions/outside-changes.ts";
+import type { Agents } from "../../engine/agents/agents.ts";
+import { issueWithMaterial } from "../../engine/agents/assignment.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/trees.ts";
+import { branchOf } from "../child-runs/run/parent.ts";
+import { proversOf } from "../proofs/model/provers.ts";
+import { unitSpecText } from "../specification/run.ts";
+import type { Manual } from "./model.ts";
 
 /** Writes nothing and calls no model. Throws OutsideError when GitHub fails. */
 export async function takeOver(
@@ -67,4 +77,31 @@ async function manualAt(
   if (unreadable !== null) flags.push("a changed file cannot be read");
   const flagged = flaggedField(...raised.map(({ lines }) => lines));
   return { head, base, commits, flags, warned: ids(true), ...flagged, unreadable };
+}
+
+// § Red flags on manual changes: the rules for agents, with tests and code judged apart.
+
+/** Unlike an agent, a person may change both tests and code. A flag may be raised for each. */
+export function flagManual(syntax: Syntax): Agents["flag"] {
+  return (index, changes, { run, tree }) => {
+    const unit = run.plan.units[index];
+    assert(unit !== undefined, `unit ${index} is not in the plan`);
+    const terms = {
+      syntax,
+      task: unitText(unit),
+      words: `${issueWithMaterial(run)}\n${unitSpecText(run, unit)}`,
+      outdated: unit.outdated,
+      planned: pathsOf(unit),
+      patchLinesMax: unitLinesMax(run.started.config),
+      folder: run.started.project?.path,
+      provers: proversOf(run.started.config),
+      switches: switchesOf(run.started.config),
+    };
+    const tests = changes.filter(({ path }) => isTestPath(path, tree));
+    const code = changes.filter(({ path }) => !isTestPath(path, tree));
+    return [
+      ...flagChange({ ...terms, role: "code", before: tree, changes: code }),
+      ...flagChange({ ...terms, role: "tests", before: withChanges(tree, code), changes: tests }),
+    ];
+  };
 }

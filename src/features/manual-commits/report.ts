@@ -1,8 +1,8 @@
 // The commits that people pushed to units' branches, each with its author.
-import type { Run } from "../../core/run/state.ts";
-import { manualCommits } from "./run.ts";
 import { fit, neutral } from "../../core/report/markdown.ts";
 import { short } from "../../core/report/numbers.ts";
+import type { Run } from "../../core/run/state.ts";
+import { manualCommits } from "./run.ts";
 
 const title = "**Manual commits** (votes and behavior comparisons do not cover them)";
 

@@ -1,6 +1,6 @@
 // The transitions of a unit after people pushed to its branch; no election replaces their changes.
+import { blockedPhase, electedPhase, type UnitState } from "../../core/run/unit/state.ts";
 import type { ManualCommit, TakenOver } from "./model.ts";
-import { electedPhase, blockedPhase, type UnitState } from "../../core/run/unit/state.ts";
 
 /** Whether the unit's work, or that of its child run, includes changes by people. */
 export const hasManual = ({ manual, child }: UnitState): boolean =>

@@ -1,6 +1,6 @@
 // Reads the number that a measuring command printed, and holds it against its bar.
-import { withoutCodes } from "../../core/text/terminal-codes.ts";
-import type { Measure } from "../../core/brief/requirement.ts";
+import type { Measure } from "../../core/brief/brief.ts";
+import { withoutCodes } from "../../core/text/sanitize.ts";
 
 /** What one run of a measure came to. */
 export interface Reading {

@@ -1,22 +1,22 @@
 // What differs for the agents of a plan of modules: their bounds, red flags and tries.
-import { codeRule, objectionIn, testsRule } from "./prompts.ts";
-import { spoiled } from "../../core/prompts/reply.ts";
-import { modulesIn } from "./model/interface.ts";
+import { codePathsOf, owns, type Unit } from "../../core/brief/brief.ts";
 import type { Bounds } from "../../core/brief/mistakes.ts";
-import { codePathsOf, owns, type Unit } from "../../core/brief/plan.ts";
-import { blocksOf } from "../../core/text/blocks.ts";
 import { isDocument } from "../../core/context/places.ts";
 import type { Cell, Patch } from "../../core/election/election.ts";
-import { supportAt } from "../../languages/table.ts";
-import { parsedAt } from "../../core/patch/place.ts";
+import { parsedAt } from "../../core/patch/edit.ts";
+import { spoiled } from "../../core/prompts/tools.ts";
 import type { Proposed } from "../../core/red-flags/flag.ts";
 import type { Run } from "../../core/run/state.ts";
-import { isCreated, isModular, providedBy } from "./run.ts";
-import { verifiesWhole } from "../whole-program/run/scope.ts";
-import { withChanges, type Tree, type Change } from "../../core/tree.ts";
+import { blocksOf } from "../../core/text/sanitize.ts";
+import { withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { languagesIn } from "../../core/verify/candidates.ts";
 import type { Context, Job, UnitContext } from "../../engine/agents/assignment.ts";
 import { isSlip } from "../../engine/agents/scripts.ts";
+import { supportAt } from "../../languages/table.ts";
+import { verifiesWhole } from "../whole-program/run/units.ts";
+import { modulesIn } from "./model/interface.ts";
+import { codeRule, objectionIn, testsRule } from "./prompts.ts";
+import { isCreated, isModular, providedBy } from "./run.ts";
 
 /** An issue with more prose than this may describe a whole program. */
 const longIssueChars = 4000;

@@ -1,11 +1,18 @@
 // The interfaces that a unit provides and uses, and how a revised one enters the plan.
-import { openingTokens } from "../../core/config/context-tokens.ts";
+import { codePathsOf, owns, type Plan, type Unit } from "../../core/brief/brief.ts";
+import { ancestorsOf } from "../../core/brief/unit-graph.ts";
+import { openingTokens } from "../../core/config/config.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import { interfaceText, modulesIn, type Module } from "./model/interface.ts";
-import { codePathsOf, owns, type Plan, type Unit } from "../../core/brief/plan.ts";
-import type { ChildView, Parent } from "../child-runs/model.ts";
 import type { Run } from "../../core/run/state.ts";
-import { builtOn } from "./run/upstream.ts";
+import type { ChildView, Parent } from "../child-runs/run/event.ts";
+import {
+  designText,
+  interfaceText,
+  mergeDesign,
+  modulesIn,
+  type DesignNote,
+  type Module,
+} from "./model/interface.ts";
 
 /** Whether the run, or its parent, has a plan of modules. */
 export const isModular = ({ plan, started }: Run): boolean =>
@@ -128,4 +135,33 @@ export function withPartRevisions({ plan, units }: Run, i: number): Plan {
     };
   });
   return { ...plan, units: declared };
+}
+
+// § Which design notes bind a run's agents, and how a change to one reaches the other parts.
+
+export const designOf = ({ started, plan }: Run): readonly DesignNote[] =>
+  mergeDesign(started.parent?.design, plan.design);
+
+export const designSection = (run: Run): Section => [
+  "design notes, which all units follow",
+  designText(designOf(run)),
+];
+
+/** The plan with notes that were elected after its own. */
+export const addDesign = (plan: Plan, notes: readonly DesignNote[] = []): Plan =>
+  notes.length === 0 ? plan : { ...plan, design: mergeDesign(plan.design, notes) };
+
+/** What the parent of a finished child run is told: those of its notes that the child replaced. */
+export function replacedDesign({ started, plan }: Run): Pick<ChildView, "design"> {
+  const given = new Set(started.parent?.design?.map(({ topic }) => topic));
+  const design = plan.design?.filter(({ topic }) => given.has(topic)) ?? [];
+  return design.length === 0 ? {} : { design };
+}
+
+// § Whose code the agents of a unit find in their tree.
+
+/** Tells the units that are merged and, if unit `i` began ahead, all that it needs. */
+export function builtOn({ plan, units }: Run, i: number): (j: number) => boolean {
+  const needed = units[i]?.ahead ? ancestorsOf(plan)?.[i] : undefined;
+  return (j) => units[j]?.phase.kind === "merged" || needed?.has(j) === true;
 }

@@ -1,24 +1,19 @@
 // Prepares a unit's files: those of its starter, and the manifests with its approved packages.
-import { additionOf } from "./model.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import type { Package } from "../../languages/packages.ts";
-import { shellWord } from "../../languages/manifests.ts";
-import { inSections, readSections } from "../../languages/sections.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import { starterOf, withStarter } from "../new-project/model.ts";
-import { tryStarter } from "../new-project/engine/starter.ts";
-import type { PreparedFile } from "./model/prepared.ts";
 import { parsePath, textAt, withChanges, type Path, type Tree } from "../../core/tree.ts";
-import { causeIn } from "../../core/verify/cause.ts";
 import { homeOf } from "../../core/verify/dependencies.ts";
 import type { Project, Sandbox } from "../../core/verify/sandbox-port.ts";
-import { OutsideError } from "../../engine/ports.ts";
-import { digestAt } from "../../engine/tree/prepared.ts";
-import { changesBetween } from "../../engine/tree/trees.ts";
-import { projectOf } from "../../engine/verification/project.ts";
-import { noSandbox, ran, runJob } from "../../engine/verification/sandbox.ts";
-import { checkAdvisories } from "./engine/advisories.ts";
+import { causeIn } from "../../core/verify/trial.ts";
 import type { ActionContext, Outcome } from "../../engine/actions/context.ts";
+import { OutsideError, type Repository } from "../../engine/ports.ts";
+import { changesBetween, digestAt } from "../../engine/tree/trees.ts";
+import { noSandbox, projectOf, ran, runJob } from "../../engine/verification/sandbox.ts";
+import { inSections, readSections, shellWord } from "../../languages/manifests.ts";
+import { packageText, type Package } from "../../languages/packages.ts";
+import { tryStarter } from "../new-project/engine.ts";
+import { starterOf, withStarter } from "../new-project/model.ts";
+import { additionOf, advisoryQuery, type AdvisoryCheck, type PreparedFile } from "./model.ts";
 
 const limitMs = 600_000;
 
@@ -138,4 +133,32 @@ function written(tree: Tree, path: Path, text: string): Tree {
   const ending = textAt(tree, path)?.includes("\r\n") ? "\r\n" : "\n";
   const mode = tree.get(path)?.mode === "100755" ? "100755" : "100644";
   return withChanges(tree, [{ path, entry: { mode, content: text.replace(/\r?\n/gu, ending) } }]);
+}
+
+// § Looks up the versions that a unit's new packages resolved to. A failure never holds the unit up.
+
+const foundMax = 10;
+
+/** @param files what adding the packages made of `before`. */
+export async function checkAdvisories(
+  { advisories }: Pick<Repository, "advisories">,
+  packages: readonly Package[],
+  before: Tree,
+  files: readonly PreparedFile[],
+): Promise<readonly AdvisoryCheck[]> {
+  const check = async (one: Package): Promise<AdvisoryCheck> => {
+    const query = advisoryQuery(one, before, files);
+    const about = { package: packageText(one), versions: query?.versions ?? [], found: [] };
+    if (!advisories) return { ...about, unchecked: "a local run does not ask GitHub" };
+    if (query === null) return { ...about, unchecked: "its version is not fixed" };
+    try {
+      return { ...about, found: (await advisories(query)).slice(0, foundMax) };
+    } catch (error) {
+      if (!(error instanceof OutsideError)) throw error;
+      return { ...about, unchecked: "GitHub's advisory database could not be read" };
+    }
+  };
+  const checks = [];
+  for (const one of packages) checks.push(await check(one));
+  return checks;
 }

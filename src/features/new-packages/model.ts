@@ -1,10 +1,10 @@
 // Which packages a brief may ask for in a repository.
-import { no, ok, type Result } from "../../core/kernel.ts";
+import { no, ok, type Instant, type Result, type Sha } from "../../core/kernel.ts";
+import { parsePath, textAt, type Mode, type Path, type Tree } from "../../core/tree.ts";
+import type { Findings } from "../../core/verify/trial.ts";
+import { inFolder, isInFolder, pathIn, readText, subtree } from "../../languages/manifests.ts";
+import type { Addition, Advisory, AdvisoryQuery, Package } from "../../languages/packages.ts";
 import { supported } from "../../languages/table.ts";
-import { inFolder, isInFolder, pathIn, subtree } from "../../languages/folder.ts";
-import type { Addition, AdvisoryQuery, Package } from "../../languages/packages.ts";
-import { readText } from "../../languages/manifests.ts";
-import { parsePath, textAt, type Path, type Tree } from "../../core/tree.ts";
 
 export const packagingOf = (path: Path) =>
   supported.find(({ packaging }) => packaging?.manifests.test(path))?.packaging;
@@ -78,4 +78,39 @@ export function advisoryQuery(
   return packaging && versions
     ? { ecosystem: packaging.ecosystem, name, versions: versions.slice(0, 10) }
     : null;
+}
+
+// § Files that Quorum writes for a unit before its agents start, such as a manifest and its lockfile.
+
+export interface PreparedFile {
+  readonly path: Path;
+  readonly entry: { readonly mode: Mode; readonly content: string };
+  /** The digest of the file that it replaces; null for a new file. */
+  readonly replaces: string | null;
+}
+
+export interface AdvisoryCheck {
+  /** As in the brief. */
+  readonly package: string;
+  readonly versions: readonly string[];
+  readonly found: readonly Advisory[];
+  /** Why it was not checked. */
+  readonly unchecked?: string;
+}
+
+/** The files are part of the unit's tree and commit, even where their paths are protected. */
+export interface FilesPrepared {
+  readonly kind: "filesPrepared";
+  readonly at: Instant;
+  readonly unit: number;
+  readonly attempt: number;
+  /** The commit that they were made from. */
+  readonly onto: Sha;
+  readonly files: readonly PreparedFile[];
+  /** For a starter: its test command, which verifies the rest of the run. */
+  readonly findings?: Findings;
+  /** One for each new package. */
+  readonly advisories?: readonly AdvisoryCheck[];
+  /** Why they could not be made; null on success. */
+  readonly because: string | null;
 }

@@ -1,11 +1,9 @@
 // What people read about new packages. Names are parsed, so they are safe in Markdown code.
-import { packageText, type Package } from "../../languages/packages.ts";
+import { code, fit, neutral } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
-import { advisoryChecks } from "./run/advisories.ts";
-import type { AdvisoryCheck } from "./model/prepared.ts";
-import { approvable, approverOf, awaited } from "./run.ts";
-import { fit, neutral } from "../../core/report/markdown.ts";
-import { code } from "../../core/report/prose.ts";
+import { packageText, type Package } from "../../languages/packages.ts";
+import type { AdvisoryCheck } from "./model.ts";
+import { advisoryChecks, approvable, approverOf, awaited } from "./run.ts";
 
 export const namesOf = (packages: readonly Package[]): readonly string[] => [
   ...new Set(packages.map(({ name }) => name)),

@@ -1,11 +1,11 @@
 // A unit with new packages waits for their approval, then for its turn, then for its files.
-import { packageText, type Package } from "../../languages/packages.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
-import { electedPhase } from "../../core/run/unit/state.ts";
 import { revised, withUnitRevised } from "../../core/run/unit/plan.ts";
-import type { FilesPrepared, PreparedFile } from "./model/prepared.ts";
+import { electedPhase, type UnitState } from "../../core/run/unit/state.ts";
 import { impossible } from "../../core/run/unit/transitions.ts";
+import { packageText, type Package } from "../../languages/packages.ts";
+import type { AdvisoryCheck, FilesPrepared, PreparedFile } from "./model.ts";
 
 /** The login of whoever approved the package; undefined if nobody has. */
 export const approverOf = (run: Run, one: Package): string | undefined =>
@@ -89,3 +89,12 @@ export function packageRejected(run: Run, { by, because }: EventOf<"rejected">):
   }
   return after;
 }
+
+// § What GitHub's advisory database knows against the packages that a unit adds.
+
+export const advisoryChecks = (state: UnitState | undefined): readonly AdvisoryCheck[] =>
+  state?.prepared?.advisories ?? [];
+
+/** A known advisory makes the gate wait for a person. One that could not be checked does not. */
+export const advisoryFlags = (state: UnitState | undefined): readonly string[] =>
+  advisoryChecks(state).some(({ found }) => found.length > 0) ? ["advisory"] : [];

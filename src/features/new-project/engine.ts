@@ -1,13 +1,22 @@
 // The job of a brief's author in a repository without code: the usual brief, and a starter.
-import { spoiled } from "../../core/prompts/reply.ts";
-import { starterRule } from "./prompts.ts";
-import { isChild, pathsOf, type Unit } from "../../core/brief/plan.ts";
-import { afterSetup, readSetup, starterMissing, withoutStarterLines } from "./model.ts";
-import type { TaskOf } from "../../core/election/task.ts";
-import { languageOf } from "../../languages/table.ts";
+import { isChild, pathsOf, type Unit } from "../../core/brief/brief.ts";
+import type { TaskOf } from "../../core/election/election.ts";
+import { no, ok, type Result } from "../../core/kernel.ts";
+import { spoiled } from "../../core/prompts/tools.ts";
 import { mayUseCiAlone } from "../../core/run/test-commands.ts";
-import { briefJob } from "../../engine/agents/brief.ts";
+import type { TestSettings } from "../../core/verify/candidates.ts";
+import type { Project } from "../../core/verify/sandbox-port.ts";
+import { shown, trialOf, type Findings } from "../../core/verify/trial.ts";
+import { controlTree } from "../../core/verify/verdict.ts";
 import type { Checked, Context, Job } from "../../engine/agents/assignment.ts";
+import { briefJob } from "../../engine/agents/brief.ts";
+import { OutsideError } from "../../engine/ports.ts";
+import { inspectStated } from "../../engine/verification/find-tests.ts";
+import { ran, type TrialSandbox } from "../../engine/verification/sandbox.ts";
+import { languageOf } from "../../languages/table.ts";
+import type { Starter } from "../../languages/tooling.ts";
+import { afterSetup, readSetup, starterMissing, withoutStarterLines } from "./model.ts";
+import { starterRule } from "./prompts.ts";
 
 export async function starterJob(task: TaskOf<"brief">, context: Context): Promise<Job> {
   // There is nothing to run examples or tests on.
@@ -43,3 +52,32 @@ const refused = (problem: string): Checked => ({
   answer: spoiled("format", problem),
   feedback: { problem, next: "Send the corrected brief, whole." },
 });
+
+// § Tries a starter's test command on a new project, before it verifies any other unit.
+
+/**
+ * The command must report the starter's test as passed, and an added failing test as failed.
+ * Throws OutsideError where a retry may help.
+ * @param project its base has the starter's files.
+ */
+export async function tryStarter(
+  starter: Starter,
+  project: Project,
+  settings: TestSettings,
+  sandbox: TrialSandbox,
+): Promise<Result<Findings, string>> {
+  const test = { ...starter.test, source: `the ${starter.id} starter`, build: null };
+  const { result } = await inspectStated({
+    project,
+    settings: { ...settings, inheritedTest: test },
+    sandbox,
+  });
+  if (result.kind === "unavailable") throw new OutsideError(result.because, { outcome: "none" });
+  if (result.kind !== "found") return no(result.because);
+  const { findings, job } = result;
+  const control = await sandbox.run({ ...job, tree: controlTree(job.tree) ?? job.tree });
+  const { counts } = trialOf(test, ran(control));
+  return findings.counts.passed > 0 && counts.failed > findings.counts.failed
+    ? ok(findings)
+    : no(`\`${shown(test)}\` does not report passing and failing tests in the new project`);
+}

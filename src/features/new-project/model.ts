@@ -1,12 +1,13 @@
 // How a brief chooses a starter. Only its id, a parsed name and parsed packages come from a model.
+import { emptyLists, pathsOf, type Unit } from "../../core/brief/brief.ts";
 import { assert, no, ok, type Result } from "../../core/kernel.ts";
-import { supported } from "../../languages/table.ts";
-import { parsePackage, type Package } from "../../languages/packages.ts";
-import { readText } from "../../languages/manifests.ts";
-import { parseProjectName, type Starter } from "../../languages/starter.ts";
+import { isProse } from "../../core/red-flags/paths.ts";
 import { parsePath, withChanges, type Change, type Tree } from "../../core/tree.ts";
-import { additionOf } from "../new-packages/model.ts";
-import { emptyLists, pathsOf, type Unit } from "../../core/brief/plan.ts";
+import { readText } from "../../languages/manifests.ts";
+import { parsePackage, type Package } from "../../languages/packages.ts";
+import { supported } from "../../languages/table.ts";
+import { parseProjectName, type Starter } from "../../languages/tooling.ts";
+import { additionOf, manifestsIn } from "../new-packages/model.ts";
 
 type Choice = NonNullable<Unit["starter"]>;
 
@@ -102,4 +103,19 @@ export function afterSetup(setup: Unit, units: readonly Unit[]): Result<readonly
     setup,
     ...units.map((one) => (one.needs.length > 0 ? one : { ...one, needs: [setup.id] })),
   ]);
+}
+
+// § Recognizes a repository in which a new project can start.
+
+const data = /\.(?:text|pdf|tex|html|png|jpe?g|gif|svg|webp|json|ya?ml|xml|[ct]sv|[ae]?bnf|cff)$/iu;
+const housekeeping = /^\.|(?:^|\/)(?:\.[^/]+|[A-Z][A-Z\d._-]+|[Ll]icen[cs]e)$/u;
+/** The scripts in such a folder build the documents, and are no part of a program. */
+const documentation = /^(?:docs?|documents?|documentation|specs?|specifications?)\//iu;
+
+/** Any unknown kind of file counts as code, which may be in an unsupported language. */
+export function hasNoCode(tree: Tree): boolean {
+  const isCode = (path: string) => !isProse(path) && !data.test(path) && !housekeeping.test(path);
+  return [...[...tree.keys()].filter(isCode), ...manifestsIn(tree)].every((path) =>
+    documentation.test(path),
+  );
 }

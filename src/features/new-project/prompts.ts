@@ -1,9 +1,9 @@
 // What agents are told in a repository without code.
-import { starterOf, starters } from "./model.ts";
-import type { Plan } from "../../core/brief/plan.ts";
-import { readText } from "../../languages/manifests.ts";
-import type { Tree } from "../../core/tree.ts";
+import type { Plan } from "../../core/brief/brief.ts";
 import type { Section } from "../../core/prompts/question.ts";
+import type { Tree } from "../../core/tree.ts";
+import { readText } from "../../languages/manifests.ts";
+import { starterOf, starters } from "./model.ts";
 
 export const starterRule = [
   "This repository has no code yet. If the issue asks for a program, write the line " +

@@ -1,9 +1,9 @@
 // What people read about a new project. All names are parsed, so they are safe in commands.
-import { starterOf } from "./model.ts";
-import { packageText } from "../../languages/packages.ts";
-import { projectNames } from "./run.ts";
-import type { Run } from "../../core/run/state.ts";
 import { fenced, flat, folded } from "../../core/report/markdown.ts";
+import type { Run } from "../../core/run/state.ts";
+import { packageText } from "../../languages/packages.ts";
+import { starterOf } from "./model.ts";
+import { projectNames } from "./run.ts";
 
 export const noCodeText =
   "the repository has no code; a brief can propose a new project for your approval";

@@ -1,18 +1,24 @@
 // Reads what became of a repository's units, from its journals and its base branches. Nothing is
 // stored, so runs of earlier versions count too, and a run costs no more than before.
 import type { Instant } from "../../core/kernel.ts";
-import type { Row } from "../../core/patch/lines.ts";
+import type { Row } from "../../core/patch/diff.ts";
 import { many } from "../../core/report/numbers.ts";
-import type { ChangedFile } from "../risk/model/fixes.ts";
-import type { Outcome } from "./run/outcome-counts.ts";
-import { fateOf, titleOf, worthReading } from "./run/fate.ts";
-import type { Commit, Subject } from "./run/fate.ts";
-import { rowsBetween, type Diff } from "./run/lines.ts";
-import { outcomesOf, subjectsOf, type Outcomes } from "./run/counts.ts";
-import { recordOf, type RunRecord } from "./run/record.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import { OutsideError } from "../../engine/ports.ts";
+import type { ChangedFile } from "../risk/model.ts";
+import { outcomesOf, subjectsOf, type Outcome, type Outcomes } from "./run/counts.ts";
+import {
+  fateOf,
+  recordOf,
+  rowsBetween,
+  titleOf,
+  worthReading,
+  type Commit,
+  type Diff,
+  type RunRecord,
+  type Subject,
+} from "./run/record.ts";
 
 export type LoggedCommit = Commit & { readonly files: readonly ChangedFile[] };
 

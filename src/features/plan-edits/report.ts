@@ -1,11 +1,10 @@
 // What people read about a brief that is rejected or edited, and about edits of the issue.
+import { code, fit, neutral, prose, sentence } from "../../core/report/markdown.ts";
 import type { CommandEvent } from "../../core/run/event.ts";
-import { untrustedEditsMax } from "./run/anew.ts";
-import { isUnseen } from "./run/wishes.ts";
-import type { Run } from "../../core/run/state.ts";
-import { fit, neutral } from "../../core/report/markdown.ts";
-import { code, prose, sentence } from "../../core/report/prose.ts";
 import { unmetRoles } from "../../core/run/models.ts";
+import type { Run } from "../../core/run/state.ts";
+import { untrustedEditsMax } from "./run/edits.ts";
+import { isUnseen } from "./run/wishes.ts";
 
 const anew = "comment `/quorum stop`, then `/quorum run`";
 

@@ -1,10 +1,9 @@
 // What was proved, about what, and under which assumptions. It rests on provers' reports alone.
+import { code, fenced, fit, flat, neutral } from "../../core/report/markdown.ts";
+import { many } from "../../core/report/numbers.ts";
+import type { Run } from "../../core/run/state.ts";
 import type { Checked, Proved } from "./model/verdict.ts";
 import { checkedIn } from "./run.ts";
-import type { Run } from "../../core/run/state.ts";
-import { fenced, fit, flat, neutral } from "../../core/report/markdown.ts";
-import { many } from "../../core/report/numbers.ts";
-import { code } from "../../core/report/prose.ts";
 
 const scope =
   "A proof shows its statement about the definitions in the prover's files, and nothing more. " +

@@ -1,12 +1,11 @@
 // What provers mean for a run: which units only write proofs, and what has been proved.
-import { codePathsOf, type Unit } from "../../core/brief/plan.ts";
+import { codePathsOf, type Unit } from "../../core/brief/brief.ts";
 import type { Rules } from "../../core/election/decide.ts";
-import { goalRefs } from "./model/goals.ts";
-import { holdsProofs, proversOf } from "./model/provers.ts";
-import type { Checked } from "./model/verdict.ts";
 import type { Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
+import { holdsProofs, proversOf } from "./model/provers.ts";
+import { goalRefs, type Checked } from "./model/verdict.ts";
 
 export const hasProvers = ({ config }: Started): boolean =>
   Object.keys(config.provers ?? {}).length > 0;

@@ -1,7 +1,7 @@
 // The `provers` setting.
 import { z } from "zod";
-import { presetName } from "./model/provers.ts";
 import { parsePath } from "../../core/tree.ts";
+import { presetName } from "./model/provers.ts";
 
 const text = z
   .string()

@@ -1,6 +1,7 @@
 // The part of a GitHub Actions job's log that tells why it failed.
+import type { Checks, WorkflowAttempt } from "../../core/gate/checks.ts";
+import type { Instant, Sha } from "../../core/kernel.ts";
 import { clipped } from "../../core/text/clip.ts";
-import type { Checks } from "../../core/gate/checks.ts";
 
 interface Failure {
   /** The failing step's command and output, at most `excerptMax` characters. */
@@ -94,3 +95,19 @@ function telling(lines: readonly string[]): string {
 /** The logs of failed checks as agents read them; empty where none was read. */
 export const logsOf = (failed: Checks): string =>
   failed.flatMap(({ name, log }) => (log ? [`Job ${name}:\n${log}`] : [])).join("\n\n");
+
+// § What the journal and the run keep of failed jobs that are run again.
+
+/** The failed jobs of a workflow run were started again, unless GitHub refused that. */
+export interface JobsRerun extends WorkflowAttempt {
+  readonly kind: "jobsRerun";
+  readonly at: Instant;
+  readonly refused?: true;
+}
+
+export interface Rerun extends WorkflowAttempt {
+  readonly head: Sha;
+  /** The names of the checks that had failed. */
+  readonly checks: readonly string[];
+  readonly state: "due" | "started" | "refused" | "passed";
+}

@@ -1,12 +1,11 @@
 // What the status comment says about red CI: the attempts that it caused, and flaky checks.
-import type { Excuse } from "../../core/gate/confirm.ts";
-import { isAmendment } from "../final-pull-request/run/begin.ts";
-import { excuseOf } from "../final-pull-request/run/update.ts";
-import type { Run } from "../../core/run/state.ts";
-import { fit, neutral } from "../../core/report/markdown.ts";
+import type { Excuse } from "../../core/gate/checks.ts";
+import { readable } from "../../core/report/blocked.ts";
+import { fit, neutral, sentence } from "../../core/report/markdown.ts";
 import { many, short } from "../../core/report/numbers.ts";
-import { sentence } from "../../core/report/prose.ts";
-import { readable } from "../../core/report/stuck.ts";
+import type { Run } from "../../core/run/state.ts";
+import { isAmendment } from "../final-pull-request/run/begin.ts";
+import { excuseOf } from "../final-pull-request/run/next.ts";
 
 /** Empty where CI has never failed. */
 export function ciNotes(run: Run): readonly string[] {

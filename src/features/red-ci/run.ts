@@ -1,10 +1,11 @@
 // Failed jobs that are run again on the same commit, and those that proved flaky by passing then.
+import type { CiReading } from "../../core/gate/checks.ts";
 import type { Sha } from "../../core/kernel.ts";
-import type { CiReading } from "../../core/gate/confirm.ts";
 import type { Timed } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
-import type { Rerun } from "./model/rerun-event.ts";
+import { runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
+import type { Rerun } from "./model.ts";
 
 const rerunsByDefault = 1;
 
@@ -39,3 +40,23 @@ export const rerunActions = ({ phase, reruns = [] }: Run): Timed[] =>
   reruns
     .filter(({ state }) => state === "due" && !["stopped", "done", "failed"].includes(phase.kind))
     .map(({ head, id, attempt }) => [{ kind: "rerunJobs", head, id, attempt }, 0]);
+
+// § A run branch that began on a broken base takes in the fix, because its CI cannot pass without it.
+
+/** A pull request in review has updates of its own, and units on the base branch are rebuilt. */
+export function fixedBaseActions(run: Run): Timed[] {
+  const { branch, branchCi, phase, started } = run;
+  const { head } = branch;
+  const isBuilding = (phase.kind === "units" || phase.kind === "closing") && !run.review;
+  if (!isBuilding || head === null || branch.lost || branch.name !== runBranch(started.run)) {
+    return [];
+  }
+  const readings = run.active.map((i): CiReading | null => {
+    const own = run.units[i]?.phase;
+    const isCurrent = own?.kind === "elected" && own.push?.onto === head;
+    return isCurrent && own.status?.head === own.push?.head ? own.status : null;
+  });
+  if (branchCi?.head === head) readings.push(branchCi);
+  const [base] = readings.flatMap((one) => one?.excused?.fixedAt ?? []);
+  return base === undefined ? [] : [[{ kind: "mergeBase", head, base }, 0]];
+}

@@ -1,7 +1,25 @@
 // The actions that read what reviewers ask of a pull request, and that reply to them.
-import { replyMarker, replyTo } from "./report.ts";
+import { applyEdits } from "../../core/patch/apply.ts";
+import { diffOf } from "../../core/patch/diff.ts";
+import type { Edit } from "../../core/patch/edit.ts";
+import type { Section } from "../../core/prompts/question.ts";
 import type { ActionOf } from "../../core/run/action.ts";
+import type { EventOf } from "../../core/run/event.ts";
+import { clipped } from "../../core/text/clip.ts";
 import type { GitHubContext, Outcome } from "../../engine/actions/context.ts";
+import type { Job, UnitContext } from "../../engine/agents/assignment.ts";
+import type { PullState } from "../../engine/ports.ts";
+import { changesBetween } from "../../engine/tree/trees.ts";
+import {
+  notesForm,
+  readNotes,
+  remarksRule,
+  remarksText,
+  revisionRule,
+  type Remark,
+} from "./prompts.ts";
+import { replyMarker, replyTo } from "./report.ts";
+import { isOpen, openRounds } from "./run/remarks.ts";
 
 export async function readRemarks(
   { pull }: ActionOf<"readRemarks">,
@@ -30,4 +48,83 @@ export async function answerRemark(
       : github.comment(remark.commandOn ?? pull, marker, body));
   }
   return [{ kind: "remarkAnswered", at: now(), round, nth, outcome: outcome.kind }];
+}
+
+// § The part of a poll that notices reviews. It reads more only when there is a new one.
+
+/** Throws OutsideError when GitHub cannot be read. */
+export async function newReviews(
+  pull: number,
+  { reviews = [] }: PullState,
+  { run, github, now }: GitHubContext,
+): Promise<EventOf<"reviewsSeen">[]> {
+  const fresh = reviews.filter(({ id }) => !run.remarks?.seen.includes(id));
+  if (fresh.length === 0 || !github.remarks) return [];
+  const { remarks, mayLag } = await github.remarks.read(pull, fresh);
+  const asks = remarks.length > 0 || mayLag;
+  return [{ kind: "reviewsSeen", at: now(), pull, reviews: fresh.map(({ id }) => id), asks }];
+}
+
+// § The jobs of a unit whose pull request reviewers have commented on.
+
+const changeMax = 12_000;
+
+/** Whether the attempt answers remarks, so that an answer may leave everything as it is. */
+export const isRevision = ({ run, index }: UnitContext): boolean =>
+  openRounds(run, index).length > 0;
+
+/** The reviewed edits of a role, from which its authors start where they still apply. */
+export function reviewedEdits({ run, index, tree }: UnitContext, role: "code" | "tests") {
+  const edits: readonly Edit[] = openRounds(run, index)[0]?.before?.won?.[role] ?? [];
+  return applyEdits(tree, edits).ok ? edits : [];
+}
+
+/** The job with the remarks, and with the notes of authors. Unchanged for a unit without any. */
+export function withRemarks(job: Job, context: UnitContext): Job {
+  const rounds = context.run.remarks?.rounds.filter(({ unit }) => unit === context.index) ?? [];
+  if (rounds.length === 0) return job;
+  const remarks = rounds.filter(isOpen).flatMap((one) => one.remarks);
+  const earlier = rounds.filter((one) => !isOpen(one)).flatMap((one) => one.remarks);
+  const { role } = job.task;
+  const answers = remarks.length > 0 && ["code", "repair", "tests", "amend"].includes(role);
+  const sections: readonly Section[] = [
+    ["earlier review comments", remarksText(earlier, false)],
+    ["the change that was reviewed", reviewedChange(context)],
+    ["review comments", remarksText(remarks, true)],
+  ];
+  const isApplied = context.base !== undefined || reviewedEdits(context, "code").length > 0;
+  const revises = answers && isApplied && (role === "code" || role === "tests");
+  const asked = {
+    ...job.asked,
+    task: [job.asked.task, remarksRule, ...(revises ? [revisionRule] : [])].join(" "),
+    form: answers ? `${notesForm}\n${job.asked.form}` : job.asked.form,
+    sections: [...job.asked.sections, ...sections],
+  };
+  return { ...job, asked, ...(answers && noting(job, remarks)) };
+}
+
+function reviewedChange({ run, index, tree, base }: UnitContext): string {
+  const own = run.units[index]?.pushedWon?.diff;
+  return clipped(own ?? (base ? diffOf(base, changesBetween(base, tree)) : ""), changeMax);
+}
+
+/** An author of code who leaves a comment without a note is asked for it once. */
+function noting(job: Job, remarks: readonly Remark[]): Pick<Job, "check" | "memory"> {
+  const noted = {
+    notes: {} as Readonly<Record<string, string>>,
+    mayAsk: job.task.role === "code" || job.task.role === "repair",
+  };
+  const check: Job["check"] = async (reply) => {
+    noted.notes = { ...noted.notes, ...readNotes(reply.body, remarks) };
+    const { notes, mayAsk } = noted;
+    const checked = await job.check(reply);
+    if (checked.answer.kind !== "code" && checked.answer.kind !== "tests") return checked;
+    const answer = { ...checked.answer, notes };
+    const missing = remarks.flatMap(({ key }, i) => (key in notes ? [] : `COMMENT ${i + 1}`));
+    if (checked.feedback || missing.length === 0 || !mayAsk) return { ...checked, answer };
+    noted.mayAsk = false;
+    const problem = `Your answer has no line for ${missing.join(", ")}.`;
+    return { answer, feedback: { problem, next: "Write `ANSWER as it is`, then those lines." } };
+  };
+  return { check, memory: { ...job.memory, noted } };
 }

@@ -1,11 +1,10 @@
 // The replies to reviewers, and what the status comment says about their remarks.
+import { code, neutral, sentence } from "../../core/report/markdown.ts";
+import { many, short } from "../../core/report/numbers.ts";
+import type { Run } from "../../core/run/state.ts";
 import type { Remark } from "./prompts.ts";
 import type { Outcome, RemarkEvent } from "./run/remarks.ts";
 import { fixablePulls } from "./run/rounds.ts";
-import type { Run } from "../../core/run/state.ts";
-import { neutral } from "../../core/report/markdown.ts";
-import { many, short } from "../../core/report/numbers.ts";
-import { code, sentence } from "../../core/report/prose.ts";
 
 export const replyMarker = ({ key }: Pick<Remark, "key">): string => `<!-- quorum:reply ${key} -->`;
 

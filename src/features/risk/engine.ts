@@ -1,12 +1,21 @@
 // Learns from the history of the base branch. No failure of this reaches the run.
-import { learn, unavailable, type Risk } from "./model.ts";
-import type { Instant } from "../../core/kernel.ts";
+import type { Instant, Sha } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import { dayOf } from "../../engine/stores.ts";
-import { Aborted } from "../../engine/loop/abort.ts";
-import type { Ports } from "../../engine/ports.ts";
-import { mine, unlessAborted } from "./engine/mine.ts";
+import { decodeUtf8 } from "../../core/text/encoding.ts";
 import type { ActionContext, Outcome } from "../../engine/actions/context.ts";
+import { Aborted } from "../../engine/loop/loaded-run.ts";
+import type { Clock, PastReader, Ports } from "../../engine/ports.ts";
+import { dayOf } from "../../engine/stores.ts";
+import {
+  learn,
+  openTracer,
+  textsOf,
+  unavailable,
+  type Landed,
+  type Mined,
+  type PastChange,
+  type Risk,
+} from "./model.ts";
 
 interface Memory {
   /** By repository and branch. */
@@ -45,4 +54,91 @@ async function learned({ known }: Memory, context: ActionContext): Promise<Risk>
   const risk = learn(mined, dayOf);
   known.set(key, { risk, until: now() + keptMs });
   return risk;
+}
+
+// § Reads a history from its newest commit backwards, so a limit only costs the oldest commits.
+
+const mebibyte = 1024 * 1024;
+/** After this long, other work of the process gets its turn. */
+const sliceMs = 50;
+
+/** `requests`, `files` and `allBytes` are about files; one more request lists the commits. */
+export const miningLimits = {
+  commits: 2000,
+  requests: 20,
+  files: 400,
+  bytes: 64 * mebibyte,
+  allBytes: 256 * mebibyte,
+  ms: 60_000,
+};
+
+/** Throws what `past` throws, and Aborted as soon as `stop` is. */
+export async function mine(
+  past: PastReader,
+  head: Sha,
+  { clock, stop }: { readonly clock: Clock; readonly stop: AbortSignal },
+  limits = miningLimits,
+): Promise<Mined> {
+  const late = new AbortController();
+  const cancel = clock.at(clock.now() + limits.ms, () => late.abort());
+  const signal = AbortSignal.any([stop, late.signal]);
+  const bounds = { bytesMax: limits.bytes, signal };
+  const inTime = async <T>(job: () => Promise<T>): Promise<T | null> => {
+    const result = await unlessAborted(signal, job);
+    if (stop.aborted) throw new Aborted();
+    return result;
+  };
+  try {
+    const listed = await inTime(() => past.landed(head, limits.commits, bounds));
+    const { commits, cut } = listed ?? { commits: [], cut: "limit" };
+    const trace = openTracer();
+    const changes: PastChange[] = [];
+    const mined = { changes, newestAt: commits[0]?.at ?? 0 };
+    let [bytes, pausedAt] = [0, clock.now()];
+    for (const [n, { ids, batch }] of batches(commits, limits.files).entries()) {
+      const mayAsk = n < limits.requests && bytes < limits.allBytes;
+      const files = mayAsk ? await inTime(() => past.files([...ids], bounds)) : null;
+      if (files === null) return { ...mined, cut: "limit" };
+      const texts = new Map([...files].map(([id, file]) => [id, decodeUtf8(file)]));
+      for (const file of files.values()) bytes += file.length;
+      for (const commit of batch) {
+        const change = trace(commit, texts);
+        if (change) changes.push(change);
+        if (clock.now() - pausedAt < sliceMs) continue;
+        if ((await inTime(() => pause(clock))) === null) return { ...mined, cut: "limit" };
+        pausedAt = clock.now();
+      }
+    }
+    return { ...mined, cut };
+  } finally {
+    cancel();
+  }
+}
+
+const pause = (clock: Clock): Promise<void> =>
+  new Promise((resolve) => clock.at(clock.now(), resolve));
+
+/** Consecutive commits that need at most `filesMax` texts together, or a single commit. */
+function batches(commits: readonly Landed[], filesMax: number) {
+  const all: { readonly ids: Set<string>; readonly batch: Landed[] }[] = [];
+  for (const commit of commits) {
+    const [ids, last] = [textsOf(commit), all.at(-1)];
+    if (last && last.ids.size + ids.length <= filesMax) {
+      last.batch.push(commit);
+      for (const id of ids) last.ids.add(id);
+    } else all.push({ ids: new Set(ids), batch: [commit] });
+  }
+  return all;
+}
+
+/** Null as soon as the signal is aborted, whether or not the job heeds it. */
+export function unlessAborted<T>(signal: AbortSignal, job: () => Promise<T>): Promise<T | null> {
+  if (signal.aborted) return Promise.resolve(null);
+  return new Promise((resolve, reject) => {
+    const giveUp = (): void => resolve(null);
+    signal.addEventListener("abort", giveUp);
+    void job()
+      .then(resolve, reject)
+      .finally(() => signal.removeEventListener("abort", giveUp));
+  });
 }

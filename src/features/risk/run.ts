@@ -1,7 +1,7 @@
 // When a run reads its repository's history. Nothing waits for it, and only reports use it.
-import type { Risk } from "./model.ts";
 import type { Timed } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
+import type { Risk } from "./model.ts";
 
 /** `due` until the history has been read; undefined in runs of earlier versions. */
 export const riskOf = (run: Run): Risk | "due" | undefined => run.risk ?? run.started.risk;

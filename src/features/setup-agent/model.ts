@@ -1,8 +1,8 @@
 // When a setup agent is worth its money, and what is remembered of its work, so that a repository
 // pays for it once.
 import { z } from "zod";
-import { digest } from "../../core/digest.ts";
-import { recipeShape, type RecipeFields } from "../../core/recipe/schema.ts";
+import { digest } from "../../core/kernel.ts";
+import { recipeShape, type RecipeFields } from "../../core/recipe/recipe.ts";
 import { protectedPath } from "../../core/red-flags/paths.ts";
 import type { TestCommand, TestSettings } from "../../core/verify/candidates.ts";
 import { installsOf } from "../../core/verify/dependencies.ts";

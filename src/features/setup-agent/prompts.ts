@@ -1,23 +1,25 @@
 // What the setup agent is asked and told, and how its recipes are read. It never sees an issue.
 import { parseDocument, stringify } from "yaml";
 import { z } from "zod";
-import { clipped } from "../../core/text/clip.ts";
-import { messageOf, yamlMessage } from "../../core/config/mistakes.ts";
+import { messageOf, yamlMessage } from "../../core/config/parse.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import { isInFolder } from "../../languages/folder.ts";
-import type { Found } from "../../languages/tooling.ts";
-import type { Recipe } from "../../core/recipe/recipe.ts";
-import { commandShape, recipeShape, type RecipeFields } from "../../core/recipe/schema.ts";
-import { rewritingIn } from "../../core/recipe/stated.ts";
-import { testJobsIn } from "../../core/recipe/workflows.ts";
-import { withoutCodes } from "../../core/text/terminal-codes.ts";
+import type { Asked, Section } from "../../core/prompts/question.ts";
+import { fencedIn } from "../../core/prompts/tools.ts";
+import {
+  commandShape,
+  recipeShape,
+  type Recipe,
+  type RecipeFields,
+} from "../../core/recipe/recipe.ts";
+import { rewritingIn, testJobsIn } from "../../core/recipe/workflows.ts";
+import { clipped } from "../../core/text/clip.ts";
+import { withoutCodes } from "../../core/text/sanitize.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
 import { errorsOf } from "../../core/verify/cases.ts";
-import { causeIn } from "../../core/verify/cause.ts";
-import { namesWith, resultText, shown, type Trial } from "../../core/verify/trial.ts";
+import { causeIn, namesWith, resultText, shown, type Trial } from "../../core/verify/trial.ts";
 import { listed } from "../../core/verify/verdict.ts";
-import type { Asked, Section } from "../../core/prompts/question.ts";
-import { fencedIn } from "../../core/prompts/reply.ts";
+import { isInFolder } from "../../languages/manifests.ts";
+import type { Found } from "../../languages/tooling.ts";
 
 const task = `\
 Make this repository's tests run in a sandbox, as its CI runs them, by writing a recipe. Automatic \

@@ -1,13 +1,11 @@
 // The job of writing code, for a small model: a short prompt, and the same checks as for any other.
-import { refusedText } from "../../core/prompts/code.ts";
-import { codeIn, shortForm, shortOpening, shortWanted } from "./prompts.ts";
-import { clipped } from "../../core/text/clip.ts";
-import { parseRef } from "../../core/context/refs.ts";
-import type { TaskOf } from "../../core/election/task.ts";
-import { declarationEdits, declarationsIn } from "./model.ts";
+import { parseRef } from "../../core/context/parts.ts";
+import type { TaskOf } from "../../core/election/election.ts";
+import { parsedAt } from "../../core/patch/edit.ts";
 import { writeEdits } from "../../core/patch/format.ts";
-import { parsedAt } from "../../core/patch/place.ts";
+import { refusedText } from "../../core/prompts/code.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { clipped } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
 import {
   evidenceSections,
@@ -15,7 +13,9 @@ import {
   type Job,
   type UnitContext,
 } from "../../engine/agents/assignment.ts";
-import { isRevision } from "../review-comments/engine/revision.ts";
+import { isRevision } from "../review-comments/engine.ts";
+import { declarationEdits, declarationsIn } from "./model.ts";
+import { codeIn, shortForm, shortOpening, shortWanted } from "./prompts.ts";
 
 /** The usual job, unless `shortPrompts` is set and the unit rewrites declarations of one file. */
 export function shortened(job: Job, task: TaskOf<"code" | "repair">, context: UnitContext): Job {

@@ -1,13 +1,11 @@
 // Plain code as an answer: its declarations replace those of the same name in one file.
 import { no, ok, type Result } from "../../core/kernel.ts";
+import { rewrite } from "../../core/patch/between.ts";
+import { endingOf } from "../../core/patch/diff.ts";
+import { spliced, type Edit, type ParsedText, type Syntax } from "../../core/patch/edit.ts";
+import type { Path, Tree } from "../../core/tree.ts";
 import { isComment, type SymbolSpan } from "../../languages/syntax.ts";
 import { rulesOf } from "../../languages/table.ts";
-import type { Path, Tree } from "../../core/tree.ts";
-import type { Edit } from "../../core/patch/edit.ts";
-import { endingOf } from "../../core/patch/lines.ts";
-import { rewrite } from "../../core/patch/rewrite.ts";
-import { spliced } from "../../core/patch/splice.ts";
-import type { ParsedText, Syntax } from "../../core/patch/syntax.ts";
 
 /** A top-level declaration, without the comment above it. */
 interface Declaration extends Pick<SymbolSpan, "name" | "exported" | "start" | "end"> {

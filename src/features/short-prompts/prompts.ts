@@ -1,7 +1,7 @@
 // The prompt for code from a small model: a few lines, no look-ups, and plain code as the answer.
-import type { Requirement } from "../../core/brief/requirement.ts";
+import type { Requirement } from "../../core/brief/brief.ts";
+import { fencedIn } from "../../core/prompts/tools.ts";
 import { clipped } from "../../core/text/clip.ts";
-import { fencedIn } from "../../core/prompts/reply.ts";
 
 interface ShortQuestion {
   /** The declarations that are to change. */

@@ -1,9 +1,12 @@
 // Loads the documents that the issue points to, before any model call.
+import type { TaskOf } from "../../core/election/election.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import { specificationIn } from "./model/find.ts";
-import { pointersOf } from "./run.ts";
-import { specLimits } from "./model/section.ts";
 import type { ActionContext, Outcome } from "../../engine/actions/context.ts";
+import { issueOf, malformed, type Context, type Job } from "../../engine/agents/assignment.ts";
+import { specificationIn } from "./model/find.ts";
+import { specLimits, type Readings } from "./model/section.ts";
+import { askReading, readReadings } from "./prompts.ts";
+import { pointersOf } from "./run.ts";
 
 export async function loadSpec(
   _action: ActionOf<"loadSpec">,
@@ -15,4 +18,28 @@ export async function loadSpec(
   return found.ok
     ? [{ kind: "specLoaded", at: now(), spec: found.value }]
     : [{ kind: "failed", at: now(), because: found.error }];
+}
+
+// § The job of reading one batch of a specification's sections.
+
+/** A second reply needs to repeat only the sections that were wrong or missing. */
+export function readingJob(task: TaskOf<"reading">, { run }: Context): Job {
+  const sections = (run.spec?.sections ?? []).filter(({ id }) => task.ids.includes(id));
+  const read = new Map<string, Readings[number]>();
+  return {
+    task,
+    asked: askReading(issueOf(run), sections),
+    effort: 1 / 3,
+    readsOnly: true,
+    check({ body }) {
+      const { readings, problems } = readReadings(body, sections);
+      if (readings.length === 0) return malformed("No line `section:` names a section shown.");
+      for (const one of readings) read.set(one.id, one);
+      const answer = { kind: "reading", sections: [...read.values()] } as const;
+      const missing = task.ids.filter((id) => !read.has(id)).map((id) => `§${id} is missing`);
+      const problem = [...missing, ...problems].join("\n");
+      const next = "Reply with ANSWER and only these sections, each whole; the others are kept.";
+      return problem === "" ? { answer } : { answer, feedback: { problem, next } };
+    },
+  };
 }

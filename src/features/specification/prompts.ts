@@ -1,7 +1,7 @@
 // The question for a batch of sections, and how its answer is read.
-import type { Asked } from "../../core/prompts/question.ts";
 import { firstLine, readFields, type Field } from "../../core/brief/fields.ts";
 import { isQuoted } from "../../core/brief/issue.ts";
+import type { Asked } from "../../core/prompts/question.ts";
 import { clipped } from "../../core/text/clip.ts";
 import {
   sectionsText,

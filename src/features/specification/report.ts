@@ -1,9 +1,9 @@
 // The specification as people follow it: section, requirement, unit, test and pull request.
-import type { Run } from "../../core/run/state.ts";
-import { coverageRows, type CoverageRow } from "./run/coverage.ts";
-import { isNormative, requirementsIn } from "./model/section.ts";
 import { fit, folded, neutral } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
+import type { Run } from "../../core/run/state.ts";
+import { isNormative, requirementsIn } from "./model/section.ts";
+import { coverageRows, type CoverageRow } from "./run.ts";
 
 /** Null unless sections are still to be read. */
 export function readingProgress({ spec }: Run): string | null {

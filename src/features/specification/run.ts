@@ -1,18 +1,34 @@
 // How a specification enters a run: it is loaded, then read in batches before the brief.
+import type { Unit } from "../../core/brief/brief.ts";
+import type { Patch, Sampled } from "../../core/election/election.ts";
 import { failuresMax } from "../../core/election/samples.ts";
-import type { Sampled } from "../../core/election/election.ts";
+import type { Section } from "../../core/prompts/question.ts";
 import type { Timed } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import { revised } from "../../core/run/unit/plan.ts";
-import { pointersIn, type Pointer } from "./model/pointers.ts";
-import { wholeReading } from "./prompts.ts";
+import { clipped } from "../../core/text/clip.ts";
+import type { Tree } from "../../core/tree.ts";
+import { dueSections, type Scope } from "./model/brief.ts";
+import { sectionsIn } from "./model/cut.ts";
+import { pointersIn, type Pointer } from "./model/find.ts";
+import { outlineText } from "./model/outline.ts";
 import {
   batchesOf,
+  charsIn,
+  citedIn,
+  requirementsIn,
   sectionsFor,
+  sectionsNamed,
+  sectionsText,
   specLimits,
-  type SpecLoaded,
+  type Coverage,
   type Specification,
+  type SpecLoaded,
+  type SpecRequirement,
+  type SpecSection,
+  type Work,
 } from "./model/section.ts";
+import { wholeReading } from "./prompts.ts";
 
 export const pointersOf = ({
   started: { issue, repository },
@@ -76,3 +92,143 @@ export const specOfPart = (spec: Specification, refs?: readonly string[]): Speci
   paths: spec.paths,
   sections: sectionsFor(spec.sections, refs),
 });
+
+// § What agents are shown of a run's specification, and what its test authors owe it.
+
+const sectionsOf = ({ spec }: Run, unit: Unit | null): readonly SpecSection[] =>
+  spec && unit?.sections ? sectionsFor(spec.sections, unit.sections) : [];
+
+/** The verbatim text of a unit's sections; empty if it has none. */
+export const unitSpecText = (run: Run, unit: Unit | null): string =>
+  sectionsText(sectionsOf(run, unit), specLimits(run.started.config).unit);
+
+export const specSection = (run: Run, unit: Unit): Section => [
+  "the unit's sections of the specification, binding within its scope; READ §id shows others",
+  unitSpecText(run, unit),
+];
+
+/** @param unit the one that the brief replaces, if any. */
+export function scopeOf({ spec, started }: Run, unit: Unit | null): { readonly spec?: Scope } {
+  if (!spec?.sections.length || (unit && !unit.sections)) return {};
+  const unitCharsMax = specLimits(started.config).unit;
+  return { spec: { all: spec.sections, inherited: unit?.sections ?? null, unitCharsMax } };
+}
+
+/** For authors and ballots of briefs: the outline, and the text as well if it is short. */
+export function outlineSections(run: Run, unit: Unit | null): readonly Section[] {
+  const { spec: scope } = scopeOf(run, unit);
+  if (!scope) return [];
+  const [due, charsMax] = [dueSections(scope), scope.unitCharsMax / 2];
+  return [
+    [
+      "outline of the specification; a unit gets the text and requirements of its sections",
+      outlineText(due, charsMax),
+    ],
+    ["specification", charsIn(due) <= charsMax ? sectionsText(due, charsMax) : ""],
+  ];
+}
+
+/** What can be looked up. A child run holds only its own sections, so it cuts the others anew. */
+export function allSections({ spec, started }: Run, tree: Tree): readonly SpecSection[] {
+  if (!spec || !started.parent) return spec?.sections ?? [];
+  const own = new Map(spec.sections.map((one) => [one.id, one]));
+  const all = sectionsIn(tree, spec.paths, specLimits(started.config).section);
+  return all.map((one) => own.get(one.id) ?? one);
+}
+
+/** What a unit's test authors are told and shown besides; null if it has no such requirements. */
+export function testDuties(run: Run, unit: Unit) {
+  const requirements = sectionsOf(run, unit).flatMap(requirementsIn);
+  const id = requirements[0]?.id;
+  if (id === undefined) return null;
+  const { config } = run.started;
+  const list = requirements.map((one) => `${one.id} ${one.says}`).join("\n");
+  const rule =
+    "Turn every example in the unit's sections into a case, and test each listed requirement, " +
+    "invalid input included, as far as this unit and the existing code can show it. Skip, and " +
+    "do not cite, requirements and examples that it cannot show: others test them. End each " +
+    `title with the requirements that it tests, as in "(spec ${id})" with commas between ids, or ` +
+    `_spec_${id.replaceAll(".", "_")} in a function name. Prefer tables of cases.`;
+  const section: Section = ["requirements to cite", clipped(list, specLimits(config).unit / 3)];
+  return { rule, section };
+}
+
+/** What new tests owe: a citation at least, and the examples that no other unit has. */
+export function untested(run: Run, unit: Unit, { diff }: Patch): string | null {
+  const own = sectionsOf(run, unit);
+  const cited = new Set(citedIn(diff));
+  // A title may be built from a table that holds the id.
+  const isCited = ({ id }: { readonly id: string }) =>
+    cited.has(id.toLowerCase()) || diff.includes(id);
+  const all = own.flatMap(requirementsIn);
+  if (all.length === 0) return null;
+  if (!all.some(isCited)) return `No title cites a requirement, as in "(spec ${all[0]?.id})".`;
+  const others = run.plan.units.flatMap(({ id, sections = [] }) =>
+    id === unit.id ? [] : sections,
+  );
+  const shared = new Set(sectionsFor(run.spec?.sections ?? [], others));
+  const left = own
+    .flatMap((one) => (shared.has(one) ? [] : requirementsIn(one)))
+    .flatMap((one) => (one.examples && !isCited(one) ? [one.id] : []));
+  return left.length === 0 ? null : `No title cites these examples: ${left.join(", ")}.`;
+}
+
+// § Which units and tests cover each requirement. A test counts only if it passed and cites it.
+
+/** A finished child run's units stand in for its part. */
+export function coverageOf(run: Run): Coverage {
+  const parts = run.plan.units.map(({ id, sections = [] }, i): Coverage => {
+    const { child, phase, pull = null } = run.units[i] ?? {};
+    const inner = child?.spent ? undefined : child?.view?.coverage;
+    if (inner) {
+      return { ...inner, work: inner.work.map((one) => ({ ...one, unit: `${id}/${one.unit}` })) };
+    }
+    const proof = phase?.kind === "merged" || phase?.kind === "elected" ? phase.proof : null;
+    const tests = (proof?.own ?? []).filter((name) => citedIn(name).length > 0);
+    return { work: [{ unit: id, sections, pull, tests }], unassigned: [] };
+  });
+  return {
+    work: parts.flatMap(({ work }) => work),
+    unassigned: [run.spec, ...parts].flatMap((one) => one?.unassigned ?? []),
+  };
+}
+
+export interface CoverageRow {
+  readonly section: SpecSection;
+  readonly requirement: SpecRequirement;
+  readonly work: readonly Work[];
+  readonly tests: readonly string[];
+  /** Why a brief gave the section to no unit; empty if none says. */
+  readonly because: string;
+}
+
+/** A row for each requirement: first those without a unit, then those without a test. */
+export function coverageRows(run: Run): readonly CoverageRow[] {
+  const all = run.spec?.sections ?? [];
+  const { work, unassigned } = coverageOf(run);
+  const assigned = Map.groupBy(
+    work.flatMap((by) => sectionsFor(all, by.sections).map(({ id }) => ({ id, by }))),
+    ({ id }) => id,
+  );
+  const cited = Map.groupBy(
+    work.flatMap((by) => by.tests.flatMap((name) => citedIn(name).map((id) => ({ id, by, name })))),
+    ({ id }) => id,
+  );
+  const reasons = new Map(
+    unassigned.flatMap((one) => sectionsNamed(all, one.sections).map((s) => [s, one.because])),
+  );
+  const rows = all.flatMap((section) =>
+    requirementsIn(section).map((requirement): CoverageRow => {
+      const tests = cited.get(requirement.id.toLowerCase()) ?? [];
+      return {
+        section,
+        requirement,
+        work: [...new Set([...tests, ...(assigned.get(section.id) ?? [])].map(({ by }) => by))],
+        tests: [...new Set(tests.map(({ name }) => name))],
+        because: reasons.get(section) ?? "",
+      };
+    }),
+  );
+  const rank = (row: CoverageRow) => Math.sign(row.work.length) + Math.sign(row.tests.length);
+  return rows.toSorted((a, b) => rank(a) - rank(b));
+}

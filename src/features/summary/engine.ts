@@ -1,7 +1,7 @@
 // Asks an author of code for a summary and its choices, and keeps them with the answer.
-import { accountOf, accountText, readAccount, summaryForm } from "./prompts.ts";
-import { openRounds } from "../review-comments/run/remarks.ts";
 import type { Job, UnitContext } from "../../engine/agents/assignment.ts";
+import { openRounds } from "../review-comments/run/remarks.ts";
+import { accountOf, accountText, readAccount, summaryForm } from "./prompts.ts";
 
 const revised =
   "The summary so far stays unless you write a new one, and so do the choices; " +

@@ -1,6 +1,6 @@
 // What an author of code tells the maintainer: a summary, and the choices that the issue left open.
-import { clipped } from "../../core/text/clip.ts";
 import type { Patch } from "../../core/election/election.ts";
+import { clipped } from "../../core/text/clip.ts";
 
 type Account = Pick<Patch, "summary" | "choices">;
 

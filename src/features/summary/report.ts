@@ -1,11 +1,10 @@
 // The opening of a result: what was wrong and what the change does, in its authors' words.
-import type { Unit } from "../../core/brief/plan.ts";
+import type { Unit } from "../../core/brief/brief.ts";
 import type { Won } from "../../core/election/winner.ts";
-import { isAmendment } from "../final-pull-request/run/begin.ts";
-import type { Run } from "../../core/run/state.ts";
-import { fit, flat } from "../../core/report/markdown.ts";
+import { fit, flat, sentence } from "../../core/report/markdown.ts";
 import { many, winnerOf } from "../../core/report/numbers.ts";
-import { sentence } from "../../core/report/prose.ts";
+import type { Run } from "../../core/run/state.ts";
+import { isAmendment } from "../final-pull-request/run/begin.ts";
 
 /** Beyond so many units, only their titles can be read in half a minute. */
 const describedMax = 6;

@@ -1,5 +1,5 @@
 // What agents are asked when the whole program is verified.
-import { measureLine, type Measure } from "../../core/brief/requirement.ts";
+import { measureLine, type Measure } from "../../core/brief/brief.ts";
 
 export const wholeNote =
   "After the last unit, Quorum itself tests the whole program, removes repeated helpers and dead " +

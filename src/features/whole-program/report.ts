@@ -1,10 +1,10 @@
 // What verifying the whole program showed, for pull requests and the terminal.
-import type { Run } from "../../core/run/state.ts";
-import { measurements, runsScripts, unverified } from "./run/scope.ts";
-import { leftoverText } from "./model/leftovers.ts";
-import type { JudgedCase } from "./model/round.ts";
 import { fenced, fit, flat, folded, neutral } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
+import type { Run } from "../../core/run/state.ts";
+import { leftoverText } from "./model/code.ts";
+import type { JudgedCase } from "./model/round.ts";
+import { measurements, runsScripts, unverified } from "./run/units.ts";
 
 const heading = "The whole program";
 

@@ -1,14 +1,9 @@
 // C and C++.
 import type { LanguageSupport } from "../language.ts";
-import { caches } from "./caches.ts";
-import { declarations } from "./declarations.ts";
-import { marking } from "./marking.ts";
-import { modules } from "./modules.ts";
 import { redFlags } from "./red-flags.ts";
-import { rules } from "./syntax.ts";
-import { style } from "./style.ts";
+import { declarations, marking, modules, rules } from "./syntax.ts";
 import { testing } from "./testing.ts";
-import { tooling } from "./tooling.ts";
+import { caches, style, tooling } from "./tooling.ts";
 
 export const c: LanguageSupport<"c" | "cpp"> = {
   grammars: {

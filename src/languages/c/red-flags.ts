@@ -1,7 +1,6 @@
 // What red flags look for in C and C++.
-import { declaredBy } from "../counters.ts";
-import { childAt } from "../syntax.ts";
 import {
+  declaredBy,
   sink,
   wordSet,
   type FlagRules,
@@ -9,6 +8,7 @@ import {
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
+import { childAt } from "../syntax.ts";
 
 /** The ISO C library, without C++'s `std`. */
 const builtIns = wordSet([

@@ -1,8 +1,35 @@
 // What C and C++ trees mean for keys, includes, indents and tests.
-import { childAt, partsOf, type SyntaxNode } from "../syntax.ts";
-import type { ImportPlace, Rules } from "../rules.ts";
-import { testNames } from "./tests.ts";
-import { unclosed } from "./unclosed.ts";
+import {
+  anyPath,
+  imported,
+  plain,
+  textsOf,
+  type Found,
+  type ImportPlace as ImportPlace__modules,
+  type Modules,
+  type Named,
+} from "../modules.ts";
+import { wordSet } from "../red-flags.ts";
+import {
+  braced,
+  childAt,
+  laterBranch,
+  matches,
+  partsOf,
+  statement,
+  textOf,
+  visit,
+  withText,
+  type Declared,
+  type Declaring,
+  type ImportPlace,
+  type Marking,
+  type Place,
+  type Rules,
+  type SymbolSpan,
+  type SyntaxNode,
+  type SyntaxTree,
+} from "../syntax.ts";
 
 const commaLists = new Set(["enumerator_list", "initializer_list"]);
 const memberLists = new Set(["declaration_list", "field_declaration_list", "translation_unit"]);
@@ -78,3 +105,441 @@ export const rules: Rules = {
   },
   testNames,
 };
+
+// § Declarations of C and C++: functions, types with members, variables, macros; in any namespace.
+
+/** What only wraps declarations. */
+const wrappers = new Set([
+  "declaration_list",
+  "linkage_specification",
+  "preproc_elif",
+  "preproc_else",
+  "preproc_if",
+  "preproc_ifdef",
+]);
+const types = new Set(["class_specifier", "enum_specifier", "struct_specifier", "union_specifier"]);
+
+export const declarations: Declaring = {
+  // The node of a directive includes its line ending.
+  endOf: (last, text) =>
+    last.type.startsWith("preproc") ? last.start + textOf(last, text).trimEnd().length : last.end,
+  top: (root, text) => defined(listed(root, text, false)),
+  members: ({ body, kind }, text) => (body ? defined(listed(body, text, kind === "class")) : []),
+};
+
+/** A prototype is no symbol of its own where the function is defined. */
+function defined(list: readonly Declared[]): readonly Declared[] {
+  const bodies = new Set(list.filter((d) => !isPrototype(d)).map((d) => d.name));
+  return list.filter((d) => !isPrototype(d) || !bodies.has(d.name));
+}
+
+const isPrototype = ({ kind, bodyStart, last }: Declared): boolean =>
+  (kind === "function" || kind === "method") && bodyStart === last.end;
+
+function listed(body: SyntaxNode, text: string, member: boolean): readonly Declared[] {
+  return body.children.flatMap((node): readonly Declared[] => {
+    const anonymous = node.type === "namespace_definition" && !childAt(node, "name");
+    if (wrappers.has(node.type) || anonymous) return listed(node, text, member);
+    const declared = fromStatement(node, node, text, member);
+    return declared.map((one) => ({ ...one, among: body.children }));
+  });
+}
+
+function fromStatement(
+  node: SyntaxNode,
+  whole: SyntaxNode,
+  text: string,
+  member: boolean,
+): readonly Declared[] {
+  const exported = node.children.every((child) => textOf(child, text) !== "static");
+  const place = { first: whole, last: whole, exported };
+  const named = (name: string, kind: SymbolSpan["kind"], own?: SyntaxNode): readonly Declared[] => {
+    const members = kind === "class" || node.type === "namespace_definition";
+    const bodyStart = own?.start ?? node.end;
+    return name === ""
+      ? []
+      : [{ ...place, name, kind, bodyStart, body: members ? (own ?? null) : null }];
+  };
+  const body = childAt(node, "body");
+  switch (node.type) {
+    case "template_declaration":
+      return node.children.flatMap((child) => fromStatement(child, whole, text, member));
+    case "namespace_definition":
+      return named(textOf(childAt(node, "name"), text).replaceAll("::", "."), "type", body);
+    case "function_definition": {
+      const start = node.children.find((child) => child.type === "field_initializer_list");
+      return named(
+        nameOf(childAt(node, "declarator"), text),
+        member ? "method" : "function",
+        start ?? body,
+      );
+    }
+    case "declaration":
+    case "field_declaration":
+      return [...typeIn(node, place, text), ...variables(node, place, text, member)];
+    case "type_definition":
+      return named(nameOf(childAt(node, "declarator"), text), "type", bodyOfType(node));
+    case "alias_declaration":
+      return named(textOf(childAt(node, "name"), text), "type", childAt(node, "type"));
+    case "preproc_def":
+    case "preproc_function_def": {
+      const kind = node.type === "preproc_def" ? "variable" : "function";
+      return named(textOf(childAt(node, "name"), text), kind, childAt(node, "value"));
+    }
+    default:
+      if (!types.has(node.type) || !body) return [];
+      return named(
+        textOf(childAt(node, "name"), text),
+        node.type === "enum_specifier" ? "type" : "class",
+        body,
+      );
+  }
+}
+
+type Place__declarations = Pick<Declared, "first" | "last" | "exported">;
+
+/** `struct S { … } s;` declares a type too. */
+function typeIn(node: SyntaxNode, place: Place__declarations, text: string): readonly Declared[] {
+  const type = childAt(node, "type");
+  const body = type && types.has(type.type) ? childAt(type, "body") : undefined;
+  const name = type ? textOf(childAt(type, "name"), text) : "";
+  if (!body || name === "") return [];
+  const kind = type?.type === "enum_specifier" ? "type" : "class";
+  return [{ ...place, name, kind, bodyStart: body.start, body: kind === "class" ? body : null }];
+}
+
+const bodyOfType = (node: SyntaxNode): SyntaxNode | undefined => {
+  const type = childAt(node, "type");
+  return type && types.has(type.type) ? childAt(type, "body") : undefined;
+};
+
+function variables(
+  node: SyntaxNode,
+  place: Place__declarations,
+  text: string,
+  member: boolean,
+): readonly Declared[] {
+  return node.children.flatMap((child, n): readonly Declared[] => {
+    if (child.field !== "declarator") return [];
+    const name = nameOf(child, text);
+    if (name === "") return [];
+    const own = child.type === "init_declarator" ? childAt(child, "value") : undefined;
+    const given = own ?? node.children.slice(n).find((c) => c.field === "default_value");
+    const kind = isFunction(child) ? (member ? "method" : "function") : "variable";
+    return [{ ...place, name, kind, bodyStart: given?.start ?? node.end, body: null }];
+  });
+}
+
+/** `*f(int)` is a function, `(*f)(int)` a variable. */
+function isFunction(node: SyntaxNode): boolean {
+  if (node.type === "function_declarator") {
+    return childAt(node, "declarator")?.type !== "parenthesized_declarator";
+  }
+  const inner = node.type.endsWith("_declarator")
+    ? (childAt(node, "declarator") ?? node.children.find((c) => c.type.endsWith("_declarator")))
+    : undefined;
+  return inner !== undefined && node.type !== "init_declarator" && isFunction(inner);
+}
+
+/** `A::b` is `A.b`; templates' arguments are left out. */
+function nameOf(node: SyntaxNode | undefined, text: string): string {
+  let at = node;
+  while (at?.type.endsWith("_declarator")) {
+    const inner: SyntaxNode | undefined =
+      childAt(at, "declarator") ??
+      at.children.find((c) => /declarator$|identifier$|_name$/.test(c.type));
+    at = inner;
+  }
+  return textOf(at, text)
+    .replace(/<[^<>]*(?:<[^<>]*>[^<>]*)*>/g, "")
+    .replaceAll("::", ".")
+    .replace(/\s+/g, "");
+}
+
+// § Markers of coverage in C and C++, for GCC and Clang.
+
+const conditionals = "preproc_if preproc_ifdef preproc_elif preproc_elifdef preproc_else";
+
+const isInBlock = ({ parent }: Place): boolean =>
+  matches(parent, "compound_statement case_statement") ||
+  (matches(parent, conditionals) && matches(parent, isInBlock));
+
+/** A `#pragma`, or a macro such as `FOR_EACH(x)`, belongs to the statement after it. */
+const isBound = ({ previous }: Place): boolean =>
+  /^(?:preproc_call|ERROR)$/u.test(previous?.type ?? "") ||
+  previous?.children.at(-1)?.type === "MISSING";
+
+const onlyDeclares = ({ node, text }: Place): boolean =>
+  node.type === "declaration" &&
+  (/^(?:static|constexpr)\b/u.test(text) ||
+    !node.children.some(({ type }) => type === "init_declarator"));
+
+const isStatement = (place: Place): boolean =>
+  /_statement$|^for_range_loop$/u.test(place.node.type) && isInBlock(place);
+
+export const marking: Marking = {
+  roles: [
+    ["preproc_def preproc_function_def preproc_include preproc_call type_definition", "ignored"],
+    ["using_declaration alias_declaration static_assert_declaration", "ignored"],
+    ["preproc_ifdef.name preproc_if.condition preproc_elif.condition", "ignored"],
+    ["statement_identifier", "token"],
+    [onlyDeclares, "ignored"],
+    [withText("function_definition", /^[^({]*const(?:expr|eval)/iu), "ignored"],
+    ["function_definition lambda_expression", "function"],
+    [`compound_statement case_statement labeled_statement catch_clause ${conditionals}`, "header"],
+    [isBound, "header"],
+    ["labeled_statement>declaration", "header"],
+    // C89 allows no statement before a declaration.
+    [(place) => matches(place, "declaration") && isInBlock(place), { before: "DECLARE_@; " }],
+    [isStatement, statement],
+    ["if_statement.consequence else_clause>* while_statement.body do_statement.body", braced],
+    ["for_statement.body for_range_loop.body labeled_statement>*", braced],
+    [
+      laterBranch("conditional_expression.consequence conditional_expression.alternative"),
+      "header",
+    ],
+  ],
+  marker: ({ id, file, helper }) => `${helper}(${id}, "${file}")`,
+  // It includes no header, which would come before the file's feature macros. The function is weak
+  // because a header may hold it, and inline functions may not call a static one.
+  declare: (text, helper, count) => `#ifndef DECLARE_${helper}
+#define DECLARE_${helper}(id, file) int quorum##id __attribute__((unused)) = ${helper}(id, file)
+#ifdef DECLARE_${helper}
+extern int ${helper}Create(const char *, unsigned) __asm__("mkdir");
+extern int *${helper}Errno(void) __asm__("__errno_location");
+int ${helper}(int, const char *) __attribute__((weak, visibility("hidden")));
+int ${helper}(int id, const char *file) {
+  static int seen[${count}];
+  if (!__atomic_load_n(&seen[id], __ATOMIC_RELAXED)) {
+    int saved = *${helper}Errno();
+    ${helper}Create(file, 0700);
+    *${helper}Errno() = saved;
+    __atomic_store_n(&seen[id], 1, __ATOMIC_RELAXED);
+  }
+  return 0;
+}
+#endif
+#endif
+#line 1
+${text.replace(/^\uFEFF/u, "")}`,
+};
+
+// § Finds unclosed brackets, comments and conditionals, which macros can hide from the grammar.
+
+/** What is never closed reaches to the end, so that no place is looked at twice. */
+const literals = [
+  "//(?:\\\\\\r?\\n|[^\\n])*",
+  "/\\*(?:[^]*?\\*/|[^]*)",
+  '\\b(?:u8|[uUL])?R"([^\\s()\\\\"]{0,16})\\((?:[^]*?\\)\\1"|[^]*)',
+  '"(?:\\\\[^]|[^"\\\\\\n])*"?',
+  // Within a number a quote parts its digits.
+  "(?<!\\b\\d\\w{0,99})'(?:\\\\[^]|[^'\\\\\\n])*'?",
+  "\\\\\\r?\\n",
+];
+const hidden = new RegExp(literals.join("|"), "g");
+/** What stands for such a comment or raw string afterwards. */
+const neverClosed = "/*";
+const closers: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
+
+interface Bracket {
+  readonly closer: string;
+  readonly line: number;
+}
+
+interface Condition {
+  readonly line: number;
+  /** Whether the text around it counts. */
+  readonly around: boolean;
+  /** Whether one of its branches was read. */
+  taken: boolean;
+}
+
+/**
+ * The first place that opens without an end or ends without a beginning, as a sentence; null where
+ * all is even. Of each condition one branch is read, the first but for `#if 0`: others may open the
+ * same brackets again. A macro may hold a bracket: compare with the text before a change.
+ */
+export function unclosed(text: string): string | null {
+  const lines = masked(text).split("\n");
+  const brackets: Bracket[] = [];
+  const conditions = new Conditions();
+  let number = 1;
+  for (const line of lines) {
+    if (line.includes(neverClosed))
+      return `line ${number}: a comment or raw string is never closed`;
+    const [, word, rest = ""] = /^\s*#\s*(\w+)([^\n]*)/.exec(line) ?? [];
+    if (word !== undefined) {
+      const odd = conditions.read(word, rest, number) ?? oddIn(word, rest);
+      if (odd !== null) return `line ${number}: ${odd}`;
+    } else if (conditions.counts) {
+      const odd = pair(line, number, brackets);
+      if (odd !== null) return odd;
+    }
+    number += 1 + (line.match(/\f/g)?.length ?? 0);
+  }
+  const [bracket] = brackets;
+  if (bracket) return `line ${bracket.line}: what opens here never closes with ${bracket.closer}`;
+  return conditions.line === null ? null : `line ${conditions.line}: #if has no #endif`;
+}
+
+/** The text without comments and literals; a line end inside of those is a form feed. */
+const masked = (text: string): string =>
+  text.replaceAll("\f", " ").replace(hidden, (one: string, mark?: string) => {
+    const lineEnds = one.replace(/[^\n]+/g, "").replaceAll("\n", "\f");
+    const comment = one.startsWith("/*") && (one.length < 4 || !one.endsWith("*/"));
+    const raw = mark !== undefined && !one.endsWith(`)${mark}"`);
+    return `${comment || raw ? neverClosed : " "}${lineEnds}`;
+  });
+
+/** Which lines count between `#if`, `#else` and `#endif`. */
+class Conditions {
+  readonly #open: Condition[] = [];
+  counts = true;
+
+  /** The line of the first condition that is open. */
+  get line(): number | null {
+    return this.#open[0]?.line ?? null;
+  }
+
+  /** @returns what is wrong with a directive. */
+  read(word: string, rest: string, line: number): string | null {
+    if (word.startsWith("if")) {
+      const taken = !(word === "if" && /^\s+0\s*$/.test(rest));
+      this.#open.push({ line, around: this.counts, taken });
+      this.counts &&= taken;
+      return null;
+    }
+    if (!/^(?:else|elif|endif)/.test(word)) return null;
+    const last = this.#open.at(-1);
+    if (!last) return `#${word} has no #if`;
+    this.counts = last.around && (word === "endif" || !last.taken);
+    last.taken = true;
+    if (word === "endif") this.#open.pop();
+    return null;
+  }
+}
+
+/** A macro may hold one brace of a pair, but hardly one parenthesis. */
+function oddIn(word: string, rest: string): string | null {
+  if (word !== "define") return null;
+  const brackets: Bracket[] = [];
+  const odd = pair(rest.replace(/[{}]/g, ""), 0, brackets);
+  return odd !== null || brackets.length > 0 ? "the brackets of #define do not match" : null;
+}
+
+/** Opens and closes what a line does. @returns what is wrong with it. */
+function pair(line: string, first: number, brackets: Bracket[]): string | null {
+  let number = first;
+  for (const char of line.match(/[()[\]{}\f]/g) ?? []) {
+    const closer = closers[char];
+    if (char === "\f") number += 1;
+    else if (closer !== undefined) brackets.push({ closer, line: number });
+    else if (brackets.pop()?.closer !== char) return `line ${number}: ${char} closes nothing`;
+  }
+  return null;
+}
+
+// § Finds and resolves the imports of C and C++.
+
+export const modules: Modules = {
+  namedBy(node, text) {
+    return node.type === "preproc_include" ? headerOf(textOf(childAt(node, "path"), text)) : [];
+  },
+  optionalIn(node, text) {
+    if (node.type === "try_statement") return "all";
+    return node.type.startsWith("preproc_if") && !guards(node, text) ? "packages" : null;
+  },
+  // A header in quotes can come from a library too.
+  packageOf: ({ name, relative }) => (relative ? name : (name.split("/")[0] ?? name)),
+  resolve,
+};
+
+/** `#ifndef A_H` above `#define A_H`: a header that is read once. */
+const guards = (node: SyntaxNode, text: string): boolean =>
+  /^#\s*(?:ifndef|if\s+!\s*defined)[\s(]*(\w+)\)?[^\S\n]*\n\s*#\s*define\s+\1\b/.test(
+    text.slice(node.start, node.end),
+  );
+
+const headerOf = (path: string): readonly Named[] =>
+  path.startsWith("<")
+    ? imported(/^<([^<>\n]+)>$/.exec(path)?.[1] ?? null, false)
+    : imported(/^"([^"\n]+)"$/.exec(path)?.[1] ?? null, true);
+
+/** Headers that a build makes. */
+const madeHeader = /config|version|^(?:moc|ui|qrc)_|\.pb\.h|generated|\.tab\.h|\.inc$/i;
+
+const builds = new RegExp(
+  "^(?:CMakeLists\\.txt|meson\\.build|configure(?:\\.ac|\\.in)?|(?:GNU)?[Mm]akefile.*|SConstruct|" +
+    "conanfile\\.\\w+|vcpkg\\.json|(?:BUILD|WORKSPACE|MODULE)(?:\\.bazel)?)$|" +
+    "\\.(?:cmake|mk|am|pro|gyp|pc\\.in|bzl)$",
+);
+
+/** In quotes: a file of the repository. In angle brackets: of a system or a library, too. */
+function resolve({ name, relative }: Named, place: ImportPlace__modules): Found {
+  if (madeHeader.test(name)) return null;
+  if (!relative && isStandard(name)) return true;
+  const last = name.slice(name.lastIndexOf("/") + 1);
+  const own = anyPath(place, (path) => {
+    const file = path.slice(path.lastIndexOf("/") + 1);
+    return file === last || file === `${last}.in` || file === `${last}.cmake`;
+  });
+  if (own || relative) return own;
+  const manifests = textsOf(place, builds).map(plain);
+  if (manifests.length === 0) return null;
+  const library = plain(name.replace(/\/.*|\.\w+$/g, ""));
+  return manifests.some((text) => text.includes(library));
+}
+
+/** Folders of operating systems and their tools, and headers of Windows and Qt. */
+const systems = new RegExp(
+  "^(?:sys|linux|asm|asm-generic|net|netinet|netinet6|netpacket|arpa|rpc|bits|mach|mach-o|" +
+    "machine|malloc|os|libkern|experimental|ext|sanitizer|valgrind|" +
+    "[A-Z]\\w+)/|^Q[A-Z]\\w*$|^(?:win|ws2|mm|sh|shl|db)\\w*\\.h$",
+);
+
+const isStandard = (name: string): boolean =>
+  standardLibrary.has(name.replace(/\.h$/, "")) || systems.test(name) || /^c[a-z]+$/.test(name);
+
+/** Without `.h`: of C, C++, POSIX, Linux, BSD, macOS, Windows and compilers. */
+const standardLibrary = wordSet([
+  "accctrl aclapi aio algorithm alloca altivec any argp argz arm_acle arm_neon array assert",
+  "atomic AvailabilityMacros barrier bcrypt bit bitset byteswap charconv chrono codecvt compare",
+  "complex concepts condition_variable copyfile coroutine cpio cpuid crtdbg crypt ctype curses",
+  "cxxabi DbgHelp dbghelp deque direct dirent dlfcn elf emmintrin endian err errno error event",
+  "exception execinfo execution expected fcntl features fenv filesystem flat_map flat_set float",
+  "fmtmsg fnmatch format forward_list fstream fts ftw functional future generator getopt glob",
+  "grp hwy iconv ifaddrs immintrin initializer_list intrin intsafe inttypes io iomanip ios",
+  "iosfwd iostream iso646 istream jni kvm langinfo latch libgen libintl libproc limits link",
+  "linux list locale malloc malloc_np map math mcheck mdspan memory memory_resource mntent",
+  "monetary mqueue mutex ncurses ndbm netdb new nl_types nmmintrin ntsecapi numbers numeric",
+  "objbase obstack optional ostream paths pmmintrin poll port print printf process psapi",
+  "pthread pthread_np pty pwd Python queue random ranges ratio re_comp regex resolv sal sched",
+  "scoped_allocator search semaphore set setjmp sgtty shadow shared_mutex shellapi shlobj",
+  "Shlwapi shlwapi signal smmintrin source_location span spanstream spawn sstream stack",
+  "stacktrace stdalign stdarg stdatomic stdbit stdbool stdckdint stddef stdexcept stdfloat",
+  "stdint stdio stdio_ext stdlib stdnoreturn stop_token streambuf string string_view strings",
+  "stropts strsafe synchapi syncstream syscall sysexits syslog system_error tar",
+  "TargetConditionals tchar term termcap termio termios tgmath thread threads time tlhelp32",
+  "tmmintrin tuple type_traits typeindex typeinfo uchar ucontext ulimit unistd unordered_map",
+  "unordered_set unwind urlmon util utility utime utmp utmpx valarray values varargs variant",
+  "vector version wait wchar wctype wincrypt Windows windows winhttp winsock winsock2 wmmintrin",
+  "wordexp ws2tcpip wtypes x86intrin xlocale xmmintrin",
+]);
+
+// § The tests of a C or C++ file: GoogleTest as `Suite > Name`, Catch2 and doctest by their text.
+
+const macro =
+  /^\s*(?:TEST|TEST_F|TYPED_TEST)\s*\(\s*(\w+)\s*,\s*(\w+)\s*\)|^\s*TEST_CASE\s*\(\s*"([^"\\]*)"/;
+
+/** Tests in the order of the text; those with parameters have names made at run time. */
+function testNames({ root, text }: SyntaxTree): readonly string[] {
+  const found: string[] = [];
+  visit(root, (node) => {
+    if (!/^(?:function_definition|expression_statement)$/.test(node.type)) return true;
+    const [all, suite, name, title] = macro.exec(text.slice(node.start, node.end)) ?? [];
+    if (all === undefined) return true;
+    found.push(title ?? `${suite} > ${name}`);
+    return false;
+  });
+  return found;
+}

@@ -1,7 +1,9 @@
 // How CMake projects are built and tested. Their libraries come from the host.
-import { readText } from "../manifests.ts";
+import { textAt, type Tree } from "../../core/tree.ts";
+import { hasFile, readText } from "../manifests.ts";
+import { fileLike, type StyleRow } from "../style.ts";
+import type { BuildCache } from "../testing.ts";
 import type { TestCandidate, ToolchainNeed, Tooling } from "../tooling.ts";
-import type { Tree } from "../../core/tree.ts";
 
 export const tooling: Tooling = { toolchains, testCandidates };
 
@@ -48,3 +50,40 @@ function testCandidates(tree: Tree): readonly TestCandidate[] {
     candidate("", `cd ${folder} && ctest`),
   ];
 }
+
+// § CMake's build folder.
+
+/** CMake does not know what these commands read, or does not repeat them in a used folder. */
+const ownRules =
+  /\b(?:ExternalProject_Add|add_custom_command|try_compile|try_run|EXISTS\s+\S*BINARY_DIR)\b/iu;
+const plainBuild =
+  /^cmake (?:-S ?\. )?-B ?([\w-]+)(?: -D[\w=.:-]+)* && cmake --build \1(?: -j ?\d*)?$/u;
+
+export function caches(tree: Tree): readonly BuildCache[] {
+  const hasOwnRules = [...tree.keys()].some(
+    (path) => /(?:CMakeLists\.txt|\.cmake)$/u.test(path) && ownRules.test(textAt(tree, path) ?? ""),
+  );
+  if (!hasFile(tree, "CMakeLists.txt") || hasOwnRules) return [];
+  return ["build", "build-quorum"].map((folder) => ({
+    paths: [folder],
+    sources: /\.(?:[ch](?:pp|xx)?|cc|hh)$/u,
+    holdsOutput: true,
+    isRenewedBy: (command) => plainBuild.exec(command)?.[1] === folder,
+  }));
+}
+
+// § The formatter of C and C++.
+
+export const style: readonly StyleRow[] = [
+  {
+    name: "clang-format",
+    extensions: "c h cc cpp cxx hh hpp hxx",
+    call: /^clang-format\b/u,
+    options: /--?style[ =]\w\S*/u,
+    configuredIn: (tree) => fileLike(tree, /^[._]clang-format$/u),
+    commands: (options) => ({
+      format: `clang-format${options} -i "$@"`,
+      probe: "clang-format --version",
+    }),
+  },
+];

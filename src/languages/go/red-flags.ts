@@ -1,9 +1,9 @@
 // What red flags look for in Go.
-import { isLocal, ofGlobal, place } from "../counters.ts";
-import { textOf } from "../declared.ts";
-import { forgets } from "../handlers.ts";
-import { childAt, type SyntaxNode } from "../syntax.ts";
 import {
+  forgets,
+  isLocal,
+  ofGlobal,
+  place,
   sink,
   wordSet,
   type FlagRules,
@@ -12,6 +12,7 @@ import {
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
+import { childAt, textOf, type SyntaxNode } from "../syntax.ts";
 
 const builtIns = wordSet([
   "any append bool byte cap clear close comparable complex complex128 complex64 copy delete",

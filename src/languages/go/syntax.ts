@@ -1,8 +1,56 @@
 // What Go trees mean for keys, imports, indents and tests.
-import { childAt, type SyntaxNode } from "../syntax.ts";
-import type { Rules } from "../rules.ts";
-import { importPlaces } from "./imports.ts";
-import { testNames } from "./tests.ts";
+import {
+  imported,
+  literal,
+  textsOf,
+  type Found,
+  type ImportPlace as ImportPlace__modules,
+  type Modules,
+  type Named,
+} from "../modules.ts";
+import { wordSet } from "../red-flags.ts";
+import {
+  braced,
+  childAt,
+  errorsWhere,
+  laterBranch,
+  partsOf,
+  quoted,
+  statement,
+  textOf,
+  visit,
+  withText,
+  type Declared,
+  type Declaring,
+  type ImportPlace,
+  type Marking,
+  type Rules,
+  type SyntaxNode,
+  type SyntaxTree,
+} from "../syntax.ts";
+
+// § The imports of Go, which stand alone or in groups.
+
+/** The single imports of a declaration. */
+const specsOf = (node: SyntaxNode): readonly SyntaxNode[] =>
+  partsOf(node).flatMap((child) =>
+    child.type === "import_spec_list"
+      ? partsOf(child)
+      : child.type === "import_spec"
+        ? [child]
+        : [],
+  );
+
+/** Each package of a group can be taken away; others are put behind the group. */
+const importPlaces = (root: SyntaxNode): readonly ImportPlace[] =>
+  root.children.flatMap((statement) => {
+    if (statement.type !== "import_declaration") return [];
+    const grouped = statement.children.some((child) => child.type === "import_spec_list");
+    if (!grouped) return [{ node: statement, statement }];
+    return specsOf(statement).map((node) => ({ node, statement }));
+  });
+
+// § What Go trees mean for keys, imports, indents and tests.
 
 /** Directives to the compiler and its tools. */
 const meaningful = /^\/\/(?:go:|export |line |\s*\+build )|^\/\*line /;
@@ -55,3 +103,181 @@ export const rules: Rules = {
   frames: { top: ["§ {}", "§", "§ = 0", "§ int"], member: ["§ {}", "type I interface { § }"] },
   testNames,
 };
+
+// § Declarations of Go: functions, methods as `Type.method`, types, and each name of a group.
+
+const groups = new Set(["const_declaration", "type_declaration", "var_declaration"]);
+
+export const declarations: Declaring = {
+  top: (root, text) => root.children.flatMap((node) => fromStatement(node, text)),
+  members: () => [],
+};
+
+const isExported = (name: string): boolean => /^\p{Lu}/u.test(name);
+
+function fromStatement(node: SyntaxNode, text: string): readonly Declared[] {
+  if (groups.has(node.type)) return fromGroup(node, text);
+  const function_ = node.type === "function_declaration";
+  if (!function_ && node.type !== "method_declaration") return [];
+  const name = textOf(childAt(node, "name"), text);
+  const owner = /([\p{L}_]\w*)\s*(?:\[[^\][]*\]\s*)?\)$/u.exec(
+    textOf(childAt(node, "receiver"), text),
+  );
+  const exported = isExported(name);
+  const bodyStart = childAt(node, "body")?.start ?? node.end;
+  const shown = function_ ? name : `${owner?.[1] ?? ""}.${name}`;
+  const kind = function_ ? "function" : "method";
+  return [{ name: shown, kind, first: node, last: node, exported, bodyStart, body: null }];
+}
+
+/** A group in parentheses holds several; each is a symbol of its own. */
+function fromGroup(node: SyntaxNode, text: string): readonly Declared[] {
+  const list = node.children.find((child) => child.type.endsWith("_spec_list")) ?? node;
+  const grouped = node.children.some((child) => child.type === "(") || list !== node;
+  const specs = list.children.filter((child) => /_(?:spec|alias)$/.test(child.type));
+  return specs.flatMap((spec) => {
+    const place = grouped
+      ? { first: spec, last: spec, among: list.children }
+      : { first: node, last: node };
+    const type = spec.type.startsWith("type");
+    const value = childAt(spec, type ? "type" : "value");
+    const bodyStart = value?.start ?? spec.end;
+    return spec.children
+      .filter((child) => child.field === "name" && child.named)
+      .map((child): Declared => {
+        const name = textOf(child, text);
+        const kind = type ? "type" : "variable";
+        return { name, kind, ...place, exported: isExported(name), bodyStart, body: null };
+      });
+  });
+}
+
+// § Syntax errors that the Go grammar accepts.
+
+/** The grammar lets statements stand where Go lets only declarations. */
+export function strayStatements(root: SyntaxNode, text: string): readonly string[] {
+  const fine = /_declaration$|^package_clause$|^comment$|^ERROR$|^MISSING$/;
+  const stray = new Set(root.children.filter((child) => child.named && !fine.test(child.type)));
+  return errorsWhere(root, text, (node) =>
+    stray.has(node) ? `${quoted(node, text)} is no declaration` : null,
+  );
+}
+
+// § Markers of coverage in Go.
+
+export const marking: Marking = {
+  roles: [
+    ["type_declaration const_declaration empty_statement label_name", "ignored"],
+    ["function_declaration method_declaration func_literal", "function"],
+    ["block statement_list labeled_statement", "header"],
+    ["expression_case type_case communication_case default_case", "header"],
+    // `break` and `continue` need their label directly before these.
+    [withText("labeled_statement>*", /^(?:for|switch|select)\b/u), "header"],
+    ["statement_list>* labeled_statement>*", statement],
+    ["if_statement.alternative", braced],
+    [laterBranch(""), { before: "(@ && ", after: ")" }],
+  ],
+  marker: ({ id, file, helper }) => `${helper}(${id}, "${file}")`,
+  declare(text, helper, count, root) {
+    const at = root.children.find(({ type }) => type === "package_clause")?.end ?? 0;
+    const imports = '; import (quorumAtomic "sync/atomic"; quorumSyscall "syscall")';
+    return `${text.slice(0, at)}${imports}${text.slice(at)}
+var ${helper}Seen [${count}]uint32
+
+func ${helper}(id int, file string) bool {
+  if quorumAtomic.LoadUint32(&${helper}Seen[id]) == 0 {
+    quorumSyscall.Mkdir(file, 0700)
+    quorumAtomic.StoreUint32(&${helper}Seen[id], 1)
+  }
+  return true
+}
+`;
+  },
+};
+
+// § Finds and resolves the imports of Go.
+
+export const modules: Modules = {
+  namedBy(node, text) {
+    return node.type === "import_spec" ? imported(literal(childAt(node, "path"), text), false) : [];
+  },
+  packageOf: ({ name }) => name.split("/").slice(0, 3).join("/"),
+  resolve,
+};
+
+function resolve({ name }: Named, place: ImportPlace__modules): Found {
+  if (standardLibrary.has(name)) return true;
+  const manifests = textsOf(place, /^go\.(?:mod|sum|work\.sum)$|^modules\.txt$/);
+  if (manifests.length === 0) return null;
+  const paths = manifests.flatMap((text) =>
+    [...text.matchAll(/(?:^|\s)((?:[\w.~-]+\/)*[\w.~-]+)(?=\s|$)/g)].map(([, path]) => path ?? ""),
+  );
+  const known = new Set(paths);
+  const parts = name.split("/");
+  return parts.some((_, i) => known.has(parts.slice(0, i + 1).join("/")));
+}
+
+const standardLibrary = wordSet([
+  "C archive/tar archive/zip bufio bytes cmp compress/bzip2 compress/flate compress/gzip",
+  "compress/lzw compress/zlib container/heap container/list container/ring context crypto",
+  "crypto/aes crypto/cipher crypto/des crypto/dsa crypto/ecdh crypto/ecdsa crypto/ed25519",
+  "crypto/elliptic crypto/fips140 crypto/hkdf crypto/hmac crypto/hpke crypto/md5 crypto/mlkem",
+  "crypto/pbkdf2 crypto/rand crypto/rc4 crypto/rsa crypto/sha1 crypto/sha256 crypto/sha3",
+  "crypto/sha512 crypto/subtle crypto/tls crypto/x509 crypto/x509/pkix database/sql",
+  "database/sql/driver debug/buildinfo debug/dwarf debug/elf debug/gosym debug/macho debug/pe",
+  "debug/plan9obj embed encoding encoding/ascii85 encoding/asn1 encoding/base32",
+  "encoding/base64 encoding/binary encoding/csv encoding/gob encoding/hex encoding/json",
+  "encoding/json/jsontext encoding/json/v2 encoding/pem encoding/xml errors expvar flag fmt",
+  "go/ast go/build go/build/constraint go/constant go/doc go/doc/comment go/format go/importer",
+  "go/parser go/printer go/scanner go/token go/types go/version hash hash/adler32 hash/crc32",
+  "hash/crc64 hash/fnv hash/maphash html html/template image image/color image/color/palette",
+  "image/draw image/gif image/jpeg image/png index/suffixarray io io/fs io/ioutil iter log",
+  "log/slog log/syslog maps math math/big math/bits math/cmplx math/rand math/rand/v2 mime",
+  "mime/multipart mime/quotedprintable net net/http net/http/cgi net/http/cookiejar",
+  "net/http/fcgi net/http/httptest net/http/httptrace net/http/httputil net/http/pprof net/mail",
+  "net/netip net/rpc net/rpc/jsonrpc net/smtp net/textproto net/url os os/exec os/signal os/user",
+  "path path/filepath plugin reflect regexp regexp/syntax runtime runtime/cgo runtime/coverage",
+  "runtime/debug runtime/metrics runtime/pprof runtime/race runtime/trace slices sort strconv",
+  "strings structs sync sync/atomic syscall syscall/js testing testing/cryptotest",
+  "testing/fstest testing/iotest testing/quick testing/slogtest testing/synctest text/scanner",
+  "text/tabwriter text/template text/template/parse time time/tzdata unicode unicode/utf16",
+  "unicode/utf8 unique unsafe weak",
+]);
+
+// § The tests of a Go file as `go test` names them: `TestA`, and `TestA > b` for `t.Run("b", …)`.
+
+const named = /^(?:Test|Fuzz|Example)(?:$|[^a-z])/;
+
+/** Tests, fuzz tests and examples; subtests with a plain name, spaces as `go test` writes them. */
+function testNames({ root, text }: SyntaxTree): readonly string[] {
+  return partsOf(root).flatMap((node) => {
+    const name = node.type === "function_declaration" ? childAt(node, "name") : undefined;
+    const shown = name ? text.slice(name.start, name.end) : "";
+    if (!named.test(shown) || shown === "TestMain") return [];
+    const body = childAt(node, "body");
+    return [shown, ...(body ? subtests(body, [shown], text) : [])];
+  });
+}
+
+/** What stands in a loop has a name for each turn, and is left out. */
+function subtests(body: SyntaxNode, above: readonly string[], text: string): readonly string[] {
+  const found: string[] = [];
+  visit(body, (node) => {
+    if (node.type === "for_statement") return false;
+    const name = node.type === "call_expression" ? runName(node, text) : null;
+    if (name === null) return true;
+    const path = [...above, name];
+    found.push(path.join(" > "), ...partsOf(node).flatMap((part) => subtests(part, path, text)));
+    return false;
+  });
+  return found;
+}
+
+function runName(call: SyntaxNode, text: string): string | null {
+  const callee = childAt(call, "function");
+  if (!callee || !/^\w+\.Run$/.test(text.slice(callee.start, callee.end))) return null;
+  const first = partsOf(childAt(call, "arguments") ?? call)[0];
+  if (first?.type !== "interpreted_string_literal") return null;
+  const inner = text.slice(first.start + 1, first.end - 1);
+  return inner.includes("\\") ? null : inner.replaceAll(" ", "_");
+}

@@ -1,6 +1,177 @@
 // How tests in Go are found, run and read.
+import { digest } from "../../core/kernel.ts";
+import {
+  asserted,
+  collect,
+  failure,
+  nested,
+  shortLines,
+  type Failure,
+  type FailureReader,
+  type Reader,
+  type Status,
+} from "../../core/test-output/reader.ts";
+import { field, stringsOf } from "../manifests.ts";
 import { appended, type Testing } from "../testing.ts";
-import { readableGo, readGo, whyGo } from "./go-test.ts";
+
+// § Reads `go test -v`, as text or as -json prints it: runs and results of tests, package by package.
+
+const ran = /^=== RUN {3}(\S+)$/u;
+const result = /^ *--- (PASS|FAIL|SKIP): (\S+) \(\d+\.\d+s\)$/u;
+/** A test that printed without ending its line; only whole tests' results start a line. */
+const glued = /^.+?--- (PASS|FAIL|SKIP): (\S+) \(\d+\.\d+s\)$/u;
+const rest = "\\t(?:\\(cached\\)|[\\d.]+s|\\[no test files\\])|( \\[(?:build|setup) failed\\])";
+const closing = new RegExp(`^(ok {2}|FAIL|\\? {3})\\t(\\S+)(?:${rest})`, "u");
+
+/** One package's tests so far: each name's run without a result, and the results. */
+interface Package {
+  readonly open: Set<string>;
+  readonly results: [name: string, status: Status][];
+  passed: boolean;
+  garbled: boolean;
+}
+
+const fresh = (): Package => ({ open: new Set(), results: [], passed: false, garbled: false });
+
+/**
+ * Every run needs one result and every result a run; a package that is `ok` says PASS, leaves no
+ * run open and holds no failure. Without -v packages are named and tests are not: not complete.
+ */
+const readGo: Reader = (short, whole) => {
+  const lines = printed(whole);
+  if (!lines.some((text) => closing.test(text))) return null;
+  const found = collect();
+  let one = fresh();
+  let garbled = false;
+  for (const text of lines) {
+    const closed = closing.exec(text);
+    if (!closed) {
+      take(one, text);
+      continue;
+    }
+    const [, word = "", name = "", unbuilt] = closed;
+    if (word === "FAIL") for (const left of one.open) one.results.push([left, "failed"]);
+    garbled ||= one.garbled || !fits(one, word, text, unbuilt !== undefined);
+    for (const [test, status] of one.results) found.add([name, ...test.split("/")], status);
+    one = fresh();
+  }
+  const left = one.open.size > 0 || one.results.length > 0;
+  const report = { runner: "go", tests: found.tests, complete: !garbled && !left };
+  // Before Go 1.24, -json printed these lines as text.
+  const unbuilt = [...new Set([...lines, ...short].flatMap(unbuiltIn))];
+  return unbuilt.length > 0 ? { ...report, unbuilt } : report;
+};
+
+function unbuiltIn(line: string): readonly string[] {
+  const [, , name = "", unbuilt] = closing.exec(line) ?? [];
+  return unbuilt === undefined ? [] : [name];
+}
+
+function take(one: Package, text: string): void {
+  const started = ran.exec(text)?.[1];
+  if (started !== undefined) {
+    one.garbled ||= one.open.has(started);
+    one.open.add(started);
+    return;
+  }
+  if (text === "PASS") one.passed = true;
+  const ended = result.exec(text) ?? glued.exec(text);
+  if (!ended) return;
+  const [, word, name = ""] = ended;
+  one.garbled ||= !one.open.delete(name) || one.passed;
+  one.results.push([name, word === "PASS" ? "passed" : word === "SKIP" ? "skipped" : "failed"]);
+}
+
+/** Whether a package's last line agrees with what came before it. */
+function fits(one: Package, word: string, text: string, unbuilt: boolean): boolean {
+  const { open, results, passed } = one;
+  if (word === "FAIL") return unbuilt || results.length > 0;
+  const failed = results.some(([, status]) => status === "failed");
+  if (word !== "ok  ") return open.size === 0 && results.length === 0 && !passed;
+  const named = results.length > 0 || text.includes("[no tests to run]");
+  return named && passed && !failed && open.size === 0;
+}
+
+interface Event {
+  readonly of: string;
+  readonly output: string;
+}
+
+/** What one line of -json says that a package printed; null when the line is no such event. */
+function event(text: string): Event | null {
+  if (!text.startsWith("{") || !text.includes('"Action":')) return null;
+  try {
+    const value: unknown = JSON.parse(text);
+    // The compiler's output has an ImportPath instead.
+    const [of] = stringsOf(field(value, "Package") ?? field(value, "ImportPath"));
+    return of === undefined ? null : { of, output: stringsOf(field(value, "Output")).join("") };
+  } catch {
+    return null;
+  }
+}
+
+/** A line of -json as the text that it stands for; any other line as it is. */
+const readableGo = (line: string): string => event(line)?.output.trimEnd() ?? line;
+
+const marker = /^(?:=== [A-Z]+| *--- [A-Z]+:) /u;
+
+/** What was printed, taken out of -json where it was asked for. */
+function printed(whole: readonly string[]): readonly string[] {
+  const packages = outputs(whole);
+  // A subtest that is named after its input can exceed the length of a line.
+  const cut = (name: string): string => `${name.slice(0, 200)}…${digest(name).slice(0, 8)}`;
+  return shortLines(
+    (packages.length > 0 ? packages : whole).map((line) =>
+      line.length > 400 && marker.test(line) ? line.replace(/(?<= )\S{400,}/u, cut) : line,
+    ),
+  );
+}
+
+/** The lines of each package together, in the order in which packages began. */
+function outputs(lines: readonly string[]): readonly string[] {
+  const packages = new Map<string, string[]>();
+  for (const text of lines) {
+    const one = event(text);
+    if (!one) continue;
+    const chunks = packages.get(one.of) ?? [];
+    packages.set(one.of, chunks);
+    // Go starts a new event for its own lines, also after output without a line end.
+    const isOwn = marker.test(one.output) || one.output === "PASS\n";
+    if (isOwn && chunks.at(-1)?.endsWith("\n") === false) chunks.push("\n");
+    if (one.output !== "") chunks.push(one.output);
+  }
+  return [...packages.values()].flatMap((chunks) => chunks.join("").split("\n"));
+}
+
+const runs = /^=== (?:RUN|CONT|NAME) +(\S+)$/u;
+
+/**
+ * What a test says is below the line that it runs again, or below its result. There are no
+ * assertions in Go: a test that says it failed asserted something, one that panicked did not.
+ */
+const whyGo: FailureReader = (_, whole) => {
+  const said = new Map<string, string[]>();
+  const failed = new Set<string>();
+  let open: string | null = null;
+  for (const line of printed(whole)) {
+    const ended = result.exec(line);
+    open = runs.exec(line)?.[1] ?? ended?.[2] ?? (/^(?:ok|FAIL|\?) *\t/u.test(line) ? null : open);
+    if (ended?.[1] === "FAIL") failed.add(ended[2] ?? "");
+    if (open === null || ended || runs.test(line)) continue;
+    const words = said.get(open) ?? [];
+    said.set(open, words);
+    words.push(line);
+    if (line.startsWith("panic: ")) failed.add(open);
+  }
+  return [...failed].map((name): Failure => {
+    const words = said.get(name) ?? [];
+    const panic = words.findIndex((line) => line.startsWith("panic: "));
+    const own = panic < 0 ? [asserted, ...words] : words.slice(panic);
+    return failure(name.split("/").join(nested), own);
+  });
+};
+
+// § How tests in Go are found, run and read.
 
 export const testing: Testing = {
   inWorkflows: {

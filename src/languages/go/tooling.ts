@@ -1,8 +1,19 @@
 // How Go modules and workspaces are installed and tested.
+import { no, ok } from "../../core/kernel.ts";
+import { textAt, type Tree } from "../../core/tree.ts";
 import { hasFile, readText, shellWord } from "../manifests.ts";
-import type { Install, TestCandidate, ToolchainNeed, Tooling } from "../tooling.ts";
-import type { Tree } from "../../core/tree.ts";
-import { offlineVariables, registriesOf } from "../registries.ts";
+import { folderOf, type Packaging } from "../packages.ts";
+import { fileLike, type StyleRow } from "../style.ts";
+import type { BuildCache } from "../testing.ts";
+import {
+  offlineVariables,
+  registriesOf,
+  type Install,
+  type Starter,
+  type TestCandidate,
+  type ToolchainNeed,
+  type Tooling,
+} from "../tooling.ts";
 
 export const tooling: Tooling = { toolchains, installs, hasMember, testCandidates };
 
@@ -115,3 +126,127 @@ function nestedModules(tree: Tree): readonly string[] {
 
 const inFolder = (folder: string, command: string): string =>
   `(cd ${shellWord(`./${folder}`)} && ${command})`;
+
+// § Go's build cache.
+
+/** Compiles the tests without linking them, which Go would not cache. */
+const compile = "go list -e -export -deps -test $(go list -m -f '{{.Dir}}/...') >/dev/null";
+
+/** Go compiles most of its own tools only when they are first used, which takes seconds. */
+function toolsRunByTests(tree: Tree): readonly string[] {
+  const tests = [...tree.keys()].filter((path) => path.endsWith("_test.go"));
+  const names = tests.flatMap(
+    (path) => textAt(tree, path)?.match(/(?<="tool", ")\w+(?=")/gu) ?? [],
+  );
+  return [...new Set(names)];
+}
+
+export function caches(tree: Tree): readonly BuildCache[] {
+  if (!hasFile(tree, "go.mod") && !hasFile(tree, "go.work")) return [];
+  // Go does not notice a change of C code outside a package's folder.
+  const hasC = [...tree.keys()].some((path) => /^(?!vendor\/).*\.(?:[ch](?:pp)?|cc)$/u.test(path));
+  const limits = hasC && { sources: /\.go$/u, standalone: /\.go$/u };
+  const fill = [compile, ...toolsRunByTests(tree).map((name) => `go tool -n ${name}`)].join("; ");
+  return [{ paths: ["~/.cache/go-build"], fill, ...limits }];
+}
+
+// § Adds a module with `go get`.
+
+export const packaging: Packaging = {
+  manifests: /(?:^|\/)go\.mod$/u,
+  names: /^[a-z\d-]+(?:\.[a-z\d-]+)+(?:\/[\w.-]+)*$/u,
+  ecosystem: "go",
+  locked: (name) => [String.raw`^(?:require |\t)${name} v(\S+)`],
+  add(tree, wanted) {
+    const { name, version } = wanted;
+    const folder = folderOf(wanted);
+    if (hasFile(tree, `${folder}vendor/modules.txt`)) {
+      return no(`Quorum cannot update ${folder}vendor, so a person has to add modules`);
+    }
+    const steps = [
+      `cd ${shellWord(`./${folder}`)}`,
+      // In a module that is not tidy, tidying could add modules that nobody approved.
+      "finish=$(go mod tidy -diff >/dev/null 2>&1 && echo mod tidy || echo get ./quorumimport)",
+      `go get ${name}@${version === null ? "latest" : `v${version}`}`,
+      // Without an import, the module would be marked as indirect.
+      `p=$(go list -e -f '{{if .GoFiles}}{{.ImportPath}}{{end}}' ${name} ${name}/... | ` +
+        "grep -v /internal | head -n 1)",
+      "mkdir -p quorumimport",
+      "file=$(mktemp quorumimport/XXXX.go)",
+      String.raw`printf 'package quorumimport\nimport _ "%s"\n' "$p" >$file`,
+      "go $finish",
+    ];
+    return ok({ command: steps.join(" && "), lockfiles: [`${folder}go.sum`, "go.work.sum"] });
+  },
+};
+
+// § A new Go module.
+
+const packageOf = (name: string): string => name.replaceAll("-", "");
+
+export const starters: readonly Starter[] = [
+  {
+    id: "go",
+    language: "Go",
+    runner: "go test",
+    layout: (name) =>
+      `module ${name}, package ${packageOf(name)} at the top, tests beside the code in *_test.go`,
+    manifest: "go.mod",
+    packages: [],
+    test: { command: "go test -json ./..." },
+    testPaths: /(?:_test\.go|\/)$/u,
+    files: (name) => ({
+      "go.mod": [`module ${name}`, "", "go 1.22"],
+      "doc.go": [
+        `// Package ${packageOf(name)} is the module's public interface.`,
+        `package ${packageOf(name)}`,
+      ],
+      "package_test.go": [
+        `package ${packageOf(name)}`,
+        "",
+        "import (",
+        '\t"go/build"',
+        '\t"testing"',
+        ")",
+        "",
+        "func TestPackageLoads(t *testing.T) {",
+        '\tif _, err := build.ImportDir(".", 0); err != nil {',
+        "\t\tt.Fatal(err)",
+        "\t}",
+        "}",
+      ],
+    }),
+    ignored: ["*.test"],
+    steps: [
+      "- uses: actions/setup-go@v5",
+      "  with:",
+      "    go-version: stable",
+      "- run: go test ./...",
+    ],
+  },
+];
+
+// § Go's formatter, which every module is expected to use, and `go vet`.
+
+export const style: readonly StyleRow[] = [
+  {
+    name: "gofmt",
+    extensions: "go",
+    call: /^go[ -]?fmt\b/u,
+    options: /-s\b/u,
+    configuredIn: (tree) => fileLike(tree, /^go\.(?:mod|work)$/u),
+    commands: (options) => ({ format: `gofmt${options} -w "$@"`, probe: "gofmt </dev/null" }),
+  },
+  {
+    name: "go vet",
+    extensions: "go",
+    // golangci-lint includes it by default.
+    call: /^(?:go[ -]vet|golangci-lint)\b/u,
+    configuredIn: (tree) => fileLike(tree, /^\.golangci\./u),
+    commands: () => ({
+      lint: `dirname -z "$@" | sort -zu | xargs -0 go vet`,
+      probe: "go version",
+      unresolved: "^vet: ",
+    }),
+  },
+];

@@ -1,7 +1,6 @@
 // What red flags look for in Java.
-import { declaredBy } from "../counters.ts";
-import { childAt } from "../syntax.ts";
 import {
+  declaredBy,
   sink,
   wordSet,
   type FlagRules,
@@ -9,6 +8,7 @@ import {
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
+import { childAt } from "../syntax.ts";
 
 const builtIns = wordSet([
   "clone equals finalize getClass hashCode notify notifyAll toString wait",

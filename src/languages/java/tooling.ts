@@ -1,10 +1,53 @@
 // Which build tool and JDK a Java repository uses. Maven is preferred where it has both tools.
-import { hasFile, readText } from "../manifests.ts";
-import type { ToolchainNeed, Tooling } from "../tooling.ts";
+import { no, ok } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
-import { gradleInstall, gradleNeed, gradleTest } from "./gradle.ts";
-import { proxyForAll } from "./jvm.ts";
-import { mavenInstall, mavenTest } from "./maven.ts";
+import { hasFile, readText, shellWord } from "../manifests.ts";
+import type { Packaging } from "../packages.ts";
+import { fileWith, type StyleRow } from "../style.ts";
+import { foldersWith, type BuildCache } from "../testing.ts";
+import {
+  central,
+  offlineVariables,
+  registriesOf,
+  type Install,
+  type ToolchainNeed,
+  type Tooling,
+} from "../tooling.ts";
+
+// § What the commands for Maven and Gradle share.
+
+/** A build is too short to gain from the optimizing compiler. */
+const quickStart = "-XX:TieredStopAtLevel=1";
+
+/** Java reads neither HTTPS_PROXY nor SSL_CERT_FILE, so `$jvm` gets options for both. */
+const proxyOptions = [
+  "t=$(mktemp -d); proxy=${HTTPS_PROXY#*//}; host=${proxy%:*}; port=${proxy#*:}",
+  'keytool -importcert -noprompt -file "$SSL_CERT_FILE" -keystore $t/trust -storepass changeit' +
+    " 2>/dev/null",
+  `jvm="${quickStart} -Dhttps.proxyHost=$host -Dhttps.proxyPort=$port"`,
+  'jvm="$jvm -Dhttp.proxyHost=$host -Dhttp.proxyPort=$port -Dhttp.nonProxyHosts="',
+  'jvm="$jvm -Djavax.net.ssl.trustStore=$t/trust -Djavax.net.ssl.trustStorePassword=changeit"',
+];
+
+/** The same for any command. Maven reads Java's proxy options only if it is told to. */
+const proxyForAll = [
+  "if command -v keytool >/dev/null; then",
+  ...proxyOptions,
+  'jvm="$jvm -Daether.connector.http.useSystemProperties=true"',
+  'export JAVA_TOOL_OPTIONS="$JAVA_TOOL_OPTIONS $jvm"',
+  "fi",
+].join("\n");
+
+/** The rest of an install runs in a copy of the tree, so that no compiled class is cached. */
+const installPrelude = ["set -e", ...proxyOptions, "cp -R . $t/tree; cd $t/tree"];
+
+/** Prints every module's reports after a command, in a fixed order, without fixtures. */
+const withReports = (command: string, folder: string): string =>
+  `${command}; r=$?; echo; find . -path '*/${folder}/TEST-*.xml' ! -path '*/resources/*' ` +
+  "! -path '*/test-classes/*' -print0 | sort -z | " +
+  "xargs -0r grep -ahv '^ *<property .*/>$'; exit $r";
+
+// § Which build tool and JDK a Java repository uses. Maven is preferred where it has both tools.
 
 const pom = "pom.xml";
 const names = [pom, "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts"];
@@ -47,3 +90,203 @@ function jdkOf(tree: Tree, build: string): ToolchainNeed["version"] {
   }
   return null;
 }
+
+// § How Gradle builds are installed and tested. They use the host's Gradle, because a wrapper
+// downloads its own from GitHub, which is not a package registry.
+
+const gradleTest = withReports("gradle --offline -q --continue test", "test-results/*");
+
+function gradleNeed(tree: Tree): ToolchainNeed {
+  const source = "gradle/wrapper/gradle-wrapper.properties";
+  const named = /^distributionUrl.*\/gradle-(\d+\.\d+)/mu.exec(readText(tree, source) ?? "")?.[1];
+  return { program: "gradle", version: named ? { range: `^${named}`, source } : null };
+}
+
+/** Gradle resolves a task's inputs before its first action, which here ends the task. */
+const skipTests =
+  "allprojects { tasks.withType(Test).configureEach { " +
+  "doFirst { throw new StopExecutionException() } } }";
+
+const input = /\.gradle(?:\.kts)?$|\.lockfile$|(?:^|\/)gradle\.properties$|^(?:gradle|buildSrc)\//u;
+
+const gradleInstall = (tree: Tree, source: string): Install => ({
+  manager: "Gradle",
+  shown: "gradle test, with no test selected",
+  source,
+  command: [
+    ...installPrelude,
+    `echo ${shellWord(skipTests)} >$t/skip.gradle`,
+    "JAVA_TOOL_OPTIONS=$jvm gradle -q --no-daemon --no-build-cache -I $t/skip.gradle test",
+    "rm -rf ~/.gradle/daemon",
+  ].join("\n"),
+  inputs: [...tree.keys()].filter((path) => input.test(path)),
+  registries: registriesOf.gradle,
+  programs: [],
+  env: { GRADLE_OPTS: "-Dorg.gradle.daemon=false" },
+});
+
+// § How Maven projects are installed and tested.
+
+/** Without the option, one failing test would skip every module that depends on its own. */
+const mavenTest = withReports("mvn -B -o -q test -Dmaven.test.failure.ignore", "surefire-reports");
+
+/** For projects without a wrapper. Many refuse the older Maven of Linux distributions. */
+const defaultVersion = "3.9.11";
+
+const proxy = (protocol: string): string =>
+  `<proxy><id>${protocol}</id><protocol>${protocol}</protocol>` +
+  "<host>$host</host><port>$port</port></proxy>";
+const proxies = proxy("https") + proxy("http");
+
+/**
+ * `dependency:go-offline` misses what plugins resolve as they run, such as Surefire's provider. So
+ * the build runs up to its tests, with a filter that matches their classes and no method.
+ */
+function mavenInstall(tree: Tree): Install {
+  const wrapper = readText(tree, ".mvn/wrapper/maven-wrapper.properties") ?? "";
+  const version =
+    /^distributionUrl.*\/apache-maven-(\d[\w.-]*)-bin\./mu.exec(wrapper)?.[1] ?? defaultVersion;
+  const archive = `org/apache/maven/apache-maven/${version}/apache-maven-${version}-bin.tar.gz`;
+  return {
+    manager: "Maven",
+    shown: "mvn test, with no test selected",
+    source: "pom.xml",
+    command: [
+      ...installPrelude,
+      `if curl -fsSL -o $t/maven.tgz ${central}${archive}; then`,
+      "  mkdir -p ~/.maven; tar -xzf $t/maven.tgz -C ~/.maven --strip-components=1",
+      "  PATH=~/.maven/bin:$PATH",
+      "fi",
+      `echo "<settings><proxies>${proxies}</proxies></settings>" >$t/proxy.xml`,
+      "MAVEN_OPTS=$jvm mvn -B -q -gs $t/proxy.xml test '-Dtest=*#quorumNoTest' \\",
+      "  -DfailIfNoTests=false -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore",
+      // Downloads the formatter.
+      ...(readText(tree, "pom.xml")?.includes("com.diffplug.spotless")
+        ? ["MAVEN_OPTS=$jvm mvn -B -q -gs $t/proxy.xml spotless:check || true"]
+        : []),
+    ].join("\n"),
+    inputs: [...tree.keys()].filter((path) => /(?:^|\/)pom\.xml$|^\.mvn\//u.test(path)),
+    registries: registriesOf.maven,
+    programs: ["~/.maven/bin"],
+    env: { ...offlineVariables.maven, MAVEN_OPTS: quickStart },
+  };
+}
+
+// § The classes that Maven and Gradle compiled, and their records of them.
+
+export const caches = (tree: Tree): readonly BuildCache[] =>
+  hasFile(tree, "pom.xml") ? mavenCaches(tree) : gradleCaches(tree);
+
+const below = (folders: readonly string[], output: string, names: readonly string[]) =>
+  folders.flatMap((folder) => names.map((name) => `${folder}${output}/${name}`));
+
+/** With these, classes are not compiled again when one that they use changes, or are rewritten. */
+const unsafe = new RegExp(
+  "useIncrementalCompilation|staleMillis|kotlin|scala|groovy|aspectj|enhance|" +
+    "antrun|exec-maven-plugin|<missing>|<exists>|" +
+    String.raw`compiler-plugin</artifactId>\s*<version>(?:2\.|3\.0)`,
+  "iu",
+);
+/** A task with a condition of its own may skip what exists. */
+const conditional = /onlyIf|upToDateWhen|\.exists\(\)/u;
+const plainMaven =
+  /^mvn(?: -[Boq])* (?:compile|test-compile|test|package|verify)(?: -Dsurefire\.\w+=\w+)*$/u;
+const plainGradle = /^gradle(?: --offline| -q| --continue)* (?:classes|testClasses|test|check)$/u;
+
+function mavenCaches(tree: Tree): readonly BuildCache[] {
+  const modules = foldersWith(tree, /^pom\.xml$/u);
+  if (modules.some((folder) => unsafe.test(readText(tree, `${folder}pom.xml`) ?? ""))) return [];
+  return [
+    {
+      paths: below(modules, "target", ["classes", "test-classes", "maven-status"]),
+      fill: "mvn -B -o -q test-compile",
+      sources: /\.java$/u,
+      holdsOutput: true,
+      isRenewedBy: (command) => command === mavenTest || plainMaven.test(command),
+    },
+  ];
+}
+
+function gradleCaches(tree: Tree): readonly BuildCache[] {
+  const modules = foldersWith(tree, /^(?:build|settings)\.gradle(?:\.kts)?$/u);
+  const scripts = [...tree.keys()].filter((path) => /\.gradle(?:\.kts)?$/u.test(path));
+  const hasConditions = scripts.some((path) => conditional.test(readText(tree, path) ?? ""));
+  if (!modules.includes("") || hasConditions) return [];
+  const compiled = below(modules, "build", ["classes", "generated", "kotlin", "tmp"]);
+  return [
+    {
+      paths: [".gradle", "~/.gradle/caches", ...compiled],
+      fill: "gradle --offline -q testClasses",
+      sources: /^(?!buildSrc\/).*\.(?:java|kt|groovy)$/u,
+      standalone: /(?:^|\/)src\/test\/.*\.(?:java|kt|groovy)$/u,
+      holdsOutput: true,
+      isRenewedBy: (command) => command === gradleTest || plainGradle.test(command),
+    },
+  ];
+}
+
+// § Adds a dependency to pom.xml. Maven has no command for that, and no lockfile.
+
+export const packaging: Packaging = {
+  manifests: /(?:^|\/)pom\.xml$/u,
+  names: /^[\w.-]+:[\w.-]+$/u,
+  ecosystem: "maven",
+  add(tree, { name, version, dev, manifest }) {
+    if (version === null) return no(`Maven needs a version for ${name}`);
+    const text = readText(tree, manifest) ?? "";
+    const [groupId, artifactId] = name.split(":");
+    const list = spanOf(text, "project/dependencies");
+    if (list && text.slice(list.start, list.end).includes(`<artifactId>${artifactId}<`)) {
+      return no(`${manifest} already has ${name}, and a person has to change its version`);
+    }
+    const end = (list ?? spanOf(text, "project"))?.end;
+    if (end === undefined) return no(`${manifest} cannot be read`);
+    const step = /^([ \t]+)<modelVersion/mu.exec(text)?.[1] ?? "  ";
+    const inside = (tag: string, lines: readonly string[]): readonly string[] => [
+      `<${tag}>`,
+      ...lines.map((line) => step + line),
+      `</${tag}>`,
+    ];
+    const fields = Object.entries({ groupId, artifactId, version, ...(dev && { scope: "test" }) });
+    const own = inside(
+      "dependency",
+      fields.map(([tag, value]) => `<${tag}>${value}</${tag}>`),
+    );
+    const lines = inside("dependencies", own).map((line) => `\n${step}${line}`);
+    const at = text.slice(0, end).trimEnd().length;
+    const added = (list ? lines.slice(1, -1) : lines).join("");
+    return ok({ text: text.slice(0, at) + added + text.slice(at) });
+  },
+};
+
+/** From the start tag of the element at a path to before its end tag. */
+function spanOf(text: string, path: string): { start: number; end: number } | null {
+  const open: { name: string; start: number }[] = [];
+  const tags = /<!--[^]*?(?:-->|$)|<!\[CDATA\[[^]*?(?:\]\]>|$)|<(\/?)([\w.:-]+)(?:\s[^<>]*)?\/?>/gu;
+  for (const { 0: tag, 1: closing, 2: name, index } of text.matchAll(tags)) {
+    if (name === undefined || tag.endsWith("/>")) continue;
+    if (!closing) open.push({ name, start: index });
+    else if (open.map((one) => one.name).join("/") !== path) open.pop();
+    else return { start: open.at(-1)?.start ?? 0, end: index };
+  }
+  return null;
+}
+
+// § Spotless, which formats Java from Maven or Gradle.
+
+export const style: readonly StyleRow[] = [
+  {
+    name: "spotless",
+    extensions: "java",
+    call: /^(?:mvn|gradle)w? .*\bspotless/u,
+    configuredIn: (tree) =>
+      fileWith(tree, ["pom.xml", "build.gradle", "build.gradle.kts"], /com\.diffplug\.spotless/u),
+    commands(_options, tree) {
+      const format = hasFile(tree, "pom.xml")
+        ? "mvn -B -q -o spotless:apply"
+        : "gradle --offline --no-daemon -q spotlessApply";
+      // It loads its formatters only when it uses them.
+      return { format, probe: format };
+    },
+  },
+];

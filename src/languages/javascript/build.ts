@@ -1,13 +1,16 @@
 // The build that tests need although their script does not run it.
+import { textAt, type Tree } from "../../core/tree.ts";
 import { entriesOf, field, hasFile, shellWord, stringsOf } from "../manifests.ts";
 import type { Found } from "../tooling.ts";
-import { textAt, type Tree } from "../../core/tree.ts";
-import { callsOf } from "./calls.ts";
-import { commandsOf, textOf, unquoted } from "./commands.ts";
-import { localHeaders } from "./install.ts";
-import { managerOf, type Manager } from "./manager.ts";
-import { stepsOf } from "./package-scripts.ts";
-import { workspaceOf, type Package, type Workspace } from "./workspace.ts";
+import {
+  localHeaders,
+  managerOf,
+  workspaceOf,
+  type Manager,
+  type Package,
+  type Workspace,
+} from "./install.ts";
+import { callsOf, commandsOf, stepsOf, textOf, unquoted } from "./package-scripts.ts";
 
 const buildScripts = ["build", "compile", "generate", "codegen", "prepare", "postinstall"];
 

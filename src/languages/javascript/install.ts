@@ -1,12 +1,24 @@
 // Installs a repository's packages with its own package manager.
-import { readText } from "../manifests.ts";
-import type { Install, InstallOptions } from "../tooling.ts";
 import type { Tree } from "../../core/tree.ts";
-import { npm, offlineVariables, registriesOf } from "../registries.ts";
-import { forbidsScripts, scriptSteps } from "./install-scripts.ts";
-import { localPackages, refreshCommand } from "./local-packages.ts";
-import { managerOf, type Manager } from "./manager.ts";
-import { workspaceOf } from "./workspace.ts";
+import {
+  entriesOf,
+  field,
+  hasFile,
+  pathFrom,
+  readJson,
+  readText,
+  readYaml,
+  shellWord,
+  stringsOf,
+} from "../manifests.ts";
+import {
+  npm,
+  offlineVariables,
+  registriesOf,
+  type Install,
+  type InstallOptions,
+  type ToolchainNeed,
+} from "../tooling.ts";
 
 export const berryProxy = "YARN_HTTP_PROXY=$HTTP_PROXY YARN_HTTPS_PROXY=$HTTPS_PROXY";
 export const registry = npm;
@@ -131,4 +143,332 @@ function skippedScripts(output: string): readonly string[] {
   const listed =
     /^\.\S*\/node_modules\/((?:@[\w.-]+\/)?[\w.-]+)\/(?:package\.json|binding\.gyp)$/gmu;
   return [...new Set([...output.matchAll(listed)].map(([, name = ""]) => name))].sort();
+}
+
+// § Which package manager a repository uses, and which version of it.
+
+export interface Manager {
+  readonly program: "npm" | "pnpm" | "yarn" | "bun";
+  /** Yarn 2 or later, which shares little but the name with Yarn 1. */
+  readonly isBerry: boolean;
+  /** The npm package that provides it; null for npm and Bun, which are toolchains. */
+  readonly spec: string | null;
+  readonly lockfile: string | null;
+}
+
+const allLockfiles = [
+  ["pnpm", "pnpm-lock.yaml"],
+  ["npm", "npm-shrinkwrap.json"],
+  ["npm", "package-lock.json"],
+  ["yarn", "yarn.lock"],
+  ["bun", "bun.lock"],
+  ["bun", "bun.lockb"],
+] as const;
+const settings__manager = [
+  ["pnpm", "pnpm-workspace.yaml"],
+  ["yarn", ".yarnrc.yml"],
+] as const;
+
+/** The `packageManager` field decides, then the lockfile, then a manager's settings file. */
+export function managerOf(tree: Tree, options?: InstallOptions): Manager {
+  const lockfiles = allLockfiles.filter(([one]) => one !== "bun" || !options?.usesOnlyNode);
+  const manifest = readJson(tree, "package.json");
+  const engine = (key: string) => stringsOf(field(manifest, "devEngines", "packageManager", key));
+  const [declared = [...engine("name"), ...engine("version")].join("@")] = stringsOf(
+    field(manifest, "packageManager"),
+  );
+  const [, name, version] = /^(\w+)(?:@[\^~]?(\d[\w.-]*))?/u.exec(declared) ?? [];
+  const [program] = lockfiles.find(([one]) => one === name) ??
+    [...lockfiles, ...settings__manager].find(([, file]) => hasFile(tree, file)) ?? ["npm"];
+  const [, lockfile = null] =
+    lockfiles.find(([one, file]) => one === program && hasFile(tree, file)) ?? [];
+  if (program === "npm" || program === "bun")
+    return { program, isBerry: false, spec: null, lockfile };
+  const lock = readText(tree, lockfile ?? "") ?? "";
+  const wanted =
+    (name === program ? version : undefined) ??
+    (program === "pnpm" ? pnpmFor(lock) : yarnFor(lock, hasFile(tree, ".yarnrc.yml")));
+  const isBerry = program === "yarn" && Number.parseInt(wanted, 10) > 1;
+  const spec = `${isBerry ? "@yarnpkg/cli-dist" : program}@${wanted}`;
+  return { program, isBerry, spec, lockfile };
+}
+
+export function bunNeeds(tree: Tree, options?: InstallOptions): readonly ToolchainNeed[] {
+  if (!hasFile(tree, "package.json") || managerOf(tree, options).program !== "bun") return [];
+  const manifest = readJson(tree, "package.json");
+  const named = [
+    [".bun-version", readText(tree, ".bun-version")],
+    ["packageManager in package.json", field(manifest, "packageManager")],
+    ["engines in package.json", field(manifest, "engines", "bun")],
+  ] as const;
+  const [version = null] = named.flatMap(([source, value]) => {
+    const range = /^(?:bun@|v)?([\^~<>= ]*\d[^+\r\n]*)/u.exec(stringsOf(value)[0] ?? "")?.[1];
+    return range === undefined ? [] : [{ range, source }];
+  });
+  return [{ program: "bun", version }];
+}
+
+/** `bun test` would start Bun's own test runner. */
+export const testScriptCall = ({ program }: Manager): string =>
+  program === "bun" ? "bun run test" : `${program} test`;
+
+/** A major version that accepts the lockfile's format unchanged. */
+function pnpmFor(lock: string): string {
+  const format = Number(/^lockfileVersion: ['"]?([\d.]+)/mu.exec(lock)?.[1] ?? 9);
+  if (format < 6) return "7";
+  return format < 7 ? "8" : "10";
+}
+
+function yarnFor(lock: string, hasBerrySettings: boolean): string {
+  const format = /^__metadata:\n +version: (\d+)/mu.exec(lock)?.[1];
+  if (format === undefined) return lock === "" && hasBerrySettings ? "4" : "1";
+  return Number(format) < 7 ? "3" : "4";
+}
+
+// § Runs the install scripts of dependencies after their download, each for itself: a package manager
+// would stop at the first one that fails for lack of a network.
+
+/** The arguments name the packages whose scripts may run; none means all. Runs on old Nodes too. */
+const runScripts = String.raw`
+const fs = require("fs"), path = require("path"), { spawnSync } = require("child_process");
+const allowed = process.argv.slice(1), end = Date.now() + process.env.QUORUM_BUILD_SECONDS * 1000;
+const options = { encoding: "utf8", maxBuffer: Infinity, stdio: ["ignore", "pipe", "pipe"] };
+const search = [".", "-path", "*/node_modules/*", "-name", "package.json"];
+const files = spawnSync("find", search, options);
+const packages = new Map();
+for (const file of files.stdout.split("\n").sort()) {
+  const [, name] = /\/node_modules\/((?:@[^/]+\/)?[^/.][^/]*)\/package\.json$/.exec(file) || [];
+  if (!name) continue;
+  try {
+    const copy = { ...JSON.parse(fs.readFileSync(file, "utf8")), folder: path.dirname(file) };
+    packages.set(name, [...(packages.get(name) || []), copy]);
+  } catch (error) {}
+}
+
+function build(name, { folder, scripts, gypfile }) {
+  const stages = ["preinstall", "install", "postinstall"].filter((one) => scripts && scripts[one]);
+  const calls = stages.map((one) => ["run", one, "--ignore-scripts", "--prefix", folder]);
+  const isAddon = gypfile !== false && fs.existsSync(folder + "/binding.gyp");
+  if (isAddon && stages.every((one) => one === "postinstall")) {
+    calls.unshift(["exec", "-c", "node-gyp rebuild -C '" + folder + "'"]);
+  }
+  for (const call of calls) {
+    const seconds = String(Math.max(1, Math.floor((end - Date.now()) / 1000)));
+    const done = spawnSync("timeout", ["-v", seconds, "npm", "--silent", ...call], options);
+    if (done.status === 0) continue;
+    return console.log("Build failed: " + name + "\n" + (done.stdout + done.stderr).slice(-20000));
+  }
+}
+
+// A package's script may use what those of its dependencies made.
+function visit(name) {
+  const copies = packages.get(name) || [];
+  packages.delete(name);
+  for (const one of copies) {
+    Object.keys({ ...one.dependencies, ...one.optionalDependencies }).forEach(visit);
+  }
+  if (allowed.length === 0 || allowed.includes(name)) for (const one of copies) build(name, one);
+}
+for (const name of [...packages.keys()]) visit(name);
+
+// A script, such as esbuild's, may replace its command by a native program. pnpm's launcher was
+// written before that, and would still start it with Node.
+const launchers = spawnSync("find", [".", "-path", "*/node_modules/.bin/*", "-type", "f"], options);
+for (const file of launchers.stdout.split("\n")) {
+  try {
+    const text = fs.readFileSync(file, "utf8");
+    const [, target] = /exec node +"\$basedir\/([^"]+)"/.exec(text);
+    const start = fs.readFileSync(path.join(path.dirname(file), target)).toString("latin1", 0, 4);
+    if (start === "\x7fELF") fs.writeFileSync(file, text.replace(/exec \S*node"? +/g, "exec "));
+  } catch (error) {}
+}
+`;
+
+/**
+ * Yarn goes on after a failure, and writes each script's output to a file that it names. It has no
+ * node-gyp for a package that does not depend on it, so npm builds those.
+ */
+const berryScripts = String.raw`timeout "$QUORUM_BUILD_SECONDS" yarn rebuild |
+sed -nE "s/.* (@?[^ @]+)@[^ ]+ couldn.t be built.* here: ([^)]+).*/\1 \2/p" |
+while read -r name log; do
+  if grep -q 'script name "node-gyp"' "$log"; then
+    yarn node -e ${shellWord(runScripts)} -- "$name" </dev/null && continue
+  fi
+  echo "Build failed: $name"; tail -c 20000 "$log"; echo
+done`;
+
+/** Whether the repository's own settings switch all scripts off. */
+const forbidsScripts = (tree: Tree): boolean =>
+  /^ignore-scripts *= *true/mu.test(readText(tree, ".npmrc") ?? "") ||
+  field(readYaml(tree, "pnpm-workspace.yaml"), "ignoreScripts") === true;
+
+/** The packages to which pnpm's or Bun's settings limit scripts; null if they have no such list. */
+function allowedPackages(tree: Tree, { manifest }: Package): readonly string[] | null {
+  const pnpm = [field(manifest, "pnpm"), readYaml(tree, "pnpm-workspace.yaml")];
+  const lists = [
+    field(manifest, "trustedDependencies"),
+    ...pnpm.flatMap((one) => [field(one, "onlyBuiltDependencies"), field(one, "allowBuilds")]),
+  ].filter((one) => one !== undefined);
+  if (lists.length === 0) return null;
+  return lists
+    .flatMap((list) =>
+      Array.isArray(list)
+        ? stringsOf(list)
+        : entriesOf(list).flatMap(([name, is]) => (is === true ? name : [])),
+    )
+    .map((name) => name.replace(/(?<=.)@.*/u, ""));
+}
+
+/** Of the repository's own scripts, only the patches of its dependencies belong to the install. */
+function scriptSteps(tree: Tree, root: Package, { isBerry }: Manager): readonly string[] {
+  if (isBerry) return [berryScripts];
+  const allowed = allowedPackages(tree, root);
+  const patches = ["postinstall", "prepare"].some((name) =>
+    root.scripts.get(name)?.includes("patch-package"),
+  );
+  return [
+    ...(patches ? ["patch-package"] : []),
+    ...(allowed?.length === 0
+      ? []
+      : [["node", "-e", runScripts, "--", ...(allowed ?? [])].map(shellWord).join(" ")]),
+  ];
+}
+
+// § Dependencies on folders of the repository. pnpm and Yarn install a copy of the base's files.
+
+interface LocalPackage {
+  readonly name: string;
+  /** The path of its package.json. */
+  readonly manifest: string;
+  /** The folder of the package that depends on it. */
+  readonly user: string;
+}
+
+/** `file:` dependencies, and the workspaces that pnpm injects. */
+function localPackages(tree: Tree, { root, members }: Workspace): readonly LocalPackage[] {
+  const injectsAll = [".npmrc", "pnpm-workspace.yaml"].some((file) =>
+    /^inject-?workspace-?packages\W+true/imu.test(readText(tree, file) ?? ""),
+  );
+  return [root, ...members].flatMap(({ folder: user, manifest: own }) =>
+    dependenciesOf(own).flatMap(([name, spec]) => {
+      const path = typeof spec === "string" ? /^(?:file:|(?=\.))(.+)/u.exec(spec)?.[1] : undefined;
+      const isInjected = injectsAll || field(own, "dependenciesMeta", name, "injected") === true;
+      const member = isInjected ? members.find((one) => one.name === name) : undefined;
+      const manifest = path
+        ? pathFrom(user, `${path}/package.json`)
+        : member && `${member.folder}package.json`;
+      return manifest && hasFile(tree, manifest) ? [{ name, manifest, user }] : [];
+    }),
+  );
+}
+
+/** A link to the sources needs nothing. A copy keeps only its own dependencies. */
+const copyAgain = `again() {
+  to=$2node_modules/$3; [ -d "$to" ] || to=node_modules/$3
+  case $(realpath -qe "$to") in "$PWD"/*node_modules/*) ;; *) return 0 ;; esac
+  find "$to/" -mindepth 1 -maxdepth 1 ! -name node_modules -exec rm -rf {} + &&
+  tar -cf - -C "$(dirname "$1")" --exclude=node_modules --exclude=.git . | tar -xmf - -C "$to"
+}`;
+
+/** Replaces each installed copy with the files of the tree under test. */
+const refreshCommand = (packages: readonly LocalPackage[]): string =>
+  [
+    copyAgain,
+    ...packages.map(({ manifest, user, name }) =>
+      ["again", `./${manifest}`, `./${user}`, name].map(shellWord).join(" "),
+    ),
+  ].join(" && ");
+
+// § The packages of a repository: the one at its top, and those that it lists as workspaces.
+
+export interface Package {
+  /** Empty for the root; otherwise it ends with a slash. */
+  readonly folder: string;
+  readonly name: string;
+  readonly manifest: unknown;
+  readonly scripts: ReadonlyMap<string, string>;
+  /** The names of its dependencies of every kind. */
+  readonly dependencies: readonly string[];
+}
+
+export interface Workspace {
+  readonly root: Package;
+  readonly members: readonly Package[];
+}
+
+/** Null without a readable package.json at the top. */
+export function workspaceOf(tree: Tree): Workspace | null {
+  const root = packageAt(tree, "");
+  if (root.manifest === null) return null;
+  const patterns = [
+    field(root.manifest, "workspaces"),
+    field(root.manifest, "workspaces", "packages"),
+    field(readYaml(tree, "pnpm-workspace.yaml"), "packages"),
+  ].flatMap(stringsOf);
+  const members = [...tree.keys()]
+    .filter((path) => path.endsWith("/package.json") && !path.includes("node_modules/"))
+    .map((path) => path.slice(0, -"package.json".length))
+    .filter((folder) => isSelected(patterns, [folder]))
+    .sort();
+  return { root, members: members.map((folder) => packageAt(tree, folder)) };
+}
+
+export const hasMember = (tree: Tree, folder: string): boolean =>
+  workspaceOf(tree)?.members.some((one) => one.folder === `${folder}/`) === true;
+
+const dependencyKinds = [
+  "dependencies",
+  "devDependencies",
+  "optionalDependencies",
+  "peerDependencies",
+];
+
+const dependenciesOf = (manifest: unknown) =>
+  dependencyKinds.flatMap((kind) => entriesOf(field(manifest, kind)));
+
+function packageAt(tree: Tree, folder: string): Package {
+  const manifest = readJson(tree, `${folder}package.json`);
+  const scripts = entriesOf(field(manifest, "scripts")).flatMap(([name, text]) =>
+    typeof text === "string" && !text.includes("no test specified") ? [[name, text] as const] : [],
+  );
+  return {
+    folder,
+    name: stringsOf(field(manifest, "name"))[0] ?? "",
+    manifest,
+    scripts: new Map(scripts),
+    dependencies: dependenciesOf(manifest).map(([name]) => name),
+  };
+}
+
+/** Whether a pattern matches one of these names or folders, and no `!pattern` does. */
+export function isSelected(patterns: readonly string[], names: readonly string[]): boolean {
+  const parts = (path: string) => path.split("/").filter((one) => one !== "" && one !== ".");
+  const hits = patterns.filter((pattern) =>
+    names.some((name) => matchesParts(parts(pattern.replace(/^!/u, "")), parts(name))),
+  );
+  return hits.length > 0 && !hits.some((pattern) => pattern.startsWith("!"));
+}
+
+/** Glob matching, where `*` stays within a part and `**` is any number of parts. */
+export const matchesParts = (pattern: readonly string[], parts: readonly string[]): boolean =>
+  matches(pattern, parts, "**", (glob, part) =>
+    matches(glob.split(""), part.split(""), "*", (one, other) => one === other),
+  );
+
+/** No regular expression: one made of a repository's pattern could take exponential time. */
+function matches(
+  pattern: readonly string[],
+  items: readonly string[],
+  star: string,
+  fits: (wanted: string, item: string) => boolean,
+): boolean {
+  let reached = [true, ...items.map(() => false)];
+  for (const wanted of pattern) {
+    const first = reached.indexOf(true);
+    if (first < 0) return false;
+    reached = reached.map((_, i, before) =>
+      wanted === star ? i >= first : before[i - 1] === true && fits(wanted, items[i - 1] ?? ""),
+    );
+  }
+  return reached.at(-1) === true;
 }

@@ -1,15 +1,17 @@
 // Reads the JSON reports of jest, vitest and mocha. What tests print cannot tear these apart.
 import { z } from "zod";
-import { failure, failuresMax, type Failure } from "../../core/test-output/failure.ts";
 import {
   collect,
+  failure,
+  failuresMax,
   lineMax,
   nested,
   plainLines,
+  type Failure,
   type Report,
   type Status,
 } from "../../core/test-output/reader.ts";
-import { withoutCodes } from "../../core/text/terminal-codes.ts";
+import { withoutCodes } from "../../core/text/sanitize.ts";
 
 interface Result {
   readonly name: string;

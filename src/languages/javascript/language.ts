@@ -1,19 +1,11 @@
 // JavaScript and TypeScript.
 import type { LanguageSupport } from "../language.ts";
-import { declarations } from "./declarations.ts";
-import { examples } from "./examples.ts";
-import { marking } from "./marking.ts";
 import { modules } from "./modules.ts";
-import { packaging } from "./packaging.ts";
-import { properties } from "./properties.ts";
 import { redFlags } from "./red-flags.ts";
-import { rules } from "./syntax.ts";
-import { javascriptHarness } from "./scripts.ts";
-import { starters } from "./starters.ts";
-import { style } from "./style.ts";
+import { examples, javascriptHarness, properties, variation } from "./scripts.ts";
+import { declarations, marking, rules } from "./syntax.ts";
 import { testing } from "./testing.ts";
-import { tooling } from "./tooling.ts";
-import { variation } from "./variation.ts";
+import { packaging, starters, style, tooling } from "./tooling.ts";
 
 export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = {
   grammars: {

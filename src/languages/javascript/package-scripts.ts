@@ -1,8 +1,7 @@
 // Follows a script through the scripts that it calls, and says what each of its commands is for.
-import { callsOf, type Call } from "./calls.ts";
-import { commandsOf, textOf, type Command } from "./commands.ts";
-import { programOf, withReport } from "./reporting.ts";
-import type { Package, Workspace } from "./workspace.ts";
+import { junitPath } from "../../core/test-output/junit.ts";
+import { field, stringsOf } from "../manifests.ts";
+import { isSelected, matchesParts, type Package, type Workspace } from "./install.ts";
 
 export interface Step {
   /** A check is a linter, formatter, type check or audit: no test depends on it. */
@@ -99,4 +98,237 @@ function withoutLauncher(words: readonly string[], owner: Package): readonly str
   if (second === "exec") return from(2);
   const isOwnVerb = first === "npm" || /^(?:-|run$|workspaces?$)/u.test(second);
   return isOwnVerb || owner.scripts.has(second) ? words : from(1);
+}
+
+// § Splits a package script into simple commands. Words keep their quotes, so they can run again.
+
+interface Command {
+  /** Variables and wrappers before the program, such as `cross-env A=1`. */
+  readonly prefix: readonly string[];
+  /** The program and its arguments. */
+  readonly words: readonly string[];
+  /** Pipes, redirections and `||` alternatives after them. */
+  readonly rest: readonly string[];
+}
+
+const operator = /&&|\|\||\d?>[>&]?|[;|&<\n()]/u;
+const wordPart = /\\.|'[^']*'|"(?:\\.|[^"\\])*"|`[^`]*`|\$\([^()]*\)|[^\s;|&<>()]/u;
+const token = new RegExp(`${operator.source}|(?:${wordPart.source})+`, "gu");
+const compound = /^(?:[({&]|if|for|while|case)$/u;
+const lengthMax = 4000;
+
+/** The commands that `&&` and `;` separate. A script with control flow stays one opaque word. */
+export function commandsOf(script: string): readonly Command[] {
+  const tokens = script.length > lengthMax ? null : script.match(token);
+  if (tokens === null || tokens.some((one) => compound.test(one))) {
+    return script.trim() === "" ? [] : [{ prefix: [], words: [`( ${script} )`], rest: [] }];
+  }
+  const groups: string[][] = [[]];
+  for (const one of tokens) {
+    if (/^(?:&&|;|\n)$/u.test(one)) groups.push([]);
+    else groups.at(-1)?.push(one);
+  }
+  return groups
+    .filter(({ length }) => length > 0)
+    .map((all) => {
+      const start = [...all, ""].findIndex((one) => !/^(?:\w+=|(?:cross-)?env$)/u.test(one));
+      const end = [...all, "|"].findIndex((one) => /^(?:[|<]|\d?>)/u.test(one));
+      return { prefix: all.slice(0, start), words: all.slice(start, end), rest: all.slice(end) };
+    });
+}
+
+export function textOf({ prefix, words, rest }: Command): string {
+  const text = [...prefix, ...words, ...rest].join(" ");
+  return rest.includes("||") ? `{ ${text}; }` : text;
+}
+
+export const unquoted = (word: string): string => word.replace(/["']/gu, "");
+
+/**
+ * Separates options from the other words.
+ * @param valued options with a value, in the same word after `=` or in the next.
+ */
+function takeOptions(words: readonly string[], valued: RegExp) {
+  const values: string[] = [];
+  const others: string[] = [];
+  for (let i = 0; i < words.length; i += 1) {
+    const [name = "", ...value] = (words[i] ?? "").split("=");
+    if (!valued.test(name)) others.push(words[i] ?? "");
+    else values.push(unquoted(value.length > 0 ? value.join("=") : (words[++i] ?? "")));
+  }
+  return { values, others };
+}
+
+// § Recognizes commands that run package scripts: package managers, task runners, npm-run-all.
+
+interface Call {
+  readonly owner: Package;
+  readonly script: string;
+  /** Appended to the script. */
+  readonly args: readonly string[];
+}
+
+const filters =
+  /^(?:--filter|-F|--workspace|--scope|--include|--prefix|--cwd|--dir|-C|workspace)$/u;
+const recursive = /^(?:-r|--recursive|-ws|--ws|--workspaces|workspaces|run-many)$/u;
+const verbs = /^(?:-.*|\d+|run|run-script|run-many|workspaces|foreach)$/u;
+
+/** The scripts that a command of `owner` runs, in order; none for any other command. */
+export function callsOf(
+  words: readonly string[],
+  owner: Package,
+  members: readonly Package[],
+): readonly Call[] {
+  const [program = "", ...args] = words;
+  if (/^(?:run-[sp]|npm-run-all2?|concurrently)$/u.test(program)) return listed(args, owner);
+  const isTaskRunner = /^(?:turbo|lerna|nx)$/u.test(program);
+  // These are Bun's own test runner and bundler, whatever scripts there are.
+  const isBun = program === "bun" && !/^(?:test|build)$/u.test(args[0] ?? "");
+  const isManager = isBun || /^(?:npm|pnpm|yarn)$/u.test(program);
+  if (!isTaskRunner && !isManager && !(program === "node" && args[0] === "--run")) return [];
+  const end = [...args, "--"].indexOf("--");
+  const own = args.slice(0, end).map((one) => (program === "npm" && one === "-w" ? "-F" : one));
+  const { values, others } = takeOptions(own, filters);
+  const names = others.filter((one) => !verbs.test(one));
+  // npm keeps the options before `--` for itself.
+  const after = others
+    .slice(others.indexOf(names[0] ?? "") + 1)
+    .filter((one) => !isTaskRunner && !(program === "npm" && one.startsWith("-")));
+  const patterns = values.every((one) => one.startsWith("!")) ? ["**", ...values] : values;
+  const owners =
+    isTaskRunner || values.length > 0 || others.some((one) => recursive.test(one))
+      ? members.filter(({ name, folder }) => isSelected(patterns, [name, folder]))
+      : [owner];
+  return (isTaskRunner ? names : names.slice(0, 1))
+    .map(unquoted)
+    .flatMap((script) =>
+      owners
+        .filter(({ scripts }) => scripts.has(script))
+        .map((one) => ({ owner: one, script, args: [...after, ...args.slice(end + 1)] })),
+    );
+}
+
+function listed(args: readonly string[], owner: Package): readonly Call[] {
+  return args.flatMap((word) => {
+    const pattern = unquoted(word).replace(/^(?:npm|pnpm|yarn|bun)(?::| run | )/u, "");
+    return [...owner.scripts.keys()]
+      .filter((script) => matchesParts(pattern.split(":"), script.split(":")))
+      .map((script) => ({ owner, script, args: [] }));
+  });
+}
+
+// § Rewrites the call of a test runner so that it runs every test once and reports each by name.
+// Coverage is turned off: its thresholds would fail every run of only a few test files.
+
+/** Where vitest writes its report, to be printed after it. */
+export const reportFile = "/tmp/vitest.json";
+
+type Rewrite = (args: readonly string[], packages: readonly Package[]) => readonly string[];
+
+const without = (args: readonly string[], flags: RegExp, valued: RegExp): readonly string[] =>
+  takeOptions(args, valued).others.filter((one) => !flags.test(one));
+
+const jest: Rewrite = (args) => [
+  ...without(
+    args,
+    /^--(?:(?:no-)?coverage|watch|watchAll|bail|verbose)(?:=|$)/u,
+    /^--outputFile$/u,
+  ),
+  "--verbose --json --coverage=false",
+];
+
+const node: Rewrite = (args) => [
+  "--test-reporter=tap",
+  ...without(args, /^--(?:watch|experimental-test-coverage)$/u, /^--test-(?:reporter|coverage)/u),
+];
+
+/** Before version 18, files that run in parallel are reported in a nonstandard form. */
+const tap: Rewrite = (args, packages) => {
+  const [range = ""] = packages.flatMap(({ manifest }) =>
+    stringsOf(field(manifest, "devDependencies", "tap")),
+  );
+  return [
+    "--reporter=tap",
+    Number(/\d+/u.exec(range)?.[0] ?? 18) < 18
+      ? "--no-coverage --no-check-coverage --jobs=1"
+      : "--disable-coverage --allow-empty-coverage",
+    ...without(args, /^(?:--(?:100|cov.*|check-coverage|bail)|-b|-R\w+)$/u, /^(?:-R|--reporter)$/u),
+  ];
+};
+
+const vitest: Rewrite = (args) => [
+  "run",
+  ...without(
+    args,
+    /^(?:run|watch|dev|--(?:run|watch|ui|(?:no-)?coverage)(?:[=.].*)?)$/u,
+    /^--(?:reporters?|outputFile.*|bail)$/u,
+  ),
+  // Before version 1, a value in `--coverage.enabled=false` is a text, and so counts as true.
+  `--no-coverage --reporter=verbose --reporter=json --outputFile.json=${reportFile}`,
+];
+
+const mocha: Rewrite = (args) => [
+  ...without(args, /^(?:--bail|-b|--watch|-w)$/u, /^(?:-R|-O|--reporter(?:-options?)?)$/u),
+  "--reporter=json",
+];
+
+const ava: Rewrite = (args) => [
+  ...args.filter((one) => !/^(?:--(?:tap|verbose|watch|fail-fast)|-[tvw])$/u.test(one)),
+  "--tap",
+];
+
+const borp: Rewrite = (args) =>
+  without(args, /^(?:-C|--(?:check-)?coverage)$/u, /^(?:-r|--reporter)$/u);
+
+/** Each call has a report of its own, because workspaces run one after the other. */
+const bun: Rewrite = (args) => [
+  ...without(args, /^--(?:watch|bail|coverage)(?:=|$)/u, /^--reporter(?:-outfile)?$/u),
+  `--reporter=junit --reporter-outfile=$(mktemp ${junitPath}-XXXXXX.xml)`,
+];
+
+const tape: Rewrite = (args) => args;
+
+const rewrites = new Map(Object.entries({ vitest, jest, mocha, ava, tap, tape, borp }));
+
+/** The packages that are test runners, each with a program of the same name. */
+export const runnerPackages: readonly string[] = [...rewrites.keys()];
+
+const wrappers = /^(?:nyc|c8|node|tsx|ts-node|babel-node|dotenvx?|env-cmd)$/u;
+
+/** The name of a program that may be given by its path in node_modules. */
+const programOf = (word: string): string =>
+  word.includes("node_modules/")
+    ? word.slice(word.lastIndexOf("/") + 1).replace(/\.[cm]?js$/u, "")
+    : word;
+
+function rewriteFor([word = "", ...args]: readonly string[]): Rewrite | undefined {
+  const program = programOf(word).replace(/^(?:_|ts-)(?=mocha$)/u, "");
+  if (/^(?:node|tsx)$/u.test(program)) return args.includes("--test") ? node : undefined;
+  if (program === "bun") return args[0] === "test" ? bun : undefined;
+  if (/^(?:react-scripts|craco|tsdx|dts)$/u.test(program) && args[0] === "test") return jest;
+  return /^(?:bench|typecheck|build|report)$/u.test(args[0] ?? "") &&
+    /^(?:vitest|tap)$/u.test(program)
+    ? undefined
+    : rewrites.get(program);
+}
+
+/**
+ * @param packages where the runner's version is declared, nearest first.
+ * @returns null if the words call no known runner.
+ */
+function withReport(
+  words: readonly string[],
+  packages: readonly Package[],
+): readonly string[] | null {
+  const first = programOf(words[0] ?? "");
+  for (const [at, word] of words.slice(0, wrappers.test(first) ? undefined : 1).entries()) {
+    const rewrite = rewriteFor(words.slice(at));
+    if (rewrite === undefined) continue;
+    // nyc stays, because its settings often load the compiler.
+    const quiet = first === "nyc" ? ["--check-coverage=false --silent=true"] : [];
+    const wrapper = first === "c8" ? [] : words.slice(0, at);
+    const kept = wrapper.filter((one) => first !== "nyc" || !/^--(?:check-coverage|$)/u.test(one));
+    return [...kept, ...quiet, word, ...rewrite(words.slice(at + 1), packages)];
+  }
+  return null;
 }

@@ -1,10 +1,11 @@
 // What red flags look for in JavaScript and TypeScript.
-import { isLocal, ofGlobal, ofItself } from "../counters.ts";
-import { bodyOf } from "../functions.ts";
-import { childAt, partsOf, type SyntaxNode } from "../syntax.ts";
 import {
+  bodyOf,
   dotted,
+  isLocal,
   listed,
+  ofGlobal,
+  ofItself,
   sink,
   wordSet,
   type FlagRules,
@@ -13,7 +14,8 @@ import {
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
-import { narrows } from "./unions.ts";
+import { childAt, partsOf, type SyntaxNode } from "../syntax.ts";
+import { narrows } from "./syntax.ts";
 
 const configured = [
   "ava babel c8 commitlint cypress eslint jest karma lint-staged nyc playwright prettier",

@@ -1,7 +1,22 @@
 // Reads ava's default reporter. Its `--tap` output is read as TAP.
-import { failure, parts, type FailureReader } from "../../core/test-output/failure.ts";
-import { collect, numberIn, type Reader, type Status } from "../../core/test-output/reader.ts";
-import { withoutAvaFile } from "../../core/test-output/tap-dialects.ts";
+import {
+  asserted,
+  collect,
+  failure,
+  inTurn,
+  lineMax,
+  nested,
+  numberIn,
+  onlyMatch,
+  parts,
+  rangesOf,
+  type FailureReader,
+  type Reader,
+  type Report,
+  type Status,
+} from "../../core/test-output/reader.ts";
+import { withoutAvaFile } from "../../core/test-output/tap.ts";
+import { failuresIn, jestDocuments, mochaDocuments, nameMax, reportOf } from "./json-reports.ts";
 
 const test = /^ {2}(✔(?: \[expected fail\])?|✘ \[[\w ]+\]:|- \[(?:skip|todo)\]) (.+)$/u;
 const count = /^ {2}(\d+) (?:tests? (passed|failed|skipped|todo)|(known) failures?)$/u;
@@ -57,3 +72,315 @@ export const whyAva: FailureReader = (lines) =>
     (line, i) => (isHeading(lines, i) && !count.test(line) ? line.trim() : null),
     (line) => line === rule,
   ).map((part) => failure(withoutAvaFile(part.head), part.lines));
+
+// § Reads jest's JSON, or its verbose text: a header per file, with suites and tests under it.
+
+const header = /^(?: *|\S.*?)(?:PASS|FAIL) {1,2}(\S.*?)(?: \(\d[^()]*\))?$/u;
+const test__jest = /^( {2,})([✓✔√✕×○✎]) (?:(?:skipped|todo) )?(.*?)(?: \(\d+(?:\.\d+)? m?s\))?$/u;
+const summary = /^Tests: +(.+), (\d+) total$/u;
+
+/** Only lines between a file's header and the next blank line are tests; counts must agree. */
+const readText: Reader = (lines) => {
+  if (!lines.some((text) => /^Test Suites: .* total$/u.test(text))) return null;
+  const found = collect();
+  let path: string[] | null = null;
+  for (const text of lines) {
+    const opened = header.exec(text);
+    if (opened) {
+      path = [opened[1] ?? ""];
+      continue;
+    }
+    if (text.trim() === "" || text.trimStart().startsWith("●")) path = null;
+    // At the margin stands the rest of a title with a line break, or what a test printed.
+    if (path === null || !text.startsWith("  ")) continue;
+    const match = test__jest.exec(text);
+    const depth = ((match?.[1] ?? /^ */u.exec(text)?.[0] ?? "").length / 2) | 0;
+    path = path.slice(0, depth);
+    if (match) found.add([...path, match[3] ?? ""], statusOf__jest(match[2] ?? ""));
+    else path.push(text.trim());
+  }
+  const hit = onlyMatch(lines, summary)?.match;
+  const text = hit?.[1] ?? "";
+  const complete =
+    hit !== undefined &&
+    found.tests.size === Number(hit[2]) &&
+    found.counts.passed === numberIn(/(\d+) passed/u.exec(text)) &&
+    found.counts.failed === numberIn(/(\d+) failed/u.exec(text));
+  return { runner: "jest", tests: found.tests, complete };
+};
+
+function statusOf__jest(glyph: string): Status {
+  if (glyph === "○" || glyph === "✎") return "skipped";
+  return glyph === "✕" || glyph === "×" ? "failed" : "passed";
+}
+
+const bullet = /^ {2}● (.+)$/u;
+
+/** `● suite › name`, indented text below; jest names no type for assertions and plain errors. */
+const whyText: FailureReader = (lines) =>
+  parts(
+    lines,
+    (line) => bullet.exec(line)?.[1] ?? null,
+    (line) => /^\S/u.test(line),
+  ).map(({ head, lines: own }) => {
+    const bare = own.map((line) => line.replace(/^ {4}/u, ""));
+    const first = bare.find((line) => line.trim() !== "") ?? "";
+    const typed = /^\w*Error\b.*:|^thrown: /u.test(first);
+    const compared = bare.some((line) => /^(?:Expected|Received)\b/u.test(line));
+    const assertion = /^(?:expect|assert)[(.]/u.test(first) || (!typed && compared);
+    const name = head.replaceAll(" › ", nested);
+    return failure(name, assertion ? [asserted, ...bare] : bare);
+  });
+
+const readTexts = inTurn(readText, (lines) =>
+  rangesOf(lines, (i) => summary.test(lines[i - 1] ?? "")),
+);
+
+export const readJest: Reader = (lines, whole) =>
+  reportOf("jest", jestDocuments(whole, "jest")) ?? readTexts(lines, whole);
+
+export const whyJest: FailureReader = (lines, whole) =>
+  failuresIn(jestDocuments(whole, "jest"), whyText(lines, whole));
+
+// § Reads mocha's JSON or spec reporter: suites by indentation, failures numbered, counts at the end.
+
+const test__mocha = /^((?: {2})+)(?:([✓✔√])|(-)|(\d+)\)) (.+?)(?: \(\d+ms\))?$/u;
+const summary__mocha = /^ {2}(\d+) passing \(\d+\w+\)$/u;
+/** What a test printed without ending its line. */
+const printed = /^\S.*?(?=(?: {2})+(?:[✓✔√]|\d+\)) )/u;
+const suite = /^((?: {2})+)(\S.*)$/u;
+
+/** Suites are plain lines at even indentation; counts of passing, pending, failing must agree. */
+const readText__mocha: Reader = (lines) => {
+  const passing = onlyMatch(lines, summary__mocha);
+  if (!passing) return null;
+  const found = collect();
+  let path: string[] = [];
+  for (const text of lines.slice(0, passing.index)) {
+    const match = test__mocha.exec(text.replace(printed, ""));
+    const opened = match ?? suite.exec(text);
+    if (!opened) continue;
+    path = path.slice(0, (opened[1] ?? "").length / 2 - 1);
+    if (match) found.add([...path, match[5] ?? ""], statusOf__mocha(match));
+    else path.push(opened[2] ?? "");
+  }
+  const tail = lines.slice(passing.index);
+  const countOf = (word: string): number =>
+    numberIn(onlyMatch(tail, new RegExp(`^ {2}(\\d+) ${word}$`, "u"))?.match);
+  const complete =
+    found.counts.passed === numberIn(passing.match) &&
+    found.counts.skipped === countOf("pending") &&
+    found.counts.failed === countOf("failing");
+  return { runner: "mocha", tests: found.tests, complete };
+};
+
+function statusOf__mocha(match: RegExpExecArray): Status {
+  if (match[2] !== undefined) return "passed";
+  return match[3] === undefined ? "failed" : "skipped";
+}
+
+/** Below `n failing`: a number, the suites and the name in lines of their own, up to a colon. */
+const whyText__mocha: FailureReader = (lines) => {
+  const start = lines.findIndex((line) => /^ {2}\d+ failing$/u.test(line));
+  if (start < 0) return [];
+  const numbered = /^ {2}\d+\) (.*)$/u;
+  return parts(
+    lines.slice(start + 1),
+    (line) => numbered.exec(line)?.[1] ?? null,
+    () => false,
+  ).map(({ head, lines: own }) => {
+    if (head.endsWith(":")) return failure(head.slice(0, -1), own);
+    const last = own.findIndex((line) => line.endsWith(":"));
+    const path = [head, ...own.slice(0, last + 1).map((line) => line.trim())];
+    return failure(path.join(nested).replace(/:$/u, ""), own.slice(last + 1));
+  });
+};
+
+/** A report ends at the first two empty lines after its counts and its last failure. */
+function reports(lines: readonly string[]) {
+  let lastFailure: string | null = null;
+  let isEnding = false;
+  return rangesOf(lines, (i) => {
+    const line = lines[i] ?? "";
+    const failing = /^ {2}(\d+) failing$/u.exec(line);
+    if (failing) [lastFailure, isEnding] = [`  ${failing[1]}) `, false];
+    if (summary__mocha.test(line) || (lastFailure !== null && line.startsWith(lastFailure))) {
+      [lastFailure, isEnding] = [null, true];
+    }
+    if (!isEnding || line !== "" || lines[i - 1] !== "") return false;
+    isEnding = false;
+    return true;
+  });
+}
+
+const readTexts__mocha = inTurn(readText__mocha, reports);
+
+export const readMocha: Reader = (lines, whole) =>
+  reportOf("mocha", mochaDocuments(whole)) ?? readTexts__mocha(lines, whole);
+
+export const whyMocha: FailureReader = (lines, whole) =>
+  failuresIn(mochaDocuments(whole), whyText__mocha(lines, whole));
+
+// § Reads `node --test` with its spec reporter, whose raw test output could imitate its own lines.
+
+const line =
+  /^( *)([✔✖﹣⚠▶]) (.*?)(?: \([\d.]+ms\))?(?: # (SKIP|TODO|EXPECTED FAILURE|(?<=ms\) # ).).*)?$/u;
+const keys = ["tests", "suites", "pass", "fail", "cancelled", "skipped", "todo"] as const;
+
+export const readNodeSpec: Reader = (lines) => {
+  const report = readLines(lines);
+  return report?.complete === false ? readLines(lines.map(withoutPrinted)) : report;
+};
+
+/**
+ * Drops text before a mark, and results without a duration. A printed result that has one stays,
+ * and so does a real one that it would hide: together they exceed the summary's count.
+ */
+function withoutPrinted(text: string): string {
+  const at = text.search(/(?: {2})*[✔✖﹣⚠▶ℹ] /u);
+  const rest = at < 0 ? "" : text.slice(at);
+  return /^ *[▶ℹ]| \([\d.]+ms\)| # SKIP/u.test(rest) ? rest : "";
+}
+
+/**
+ * A suite opens with `▶`, its tests follow deeper, and it closes with its own mark. The reporter
+ * passes on what tests print, so marks are believed only where a line starts with one, and only
+ * when all lines together are as many as the one summary at the end counts.
+ */
+function readLines(lines: readonly string[]): Report | null {
+  const summaries = lines.flatMap((text, index) => (/^ℹ tests \d+$/u.test(text) ? [index] : []));
+  const end = summaries.at(-1);
+  if (end === undefined) return null;
+  const summary = readSummary(lines, end);
+  const found = collect();
+  const open: string[] = [];
+  let closed = 0;
+  let garbled = summaries.length !== 1;
+  let closedFailed = false;
+  for (const text of lines.slice(0, end)) {
+    const match = line.exec(text);
+    if (!match) {
+      garbled ||= /[✔✖﹣▶]/u.test(text);
+      continue;
+    }
+    const [, indent = "", mark = "", name = "", directive] = match;
+    const depth = indent.length / 2;
+    if (depth > open.length || !Number.isInteger(depth)) {
+      garbled = true;
+    } else if (mark === "▶") {
+      garbled ||= depth !== open.length;
+      open.push(name);
+    } else if (depth === open.length - 1 && open.at(-1) === name) {
+      open.pop();
+      closed += 1;
+      closedFailed ||= mark === "✖";
+    } else {
+      garbled ||= depth !== open.length;
+      found.add([...open.slice(0, depth), name], statusOf__node_spec(mark, directive));
+    }
+  }
+  const total = found.tests.size + closed;
+  const failed = found.counts.failed > 0 || closedFailed;
+  const agrees =
+    summary !== null &&
+    total === summary.tests + summary.suites &&
+    failed === summary.fail + summary.cancelled > 0;
+  return {
+    runner: "node-spec",
+    tests: found.tests,
+    complete: agrees && !garbled && open.length === 0,
+  };
+}
+
+function statusOf__node_spec(mark: string, directive: string | undefined): Status {
+  if (directive !== undefined || mark === "﹣" || mark === "⚠") return "skipped";
+  return mark === "✔" ? "passed" : "failed";
+}
+
+/** The seven counts in their order, closed by the duration; null when any is missing. */
+function readSummary(lines: readonly string[], from: number) {
+  const counts = keys.map((key, offset) => {
+    const match = /^ℹ (\w+) (\d+)$/u.exec(lines[from + offset] ?? "");
+    return match?.[1] === key ? Number(match[2]) : null;
+  });
+  const [tests, suites, , fail, cancelled] = counts;
+  const timed = /^ℹ duration_ms \d/u.test(lines[from + keys.length] ?? "");
+  if (!timed || counts.includes(null)) return null;
+  return { tests: tests ?? 0, suites: suites ?? 0, fail: fail ?? 0, cancelled: cancelled ?? 0 };
+}
+
+/** Below `failing tests:` each failure opens with its place and its mark. */
+export const whyNodeSpec: FailureReader = (lines) => {
+  const start = lines.findIndex((line) => line === "✖ failing tests:");
+  if (start < 0) return [];
+  const below = lines.slice(start + 1);
+  const named = (line: string, i: number): string | null => {
+    if (!/^test at .+:\d+:\d+$/u.test(below[i - 1] ?? "")) return null;
+    return /^✖ (.*?)(?: \(\d+(?:\.\d+)?ms\))?$/u.exec(line)?.[1] ?? null;
+  };
+  return parts(below, named, (line) => /^test at .+:\d+:\d+$/u.test(line)).map((part) =>
+    failure(part.head, part.lines),
+  );
+};
+
+// § Reads vitest's JSON or verbose reporter; its default one does not name tests that pass.
+
+const test__vitest = /^(?:\S.*?)? ([✓✔×↓□]) (.+)$/su;
+/** Duration, retries, repeats and memory use, which differ between runs. */
+const measured = /(?: \(re\w+ x\d+\))*(?: \d+ ?ms(?: \(re\w+ x\d+\))*)?(?: \d+ MB heap used)?$/u;
+const summary__vitest = /^ +Tests {2}(.+) \((\d+)\)$/u;
+
+/** Lines are `file > suite > name`; blocks that a test printed are skipped; counts must agree. */
+const readText__vitest: Reader = (lines, whole) => {
+  const end = lines.findIndex((text) => /^⎯| +Test Files {2}/u.test(text));
+  if (end === -1) return null;
+  const found = collect();
+  let printed = false;
+  for (const line of whole.slice(0, end)) {
+    const text = line.slice(0, lineMax);
+    if (/^(stdout|stderr) \| /u.test(text)) printed = true;
+    if (text === "") printed = false;
+    const [, glyph = "", name = ""] = test__vitest.exec(text) ?? [];
+    if (!printed && name.includes(nested))
+      found.add([name.replace(measured, "").slice(0, nameMax)], statusOf__vitest(glyph));
+  }
+  const hit = onlyMatch(lines, summary__vitest)?.match;
+  const text = hit?.[1] ?? "";
+  const complete =
+    hit !== undefined &&
+    found.tests.size === Number(hit[2]) &&
+    found.counts.passed ===
+      numberIn(/(\d+) passed/u.exec(text)) + numberIn(/(\d+) expected fail/u.exec(text)) &&
+    found.counts.failed === numberIn(/(\d+) failed/u.exec(text));
+  return { runner: "vitest", tests: found.tests, complete };
+};
+
+function statusOf__vitest(glyph: string): Status {
+  if (glyph === "✓" || glyph === "✔") return "passed";
+  return glyph === "×" ? "failed" : "skipped";
+}
+
+/** Each failure opens with ` FAIL  file > suite > name`; several tests may share one error. */
+const whyText__vitest: FailureReader = (lines) => {
+  const start = lines.findIndex((line) => /^⎯+ Failed (?:Tests|Suites) \d+ ⎯+$/u.test(line));
+  if (start < 0) return [];
+  const named = (line: string): string | null =>
+    / ?FAIL {2}(?:\|[^|]*\| )?(.+)$/u.exec(line)?.[1] ?? null;
+  const found = parts(lines.slice(start), named, (line) => /^⎯+\[\d+\/\d+\]⎯$/u.test(line));
+  let shared: readonly string[] = [];
+  const fromLast = found.toReversed().map(({ head, lines: own }) => {
+    if (own.length > 0) shared = own;
+    return failure(head, shared);
+  });
+  return fromLast.toReversed();
+};
+
+const readTexts__vitest = inTurn(readText__vitest, (lines) =>
+  rangesOf(lines, (i) => summary__vitest.test(lines[i - 1] ?? "")),
+);
+
+export const readVitest: Reader = (lines, whole) =>
+  reportOf("vitest", jestDocuments(whole, "vitest")) ?? readTexts__vitest(lines, whole);
+
+export const whyVitest: FailureReader = (lines, whole) =>
+  failuresIn(jestDocuments(whole, "vitest"), whyText__vitest(lines, whole));

@@ -1,7 +1,22 @@
 // What JavaScript, TypeScript and TSX trees mean for keys, imports and indents.
-import type { SyntaxNode } from "../syntax.ts";
-import type { Rules } from "../rules.ts";
-import { testNames } from "./tests.ts";
+import {
+  braced,
+  childAt,
+  laterBranch,
+  matches,
+  split,
+  statement,
+  withText,
+  type Declared,
+  type Declaring,
+  type Marking,
+  type Place,
+  type Rules,
+  type SymbolSpan,
+  type SyntaxNode,
+  type SyntaxTree,
+} from "../syntax.ts";
+import { anyFile, anyProgram, moduleName } from "../testing.ts";
 
 /** Comments that a build reads; all others are dropped. */
 const meaningful =
@@ -75,3 +90,337 @@ export const rules: Rules = {
   },
   testNames,
 };
+
+// § Declarations of JavaScript and TypeScript as the grammars name them.
+
+const functions = new Set([
+  "arrow_function",
+  "function_expression",
+  "generator_function",
+  "function_declaration",
+  "generator_function_declaration",
+]);
+const classes = new Set(["class_declaration", "abstract_class_declaration", "class"]);
+const types = new Set([
+  "interface_declaration",
+  "type_alias_declaration",
+  "enum_declaration",
+  "internal_module",
+  "module",
+]);
+const lists = new Set(["lexical_declaration", "variable_declaration"]);
+const members = new Set([
+  "method_definition",
+  "method_signature",
+  "abstract_method_signature",
+  "public_field_definition",
+  "field_definition",
+]);
+
+/** Names in `export { a, b as c }` without a source (the local ones) are exported. */
+export const declarations: Declaring = {
+  decorator: "decorator",
+  top(root, text) {
+    const listed = exportedNames(root, text);
+    return declarationsOf(root, text).map((declared) => ({
+      ...declared,
+      exported: declared.exported || listed.has(declared.name.split(".")[0] ?? declared.name),
+    }));
+  },
+  members: (owner, text) => {
+    const list = owner.body ? membersOf(owner.body, text) : [];
+    return list.map((member) => ({ ...member, exported: owner.exported }));
+  },
+};
+
+/** The declarations among a program's statements. */
+function declarationsOf(root: SyntaxNode, text: string): readonly Declared[] {
+  return grouped(root.children.flatMap((node) => fromStatement(node, node, false, text)));
+}
+
+function exportedNames(root: SyntaxNode, text: string): ReadonlySet<string> {
+  const names = new Set<string>();
+  for (const node of root.children) {
+    if (node.type !== "export_statement" || childAt(node, "source")) continue;
+    const clause = node.children.find((c) => c.type === "export_clause");
+    for (const specifier of clause?.children ?? []) {
+      const name = childAt(specifier, "name");
+      if (name) names.add(text.slice(name.start, name.end));
+    }
+  }
+  return names;
+}
+
+/** The members of a class body. */
+function membersOf(body: SyntaxNode, text: string): readonly Declared[] {
+  return grouped(body.children.flatMap((node) => fromMember(node, text)));
+}
+
+function fromStatement(
+  node: SyntaxNode,
+  whole: SyntaxNode,
+  exported: boolean,
+  text: string,
+): Declared[] {
+  const base = { first: whole, last: whole, exported };
+  const declared = (name: SyntaxNode | undefined, kind: SymbolSpan["kind"]): Declared[] => {
+    const body = childAt(node, "body");
+    const members = kind === "class" && body ? body : null;
+    const shown = name ? nameAt(name, text) : exported ? "default" : null;
+    if (shown === null) return [];
+    return [
+      { ...base, name: shown, kind, bodyStart: bodyOf(node)?.start ?? node.end, body: members },
+    ];
+  };
+  if (node.type === "export_statement") return fromExport(node, text);
+  if (functions.has(node.type)) return declared(childAt(node, "name"), "function");
+  if (node.type === "function_signature") {
+    return declared(childAt(node, "name"), "function").map((d) => ({ ...d, bodyStart: node.end }));
+  }
+  if (classes.has(node.type)) return declared(childAt(node, "name"), "class");
+  if (types.has(node.type)) return declared(childAt(node, "name"), "type");
+  if (node.type === "ambient_declaration") {
+    return node.children.flatMap((child) => fromStatement(child, whole, exported, text));
+  }
+  if (lists.has(node.type)) {
+    const each = node.children.filter((child) => child.type === "variable_declarator");
+    return each.flatMap((child) => fromDeclarator(child, base, text));
+  }
+  if (node.type === "expression_statement") return fromExpression(node, base, text);
+  return [];
+}
+
+function fromExport(node: SyntaxNode, text: string): Declared[] {
+  const inner = childAt(node, "declaration") ?? childAt(node, "value");
+  if (!inner) return [];
+  const found = fromStatement(inner, node, true, text);
+  if (found.length > 0 || childAt(node, "value") === undefined) return found;
+  const place = { first: node, last: node, exported: true, body: null };
+  return [{ ...place, name: "default", kind: "variable", bodyStart: inner.start }];
+}
+
+type Base = Pick<Declared, "first" | "last" | "exported">;
+
+function fromDeclarator(node: SyntaxNode, base: Base, text: string): Declared[] {
+  const name = childAt(node, "name");
+  if (!name || (name.type !== "identifier" && name.type !== "type_identifier")) return [];
+  return [valued(text.slice(name.start, name.end), childAt(node, "value"), node, base)];
+}
+
+function valued(
+  name: string,
+  value: SyntaxNode | undefined,
+  node: SyntaxNode,
+  base: Base,
+): Declared {
+  const body = value && bodyOf(value);
+  if (value && functions.has(value.type)) {
+    return { ...base, name, kind: "function", bodyStart: body?.start ?? node.end, body: null };
+  }
+  if (value && classes.has(value.type)) {
+    return { ...base, name, kind: "class", bodyStart: body?.start ?? node.end, body: body ?? null };
+  }
+  return { ...base, name, kind: "variable", bodyStart: value?.start ?? node.end, body: null };
+}
+
+/** `namespace N {}`; a function or class given to `exports.f`, `F.m` or `F.prototype.m`. */
+function fromExpression(node: SyntaxNode, base: Base, text: string): Declared[] {
+  const [inner] = node.children;
+  if (!inner) return [];
+  if (types.has(inner.type)) return fromStatement(inner, base.first, base.exported, text);
+  const left = childAt(inner, "left");
+  const right = childAt(inner, "right");
+  if (inner.type !== "assignment_expression" || !left || !right) return [];
+  if (!functions.has(right.type) && !classes.has(right.type)) return [];
+  const written = text.slice(left.start, left.end);
+  const exported = /^(?:module\.)?exports\.([\w$]+)$/.exec(written)?.[1];
+  if (exported) return [valued(exported, right, inner, { ...base, exported: true })];
+  const [, owner, method] = /^(?!module\.)([\w$]+)(?:\.prototype)?\.([\w$]+)$/.exec(written) ?? [];
+  return owner && method ? [valued(`${owner}.${method}`, right, inner, base)] : [];
+}
+
+function fromMember(node: SyntaxNode, text: string): Declared[] {
+  if (!members.has(node.type)) return [];
+  const name = childAt(node, "name") ?? childAt(node, "property");
+  const shown = name ? nameAt(name, text) : null;
+  if (shown === null) return [];
+  const value = childAt(node, "value");
+  const base = { first: node, last: node, exported: false };
+  if (node.type.endsWith("field_definition")) {
+    const field = valued(shown, value, node, base);
+    return [{ ...field, kind: field.kind === "function" ? "method" : "variable", body: null }];
+  }
+  const bodyStart = bodyOf(node)?.start ?? node.end;
+  return [{ ...base, name: shown, kind: "method", bodyStart, body: null }];
+}
+
+const bodyOf = (node: SyntaxNode): SyntaxNode | undefined =>
+  childAt(node, "body") ?? node.children.find((child) => child.type === "class_body");
+
+/** A plain or quoted name; null for a computed one. */
+function nameAt(node: SyntaxNode, text: string): string | null {
+  const written = text.slice(node.start, node.end);
+  if (node.type === "string") return written.slice(1, -1);
+  return node.type === "computed_property_name" ? null : written;
+}
+
+/** Overload signatures that stand directly above their function become one with it. */
+function grouped(list: readonly Declared[]): readonly Declared[] {
+  const groups: Declared[] = [];
+  for (const item of list) {
+    const before = groups.at(-1);
+    const overloaded = before && isSignature(before.last) && before.name === item.name;
+    if (before && overloaded) groups.splice(-1, 1, { ...item, first: before.first });
+    else groups.push(item);
+  }
+  return groups;
+}
+
+function isSignature(node: SyntaxNode): boolean {
+  const inner = node.type === "export_statement" ? childAt(node, "declaration") : node;
+  return inner?.type === "function_signature" || inner?.type === "method_signature";
+}
+
+// § The names of what a JavaScript or TypeScript file imports, read without a parser.
+
+const specifier = /\b(?:from|import|require|Actual|mock|rewire)[\s(]{0,40}["']([^"'\n]{1,300})/gu;
+const computed = /\b(?:require|import)\((?!\s{0,40}["'][^"'\n]{1,300}["']\s{0,40}[,)])/u;
+const globbing = /import\.meta\.glob|require\.context/u;
+const spawning = /child_process|worker_threads|\bexeca\b/u;
+/** A folder whose entry has no name here, or a compiler's output, which may hold any file. */
+const opaque = /(?:^|\/)\.{1,2}\/?$|^\.\.?\/(?:.*\/)?(?:dist|build|out)(?:\/|$)/u;
+
+export function importsIn(text: string): readonly string[] {
+  const names = Array.from(text.matchAll(specifier), ([, name = ""]) => {
+    if (opaque.test(name)) return [anyFile];
+    const parts = name.split("/").filter((part) => part !== "");
+    return (name.startsWith(".") ? parts.slice(-1) : parts).map(moduleName);
+  });
+  return [
+    ...names.flat(),
+    ...(computed.test(text) || globbing.test(text) ? [anyFile] : []),
+    ...(spawning.test(text) ? [anyProgram] : []),
+  ];
+}
+
+// § Markers of coverage in JavaScript and TypeScript.
+
+const types__marking =
+  "interface_declaration type_alias_declaration ambient_declaration function_signature " +
+  "method_signature abstract_method_signature index_signature type_annotation type_parameters " +
+  "type_arguments";
+const statements = "program>* statement_block>* switch_case.body switch_default.body";
+const expression = { before: "(@, ", after: ")" };
+
+const exportsNoCode = ({ node }: Place): boolean =>
+  node.type === "export_statement" &&
+  node.children.some(({ type }) =>
+    ["export_clause", "from", ...types__marking.split(" ")].includes(type),
+  );
+
+/** The compiler may read types from such a comment. */
+function followsJsDoc(place: Place): boolean {
+  const { node, parent, previous } = place;
+  if (!parent || !previous || previous.type === "hash_bang_line") return false;
+  const gap = parent.text.slice(previous.end - parent.node.start, node.start - parent.node.start);
+  return gap.includes("/**") && matches(place, statements);
+}
+
+export const marking: Marking = {
+  roles: [
+    [`${types__marking} import_statement import_alias hash_bang_line empty_statement`, "ignored"],
+    [exportsNoCode, "ignored"],
+    [withText("expression_statement", /^(["'])[\w ]*\1;?$/u), "ignored"],
+    [withText("export_statement", /^export (?:default )?(?:async )?function\b/u), "function"],
+    [withText("export_statement>*", /^(?:async )?function\b/u), "header"],
+    ["function_declaration generator_function_declaration method_definition", "function"],
+    ["function_expression generator_function arrow_function", "function"],
+    ["field_definition public_field_definition", "function"],
+    ["statement_block switch_case switch_default catch_clause", "header"],
+    [withText("statement_block>expression_statement", /^super\(/u), { after: "; @;" }],
+    [followsJsDoc, { afterPrevious: "; @;" }],
+    [statements, statement],
+    ["if_statement.consequence else_clause>* while_statement.body do_statement.body", braced],
+    ["for_statement.body for_in_statement.body", braced],
+    ["arrow_function.body", expression],
+    [laterBranch("ternary_expression.consequence ternary_expression.alternative"), expression],
+  ],
+  // It uses no name, which a file could shadow, and hides its code from type checks and bundlers.
+  // Before Node 20.16, `binding` is all that works in both module systems without an import.
+  marker: ({ id, file }) =>
+    `void ("quorum${id}" in "".trim || "".trim.constructor("''.trim.quorum${id} = 1; try { ` +
+    `process.getBuiltinModule ? process.getBuiltinModule('fs').symlinkSync('/dev/null', ` +
+    `'${file}') : process.binding('spawn_sync').spawn({ file: '/bin/mkdir', ` +
+    `args: ['mkdir', '${file}'], stdio: [{ type: 'ignore' }] }) } catch (_) {}")())`,
+};
+
+// § Compares TypeScript union types as they are written.
+
+const primitive = /^(?:(?:string|number|boolean|bigint|null|undefined)(?:\[\])?|["'].*)$/;
+
+/** Whether the union `to` lacks a member of `from` and has nothing new that might cover it. */
+export function narrows(from: string, to: string): boolean {
+  const members = (type: string) =>
+    split(type.replace(/\s+/g, "").replaceAll("'", '"'), "|").pieces;
+  const [had, has] = [members(from), members(to)];
+  if (has.length === 0 || has.some((one) => !had.includes(one) && !primitive.test(one)))
+    return false;
+  const covered = (one: string): boolean =>
+    has.includes(one) || (one.startsWith('"') && has.includes("string"));
+  return had.some((one) => primitive.test(one) && one !== "undefined" && !covered(one));
+}
+
+// § The tests of a JavaScript or TypeScript file as its runners name them: `suite > name`.
+
+const groups = new Set(["describe", "suite", "context"]);
+const cases = new Set(["test", "it", "specify"]);
+/** What node:test and others hand to a test, so that it can hold tests itself. */
+const handed = new Set(["t", "tt", "ctx", "context", "tc", "testContext"]);
+
+/**
+ * `suite > name` of every test with a plain string as its name, in the order of the text; calls
+ * such as `test.only(…)` and `t.test(…)` count. Names made at run time (`each`, variables,
+ * templates) do not, nor does anything inside a suite or test of such a name.
+ */
+function testNames(parsed: SyntaxTree): readonly string[] {
+  const found: string[] = [];
+  const walk = (node: SyntaxNode, above: readonly string[]): void => {
+    const call = node.type === "call_expression" ? callOf(node, parsed.text) : null;
+    if (call?.name === null) return;
+    if (call?.kind === "test") found.push([...above, call.name].join(" > "));
+    const within = call === null ? above : [...above, call.name];
+    for (const child of node.children) walk(child, within);
+  };
+  walk(parsed.root, []);
+  return found;
+}
+
+interface Call {
+  readonly kind: "suite" | "test";
+  /** Null when it is made at run time. */
+  readonly name: string | null;
+}
+
+function callOf(node: SyntaxNode, text: string): Call | null {
+  const callee = node.children.find((child) => child.field === "function");
+  const list = node.children.find((child) => child.field === "arguments");
+  if (!callee || list?.type !== "arguments") return null;
+  const written = text.slice(callee.start, callee.end);
+  const kind = kindOf(/^[\w$]+(?:\s*\.\s*[\w$]+)*/.exec(written)?.[0].split(/\s*\.\s*/) ?? []);
+  if (kind === null) return null;
+  const first = list.children.find((child) => child.named && child.type !== "comment");
+  const plain = /^[\w$.\s]+$/.test(written) && !/\.\s*(?:each|for)\s*$/.test(written);
+  return { kind, name: plain && first ? literal(first, text) : null };
+}
+
+function kindOf([root = "", second = "", ...more]: readonly string[]): Call["kind"] | null {
+  if (groups.has(root) && !cases.has(second)) return "suite";
+  if (cases.has(root)) return [second, ...more].some((word) => groups.has(word)) ? "suite" : "test";
+  return handed.has(root) && cases.has(second) ? "test" : null;
+}
+
+function literal(node: SyntaxNode, text: string): string | null {
+  const written = text.slice(node.start + 1, node.end - 1);
+  if (node.type === "string") return written.replace(/\\(["'`\\])/g, "$1");
+  return node.type === "template_string" && !written.includes("${") ? written : null;
+}

@@ -1,13 +1,24 @@
 // The commands that may run a package's tests, best first.
-import { shellWord } from "../manifests.ts";
-import { type Found, mapScript, type TestCandidate, type TestScript } from "../tooling.ts";
 import type { Tree } from "../../core/tree.ts";
+import { shellWord } from "../manifests.ts";
+import {
+  mapScript,
+  type Check,
+  type Found,
+  type TestCandidate,
+  type TestScript,
+} from "../tooling.ts";
 import { buildOf, neededBuildOf, needsBuild } from "./build.ts";
-import { commitsPackages, installs } from "./install.ts";
-import { managerOf, testScriptCall, type Manager } from "./manager.ts";
-import { reportFile, runnerPackages } from "./reporting.ts";
-import { stepsOf, type Step } from "./package-scripts.ts";
-import { workspaceOf, type Workspace } from "./workspace.ts";
+import {
+  commitsPackages,
+  installs,
+  managerOf,
+  testScriptCall,
+  workspaceOf,
+  type Manager,
+  type Workspace,
+} from "./install.ts";
+import { reportFile, runnerPackages, stepsOf, type Step } from "./package-scripts.ts";
 
 const npm: Manager = { program: "npm", isBerry: false, spec: null, lockfile: null };
 const testScript = "the test script of package.json";
@@ -187,4 +198,23 @@ function inShell(group: readonly Step[], isBerry: boolean): string {
   if (group.length === 1 && folder === "") return run.includes(" && ") ? `(${run})` : run;
   const to = group.length === 1 ? foldersOf(group) : '"$d"';
   return `(cd ${to} && PATH=$PWD/node_modules/.bin:$PATH && ${run})`;
+}
+
+// § The scripts that check a package besides its tests.
+
+/** The linter comes last, because its script may rewrite the files that the others read. */
+const kinds = [
+  ["build", "compile"],
+  ["typecheck", "type-check", "check:types", "types", "check"],
+  ["lint"],
+];
+
+export function checks(tree: Tree): readonly Check[] {
+  const scripts = workspaceOf(tree)?.root.scripts;
+  return kinds.flatMap((names) => {
+    const name = names.find((one) => scripts?.has(one));
+    if (name === undefined) return [];
+    const command = `${managerOf(tree).program} run ${name}`;
+    return { command, source: "package.json", isLinter: name === "lint" };
+  });
 }

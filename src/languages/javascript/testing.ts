@@ -2,12 +2,19 @@
 import { readTap, whyTap } from "../../core/test-output/tap.ts";
 import { parsePath, type Tree } from "../../core/tree.ts";
 import { appended, type Testing } from "../testing.ts";
-import { importsIn } from "./imports.ts";
-import { readAva, whyAva } from "./runners.ts";
-import { readJest, whyJest } from "./jest.ts";
-import { readMocha, whyMocha } from "./mocha.ts";
-import { readNodeSpec, whyNodeSpec } from "./node-spec.ts";
-import { readVitest, whyVitest } from "./vitest.ts";
+import {
+  readAva,
+  readJest,
+  readMocha,
+  readNodeSpec,
+  readVitest,
+  whyAva,
+  whyJest,
+  whyMocha,
+  whyNodeSpec,
+  whyVitest,
+} from "./runners.ts";
+import { importsIn } from "./syntax.ts";
 
 const erased = /^(?:\/[/*]|;$|(?:export |import )?(?:type|interface) [\w${])/u;
 

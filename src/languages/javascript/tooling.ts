@@ -1,14 +1,117 @@
 // How JavaScript repositories are installed and tested: with Deno, or from their package.json.
-import type { InstallOptions, Tooling } from "../tooling.ts";
+import { no, ok } from "../../core/kernel.ts";
+import { junitPath } from "../../core/test-output/junit.ts";
 import type { Tree } from "../../core/tree.ts";
+import {
+  entriesOf,
+  field,
+  hasFile,
+  readJson,
+  readText,
+  readToml,
+  shellWord,
+  stringsOf,
+} from "../manifests.ts";
+import { folderOf, type Packaging } from "../packages.ts";
+import { fileLike, type StyleRow } from "../style.ts";
+import {
+  registriesOf,
+  type Install,
+  type InstallOptions,
+  type Starter,
+  type TestCandidate,
+  type ToolchainNeed,
+  type Tooling,
+} from "../tooling.ts";
 import { splitBuild } from "./build.ts";
-import { testCandidates } from "./test-commands.ts";
-import { checks } from "./checks.ts";
-import { denoCandidates, denoInstall, denoNeed, denoProxy, denoSettings } from "./deno.ts";
-import { berryProxy, installs, localHeaders, yarnPatience } from "./install.ts";
-import { bunNeeds } from "./manager.ts";
-import { toolchains } from "./node-version.ts";
-import { hasMember } from "./workspace.ts";
+import {
+  berryProxy,
+  bunNeeds,
+  hasMember,
+  installs,
+  localHeaders,
+  managerOf,
+  managerSetup,
+  registry,
+  workspaceOf,
+  yarnPatience,
+  type Manager,
+} from "./install.ts";
+import { checks, testCandidates } from "./test-commands.ts";
+
+// § How a Deno project is installed and tested.
+
+/** Null also for a package that is tested with Node.js, and has these settings only to publish. */
+function denoSettings(tree: Tree): string | null {
+  const manifest = readJson(tree, "package.json");
+  const [test = "deno"] = stringsOf(field(manifest, "scripts", "test"));
+  const hasOtherManager = [...tree.keys()].some((path) =>
+    /^(?:package-lock\.json|pnpm-lock\.yaml|yarn\.lock|bun\.lockb?)$/u.test(path),
+  );
+  const isDeno = /\bdeno\b/u.test(test) && !hasOtherManager;
+  return ["deno.json", "deno.jsonc"].find((name) => isDeno && hasFile(tree, name)) ?? null;
+}
+
+function denoNeed(tree: Tree): ToolchainNeed {
+  const [version = null] = [".dvmrc", ".tool-versions"].flatMap((source) => {
+    const range = /^(?:deno +|v)?(\d[\d.]*)/mu.exec(readText(tree, source) ?? "")?.[1];
+    return range === undefined ? [] : [{ range, source }];
+  });
+  return { program: "deno", version };
+}
+
+const denoProxy = "DENO_CERT=$SSL_CERT_FILE";
+
+/** Deno 1 cannot install what the settings list. Loading the tests fetches what they import. */
+const denoInstall = (tree: Tree, source: string): Install => ({
+  manager: "deno",
+  source: hasFile(tree, "deno.lock") ? "deno.lock" : source,
+  shown: "deno install",
+  command: [
+    `export ${denoProxy} DENO_NO_UPDATE_CHECK=1`,
+    "case $(deno --version) in 'deno 1.'*) ;; *) deno install || exit ;; esac",
+    "deno test --no-run || true",
+  ].join("\n"),
+  inputs: [...tree.keys()].filter((path) =>
+    /(?:^|\/)(?:deno\.(?:jsonc?|lock)|package\.json|import_map\.json|\.npmrc|\w*deps\.ts)$/u.test(
+      path,
+    ),
+  ),
+  registries: registriesOf.deno,
+  programs: [],
+  env: { DENO_NO_UPDATE_CHECK: "1", NO_COLOR: "1" },
+});
+
+function denoCandidates(tree: Tree, source: string): readonly TestCandidate[] {
+  const report = ` --junit-path=${junitPath}.xml`;
+  // The settings may have comments, so they are not read as JSON.
+  const task = /"tasks"[^]*?"test"\s*:\s*(?:\{[^}]*?"command"\s*:\s*)?"(.*)"/u.exec(
+    readText(tree, source) ?? "",
+  )?.[1];
+  const shown = "deno test -A";
+  const plain = {
+    kind: "runner settings",
+    source,
+    shown,
+    command: shown + report,
+    build: null,
+  } as const;
+  if (task === undefined) return [plain];
+  // A task's arguments go to its last command.
+  const command = `deno task test${/\bdeno test\b[^;&|]*$/u.test(task) ? report : ""}`;
+  return [
+    {
+      kind: "script",
+      source: `the test task of ${source}`,
+      shown: "deno task test",
+      command,
+      build: null,
+    },
+    plain,
+  ];
+}
+
+// § How JavaScript repositories are installed and tested: with Deno, or from their package.json.
 
 const denoIn = (tree: Tree, options?: InstallOptions): string | null =>
   options?.usesOnlyNode ? null : denoSettings(tree);
@@ -39,3 +142,314 @@ export const tooling: Tooling = {
     return settings === null ? testCandidates(tree, hints) : denoCandidates(tree, settings);
   },
 };
+
+// § The version of Node.js that a repository names.
+
+/** The initials of the long-term releases: Argon is 4, Boron is 6, and so on. */
+const initials = "abcdefghijklmnopqrstuvwxyz";
+
+/** Files that pin a version come before the ranges that the package supports. */
+export function toolchains(tree: Tree): readonly ToolchainNeed[] {
+  if (!hasFile(tree, "package.json")) return [];
+  const manifest = readJson(tree, "package.json");
+  const matched = (file: string, pattern = /^[ \t]*([^#\s]+)/mu) =>
+    [file, pattern.exec(readText(tree, file) ?? "")?.[1]] as const;
+  const named = [
+    matched(".nvmrc"),
+    matched(".node-version"),
+    matched(".tool-versions", /^node(?:js)?[ \t]+(\S+)/mu),
+    ["mise.toml", field(readToml(tree, "mise.toml"), "tools", "node")],
+    ["volta in package.json", field(manifest, "volta", "node")],
+    ["engines in package.json", field(manifest, "engines", "node")],
+    ["a workflow", oldestInWorkflows(tree)],
+  ] as const;
+  const [version = null] = named.flatMap(([source, value]) => {
+    const range = rangeOf(stringsOf(value)[0] ?? "");
+    return range === null ? [] : [{ range, source }];
+  });
+  return [{ program: "node", version }];
+}
+
+/** Workflows may test on several versions; anything from the oldest on will do. */
+function oldestInWorkflows(tree: Tree): string | undefined {
+  const majors = [...tree.keys()]
+    .filter((path) => /^\.github\/workflows\/[^/]+\.ya?ml$/u.test(path))
+    .flatMap((path) => readText(tree, path)?.match(/^[ -]*node(?:-version)?:[^#$\n]*/gmu) ?? [])
+    .flatMap((line) => line.match(/(?<=[ "'[,v])\d+/gu) ?? [])
+    .map(Number);
+  return majors.length === 0 ? undefined : `>=${majors.reduce((a, b) => Math.min(a, b))}`;
+}
+
+/** Null for aliases that move, such as `lts/*` and `stable`. */
+function rangeOf(text: string): string | null {
+  const initial = /^lts\/([a-z])/u.exec(text.toLowerCase())?.[1];
+  if (initial !== undefined) return String(4 + 2 * initials.indexOf(initial));
+  return /^[v^~<>= ]*\d/u.test(text) ? text.replace(/^v/u, "") : null;
+}
+
+// § Adds a package with npm, pnpm or Yarn.
+
+/** Puts back the URLs that `managerSetup` changed. */
+const restoreHosts =
+  `awk 'NR == FNR { k = $0; sub("https://registry.yarnpkg.com", "${registry}", k); was[k] = $0; ` +
+  "next } { print (($0 in was) ? was[$0] : $0) }' /tmp/old.lock yarn.lock >/tmp/new.lock && " +
+  "cp /tmp/new.lock yarn.lock";
+
+export const packaging: Packaging = {
+  manifests: /(?:^|\/)package\.json$/u,
+  // `user/repo` would be fetched from GitHub.
+  names: /^(?:@[\w.-]+\/)?[\w.-]+$/u,
+  ecosystem: "npm",
+  locked: (name) => [
+    String.raw`[/"]node_modules/${name}": \{\s*"version": "(.+?)"`,
+    String.raw`^  '?/?${name}[@/](\d[\w.+-]*)`,
+    String.raw`^"?${name}@.*:\r?\n  version:? "?([\w.+-]+)`,
+  ],
+  add(tree, wanted) {
+    const folder = folderOf(wanted);
+    if (folder !== "" && !workspaceOf(tree)?.members.some((one) => one.folder === folder)) {
+      return no(`${wanted.manifest} is not in a workspace of the top package.json`);
+    }
+    const foreign = [...tree.keys()].find((path) =>
+      /^(?:node_modules\/|\.yarn\/cache\/|\.pnp\.cjs$|(?:bun|deno)\.lockb?$)/u.test(path),
+    );
+    if (foreign) return no(`Quorum cannot update ${foreign}, so a person has to add packages`);
+    const manager = managerOf(tree);
+    const spec = wanted.version === null ? wanted.name : `${wanted.name}@${wanted.version}`;
+    const add = `${addCommand(manager)}${wanted.dev ? " -D" : ""} ${spec}`;
+    const steps = [...managerSetup(tree, manager), `(cd ${shellWord(`./${folder}`)} && ${add})`];
+    const hasUrls = manager.lockfile === "yarn.lock" && !manager.isBerry;
+    return ok({
+      command: (hasUrls ? ["cp yarn.lock /tmp/old.lock", ...steps, restoreHosts] : steps).join(
+        " && ",
+      ),
+      registries: [`${registry}/`],
+      lockfiles: [manager.lockfile ?? [], "pnpm-workspace.yaml"].flat(),
+    });
+  },
+};
+
+function addCommand({ program, isBerry }: Manager): string {
+  if (isBerry) return `${berryProxy} yarn add --mode=update-lockfile`;
+  if (program === "yarn") return "yarn add --ignore-scripts --ignore-workspace-root-check";
+  if (program === "pnpm") {
+    // It refuses to work beside packages that another store provided.
+    const elsewhere = "--config.modules-dir=.unused --config.engine-strict=false";
+    return `pnpm add --lockfile-only --ignore-scripts --ignore-workspace-root-check ${elsewhere}`;
+  }
+  return "npm install --package-lock-only --ignore-scripts --engine-strict=false";
+}
+
+// § New TypeScript and JavaScript packages: ES modules for Node.js 20.6 or newer.
+
+const json = (value: object): readonly string[] => [JSON.stringify(value, null, 2)];
+
+/** Node.js 20 does not expand patterns. */
+const testFiles = (extension: string): string => `$(find src test -name '*.test.${extension}')`;
+
+const manifests = (name: string, fields: object) => ({
+  "package.json": json({
+    name,
+    version: "0.1.0",
+    type: "module",
+    ...fields,
+    engines: { node: ">=20.6" },
+  }),
+  "package-lock.json": json({ name, version: "0.1.0", lockfileVersion: 3, packages: {} }),
+});
+
+const firstTest = [
+  'import assert from "node:assert/strict";',
+  'import { test } from "node:test";',
+  "",
+  'test("the package loads", async () => {',
+  '  await assert.doesNotReject(import("../src/index.js"));',
+  "});",
+];
+
+const install = [
+  "- uses: actions/setup-node@v4",
+  "  with:",
+  "    node-version: 24",
+  "- run: npm ci",
+];
+
+const compilerOptions = {
+  target: "es2023",
+  lib: ["es2023"],
+  module: "nodenext",
+  types: ["node"],
+  strict: true,
+  noUnusedLocals: true,
+  isolatedModules: true,
+  rewriteRelativeImportExtensions: true,
+  skipLibCheck: true,
+  declaration: true,
+  rootDir: "src",
+  outDir: "dist",
+};
+
+/** Tests run the sources, so that no job needs a build. */
+const typescript: Starter = {
+  id: "typescript",
+  language: "TypeScript (strict, ES modules)",
+  runner: "node:test",
+  layout: () => "code in src/, public entry src/index.ts, tests in test/*.test.ts",
+  imports: 'relative imports end in .js, as in "./a.js" for a.ts',
+  settings: "tsconfig.json",
+  entry: "./src/index.ts",
+  manifest: "package.json",
+  packages: ["typescript 7", "tsx 4", "@types/node 20"],
+  test: { command: `node --import tsx --test --test-reporter=tap ${testFiles("ts")}` },
+  testPaths: /^(?:src|test)\/\S+(?:\.test\.ts|\/)$/u,
+  files: (name) => ({
+    ...manifests(name, {
+      exports: { types: "./dist/index.d.ts", default: "./dist/index.js" },
+      files: ["dist"],
+      scripts: {
+        build: "tsc",
+        prepack: "tsc",
+        test: `node --import tsx --test ${testFiles("ts")}`,
+      },
+    }),
+    "tsconfig.json": json({
+      compilerOptions: { ...compilerOptions, paths: { [name]: ["./src/index.ts"] } },
+      include: ["src"],
+      exclude: ["**/*.test.ts"],
+    }),
+    "src/index.ts": ["export {};"],
+    "test/package.test.ts": firstTest,
+  }),
+  ignored: ["node_modules/", "dist/"],
+  steps: [...install, "- run: npm run build", "- run: npm test"],
+};
+
+const javascript: Starter = {
+  id: "javascript",
+  language: "JavaScript (ES modules)",
+  runner: "node:test",
+  layout: () => "code in src/, public entry src/index.js, tests in test/*.test.js",
+  entry: "./src/index.js",
+  manifest: "package.json",
+  packages: [],
+  test: { command: `node --test --test-reporter=tap ${testFiles("js")}` },
+  testPaths: /^(?:src|test)\/\S+(?:\.test\.js|\/)$/u,
+  files: (name) => ({
+    ...manifests(name, {
+      exports: "./src/index.js",
+      files: ["src"],
+      scripts: { test: `node --test ${testFiles("js")}` },
+    }),
+    "src/index.js": ["export {};"],
+    "test/package.test.js": firstTest,
+  }),
+  ignored: ["node_modules/"],
+  steps: [...install, "- run: npm test"],
+};
+
+export const starters: readonly Starter[] = [typescript, javascript];
+
+// § The formatters and linters of JavaScript and TypeScript.
+
+const code = "js jsx mjs cjs ts tsx mts cts";
+const unresolved =
+  "no-unsafe-(?:argument|assignment|call|member-access|return)|no-unresolved|" +
+  "no-missing-(?:import|require)|import(?:-x)?[/(](?:named|namespace|default)";
+
+/** Plug'n'Play has no node_modules. */
+const bin = (name: string): string =>
+  `$(test -f .pnp.cjs && echo yarn run -B ${name} || echo node_modules/.bin/${name})`;
+const probe = (name: string): string => `${bin(name)} --version`;
+
+const configured = (files: RegExp | null, key?: string) => (tree: Tree) =>
+  (files && fileLike(tree, files)) ??
+  (key && field(readJson(tree, "package.json"), key) ? "package.json" : undefined);
+
+const scripts = (tree: Tree) =>
+  entriesOf(field(readJson(tree, "package.json"), "scripts")).flatMap(([name, script]) =>
+    stringsOf(script).map((command) => ({ command, source: `the ${name} script` })),
+  );
+
+/** Warnings do not fail CI unless their number is limited. */
+const levelled = (options: string): string =>
+  /-warnings/u.test(options) ? options : `${options} --quiet`;
+
+export const style: readonly StyleRow[] = [
+  {
+    name: "prettier",
+    scripts,
+    extensions: `${code} json css scss less html vue md mdx yaml yml`,
+    options: new RegExp(
+      "--(?:no-semi|single-quote|use-tabs|no-bracket-spacing)|--(?:config|ignore-path|" +
+        String.raw`print-width|tab-width|trailing-comma|arrow-parens|prose-wrap)[ =]\S+`,
+      "u",
+    ),
+    configuredIn: configured(/^\.prettierrc|^prettier\.config\./u, "prettier"),
+    commands: (options) => ({
+      format: `${bin("prettier")}${options} --write "$@"`,
+      probe: probe("prettier"),
+    }),
+  },
+  {
+    name: "biome",
+    scripts,
+    extensions: `${code} json jsonc css`,
+    call: /^biome\b/u,
+    configuredIn: configured(/^\.?biome\.jsonc?$/u),
+    commands: () => ({
+      format: `${bin("biome")} check --write "$@"`,
+      lint: `${bin("biome")} lint --no-errors-on-unmatched --reporter=github "$@"`,
+      probe: probe("biome"),
+    }),
+  },
+  {
+    name: "eslint",
+    scripts,
+    extensions: `${code} vue`,
+    options: /(?:-c|--config|--ignore-path|--rulesdir|--max-warnings)[ =]\S+/u,
+    configuredIn: configured(/^\.eslintrc|^eslint\.config\./u, "eslintConfig"),
+    commands: (options) => ({
+      lint: `${bin("eslint")}${levelled(options)} "$@"`,
+      fix: `${bin("eslint")}${levelled(options)} --fix "$@"`,
+      probe: probe("eslint"),
+      unresolved,
+    }),
+  },
+  {
+    name: "xo",
+    scripts,
+    extensions: code,
+    options: /--(?:space(?:=\d)?|no-semicolon|prettier)/u,
+    configuredIn: configured(/^\.xo-config|^xo\.config\./u, "xo"),
+    commands: (options) => ({
+      lint: `${bin("xo")}${options} --quiet --reporter=stylish "$@"`,
+      fix: `${bin("xo")}${options} --quiet --fix --reporter=stylish "$@"`,
+      probe: probe("xo"),
+      unresolved,
+    }),
+  },
+  {
+    name: "standard",
+    scripts,
+    extensions: "js jsx mjs cjs",
+    options: /--(?:env|global|parser|plugin)[ =]\S+/u,
+    configuredIn: configured(null, "standard"),
+    commands: (options) => ({
+      lint: `${bin("standard")}${options} "$@"`,
+      fix: `${bin("standard")}${options} --fix "$@"`,
+      probe: probe("standard"),
+    }),
+  },
+  {
+    name: "oxlint",
+    scripts,
+    extensions: code,
+    options: /--(?:type-aware|deny-warnings)|(?:-[cADW]|--config|--max-warnings)[ =]\S+/u,
+    configuredIn: configured(/^\.oxlintrc\.jsonc?$|^oxlint\.config\./u),
+    commands: (options) => ({
+      lint: `${bin("oxlint")}${levelled(options)} --format=unix "$@"`,
+      probe: probe("oxlint"),
+      unresolved,
+    }),
+  },
+];

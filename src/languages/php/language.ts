@@ -1,10 +1,7 @@
 // PHP.
 import type { LanguageSupport } from "../language.ts";
-import { declarations } from "./declarations.ts";
-import { marking } from "./marking.ts";
-import { modules } from "./modules.ts";
 import { redFlags } from "./red-flags.ts";
-import { rules } from "./syntax.ts";
+import { declarations, marking, modules, rules } from "./syntax.ts";
 import { testing } from "./testing.ts";
 import { tooling } from "./tooling.ts";
 

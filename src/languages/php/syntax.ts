@@ -1,6 +1,34 @@
 // What PHP trees mean for keys, imports, indents and tests.
-import { isComment, type SyntaxNode, type SyntaxTree } from "../syntax.ts";
-import type { Rules } from "../rules.ts";
+import { textAt } from "../../core/tree.ts";
+import {
+  anyPath,
+  folderOf,
+  has,
+  imported,
+  joined,
+  textsOf,
+  type Found,
+  type ImportPlace,
+  type Modules,
+  type Named,
+} from "../modules.ts";
+import { escaped, wordSet } from "../red-flags.ts";
+import {
+  braced,
+  childAt,
+  isComment,
+  laterBranch,
+  partsOf,
+  statement,
+  textOf,
+  type Declared,
+  type Declaring,
+  type Marking,
+  type Rules,
+  type SymbolSpan,
+  type SyntaxNode,
+  type SyntaxTree,
+} from "../syntax.ts";
 
 /** Not `list_literal`, where a comma can skip an element. */
 const commaLists = new Set([
@@ -68,3 +96,153 @@ export const rules: Rules = {
   },
   testNames,
 };
+
+// § Declarations of PHP: functions, constants, and classes with their members, in any namespace.
+
+const kinds = new Map<string, SymbolSpan["kind"]>([
+  ["function_definition", "function"],
+  ["method_declaration", "method"],
+  ["class_declaration", "class"],
+  ["interface_declaration", "class"],
+  ["trait_declaration", "class"],
+  ["enum_declaration", "class"],
+  ["enum_case", "variable"],
+]);
+
+export const declarations: Declaring = {
+  top: declaredIn,
+  members: ({ body }, text) => (body ? declaredIn(body, text) : []),
+};
+
+function declaredIn({ children }: SyntaxNode, text: string): readonly Declared[] {
+  return children.flatMap((node): readonly Declared[] => {
+    const body = childAt(node, "body") ?? null;
+    // Functions are often declared under `if (!function_exists(…))`.
+    if (node.type === "namespace_definition" || node.type === "if_statement") {
+      return body ? declaredIn(body, text) : [];
+    }
+    const visibility = node.children.find(({ type }) => type === "visibility_modifier");
+    const exported = textOf(visibility, text).toLowerCase() !== "private";
+    const place = { first: node, last: node, among: children, exported };
+    const kind = kinds.get(node.type);
+    if (kind !== undefined) {
+      const name = textOf(childAt(node, "name"), text);
+      const bodyStart = (body ?? childAt(node, "value"))?.start ?? node.end;
+      return [{ ...place, name, kind, bodyStart, body: kind === "class" ? body : null }];
+    }
+    return node.children
+      .filter(({ type }) => type === "const_element" || type === "property_element")
+      .map((element) => {
+        const [variable, value] = partsOf(element);
+        const name = textOf(variable, text).replace("$", "");
+        return {
+          ...place,
+          name,
+          kind: "variable",
+          bodyStart: value?.start ?? element.end,
+          body: null,
+        };
+      });
+  });
+}
+
+// § Markers of coverage in PHP.
+
+const expression = { before: "((@) ? (", after: ") : null)" };
+
+export const marking: Marking = {
+  roles: [
+    ["php_tag php_end_tag text text_interpolation empty_statement declare_statement", "ignored"],
+    ["namespace_use_declaration interface_declaration attribute_list", "ignored"],
+    // These allow only constant expressions.
+    ["const_declaration property_declaration enum_case", "ignored"],
+    ["formal_parameters static_variable_declaration case_statement.value", "token"],
+    ["function_definition method_declaration anonymous_function arrow_function", "function"],
+    ["namespace_definition class_declaration trait_declaration enum_declaration", "function"],
+    ["compound_statement colon_block case_statement default_statement catch_clause", "header"],
+    ["else_if_clause match_conditional_expression match_default_expression", "header"],
+    // After `<?=`, the marker would be printed.
+    [
+      ({ node, parent }) =>
+        /<\?=\s*$/u.test(parent?.text.slice(0, node.start - parent.node.start).slice(-80) ?? ""),
+      "header",
+    ],
+    ["program>* compound_statement>* colon_block>*", statement],
+    ["case_statement>* default_statement>*", statement],
+    ["if_statement.body else_if_clause.body else_clause.body while_statement.body", braced],
+    ["do_statement.body for_statement.body foreach_statement.body", braced],
+    ["arrow_function.body match_default_expression.return_expression", expression],
+    ["match_conditional_expression.return_expression", expression],
+    [laterBranch("conditional_expression.body conditional_expression.alternative"), "header"],
+  ],
+  marker: ({ id, file }) =>
+    `\\defined('QUORUM${id}') || \\define('QUORUM${id}', \\touch('${file}'))`,
+};
+
+// § Finds and resolves the imports of PHP: `use` declarations and files included from `__DIR__`.
+
+export const modules: Modules = {
+  namedBy,
+  // As in `if (file_exists(…)) require …`.
+  optionalIn: ({ type }) => (type === "if_statement" ? "all" : null),
+  packageOf({ name, relative }, place) {
+    if (relative) return null;
+    return isOwn(name, place) ? name : rootOf(name);
+  },
+  resolve,
+};
+
+function namedBy(node: SyntaxNode, text: string): readonly Named[] {
+  if (/^(?:require|include)(?:_once)?_expression$/.test(node.type)) {
+    const path = /^\w+[\s(]+__DIR__\s*\.\s*["']\/([\w./-]+)["'][\s)]*$/.exec(textOf(node, text));
+    return imported(path?.[1] ?? null, true);
+  }
+  if (node.type !== "namespace_use_declaration") return [];
+  const group = childAt(node, "body");
+  const prefix = group ? `${textOf(partsOf(node)[0], text)}\\` : "";
+  return partsOf(group ?? node).flatMap((clause) =>
+    imported((prefix + textOf(partsOf(clause)[0], text)).replace(/^\\/, ""), false),
+  );
+}
+
+/** Namespaces of PHP, common extensions and PHPUnit, which need no Composer package. */
+const preinstalled = wordSet([
+  "bcmath dba decimal dom ds ffi filter ftp grpc imap ldap mongodb odbc openswoole parallel pcntl",
+  "pdo pgsql phalcon phpunit pspell random rdkafka relay soap swoole uri",
+]);
+
+function resolve({ name, relative }: Named, place: ImportPlace): Found {
+  if (relative) {
+    if (/(?:^|\/)vendor\//.test(name)) return null;
+    const target = joined(folderOf(place.path), name);
+    return target !== null && has(place, target);
+  }
+  const root = rootOf(name).toLowerCase();
+  // Any extension can declare a global name.
+  if (!name.includes("\\") || preinstalled.has(root)) return null;
+  if (isDeclared(name.slice(name.lastIndexOf("\\") + 1), place)) return true;
+  // A package's name does not tell its namespace; only the lockfile does.
+  const locks = textsOf(place, /^composer\.lock$/);
+  const key = new RegExp(`"${escaped(root)}[\\\\"/]`, "i");
+  if (locks.some((text) => key.test(text))) return null;
+  return locks.length > 0 || isOwn(name, place) ? false : null;
+}
+
+const rootOf = (name: string): string => name.split("\\")[0] ?? name;
+
+/** Whether a file of the repository is in the namespace that the name is imported from. */
+function isOwn(name: string, place: ImportPlace): boolean {
+  const namespace = escaped(name.slice(0, name.lastIndexOf("\\")));
+  return anySource(place, new RegExp(`\\bnamespace\\s+${namespace}\\s*[;{]`, "i"));
+}
+
+/** Whether a symbol or namespace with this last part exists or is planned. */
+function isDeclared(last: string, place: ImportPlace): boolean {
+  if (anyPath(place, (path) => path.split(/[/.]/).includes(last))) return true;
+  const keyword = "(?:class|interface|trait|enum|function|const|namespace)";
+  const declares = `(?<!\\buse )\\b${keyword}\\s+&?(?:\\w+\\\\)*${escaped(last)}(?!\\w)`;
+  return anySource(place, new RegExp(declares, "i"));
+}
+
+const anySource = ({ tree }: ImportPlace, pattern: RegExp): boolean =>
+  [...tree.keys()].some((path) => path.endsWith(".php") && pattern.test(textAt(tree, path) ?? ""));

@@ -1,7 +1,7 @@
 // How PHP repositories are tested. Composer packages are not installed.
+import type { Tree } from "../../core/tree.ts";
 import { hasFile } from "../manifests.ts";
 import type { Tooling } from "../tooling.ts";
-import type { Tree } from "../../core/tree.ts";
 
 const settingsOf = (tree: Tree): string | undefined =>
   ["phpunit.xml", "phpunit.dist.xml", "phpunit.xml.dist"].find((name) => hasFile(tree, name));

@@ -1,20 +1,11 @@
 // Python.
 import type { LanguageSupport } from "../language.ts";
-import { declarations } from "./declarations.ts";
-import { examples } from "./examples.ts";
-import { indentationErrors } from "./indentation.ts";
-import { marking } from "./marking.ts";
-import { modules } from "./modules.ts";
-import { packaging } from "./packaging.ts";
-import { properties } from "./properties.ts";
+import { style } from "./manifests.ts";
 import { redFlags } from "./red-flags.ts";
-import { rules } from "./syntax.ts";
-import { pythonHarness } from "./scripts.ts";
-import { starters } from "./starters.ts";
-import { style } from "./style.ts";
+import { examples, properties, pythonHarness, variation } from "./scripts.ts";
+import { declarations, indentationErrors, marking, modules, rules } from "./syntax.ts";
 import { testing } from "./testing.ts";
-import { tooling } from "./tooling.ts";
-import { variation } from "./variation.ts";
+import { packaging, starters, tooling } from "./tooling.ts";
 
 export const python: LanguageSupport<"python"> = {
   grammars: {

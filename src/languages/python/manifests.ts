@@ -1,7 +1,18 @@
 // Where a Python repository keeps its code and tests, and which interpreter it asks for.
-import { entriesOf, field, hasFile, readText, readToml, stringsOf } from "../manifests.ts";
-import type { Found, ToolchainNeed } from "../tooling.ts";
 import type { Tree } from "../../core/tree.ts";
+import {
+  entriesOf,
+  field,
+  hasFile,
+  hooksIn,
+  pathFrom,
+  readJson,
+  readText,
+  readToml,
+  stringsOf,
+} from "../manifests.ts";
+import { fileLike, fileWith, isCall, linesAsCommands, usedTools, type StyleRow } from "../style.ts";
+import type { Found, ToolchainNeed } from "../tooling.ts";
 
 const foreign =
   /(?:^|\/)(?:\.[^/]+|node_modules|vendor|third_party|site-packages|fixtures|testdata)\//;
@@ -93,3 +104,338 @@ const rangeOf = (specifier: string): string =>
       return operator.replace(/^=+/, "") + version + (operator === ">" && isShort ? ".0" : "");
     })
     .join(" ") || "*";
+
+// § The packages that a Python repository declares for running and testing its code.
+
+/** Names of extras, groups and files for tests; those for development count if there is none. */
+export const forTests = /^(?:unit[-_]?|py)?test(?:s|ing)?$/;
+export const forDevelopment = /^(?:dev|devel|develop|development|default|ci)$/;
+
+interface Requirements {
+  /** Lines as a requirements file has them. */
+  readonly lines: readonly string[];
+  /** The requirements files that those include, directly or not. */
+  readonly files: readonly string[];
+  /** The extras and groups that tox or nox name. */
+  readonly named: readonly string[];
+}
+
+/** The entries of a table of extras or groups that tests need. */
+export function selected(table: unknown, named: readonly string[]) {
+  const all = entriesOf(table);
+  const wanted = all.some(([name]) => forTests.test(name)) ? forTests : forDevelopment;
+  return all.filter(([name]) => wanted.test(name) || named.includes(name));
+}
+
+export function requirementsOf(tree: Tree): Requirements {
+  const project = readToml(tree, "pyproject.toml");
+  const tool = field(project, "tool");
+  const sessions = sessionsOf(tree);
+  const named = sessions.flatMap(({ groups }) => groups);
+  const values = (table: unknown) => selected(table, named).map(([, value]) => value);
+  const files = [...tree.keys()].flatMap((path) => {
+    const purpose = purposeOf(path);
+    return purpose === null ? [] : [{ purpose, line: `-r ${path}` }];
+  });
+  const purposes = Object.fromEntries(files.map(({ purpose }) => [purpose, purpose]));
+  const wanted = ["", "base", ...values(purposes)];
+  const pipfile = readJson(tree, "Pipfile.lock");
+  const lines = [
+    ...[
+      field(project, "project", "dependencies"),
+      field(tool, "uv", "dev-dependencies"),
+      field(tool, "hatch", "envs", "hatch-test", "extra-dependencies"),
+      ...values(field(project, "project", "optional-dependencies")),
+      ...values(field(tool, "pdm", "dev-dependencies")),
+      ...values(field(tool, "hatch", "envs")).map((one) => field(one, "dependencies")),
+    ].flatMap(stringsOf),
+    ...groupLines(field(project, "dependency-groups"), named),
+    ...[
+      field(tool, "poetry", "dependencies"),
+      field(tool, "poetry", "dev-dependencies"),
+      ...values(field(tool, "poetry", "group")).map((one) => field(one, "dependencies")),
+      field(pipfile, "default"),
+      field(pipfile, "develop"),
+    ].flatMap(tableLines),
+    ...files.flatMap(({ purpose, line }) => (wanted.includes(purpose) ? line : [])),
+    ...sessions.flatMap(({ requirements }) => requirements.map(spaced)),
+  ].filter((line) => !/[{\n]/.test(line));
+  return { lines: [...new Set(lines)], files: included(tree, lines), named };
+}
+
+/** tox and pip take `-rFILE`, which uv refuses. */
+const spaced = (line: string): string => line.replace(/^-[rce](?=[^\s=])/, "$& ");
+
+/** `test` for requirements/test.txt or test-requirements.txt; null for other kinds of file. */
+function purposeOf(path: string): string | null {
+  const found = /^(?:(\w+)[-_./])?requirements(?:[-_./](\w+))?\.txt$/.exec(path);
+  return found && (found[1] ?? found[2] ?? "");
+}
+
+/** Dependency groups can include each other (PEP 735). */
+function groupLines(groups: unknown, named: readonly string[]): readonly string[] {
+  const names = new Set(selected(groups, named).map(([name]) => name));
+  for (const name of names) {
+    for (const [, item] of entriesOf(field(groups, name))) {
+      for (const other of stringsOf(field(item, "include-group"))) names.add(other);
+    }
+  }
+  return [...names].flatMap((name) => stringsOf(field(groups, name)));
+}
+
+/** Poetry's and Pipenv's tables. An entry without a version is not from a registry. */
+const tableLines = (table: unknown): readonly string[] =>
+  entriesOf(table).flatMap(([name, value]) => {
+    if (name === "python" || field(value, "optional") === true) return [];
+    if (Array.isArray(value)) return name;
+    const extras = stringsOf(field(value, "extras")).join(",");
+    const markers = stringsOf(field(value, "markers"))
+      .map((one) => `; ${one}`)
+      .join("");
+    return stringsOf(field(value, "version") ?? value).map(
+      (version) => name + (extras && `[${extras}]`) + specifierOf(version) + markers,
+    );
+  });
+
+function specifierOf(constraint: string): string {
+  const newest = constraint.split("|").at(-1) ?? "";
+  return [...newest.matchAll(/([<>=!~^]*) *(\d[\w.*+]*)/g)]
+    .map(([, operator = "", version = ""]) => {
+      if (operator !== "^" && operator !== "~") return operator.replace(/^=?$/, "==") + version;
+      const parts = /^\d+(?:\.\d+)*/.exec(version)?.[0].split(".") ?? [];
+      const fixed = operator === "~" ? 2 : parts.findIndex((part) => part !== "0") + 1;
+      return `>=${version},==${parts.slice(0, fixed || undefined).join(".")}.*`;
+    })
+    .join(",");
+}
+
+function included(tree: Tree, lines: readonly string[]): readonly string[] {
+  const references = (text: string, from: string): readonly string[] =>
+    [...text.matchAll(/^(?:-[rc]|--requirement|--constraint)[ =]*(\S+)/gm)].map(([, name = ""]) =>
+      pathFrom(from, name),
+    );
+  const files = new Set(references(lines.join("\n"), ""));
+  for (const file of files) {
+    for (const other of references(readText(tree, file) ?? "", file)) files.add(other);
+  }
+  return [...files];
+}
+
+// § What the test environments of tox and nox install and run, read without running either.
+
+interface Session {
+  readonly source: string;
+  /** Lines as a requirements file has them. */
+  readonly requirements: readonly string[];
+  /** Names of extras and dependency groups. */
+  readonly groups: readonly string[];
+  /** Each as its words. Braces mark a value that is only known at run time. */
+  readonly commands: readonly (readonly string[])[];
+  /** `NAME=value`. */
+  readonly variables: readonly string[];
+}
+
+export const sessionsOf = (tree: Tree): readonly Session[] =>
+  [
+    toxIni(readText(tree, "tox.ini") ?? "", "tox.ini"),
+    toxIni(readText(tree, "setup.cfg") ?? "", "setup.cfg"),
+    toxToml(readToml(tree, "tox.toml"), "tox.toml"),
+    toxToml(field(readToml(tree, "pyproject.toml"), "tool", "tox"), "pyproject.toml"),
+    nox(readText(tree, "noxfile.py") ?? ""),
+  ].filter(({ commands }) => commands.length > 0);
+
+/** A command line's words, without their quotes. */
+export const wordsOf = (line: string): readonly string[] =>
+  (line.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) =>
+    word.replace(/"([^"]*)"|'([^']*)'/g, "$1$2"),
+  );
+
+/** The lines of a value in an INI file. Underscores in keys are ignored, as tox allows both. */
+function iniLines(text: string, section: string, key: string): readonly string[] {
+  const body = text.split(/^(?=\[)/m).find((part) => part.startsWith(`[${section}]`)) ?? "";
+  const entries = body.replace(/(?:^|[ \t])#.*|^[ \t]*;.*|\\\n/gm, "").split(/^(?=\S)/m);
+  const name = (entry: string) => /^\w+/.exec(entry)?.[0].replaceAll("_", "");
+  const value = entries.find((entry) => name(entry) === name(key))?.replace(/^\w+\s*[=:]/, "");
+  return (value ?? "").split("\n").flatMap((line) => line.trim() || []);
+}
+
+const substituted = (text: string): string =>
+  text
+    .replaceAll("{/}", "/")
+    .replace(/\{(?:toxinidir|tox_root)\}/g, ".")
+    .replace(/\{(?:env:\w+:|tty:[^{}:]*:?)([^{}]*)\}/g, "$1")
+    .replace(/\{posargs:?([^{}]*)\}|(?<= )\[\]/g, "$1");
+
+/** Of lines that depend on an environment's name, those for one that is called `tests` stay. */
+function unconditional(line: string): readonly string[] {
+  const [, condition, rest = ""] = /^([\w!{][\w.!{}, -]*): +(.*)$/.exec(line) ?? [];
+  if (condition === undefined) return [line];
+  const holds = (factors: string) => factors.split("-").every((one) => /^(?:!|tests?$)/.test(one));
+  return condition.split(/, */).some(holds) ? [rest] : [];
+}
+
+function toxIni(text: string, source: string): Session {
+  const lines = (key: string): readonly string[] =>
+    (
+      ["testenv:tests", "testenv:test", "testenv"]
+        .map((section) => iniLines(text, section, key))
+        .find(({ length }) => length > 0) ?? []
+    )
+      .flatMap((line) => {
+        const [, section, other = ""] = /^\{\[(.+)\](\w+)\}$/.exec(line) ?? [];
+        return section === undefined ? line : iniLines(text, section, other);
+      })
+      .map(substituted)
+      .flatMap(unconditional);
+  return {
+    source,
+    requirements: lines("deps"),
+    groups: [...lines("extras"), ...lines("dependency_groups")].flatMap((one) => one.split(/, */)),
+    commands: lines("commands").map(wordsOf),
+    variables: lines("set_env").map((line) => line.replace(/ *= */, "=")),
+  };
+}
+
+function toxToml(settings: unknown, source: string): Session {
+  const list = (key: string): readonly unknown[] =>
+    [field(settings, "env_run_base", key) ?? []].flat();
+  const legacy = field(settings, "legacy_tox_ini");
+  if (typeof legacy === "string") {
+    const indent = /^[ \t]*(?=\[)/m.exec(legacy)?.[0] ?? "";
+    return toxIni(`\n${legacy}`.replaceAll(`\n${indent}`, "\n"), source);
+  }
+  const words = (command: unknown): readonly string[] =>
+    [command]
+      .flat()
+      .flatMap((word) => stringsOf(field(word, "default") ?? word))
+      .flatMap((word) => substituted(word) || []);
+  return {
+    source,
+    requirements: words(list("deps")),
+    groups: stringsOf([...list("extras"), ...list("dependency_groups")]),
+    commands: list("commands").map(words),
+    variables: list("set_env")
+      .flatMap(entriesOf)
+      .flatMap(([name, value]) => words(value).map((one) => `${name}=${one}`)),
+  };
+}
+
+function nox(text: string): Session {
+  const running = text.split(/^def /m).filter((one) => /["'](?:pytest|unittest)["']/.test(one));
+  const body = running.find((one) => /^tests?\(/.test(one)) ?? running[0] ?? "";
+  const calls = (method: string): readonly (readonly string[])[] =>
+    [...body.matchAll(new RegExp(`\\.${method}\\(((?:[^()]|\\([^()]*\\))*)\\)`, "g"))].map(
+      ([, list = ""]) =>
+        (list.match(/(?:"[^"]*"|'[^']*'|\([^()]*\)|[^,])+/g) ?? []).flatMap((argument) => {
+          const literal = /^f?(["'])(.*)\1$/.exec(argument.trim())?.[2];
+          return literal ?? (/^\s*(?:\*|\w+=|$)/.test(argument) ? [] : "{}");
+        }),
+    );
+  const installed = calls("install").flatMap((words) =>
+    words
+      .join("\n")
+      .replace(/^(-[rce])\n/gm, "$1 ")
+      .split("\n"),
+  );
+  return {
+    source: "noxfile.py",
+    requirements: installed.filter(
+      (line, i) =>
+        !/^--(?:group|only|no-bin)[^=]*$/.test(installed[i - 1] ?? "") && !/^-[^rce]/.test(line),
+    ),
+    groups: installed.filter((_, i) => installed[i - 1] === "--group"),
+    commands: calls("run"),
+    variables: [],
+  };
+}
+
+// § The formatters and linters of Python.
+
+const extensions = "py pyi";
+const project = ["pyproject.toml"];
+const shared = ["setup.cfg", "tox.ini"];
+
+/** In tox.ini, a name without arguments is a dependency. */
+const scripts = (tree: Tree) =>
+  linesAsCommands(tree, "tox.ini", /(?<=^commands ?=|^[ \t]) *\w[\w.-]* [\w{.-].*/gmu);
+
+export const style: readonly StyleRow[] = [
+  {
+    name: "isort",
+    scripts,
+    extensions,
+    options: /(?:--profile|--line-length|-l)[ =]\S+/u,
+    configuredIn: (tree) =>
+      fileLike(tree, /^\.isort\.cfg$/u) ??
+      fileWith(tree, [...project, ...shared], /^\[(?:tool[.:])?isort\]/mu),
+    commands: (options) => ({
+      format: `isort${options} --filter-files "$@"`,
+      probe: "isort --version",
+    }),
+  },
+  {
+    name: "black",
+    scripts,
+    extensions,
+    call: /^black(?:-jupyter)?(?= |$)/u,
+    options: /-[SC]\b|--(?:skip-[\w-]+|preview)|(?:-[lt]|--line-length|--target-version)[ =]\S+/u,
+    configuredIn: (tree) => fileWith(tree, project, /^\[tool\.black\]/mu),
+    commands: (options) => ({ format: `black${options} "$@"`, probe: "black --version" }),
+  },
+  {
+    name: "ruff format",
+    scripts,
+    extensions,
+    call: /^ruff[ -]format\b/u,
+    options: /--preview|--(?:config|line-length)[ =]\S+/u,
+    configuredIn: (tree) =>
+      fileWith(tree, [...project, "ruff.toml", ".ruff.toml"], /^\[(?:tool\.ruff\.)?format\]/mu),
+    commands: (options) => ({
+      format: `ruff format${options} --force-exclude "$@"`,
+      probe: "ruff --version",
+    }),
+  },
+  {
+    name: "ruff check",
+    scripts,
+    extensions,
+    call: /^ruff(?:-check)?(?= (?!format)|$)/u,
+    options: /--preview|--(?:config|line-length|(?:extend-)?select|ignore)[ =]\S+/u,
+    configuredIn: (tree) =>
+      fileLike(tree, /^\.?ruff\.toml$/u) ?? fileWith(tree, project, /^\[tool\.ruff[\].]/mu),
+    commands: (options) => ({
+      lint: `ruff check${options} --force-exclude --output-format=pylint "$@"`,
+      fix: `ruff check${options} --force-exclude --fix --output-format=pylint "$@"`,
+      probe: "ruff --version",
+    }),
+  },
+  {
+    name: "flake8",
+    scripts,
+    extensions: "py",
+    options: /--(?:config|max-line-length|(?:extend-)?(?:select|ignore))[ =]\S+/u,
+    configuredIn: (tree) => fileWith(tree, [".flake8", ...shared], /^\[flake8\]/mu),
+    commands: (options) => ({
+      lint: `flake8${options} --jobs=1 --format=default "$@"`,
+      probe: "flake8 --version",
+    }),
+  },
+];
+
+/** The tools as requirements, at the versions that pre-commit or a project's file pins. */
+export function styleRequirements(tree: Tree): readonly string[] {
+  const hooks = hooksIn(tree);
+  const texts = [...tree.keys()]
+    .filter((path) =>
+      /^(?:(?:uv|poetry)\.lock|pyproject\.toml|tox\.ini)$|requirements.*\.txt$/u.test(path),
+    )
+    .map((path) => readText(tree, path) ?? "");
+  const all = usedTools(style, tree).map(({ row }) => {
+    const [name = ""] = row.name.split(" ");
+    const pin = new RegExp(String.raw`(?<![\w-])${name}(?: ?== ?|"\nversion = ")(\d[\w.*]*)`, "u");
+    const version =
+      hooks.find(({ command }) => isCall(row, command))?.version ?? pin.exec(texts.join("\n"))?.[1];
+    return version ? `${name}==${version}` : name;
+  });
+  return [...new Set(all)];
+}

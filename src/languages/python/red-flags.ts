@@ -1,11 +1,9 @@
 // What red flags look for in Python.
-import { ofItself } from "../counters.ts";
-import { textOf } from "../declared.ts";
-import { childAt, type SyntaxNode } from "../syntax.ts";
 import {
   dotted,
   escaped,
   listed,
+  ofItself,
   sink,
   wordSet,
   type FlagRules,
@@ -14,6 +12,7 @@ import {
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
+import { childAt, textOf, type SyntaxNode } from "../syntax.ts";
 
 /** Includes those of Python 2. */
 const builtIns = wordSet([

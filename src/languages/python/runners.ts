@@ -1,16 +1,22 @@
 // Reads pytest: its XML, else the lines of -v (xdist's too), else the short summary of -rA.
-import { failure, parts, type FailureReader } from "../../core/test-output/failure.ts";
 import {
   collect,
+  eachRun,
+  failure,
   lineMax,
   nested,
   numberIn,
+  once,
   onlyMatch,
+  parts,
+  plainLines,
+  shortLines,
+  sumOf,
+  type FailureReader,
   type Reader,
+  type Report,
   type Status,
 } from "../../core/test-output/reader.ts";
-import { eachRun } from "../../core/test-output/in-turn.ts";
-import { readPytestXml, tracebacksInXml } from "./pytest-xml.ts";
 
 const words = "PASSED|FAILED|ERROR|SKIPPED|XFAIL|XPASS|RERUN";
 const nodeId = String.raw`\S(?:[^:]|:[^:])*::.+?`;
@@ -170,3 +176,211 @@ function told(own: readonly string[]): readonly string[] {
   const head = typed || plain === undefined ? first : `${plain}: ${first}`;
   return [head, ...rest, ...places];
 }
+
+// § Reads pytest's JUnit XML. It counts subtests without listing them, and lists a test again for
+// each rerun and for an error in its teardown, so the general reader's checks do not fit it.
+
+const start =
+  /<\?xml [^<>]*>(?=<testsuites name="pytest tests">|<testsuites><testsuite name="pytest")/u;
+const entities: Readonly<Record<string, string>> = { lt: "<", gt: ">", amp: "&", quot: '"' };
+
+const plain = (text: string): string =>
+  text.replace(/&(lt|gt|amp|quot);/gu, (_, name: string) => entities[name] ?? "");
+
+const attribute = (tag: string, name: string): string =>
+  plain(tag.split(">", 1)[0]?.split(` ${name}="`)[1]?.split('"', 1)[0] ?? "");
+
+/** pytest escapes every `<` of a text, so each one that is left starts a tag. */
+const documentsIn = (lines: readonly string[]) =>
+  lines
+    .join("\n")
+    .split(start)
+    .slice(1)
+    .map((text) => {
+      const [body = "", after] = text.split("</testsuites>", 2);
+      const [head = "", ...cases] = body.split("<testcase");
+      return {
+        suite: head.slice(head.indexOf("<testsuite ")),
+        body,
+        cases,
+        isClosed: after !== undefined,
+      };
+    });
+
+/** Null if the output has no such document. */
+const readPytestXml = (lines: readonly string[]): Report | null =>
+  sumOf(
+    documentsIn(lines).map(({ suite, body, cases, isClosed }) => {
+      const tests = new Map<string, Status>();
+      for (const one of cases) {
+        const name = nameOf(one);
+        const fails = /<(?:failure|error)\b/u.test(one) || tests.get(name) === "failed";
+        tests.set(name, fails ? "failed" : one.includes("<skipped") ? "skipped" : "passed");
+      }
+      const said = (name: string): number => Number(attribute(suite, name));
+      // The test that a run was interrupted in has no name.
+      const isInterrupted = tests.delete("");
+      const complete =
+        isClosed &&
+        !isInterrupted &&
+        tests.size <= said("tests") &&
+        body.split(/<(?:failure|error)\b/u).length - 1 === said("failures") + said("errors");
+      return { runner: "pytest", tests, complete };
+    }),
+  );
+
+/** Each failure's test and traceback. */
+const tracebacksInXml = (lines: readonly string[]) =>
+  documentsIn(lines)
+    .flatMap(({ cases }) => cases)
+    .flatMap((one) =>
+      [...one.matchAll(/<(?:failure|error)\b[^<>]*>([^<]*)/gu)].map(([, text = ""]) => ({
+        head: nameOf(one),
+        lines: shortLines(plainLines(plain(text).replaceAll("#x1B", "\u001b"))),
+      })),
+    );
+
+/**
+ * The name that the text report has, such as `tests/a.py > B > test_c`. The XML joins folders, file
+ * and classes with dots: capitalized parts at the end are taken for classes. A file that does not
+ * load has its path as its name.
+ */
+function nameOf(testcase: string): string {
+  const [group, name] = [attribute(testcase, "classname"), attribute(testcase, "name")];
+  if (group === "") return name && `${name.replaceAll(".", "/")}.py`;
+  const parts = group.split(".");
+  const depth = parts.findLastIndex((part, i) => i === 0 || !/^_?\p{Lu}/u.test(part)) + 1;
+  const file = `${parts.slice(0, depth).join("/")}.py`.replace(/\/(rst|txt|md)\.py$/u, ".$1");
+  return [file, ...parts.slice(depth), ...name.split("::")].join(nested);
+}
+
+// § Reads `python3 -m unittest -v`: a name, what the test prints, its result; then failures and sums.
+
+const summary__unittest = /^Ran (\d+) tests? in [\d.]+s$/u;
+const verdict = /^(?:OK|FAILED|NO TESTS RAN)(?: \((.*)\))?$/u;
+/** Above each failure, and above the sums where there is none. */
+const rule = /^(?:={70}|-{70})$/u;
+/** A generated test's name need not be an identifier. */
+const title__unittest = String.raw`([\w.]+|test\S+) \(([\w.]+|[\w.]+\.test\S+)\)`;
+const begun__unittest = new RegExp(String.raw`^${title__unittest}(?: \.\.\. |$)`, "u");
+/** A test begins in the line of one without a result of its own, or of Django's last migration. */
+const within = /(?<= \.\.\. |\w\.\.\.)(?=[\w.]+ \([\w.]+\)(?: \.\.\. |$))/u;
+const results = "ok|FAIL|ERROR|expected failure|unexpected success|skipped ['\"].*['\"]";
+const result = new RegExp(`(?:${results})$`, "u");
+const subtest__unittest = /^ {2}\S.* \.\.\. skipped ['"]/u;
+const fixture = /^(?:setUp|tearDown)(?:Class|Module)$/u;
+
+/** A test, or a fixture of a class, and what was printed from its name up to the next. */
+interface Segment {
+  readonly path: readonly string[];
+  readonly isFixture: boolean;
+  readonly lines: string[];
+}
+
+/**
+ * The last result behind a name is the test's, whatever it printed before that. The sums, and the
+ * failures that are listed by name, must agree with what was read: a result that something else
+ * printed does not. Python 3.12.1 and 3.12.2 do not count tests that are skipped, and up to 3.8
+ * fixtures of classes have no name: where those skip or fail, a report is not complete.
+ */
+const readRun__unittest: Reader = (lines) => {
+  const sum = onlyMatch(lines, summary__unittest);
+  if (!sum) return null;
+  const found = collect();
+  const listed = failuresIn(lines);
+  const counts = { ran: 0, skipped: 0, expected: 0, unexpected: 0 };
+  let garbled = false;
+  for (const { path, isFixture, lines: own } of segmentsIn(lines)) {
+    const said = own.flatMap((text) => result.exec(text)?.[0] ?? []).at(-1) ?? "";
+    const status = said === "" ? "failed" : statusOf__unittest(said);
+    found.add(path, status);
+    counts.ran += isFixture ? 0 : 1;
+    counts.expected += said === "expected failure" ? 1 : 0;
+    counts.unexpected += said === "unexpected success" ? 1 : 0;
+    const skips = own.filter((text) => subtest__unittest.test(text)).length;
+    counts.skipped += skips > 0 || !said.startsWith("skipped") ? skips : 1;
+    const fails = status === "failed" && said !== "unexpected success";
+    garbled ||= fails !== listed.names.has(path.join(nested));
+  }
+  const end = lines.slice(sum.index + 1).find((text) => text !== "") ?? "";
+  const told = verdict.exec(end)?.[1] ?? "";
+  const says = (noun: string): number =>
+    numberIn(new RegExp(`(?:^|, )${noun}=(\\d+)`, "u").exec(told));
+  const read = new Set([...found.tests.keys()].map(once));
+  const complete =
+    verdict.test(end) &&
+    !garbled &&
+    [...listed.names].every((name) => read.has(name)) &&
+    counts.ran === numberIn(sum.match) &&
+    counts.skipped === says("skipped") &&
+    counts.expected === says("expected failures") &&
+    counts.unexpected === says("unexpected successes") &&
+    listed.failures === says("failures") &&
+    listed.errors === says("errors");
+  return { runner: "unittest", tests: found.tests, complete };
+};
+
+export const readUnittest = eachRun(
+  readRun__unittest,
+  (_, i, lines) => summary__unittest.test(lines[i - 2] ?? ""),
+  begun__unittest,
+);
+
+/** All above the first rule, cut before each name. */
+function segmentsIn(lines: readonly string[]): readonly Segment[] {
+  const end = lines.findIndex((text) => rule.test(text));
+  const segments: Segment[] = [];
+  for (const piece of lines.slice(0, end).flatMap((text) => text.split(within))) {
+    const [head, name = "", group = ""] = begun__unittest.exec(piece) ?? [];
+    if (head === undefined) segments.at(-1)?.lines.push(piece);
+    else {
+      const lines = [piece.slice(head.length)];
+      segments.push({ path: unittestPath(name, group), isFixture: fixture.test(name), lines });
+    }
+  }
+  return segments;
+}
+
+/** From Python 3.11 on the group ends with the name. */
+function unittestPath(name: string, group: string): readonly string[] {
+  const outer = group.endsWith(`.${name}`) ? group.slice(0, -name.length - 1) : group;
+  return [...outer.split("."), name];
+}
+
+/** The tests that are listed as failed, and how many failures and errors there are of them. */
+function failuresIn(lines: readonly string[]) {
+  const names = new Set<string>();
+  const count = { FAIL: 0, ERROR: 0 };
+  for (const [i, text] of lines.entries()) {
+    const [, word, name = "", group = ""] = listing.exec(text) ?? [];
+    if ((word !== "FAIL" && word !== "ERROR") || !rule.test(lines[i - 1] ?? "")) continue;
+    count[word] += 1;
+    names.add(unittestPath(name, group).join(nested));
+  }
+  return { names, failures: count.FAIL, errors: count.ERROR };
+}
+
+/** A failure's title; a subtest is named behind it. */
+const listing = new RegExp(`^(FAIL|ERROR): ${title__unittest}(?: .*)?$`, "u");
+
+function statusOf__unittest(said: string): Status {
+  if (said === "ok") return "passed";
+  return said.startsWith("skipped") || said === "expected failure" ? "skipped" : "failed";
+}
+
+/** A title, a rule and a traceback, whose last line at the margin is the error; then its output. */
+export const whyUnittest: FailureReader = (lines) =>
+  parts(
+    lines,
+    (line) => {
+      const [, , name, group = ""] = listing.exec(line) ?? [];
+      return name === undefined ? null : unittestPath(name, group).join(nested);
+    },
+    (line) => /^={70}$|^Std(?:out|err):$|^Ran \d+ tests?\b/u.test(line),
+  ).map(({ head, lines: own }) => {
+    const trace = own.findLastIndex((line) => line.startsWith("Traceback "));
+    const below = own.slice(trace + 1);
+    const from = below.findIndex((line) => /^\S/u.test(line));
+    const places = below.filter((line) => line.startsWith("  File "));
+    return failure(head, from < 0 ? own : [...below.slice(from), ...places]);
+  });

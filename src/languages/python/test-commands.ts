@@ -1,10 +1,15 @@
 // The commands that may run a Python repository's tests.
+import type { Tree } from "../../core/tree.ts";
 import { hasFile, readText, shellWord } from "../manifests.ts";
 import type { Found, TestCandidate } from "../tooling.ts";
-import type { Tree } from "../../core/tree.ts";
-import { extensionBuild, sourceRoots, testFilesOf } from "./manifests.ts";
-import { requirementsOf } from "./requirements.ts";
-import { sessionsOf, wordsOf } from "./sessions.ts";
+import {
+  extensionBuild,
+  requirementsOf,
+  sessionsOf,
+  sourceRoots,
+  testFilesOf,
+  wordsOf,
+} from "./manifests.ts";
 
 const settingsFiles = [
   "pytest.toml",

@@ -1,8 +1,7 @@
 // How tests in Python are found, run and read.
 import { appended, type Testing } from "../testing.ts";
-import { importsIn } from "./imports.ts";
-import { readPytest, whyPytest } from "./runners.ts";
-import { readUnittest, whyUnittest } from "./unittest.ts";
+import { readPytest, readUnittest, whyPytest, whyUnittest } from "./runners.ts";
+import { importsIn } from "./syntax.ts";
 
 export const testing: Testing = {
   inWorkflows: {

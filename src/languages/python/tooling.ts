@@ -1,8 +1,18 @@
 // How Python repositories are installed and tested.
-import type { Tooling } from "../tooling.ts";
+import { no, ok, type Result } from "../../core/kernel.ts";
+import type { Tree } from "../../core/tree.ts";
+import { field, hasFile, readText, readToml, shellWord, stringsOf } from "../manifests.ts";
+import {
+  folderOf,
+  lockedInToml,
+  type Addition,
+  type Package,
+  type Packaging,
+} from "../packages.ts";
+import type { Starter, Tooling } from "../tooling.ts";
+import { hasMember, installs, registries } from "./install.ts";
+import { requirementsOf, selected, usesPython, versionOf } from "./manifests.ts";
 import { testCandidates } from "./test-commands.ts";
-import { hasMember, installs } from "./install.ts";
-import { usesPython, versionOf } from "./manifests.ts";
 
 export const tooling: Tooling = {
   toolchains: (tree) =>
@@ -12,3 +22,117 @@ export const tooling: Tooling = {
   hasMember,
   testCandidates: (tree, hints) => (usesPython(tree) ? testCandidates(tree, hints) : []),
 };
+
+// § Adds a package with uv or Poetry, or to a requirements file.
+
+export const packaging: Packaging = {
+  manifests: /(?:^|\/)pyproject\.toml$|requirements(?:[-_./]\w+)?\.txt$/u,
+  names: /^[\w.-]+$/u,
+  ecosystem: "pip",
+  locked: lockedInToml,
+  add(tree, wanted) {
+    const foreign = ["Pipfile.lock", "pdm.lock", "pylock.toml"].find((one) => hasFile(tree, one));
+    if (foreign) return no(`Quorum cannot update ${foreign}, so a person has to add packages`);
+    const lock = ["uv.lock", "poetry.lock"].find((one) => hasFile(tree, one));
+    if (wanted.manifest.endsWith(".toml")) return toProject(tree, wanted, lock);
+    return lock ? no(`packages come from ${lock}; name pyproject.toml`) : toList(tree, wanted);
+  },
+};
+
+function toList(tree: Tree, { name, version, manifest }: Package): Result<Addition, string> {
+  const text = readText(tree, manifest) ?? "";
+  if (/--hash=|^#.*(?:generated|pip.compile)/imu.test(text)) {
+    return no(`${manifest} is generated, so a person has to add packages`);
+  }
+  if (!requirementsOf(tree).files.includes(manifest)) return no(`tests do not use ${manifest}`);
+  const pin = version === null ? "" : `==${version}`;
+  const spelled = name.replace(/[-_.]+/gu, "[-_.]+");
+  const old = new RegExp(String.raw`^(${spelled}(?![\w.-])(?:\[.*?\])?)(?: *[^\s;#])*`, "imu");
+  if (old.test(text)) return ok({ text: pin ? text.replace(old, `$1${pin}`) : text });
+  return ok({ text: `${text.replace(/(?<=.)$/u, "\n")}${name}${pin}\n` });
+}
+
+/** A local run uses the checkout's own environment, which has no package manager. */
+const provided = (program: string): string =>
+  `PATH=$PATH:/tmp/manager/bin && { command -v ${program} || { python3 -m venv /tmp/manager && ` +
+  `/tmp/manager/bin/pip install -q --only-binary=:all: ${program}; }; } && ${program}`;
+
+function toProject(tree: Tree, wanted: Package, lock?: string): Result<Addition, string> {
+  const { name, version, dev, manifest } = wanted;
+  const [folder, project] = [folderOf(wanted), readToml(tree, manifest)];
+  if (folder !== "" && lock !== "uv.lock") return no(`tests do not use ${manifest}`);
+  const spec = version === null ? name : `${name}==${version}`;
+  const option = (flag: string, ...keys: readonly string[]): string | undefined =>
+    selected(field(project, ...keys), []).map(([one]) => ` ${flag} ${shellWord(one)}`)[0];
+  const rest = { registries, lockfiles: lock ? [lock] : [] };
+  if (lock ? lock === "poetry.lock" : field(project, "tool", "poetry", "dependencies")) {
+    const group = dev ? (option("--group", "tool", "poetry", "group") ?? " --group dev") : "";
+    return ok({ ...rest, command: `${provided("poetry")} add --lock -n${group} ${spec}` });
+  }
+  const table = field(project, "project");
+  if (!table || stringsOf(field(table, "dynamic")).includes("dependencies")) {
+    return no(`${manifest} does not list the dependencies, so a person has to add packages`);
+  }
+  const group =
+    option("--group", "dependency-groups") ??
+    option("--optional", "project", "optional-dependencies") ??
+    " --dev";
+  const how = lock ? `--no-sync --no-build-package ${name}` : "--frozen";
+  const add = `add --directory ${shellWord(`./${folder}`)} --python python3 ${how}`;
+  return ok({ ...rest, command: `${provided("uv")} ${add}${dev ? group : ""} ${spec}` });
+}
+
+// § A new Python package.
+
+const moduleOf = (name: string): string => name.replaceAll("-", "_");
+
+export const starters: readonly Starter[] = [
+  {
+    id: "python",
+    language: "Python",
+    runner: "pytest",
+    layout: (name) =>
+      `code in src/${moduleOf(name)}/, public entry __init__.py there, tests in tests/test_*.py`,
+    manifest: "pyproject.toml",
+    packages: ["pytest", "setuptools"],
+    test: {
+      command:
+        "PYTHONPATH=$PWD/src python3 -m pytest --continue-on-collection-errors " +
+        "--junitxml=/tmp/pytest.xml; r=$?; cat /tmp/pytest.xml; exit $r",
+      shown: "python3 -m pytest",
+    },
+    testPaths: /^tests\/(?:.+\/)?(?:test_\w+\.py)?$/u,
+    files: (name) => ({
+      "pyproject.toml": [
+        "[project]",
+        `name = "${name}"`,
+        'version = "0.1.0"',
+        'requires-python = ">=3.10"',
+        "dependencies = []",
+        "",
+        "[project.optional-dependencies]",
+        "test = []",
+        "",
+        "[build-system]",
+        'requires = ["setuptools"]',
+        'build-backend = "setuptools.build_meta"',
+      ],
+      [`src/${moduleOf(name)}/__init__.py`]: [`"""The public interface of ${name}."""`],
+      "tests/test_package.py": [
+        `import ${moduleOf(name)}`,
+        "",
+        "",
+        "def test_package_loads():",
+        `    assert ${moduleOf(name)}.__file__.endswith("__init__.py")`,
+      ],
+    }),
+    ignored: ["__pycache__/", "*.egg-info/", ".venv/", "dist/"],
+    steps: [
+      "- uses: actions/setup-python@v5",
+      "  with:",
+      '    python-version: "3.x"',
+      "- run: pip install '.[test]'",
+      "- run: python -m pytest",
+    ],
+  },
+];

@@ -1,16 +1,10 @@
 // Ruby.
 import type { LanguageSupport } from "../language.ts";
-import { declarations } from "./declarations.ts";
-import { reservedNames } from "./errors.ts";
-import { marking } from "./marking.ts";
-import { modules } from "./modules.ts";
-import { packaging } from "./packaging.ts";
 import { redFlags } from "./red-flags.ts";
-import { rules } from "./syntax.ts";
 import { rubyHarness } from "./scripts.ts";
-import { style } from "./style.ts";
+import { declarations, marking, modules, reservedNames, rules } from "./syntax.ts";
 import { testing } from "./testing.ts";
-import { tooling } from "./tooling.ts";
+import { packaging, style, tooling } from "./tooling.ts";
 
 export const ruby: LanguageSupport<"ruby"> = {
   grammars: {

@@ -1,6 +1,4 @@
 // What red flags look for in Ruby.
-import { textOf } from "../declared.ts";
-import { childAt } from "../syntax.ts";
 import {
   sink,
   wordSet,
@@ -10,6 +8,7 @@ import {
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
+import { childAt, textOf } from "../syntax.ts";
 
 const builtIns = wordSet([
   "Array Complex Float Hash Integer Rational String __dir__ abort alias_method at_exit attr",

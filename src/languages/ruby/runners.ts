@@ -1,14 +1,22 @@
 // Reads minitest's verbose output: a name, what the test prints, its result; then a sum.
-import { asserted, failure, parts, type FailureReader } from "../../core/test-output/failure.ts";
+import { z } from "zod";
 import {
+  asserted,
   collect,
+  eachRun,
+  failure,
   nested,
   numberIn,
   onlyMatch,
+  parts,
+  plainLines,
+  sumOf,
+  type Failure,
+  type FailureReader,
   type Reader,
+  type Report,
   type Status,
 } from "../../core/test-output/reader.ts";
-import { eachRun } from "../../core/test-output/in-turn.ts";
 
 const begun = /^(\S(?:[^#\r]|# )*)#(\S.*?) = (.*)$/u;
 const ended = /\d\.\d\d s = ([.FES])$/u;
@@ -73,4 +81,215 @@ export const whyMinitest: FailureReader = (lines) =>
     (line) => /^ +\d+\) \w+:$|^\d+ runs, /u.test(line),
   ).map(({ head, lines: own }) =>
     failure(head.test, head.word === "Failure" ? [asserted, ...own] : own),
+  );
+
+// § Reads rspec: its JSON, else the documentation format, with groups by indentation and a sum.
+
+const summary__rspec =
+  /^(\d+) examples?, (\d+) failures?(?:, (\d+) pending)?(?:, \d+ errors? .*)?$/u;
+const line = /^((?: {2})*)(\S.*?)(?: \((FAILED - \d+|PENDING: .*)\))?$/u;
+
+interface Entry {
+  readonly depth: number;
+  readonly name: string;
+  readonly mark: string | undefined;
+}
+
+/**
+ * An entry with a deeper one below it is a group, any other an example. Outermost groups follow an
+ * empty line; other lines without indentation were printed by tests, and an indented one that was
+ * printed is one entry too many.
+ */
+const readRun__rspec: Reader = (lines) => {
+  const sum = onlyMatch(lines, summary__rspec);
+  const end = lines.findIndex((text) => /^(?:Pending:|Failures:|Finished in )/u.test(text));
+  if (!sum || end === -1) return null;
+  const found = collect();
+  const entries = entriesOf(lines.slice(0, end));
+  let path: string[] = [];
+  for (const [i, { depth, name, mark }] of entries.entries()) {
+    path = path.slice(0, depth);
+    if ((entries[i + 1]?.depth ?? 0) > depth) path.push(name);
+    else if (depth > 0) found.add([...path, name], statusOf__rspec(mark));
+  }
+  const complete =
+    found.tests.size === numberIn(sum.match) &&
+    found.counts.failed === numberIn(sum.match, 2) &&
+    found.counts.skipped === numberIn(sum.match, 3);
+  return { runner: "rspec", tests: found.tests, complete };
+};
+
+export const readRspec: Reader = (lines, whole) =>
+  readRspecJson(whole) ??
+  eachRun(readRun__rspec, (text) => summary__rspec.test(text), /\(FAILED - \d+\)$/u)(lines, whole);
+
+function entriesOf(lines: readonly string[]): readonly Entry[] {
+  return lines.flatMap((text, i) => {
+    const [, indent = "", name, mark] = line.exec(text) ?? [];
+    const outermost = (lines[i - 1] ?? "") === "";
+    if (name === undefined || (indent === "" && !outermost)) return [];
+    return [{ depth: indent.length / 2, name, mark }];
+  });
+}
+
+function statusOf__rspec(mark: string | undefined): Status {
+  if (mark === undefined) return "passed";
+  return mark.startsWith("PENDING") ? "skipped" : "failed";
+}
+
+const numbered = /^ +\d+\) (\S.*)$/u;
+
+/** Below `Failures:` the source, then the type of an error in a line of its own. */
+export const whyRspec: FailureReader = (lines, whole) => {
+  const inJson = failuresInJson(whole);
+  if (inJson.length > 0) return inJson;
+  const start = lines.indexOf("Failures:");
+  if (start < 0) return [];
+  return parts(
+    lines.slice(start + 1),
+    (line) => numbered.exec(line)?.[1] ?? null,
+    (line) => line.startsWith("Finished in "),
+  ).map(({ head, lines: own }) => {
+    const words = own.map((line) => line.trim());
+    const at = words.findIndex((line) => /^[A-Z]\w*(?:::\w+)*:$/u.test(line));
+    const type = words[at] ?? "";
+    const below = words.slice(at + 1);
+    const error = [`${type} ${below[0] ?? ""}`, ...below.slice(1)];
+    const assertion = at < 0 || type.includes("ExpectationNotMet");
+    const said = words.filter((line) => !line.startsWith("Failure/Error: "));
+    return failure(head, assertion ? [asserted, ...said] : error);
+  });
+};
+
+// § Reads the report of rspec's JSON formatter.
+
+const example = z.object({
+  id: z.string().default(""),
+  description: z.string(),
+  full_description: z.string(),
+  status: z.enum(["passed", "failed", "pending"]),
+  exception: z
+    .object({
+      class: z.string().nullable(),
+      message: z.string(),
+      backtrace: z.array(z.string()).nullable(),
+    })
+    .optional(),
+});
+const document = z.object({
+  examples: z.array(example),
+  summary: z.object({
+    example_count: z.number(),
+    failure_count: z.number(),
+    errors_outside_of_examples_count: z.number().default(0),
+  }),
+});
+
+/** Null for one that is cut off. A document has no line end, so other output can surround it. */
+const documentsIn = (lines: readonly string[]) =>
+  lines
+    .flatMap((line) =>
+      line.split(/\{"version":"[\w.]+",(?="(?:messages|seed|examples)")/u).slice(1),
+    )
+    .map((text) => {
+      try {
+        return document.parse(JSON.parse(`{${text.slice(0, text.lastIndexOf("}") + 1)}`));
+      } catch {
+        return null;
+      }
+    });
+
+/** Null if the output has no such report. */
+const readRspecJson = (lines: readonly string[]): Report | null =>
+  sumOf(
+    documentsIn(lines).map((report) => {
+      const found = collect();
+      // Examples of the same name get the same numbers in whatever order they ran.
+      const inOrder = report?.examples.toSorted((a, b) => byId.compare(a.id, b.id)) ?? [];
+      for (const one of inOrder)
+        found.add([nameOf(one)], one.status === "pending" ? "skipped" : one.status);
+      const complete =
+        report?.summary.example_count === inOrder.length &&
+        report.summary.failure_count === found.counts.failed &&
+        report.summary.errors_outside_of_examples_count === 0;
+      return { runner: "rspec", tests: found.tests, complete };
+    }),
+  );
+
+const byId = new Intl.Collator("en", { numeric: true });
+
+const failuresInJson = (lines: readonly string[]): readonly Failure[] =>
+  documentsIn(lines)
+    .flatMap((report) => report?.examples ?? [])
+    .flatMap((one) => {
+      if (one.status !== "failed" || one.exception === undefined) return [];
+      const { class: type, message, backtrace } = one.exception;
+      const head = /Expectations?NotMet/u.test(type ?? "") ? asserted : `${type ?? "Error"}: `;
+      const places = (backtrace ?? []).filter((line) => !/\/gems\/|\/bin\//u.test(line));
+      return failure(nameOf(one), [...plainLines(head + message.trim()), ...places]);
+    });
+
+/** Generated descriptions hold addresses and line numbers, which change between runs. */
+function nameOf({ description, full_description: full }: z.infer<typeof example>): string {
+  const group = full.endsWith(description) ? full.slice(0, full.length - description.length) : full;
+  return [
+    group.trim().replace(/^[A-Z][\w:]*(?=[#.]\w)/u, `$&${nested}`),
+    description.replace(/^(example at .*):\d+$/u, "$1"),
+  ]
+    .join(nested)
+    .replace(/:0x[\da-f]{8,}/gu, "");
+}
+
+// § Reads test-unit's verbose output: classes by indentation, and each failure below its test.
+
+const summary__test_unit =
+  /^(\d+) tests, \d+ assertions, (\d+) failures, (\d+) errors, \d+ pendings, /u;
+const group = /^((?: {2})*)(\S.*): $/u;
+const begun__test_unit = /^((?: {2})+)(\S.*?):\t/u;
+const fault = /^(Failure|Error|Pending|Omission):/u;
+const rule = /^={20,}$/u;
+
+const readRun__test_unit: Reader = (lines) => {
+  const found = collect();
+  let path: readonly string[] = [];
+  let open: { path: readonly string[]; status: Status } | null = null;
+  let faults = 0;
+  for (const [i, text] of lines.entries()) {
+    if (open === null) {
+      const [, indent = "", name] = begun__test_unit.exec(text) ?? group.exec(text) ?? [];
+      if (name === undefined) continue;
+      path = [...path.slice(0, indent.length / 2), name];
+      if (!begun__test_unit.test(text)) continue;
+      open = { path, status: "passed" };
+    }
+    const word = rule.test(lines[i - 1] ?? "") ? fault.exec(text)?.[1] : undefined;
+    if (word === "Failure" || word === "Error") {
+      faults += 1;
+      open.status = "failed";
+    } else if (word !== undefined && open.status === "passed") open.status = "skipped";
+    if (!/: \(\d+\.\d+\)$/u.test(text)) continue;
+    found.add(open.path, open.status);
+    open = null;
+  }
+  const sum = summary__test_unit.exec(lines.at(-1) ?? "");
+  const complete =
+    open === null &&
+    found.tests.size === numberIn(sum) &&
+    faults === numberIn(sum, 2) + numberIn(sum, 3);
+  return { runner: "test-unit", tests: found.tests, complete };
+};
+
+export const readTestUnit = eachRun(
+  readRun__test_unit,
+  (line) => summary__test_unit.test(line),
+  /^Loaded suite /u,
+);
+
+export const whyTestUnit: FailureReader = (lines) =>
+  parts(
+    lines,
+    (line) => /^(Failure|Error): (.+?)\([A-Z][^()]*\):? ?(.*)$/u.exec(line),
+    (line) => rule.test(line),
+  ).map(({ head: [, word, name = "", message = ""], lines: own }) =>
+    failure(name, [(word === "Failure" ? asserted : "") + message, ...own]),
   );

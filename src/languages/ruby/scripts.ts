@@ -1,6 +1,6 @@
 // Scripts in Ruby, with the repository's lib folder first on the load path.
 import type { Path, Tree } from "../../core/tree.ts";
-import { type Harness, mark } from "../scripts.ts";
+import { mark, type Harness } from "../scripts.ts";
 import { supervised } from "../supervisor.ts";
 
 /** The harness for scripts about a Ruby file. */

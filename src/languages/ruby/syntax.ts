@@ -1,7 +1,37 @@
 // What Ruby trees mean for keys, requires, indents and tests.
-import { childAt, onlyPart, type SyntaxNode } from "../syntax.ts";
-import type { Rules } from "../rules.ts";
-import { testNames } from "./tests.ts";
+import {
+  anyPath,
+  folderOf,
+  has,
+  imported,
+  isRelative,
+  joined,
+  onlyString,
+  plain,
+  textsOf,
+  type Found,
+  type ImportPlace,
+  type Modules,
+  type Named,
+} from "../modules.ts";
+import { wordSet } from "../red-flags.ts";
+import {
+  childAt,
+  errorsWhere,
+  laterBranch,
+  onlyPart,
+  partsOf,
+  quoted,
+  statement,
+  textOf,
+  withText,
+  type Declared,
+  type Declaring,
+  type Marking,
+  type Rules,
+  type SyntaxNode,
+  type SyntaxTree,
+} from "../syntax.ts";
 
 /** Comments that Ruby itself reads. */
 const meaningful =
@@ -54,3 +84,192 @@ export const rules: Rules = {
   frames: { top: ["§\nend", "§ 0", "§"], member: ["class C\n§\nend\nend", "class C\n§ 0\nend"] },
   testNames,
 };
+
+// § Declarations of Ruby: modules and classes with their methods and constants.
+
+export const declarations: Declaring = {
+  top: (root, text) => listed(root, text, false),
+  members: ({ body }, text) => (body ? listed(body, text, true) : []),
+};
+
+/** @param owner a file or a class; comments at the top of a class stand before its body. */
+function listed(owner: SyntaxNode, text: string, member: boolean): readonly Declared[] {
+  const among = owner.children.flatMap((child) =>
+    child.field === "body" ? child.children : child,
+  );
+  return among.flatMap((node): readonly Declared[] => {
+    if (!node.named) return [];
+    if (node.type === "singleton_class") return listed(node, text, member);
+    const declared = fromStatement(node, node, text, member);
+    return declared === null ? [] : [{ ...declared, among }];
+  });
+}
+
+function fromStatement(
+  node: SyntaxNode,
+  whole: SyntaxNode,
+  text: string,
+  member: boolean,
+): Declared | null {
+  const name = textOf(childAt(node, "name"), text).replaceAll("::", ".");
+  const place = { first: whole, last: whole, exported: true };
+  const body = childAt(node, "body");
+  const end = node.children.at(-1);
+  const bodyStart = body?.start ?? (end?.type === "end" ? end.start : node.end);
+  switch (node.type) {
+    case "method":
+    case "singleton_method":
+      return { ...place, name, kind: member ? "method" : "function", bodyStart, body: null };
+    case "class":
+    case "module":
+      return { ...place, name, kind: "class", bodyStart, body: node };
+    case "assignment": {
+      const left = childAt(node, "left");
+      if (left?.type !== "constant") return null;
+      const start = childAt(node, "right")?.start ?? node.end;
+      return { ...place, name: textOf(left, text), kind: "variable", bodyStart: start, body: null };
+    }
+    case "call":
+      return fromCall(node, whole, text, member);
+    default:
+      return null;
+  }
+}
+
+/** `private def a`. */
+function fromCall(
+  node: SyntaxNode,
+  whole: SyntaxNode,
+  text: string,
+  member: boolean,
+): Declared | null {
+  const list = childAt(node, "arguments");
+  const [only, ...more] = list ? partsOf(list) : [];
+  const defines = only?.type === "method" || only?.type === "singleton_method";
+  return only && defines && more.length === 0 ? fromStatement(only, whole, text, member) : null;
+}
+
+// § Syntax errors that the Ruby grammar accepts.
+
+const reserved = new Set(
+  [
+    "and begin break case class def do else elsif end ensure false for if in module next nil not",
+    "or redo rescue retry return self super then true undef unless until when while yield",
+  ].flatMap((line) => line.split(" ")),
+);
+
+/** The grammar takes a stray `end` for a name; after a dot it is one. */
+export function reservedNames(root: SyntaxNode, text: string): readonly string[] {
+  return errorsWhere(root, text, (node, parent) => {
+    if (node.type !== "identifier" || !reserved.has(text.slice(node.start, node.end))) return null;
+    const called = node.field === "method" && parent?.children[0]?.field === "receiver";
+    const named = node.field === "name" || node.field === "alias" || parent?.type === "undef";
+    return called || named ? null : `${quoted(node, text)} is no name`;
+  });
+}
+
+// § Markers of coverage in Ruby.
+
+const expression = { before: "(@; ", after: ")" };
+
+export const marking: Marking = {
+  roles: [
+    ["heredoc_body uninterpreted empty_statement", "ignored"],
+    [withText("call", /^require(?:_relative)?[ (]+["']/u), "ignored"],
+    ["lambda>block lambda>do_block", "header"],
+    ["method singleton_method lambda block do_block", "function"],
+    ["body_statement when in_clause rescue else elsif ensure", "header"],
+    ["program>* body_statement>* block_body>* then>* else>* do>* begin>* ensure>*", statement],
+    ["if_modifier.body unless_modifier.body rescue_modifier.handler", expression],
+    // In parentheses, `begin … end while` would no longer run at least once.
+    [withText("while_modifier.body until_modifier.body", /^(?!begin\b)/u), expression],
+    ["elsif.condition method.body singleton_method.body", expression],
+    [laterBranch("conditional.consequence conditional.alternative"), expression],
+  ],
+  marker: ({ id, file }) => `$quorum${id} ||= (::Dir.mkdir("${file}") rescue 0)`,
+};
+
+// § Finds and resolves the imports of Ruby.
+
+export const modules: Modules = {
+  namedBy(node, text) {
+    if (node.type !== "call" || childAt(node, "receiver") !== undefined) return [];
+    const callee = textOf(childAt(node, "method"), text);
+    if (!/^(?:require|require_relative|import)$/.test(callee)) return [];
+    const name = onlyString(node, text);
+    return imported(name, callee === "require_relative" || isRelative(name));
+  },
+  optionalIn: (node) => (node.type === "begin" ? "all" : null),
+  packageOf: ({ name, relative }) => (relative ? null : (name.split("/")[0] ?? name)),
+  resolve,
+};
+
+function resolve({ name, relative }: Named, place: ImportPlace): Found {
+  const file = name.endsWith(".rb") ? name : `${name}.rb`;
+  if (relative) {
+    const target = joined(folderOf(place.path), file);
+    return target !== null && has(place, target);
+  }
+  const top = (name.split("/")[0] ?? name).replace(/\.(?:rb|so)$/, "");
+  if (standardLibrary.has(top)) return true;
+  if (anyPath(place, (path) => path === file || path.endsWith(`/${file}`))) return true;
+  const manifests = textsOf(place, /^Gemfile(?:\.lock)?$|\.gemspec$|^gems\.rb$/).map(plain);
+  if (manifests.length === 0) return null;
+  const rails = /^(?:active|action)_?[a-z]+$/.test(top) ? "rails" : plain(top);
+  return manifests.some((text) => text.includes(plain(top)) || text.includes(rails));
+}
+
+/** What stands before the first slash; bundled gems are among them. */
+const standardLibrary = wordSet([
+  "English abbrev base64 benchmark bigdecimal bundler cgi continuation coverage csv date",
+  "debug delegate did_you_mean digest drb erb error_highlight etc expect fcntl fiber fiddle",
+  "fileutils find forwardable getoptlong io ipaddr irb json kconv logger matrix mkmf minitest",
+  "monitor mutex_m net nkf objspace observer open-uri open3 openssl optionparser optparse",
+  "ostruct pathname pp prettyprint prime prism pstore psych pty racc rake random rbconfig rdoc",
+  "readline reline resolv resolv-replace rexml rinda ripper rss rubygems securerandom set",
+  "shellwords singleton socket strscan stringio syntax_suggest syslog tempfile test-unit",
+  "thread time timeout tmpdir tracer tsort un unicode_normalize uri weakref win32ole yaml zlib",
+]);
+
+// § The tests of a Ruby file: RSpec as `describe > it`, minitest as `TestA > test_b`.
+
+const groups = new Set(["describe", "context", "feature"]);
+const cases = new Set(["it", "specify", "example", "scenario", "test", "should"]);
+
+/** Tests with a plain name; a name that is made at run time hides what stands inside of it. */
+function testNames({ root, text }: SyntaxTree): readonly string[] {
+  const found: string[] = [];
+  const shown = (node: SyntaxNode): string => text.slice(node.start, node.end);
+  const walk = (node: SyntaxNode, above: readonly string[]): void => {
+    const name = childAt(node, "name");
+    if (node.type === "class" && name) {
+      const body = childAt(node, "body");
+      return body ? walk(body, [...above, shown(name)]) : undefined;
+    }
+    if (node.type === "method" && name && shown(name).startsWith("test_")) {
+      found.push([...above, shown(name)].join(" > "));
+      return;
+    }
+    const method = node.type === "call" ? childAt(node, "method") : undefined;
+    const kind = method ? shown(method) : "";
+    if (!groups.has(kind) && !(cases.has(kind) && childAt(node, "block"))) {
+      return partsOf(node).forEach((child) => walk(child, above));
+    }
+    const title = titleOf(childAt(node, "arguments"), text);
+    if (title === null) return;
+    if (cases.has(kind)) found.push([...above, title].join(" > "));
+    const block = childAt(node, "block");
+    if (block) walk(block, [...above, title]);
+  };
+  walk(root, []);
+  return found;
+}
+
+function titleOf(list: SyntaxNode | undefined, text: string): string | null {
+  const first = list ? partsOf(list)[0] : undefined;
+  if (!first) return null;
+  const written = text.slice(first.start, first.end);
+  if (first.type === "constant" || first.type === "scope_resolution") return written;
+  if (first.type !== "string" || written.includes("#{")) return null;
+  return written.slice(1, -1).replace(/\\(["'\\])/g, "$1");
+}

@@ -1,8 +1,13 @@
 // How tests in Ruby are found, run and read.
 import { appended, type Testing } from "../testing.ts";
-import { readMinitest, whyMinitest } from "./runners.ts";
-import { readRspec, whyRspec } from "./rspec.ts";
-import { readTestUnit, whyTestUnit } from "./test-unit.ts";
+import {
+  readMinitest,
+  readRspec,
+  readTestUnit,
+  whyMinitest,
+  whyRspec,
+  whyTestUnit,
+} from "./runners.ts";
 
 export const testing: Testing = {
   inWorkflows: {

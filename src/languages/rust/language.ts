@@ -1,17 +1,10 @@
 // Rust.
 import type { LanguageSupport } from "../language.ts";
-import { caches } from "./caches.ts";
-import { declarations } from "./declarations.ts";
-import { marking } from "./marking.ts";
-import { modules } from "./modules.ts";
-import { packaging } from "./packaging.ts";
 import { redFlags } from "./red-flags.ts";
-import { rules } from "./syntax.ts";
 import { rustHarness } from "./scripts.ts";
-import { starters } from "./starters.ts";
-import { style } from "./style.ts";
+import { declarations, marking, modules, rules } from "./syntax.ts";
 import { testing } from "./testing.ts";
-import { tooling } from "./tooling.ts";
+import { caches, packaging, starters, style, tooling } from "./tooling.ts";
 
 export const rust: LanguageSupport<"rust"> = {
   grammars: {

@@ -1,9 +1,7 @@
 // What red flags look for in Rust.
-import { declaredBy } from "../counters.ts";
-import { textOf } from "../declared.ts";
-import { forgets } from "../handlers.ts";
-import { childAt, some, type SyntaxNode } from "../syntax.ts";
 import {
+  declaredBy,
+  forgets,
   sink,
   wordSet,
   type FlagRules,
@@ -11,6 +9,7 @@ import {
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
+import { childAt, some, textOf, type SyntaxNode } from "../syntax.ts";
 
 const builtIns = wordSet(["Box Err None Ok Option Result Some String Vec drop panic"]);
 

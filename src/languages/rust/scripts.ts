@@ -1,7 +1,7 @@
 // Scripts in Rust: one more binary of the library's crate. A row that does not compile is replaced
 // by its error.
-import { parseStoredPath, type Path, textAt, type Tree } from "../../core/tree.ts";
-import { type Harness, mark } from "../scripts.ts";
+import { parseStoredPath, textAt, type Path, type Tree } from "../../core/tree.ts";
+import { mark, type Harness } from "../scripts.ts";
 import { helperNode, supervised } from "../supervisor.ts";
 
 const target = '\n[[bin]]\nname = "quorum_script"\npath = "quorum_script.rs"\nedition = "2021"\n';

@@ -1,7 +1,31 @@
 // What Rust trees mean for keys, imports, indents and tests.
-import type { SyntaxNode } from "../syntax.ts";
-import type { Rules } from "../rules.ts";
-import { testNames } from "./tests.ts";
+import { textAt } from "../../core/tree.ts";
+import {
+  anyPath,
+  imported,
+  plain,
+  textsOf,
+  type Found,
+  type ImportPlace,
+  type Modules,
+  type Named,
+} from "../modules.ts";
+import { wordSet } from "../red-flags.ts";
+import {
+  braced,
+  childAt,
+  laterBranch,
+  statement,
+  textOf,
+  withText,
+  type Declared,
+  type Declaring,
+  type Marking,
+  type Rules,
+  type SymbolSpan,
+  type SyntaxNode,
+  type SyntaxTree,
+} from "../syntax.ts";
 
 const comments = new Set(["line_comment", "block_comment"]);
 
@@ -84,3 +108,142 @@ export const rules: Rules = {
   },
   testNames,
 };
+
+// § Declarations of Rust: items, the members of traits and modules, and of `impl` by their type.
+
+const kinds: Readonly<Record<string, SymbolSpan["kind"]>> = {
+  const_item: "variable",
+  enum_item: "type",
+  function_item: "function",
+  function_signature_item: "function",
+  impl_item: "class",
+  macro_definition: "function",
+  mod_item: "type",
+  static_item: "variable",
+  struct_item: "type",
+  trait_item: "class",
+  type_item: "type",
+  associated_type: "type",
+  union_item: "type",
+};
+const owners = new Set(["impl_item", "mod_item", "trait_item"]);
+
+export const declarations: Declaring = {
+  decorator: "attribute_item",
+  top: (root, text) => listed(root, text, null),
+  members: (owner, text) => (owner.body ? listed(owner.body, text, owner) : []),
+};
+
+function listed(body: SyntaxNode, text: string, owner: Declared | null): readonly Declared[] {
+  return body.children.flatMap((node): readonly Declared[] => {
+    const kind = Object.hasOwn(kinds, node.type) ? kinds[node.type] : undefined;
+    if (kind === undefined) return [];
+    const own = childAt(node, "body");
+    const value = childAt(node, "value");
+    const visible = node.children.some((child) => child.type === "visibility_modifier");
+    const inside = kind === "function" && owner?.kind === "class";
+    const declared: Declared = {
+      name: nameOf(node, text),
+      kind: inside ? "method" : kind,
+      first: node,
+      last: node,
+      exported: visible || (owner !== null && owner.kind === "class" && owner.exported),
+      bodyStart: own?.start ?? value?.start ?? node.end,
+      body: own && owners.has(node.type) ? own : null,
+    };
+    return [declared];
+  });
+}
+
+/** `impl<T> Trait for Type<T>` is named `Type`. */
+function nameOf(node: SyntaxNode, text: string): string {
+  if (node.type !== "impl_item") return textOf(childAt(node, "name"), text);
+  return textOf(childAt(node, "type"), text).replace(/<[\s\S]*|[&\s]|^dyn /g, "");
+}
+
+// § Markers of coverage in Rust.
+
+export const marking: Marking = {
+  roles: [
+    ["use_declaration extern_crate_declaration attribute_item inner_attribute_item", "ignored"],
+    ["struct_item enum_item type_item macro_definition empty_statement label", "ignored"],
+    // The compiler evaluates these, and cannot create files.
+    ["const_item static_item const_block type_arguments array_type", "ignored"],
+    ["array_expression.length", "token"],
+    [withText("function_item", /^(?:pub(?:\([^)]*\))? )?const\b/u), "ignored"],
+    ["function_item closure_expression impl_item async_block", "function"],
+    ["block match_arm", "header"],
+    // An attribute such as `#[cfg(windows)]` would apply to the marker instead.
+    [({ previous }) => previous?.type === "attribute_item", "header"],
+    ["block>*", statement],
+    ["match_arm.value closure_expression.body else_clause>*", braced],
+    [laterBranch(""), braced],
+  ],
+  // The crate is named because a `no_std` library does not see it otherwise.
+  marker: ({ file }) =>
+    "{ extern crate std as quorum; static RAN: quorum::sync::Once = quorum::sync::Once::new(); " +
+    `RAN.call_once(|| { let _made = quorum::fs::create_dir("${file}"); }); }`,
+};
+
+// § Finds and resolves the imports of Rust.
+
+export const modules: Modules = {
+  namedBy(node, text) {
+    if (node.type === "use_declaration") return cratesOf(textOf(childAt(node, "argument"), text));
+    if (node.type !== "extern_crate_declaration") return [];
+    return imported(textOf(childAt(node, "name"), text), false);
+  },
+  packageOf: ({ name }) => name,
+  resolve,
+};
+
+/** The crate, or whatever else stands first, of each path of a `use`. */
+function cratesOf(argument: string): readonly Named[] {
+  const first = /^\s*(?:::)?\s*(\w+)/.exec(argument)?.[1];
+  if (first !== undefined) return imported(first, false);
+  const inner = /^\s*\{([\s\S]*)\}\s*$/.exec(argument)?.[1] ?? "";
+  return [...inner.matchAll(/(?:^|,)\s*(\w+)(?=\s*(?:::|,|$))/g)].flatMap(([, one]) =>
+    imported(one ?? null, false),
+  );
+}
+
+function resolve({ name }: Named, place: ImportPlace): Found {
+  if (standardLibrary.has(name) || /^[A-Z]/.test(name)) return true;
+  const manifests = textsOf(place, /^Cargo\.(?:toml|lock)$/);
+  if (manifests.length === 0) return null;
+  const words = manifests.flatMap((text) => text.match(/[\w-]+/g) ?? []);
+  if (words.some((word) => plain(word) === plain(name))) return true;
+  const own = (path: string): boolean =>
+    path.split("/").some((part) => part === name || part === `${name}.rs`);
+  if (anyPath(place, own)) return true;
+  // A module or an import of the file itself.
+  const text = textAt(place.tree, place.path) ?? "";
+  return new RegExp(`\\b(?:mod|as)\\s+${name}\\b|::\\s*\\{?[^;]*\\b${name}\\b\\s*[,;}]`).test(text);
+}
+
+const standardLibrary = wordSet(["std core alloc proc_macro test crate self super Self"]);
+
+// § The tests of a Rust file as `cargo test` names them below the file's module: `tests > it_works`.
+
+/** Functions under an attribute that ends in `test`, such as `#[test]` or `#[tokio::test]`. */
+function testNames({ root, text }: SyntaxTree): readonly string[] {
+  const found: string[] = [];
+  const walk = (body: SyntaxNode, above: readonly string[]): void => {
+    let marked = false;
+    for (const node of body.children) {
+      if (!node.named || node.type.endsWith("comment")) continue;
+      const name = childAt(node, "name");
+      const shown = name ? text.slice(name.start, name.end) : "";
+      if (node.type === "attribute_item") {
+        marked ||= /^#\[\s*(?:\w+\s*::\s*)*(?:\w*_)?test\b/.test(text.slice(node.start, node.end));
+        continue;
+      }
+      if (node.type === "function_item" && marked) found.push([...above, shown].join(" > "));
+      const inside = node.type === "mod_item" ? childAt(node, "body") : undefined;
+      if (inside) walk(inside, [...above, shown]);
+      marked = false;
+    }
+  };
+  walk(root, []);
+  return found;
+}

@@ -1,8 +1,28 @@
 // How Cargo packages and workspaces are installed and tested.
-import { field, hasFile, readText, readToml, stringsOf } from "../manifests.ts";
-import type { Install, TestCandidate, ToolchainNeed, Tooling } from "../tooling.ts";
+import { no, ok } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
-import { offlineVariables, registriesOf } from "../registries.ts";
+import {
+  field,
+  hasFile,
+  pathFrom,
+  readText,
+  readToml,
+  shellWord,
+  stringsOf,
+} from "../manifests.ts";
+import { filesAbove, lockedInToml, type Packaging } from "../packages.ts";
+import { fileLike, fileWith, type StyleRow } from "../style.ts";
+import { helperNode } from "../supervisor.ts";
+import { foldersWith, type BuildCache } from "../testing.ts";
+import {
+  offlineVariables,
+  registriesOf,
+  type Install,
+  type Starter,
+  type TestCandidate,
+  type ToolchainNeed,
+  type Tooling,
+} from "../tooling.ts";
 
 export const tooling: Tooling = { toolchains, installs, hasMember, testCandidates };
 
@@ -34,7 +54,7 @@ function versionOf(tree: Tree): ToolchainNeed["version"] {
 }
 
 /** In a package that is also a workspace, plain `cargo test` leaves the members out. */
-export function scopes(tree: Tree): readonly string[] {
+function scopes(tree: Tree): readonly string[] {
   const top = readToml(tree, manifest);
   const hasMembers = field(top, "package") !== undefined && field(top, "workspace") !== undefined;
   const hasDefault = field(top, "workspace", "default-members") !== undefined;
@@ -87,3 +107,113 @@ function testCandidates(tree: Tree): readonly TestCandidate[] {
     })),
   );
 }
+
+// § What Cargo and rustc keep of the tree's own packages. The install has their dependencies.
+
+const plainCargo = /^cargo (?:build|check|clippy|test)(?: [\w=,:-]+)*$/u;
+/** A comparison script runs only the program that Cargo has just built for it. */
+const scriptBuild = `${helperNode} .quorum-build.cjs && `;
+
+export function caches(tree: Tree): readonly BuildCache[] {
+  if (!hasFile(tree, "Cargo.toml")) return [];
+  const buildScripts = foldersWith(tree, /^Cargo\.toml$/u).map((folder) => {
+    const [named] = stringsOf(field(readToml(tree, `${folder}Cargo.toml`), "package", "build"));
+    return pathFrom(folder, named ?? "build.rs");
+  });
+  return [
+    { paths: ["target/debug/incremental"], env: { CARGO_INCREMENTAL: "1" } },
+    {
+      // The programs in target/debug itself are left out, so only Cargo can put one there.
+      paths: ["deps", ".fingerprint", "build"].map((name) => `target/debug/${name}`),
+      fill: scopes(tree)
+        .map((scope) => `cargo test --no-run${scope}`)
+        .join(" || "),
+      // Macros read other files without telling Cargo.
+      sources: /\.rs$/u,
+      standalone: /(?:^|\/)tests\/[^/]+\.rs$/u,
+      volatile: buildScripts,
+      isRenewedBy: (command) => plainCargo.test(command) || command.startsWith(scriptBuild),
+    },
+  ];
+}
+
+// § Adds a crate with `cargo add`.
+
+export const packaging: Packaging = {
+  manifests: /(?:^|\/)Cargo\.toml$/u,
+  names: /^[\w-]+$/u,
+  ecosystem: "rust",
+  locked: lockedInToml,
+  add(tree, wanted) {
+    const { name, version, dev, manifest } = wanted;
+    if (field(readToml(tree, manifest), "package") === undefined) {
+      return no(`${manifest} has no [package]; name the manifest of a member`);
+    }
+    const at = `--manifest-path ${shellWord(manifest)}`;
+    const spec = version === null ? name : `${name}@${version}`;
+    return ok({
+      command:
+        "export CARGO_RESOLVER_INCOMPATIBLE_RUST_VERSIONS=fallback && " +
+        `cargo add ${at}${dev ? " --dev" : ""} ${spec} && cargo fetch ${at}`,
+      lockfiles: filesAbove(tree, wanted, /^Cargo\.lock$/u),
+    });
+  },
+};
+
+// § A new Rust library.
+
+export const starters: readonly Starter[] = [
+  {
+    id: "rust",
+    language: "Rust",
+    runner: "cargo test",
+    layout: () => "code in src/, public entry src/lib.rs, tests in tests/*.rs",
+    manifest: "Cargo.toml",
+    packages: [],
+    test: { command: "cargo test --no-fail-fast" },
+    testPaths: /^tests\/[\w-]+\.rs$/u,
+    files: (name) => ({
+      "Cargo.toml": ["[package]", `name = "${name}"`, 'version = "0.1.0"', 'edition = "2021"'],
+      "Cargo.lock": ["version = 3", "", "[[package]]", `name = "${name}"`, 'version = "0.1.0"'],
+      "src/lib.rs": [`//! The public interface of ${name}.`],
+      "tests/package.rs": [
+        `use ${name.replaceAll("-", "_")} as _;`,
+        "",
+        "#[test]",
+        "fn package_links() {",
+        `    assert_eq!(env!("CARGO_PKG_NAME"), "${name}");`,
+        "}",
+      ],
+    }),
+    ignored: ["target/"],
+    steps: ["- run: cargo test --locked"],
+  },
+];
+
+// § Rust's formatter and linter. Both work on whole crates.
+
+export const style: readonly StyleRow[] = [
+  {
+    name: "rustfmt",
+    extensions: "rs",
+    call: /^(?:cargo (?:\+\S+ )?fmt|rustfmt)\b/u,
+    configuredIn: (tree) => fileLike(tree, /^\.?rustfmt\.toml$/u),
+    commands: () => ({ format: "cargo fmt --all", probe: "cargo fmt --version" }),
+  },
+  {
+    name: "clippy",
+    extensions: "rs",
+    call: /^(?:cargo (?:\+\S+ )?)?clippy\b/u,
+    options: /-[ADW] ?clippy::\w+/u,
+    configuredIn: (tree) =>
+      fileLike(tree, /^\.?clippy\.toml$/u) ?? fileWith(tree, ["Cargo.toml"], /lints\.clippy\]/u),
+    commands: (options) => ({
+      // An error in one crate would hide the complaints about those that depend on it.
+      lint:
+        "cargo clippy --workspace --all-targets --message-format=short -- " +
+        `--cap-lints=warn${options}`,
+      probe: "cargo clippy --version",
+      unresolved: String.raw`error\[E\d+\]`,
+    }),
+  },
+];

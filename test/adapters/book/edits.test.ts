@@ -1,7 +1,7 @@
 // The edits between two trees make the second of the first.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { editsBetween, treeAfter } from "../../../src/adapters/book/edits.ts";
+import { editsBetween, treeAfter } from "../../../src/adapters/book/patches.ts";
 import { treeOf } from "../sandbox/job.ts";
 
 it("turns any text files into any others", () => {

@@ -2,20 +2,18 @@
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { openBook } from "../../../src/adapters/book/model.ts";
-import { readApproval } from "../../../src/core/prompts/approval.ts";
-import type { Prompt } from "../../../src/core/prompts/prompt.ts";
-import { readReply } from "../../../src/core/prompts/reply.ts";
-import { readReview } from "../../../src/core/prompts/ballot.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
-import type { Patch } from "../../../src/core/election/election.ts";
-import type { Finding } from "../../../src/core/election/findings.ts";
-import type { Assignment } from "../../../src/core/election/task.ts";
+import type { Assignment, Finding, Patch } from "../../../src/core/election/election.ts";
 import type { Result } from "../../../src/core/kernel.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
+import { readReview } from "../../../src/core/prompts/ballot.ts";
+import { readApproval } from "../../../src/core/prompts/brief.ts";
+import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import { readReply } from "../../../src/core/prompts/tools.ts";
+import { withContract } from "../../../src/features/contracts/model/brief.ts";
 import { treeOf } from "../sandbox/job.ts";
 import { syntax } from "./prompts.ts";
 import { bookOf, documented } from "./stage.ts";
-import { withContract } from "../../../src/features/contracts/model/brief.ts";
 
 function value<T>(result: Result<T, string>): T {
   if (!result.ok) throw new Error(result.error);

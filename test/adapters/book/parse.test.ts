@@ -1,7 +1,7 @@
 // Reading an answer book: every mistake is named with its line.
 import { describe, expect, it } from "vitest";
-import { parseBook, readBook } from "../../../src/adapters/book/parse.ts";
 import { knownKeys } from "../../../src/adapters/book/format.ts";
+import { parseBook, readBook } from "../../../src/adapters/book/parse.ts";
 import { bookOf, documented, read as file } from "./stage.ts";
 
 const head = "book: 1\nodds: { wrong: 0 }\n";

@@ -1,7 +1,7 @@
 // The real desk that whole runs of these tests use: one parser and one index for all of them.
-import { openAgents } from "../../../src/engine/agents/microagents.ts";
-import { alone } from "../../../src/engine/tree/turns.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { openAgents } from "../../../src/engine/agents/microagents.ts";
+import { alone } from "../../../src/engine/tree/indexes.ts";
 
 export const syntax = await openSyntax();
 

@@ -1,11 +1,11 @@
 // The sample: its answers are what the book calls them, and a run overcomes each planted fault.
 import { readdirSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "vitest";
-import { syntax } from "./prompts.ts";
-import { openBook } from "../../../src/adapters/book/model.ts";
-import { differing, treeAfter } from "../../../src/adapters/book/edits.ts";
 import { heldBackFailures, wrongUnits } from "../../../lab/demo/heldback.ts";
+import { openBook } from "../../../src/adapters/book/model.ts";
+import { differing, treeAfter } from "../../../src/adapters/book/patches.ts";
 import { top } from "../../tidy/source.ts";
+import { syntax } from "./prompts.ts";
 import { bookOf, command, plain, play, read, sample, textIn, unchecked } from "./stage.ts";
 
 const book = bookOf(read("sample/answers.yaml"));

@@ -1,17 +1,17 @@
 // The sample, and whole runs in memory that an answer book answers.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { readFolder } from "../../../lab/demo/folder.ts";
+import { openPlain } from "../../../lab/demo/no-sandbox.ts";
+import type { Setting } from "../../../lab/simulate/whole-run.ts";
 import type { Book } from "../../../src/adapters/book/book.ts";
 import { openBook } from "../../../src/adapters/book/model.ts";
 import { parseBook } from "../../../src/adapters/book/parse.ts";
-import { readFolder } from "../../../lab/demo/folder.ts";
 import { splitIssue } from "../../../src/cli/issue-file.ts";
-import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
+import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { parsePath, textAt, type Tree } from "../../../src/core/tree.ts";
 import type { Sandbox } from "../../../src/core/verify/sandbox-port.ts";
-import { openPlain } from "../../../lab/demo/no-sandbox.ts";
-import type { Setting } from "../../../lab/simulate/whole-run.ts";
 import { top } from "../../tidy/source.ts";
 import { syntax } from "./prompts.ts";
 import { wholeRun } from "./whole-run.ts";

@@ -1,9 +1,8 @@
 // A symbol lands exactly at its target, and nothing else of the file moves.
 import { describe, expect, it } from "vitest";
-import type { ImportLine } from "../../../src/adapters/book/imports.ts";
-import { withSymbol } from "../../../src/adapters/book/format1-symbols.ts";
-import type { Entry } from "../../../src/core/tree.ts";
+import { withSymbol, type ImportLine } from "../../../src/adapters/book/format1-symbols.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import type { Entry } from "../../../src/core/tree.ts";
 import { targetAt, treeOf } from "../../core/patch/trees.ts";
 
 const syntax = await openSyntax();

@@ -4,8 +4,8 @@ import type { Event } from "../../../src/core/run/event.ts";
 import type { Health } from "../../../src/engine/dashboard-ports.ts";
 import { registerSecrets } from "../../../src/engine/secrets.ts";
 import * as story from "../../core/report/story.ts";
-import { alarming, soothing } from "../../features/risk/models.ts";
 import { patch } from "../../core/run/answers.ts";
+import { alarming, soothing } from "../../features/risk/models.ts";
 import { eventsOf, names } from "../../golden/golden.ts";
 import { add, stage } from "./stage.ts";
 

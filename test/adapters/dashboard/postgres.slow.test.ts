@@ -1,8 +1,8 @@
 // The dashboard in the role `web`, which has only the database.
 import { afterEach, expect, it } from "vitest";
 import { name, stage, started, tearDown } from "../../cli/verbs/app.ts";
-import { hasPostgres, needsPostgres, usePostgres } from "../postgres/stage.ts";
 import { until } from "../../until.ts";
+import { hasPostgres, needsPostgres, usePostgres } from "../postgres/stage.ts";
 import { textOf } from "./stage.ts";
 
 afterEach(tearDown);

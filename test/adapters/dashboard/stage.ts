@@ -7,13 +7,13 @@ import { startForge, type FaultPlan, type Forge } from "../../../lab/forge/forge
 import { registerClient } from "../../../lab/forge/oauth.ts";
 import { openOauthPages } from "../../../lab/forge/site/oauth.ts";
 import { machineClock } from "../../../src/adapters/clock.ts";
+import { makePages } from "../../../src/adapters/dashboard/routes.ts";
+import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { runId } from "../../../src/core/run/names.ts";
-import { makePages } from "../../../src/adapters/dashboard/routes.ts";
 import type { Health } from "../../../src/engine/dashboard-ports.ts";
-import type { CommitLogs } from "../../../src/features/outcomes/engine.ts";
 import type { Clock, Journal } from "../../../src/engine/ports.ts";
-import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
+import type { CommitLogs } from "../../../src/features/outcomes/engine.ts";
 import { eventsOf } from "../../golden/golden.ts";
 import { keys } from "../../keys.ts";
 

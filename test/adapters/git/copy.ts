@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import { sha } from "../../../src/core/kernel.ts";
 import { createCopy } from "../../../src/adapters/git/copy.ts";
 import { gitRepository } from "../../../src/adapters/git/repository.ts";
+import { sha } from "../../../src/core/kernel.ts";
 
 export async function smallCopy() {
   const folder = mkdtempSync(join(tmpdir(), "quorum-git-"));

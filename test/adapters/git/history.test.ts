@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { defaultConfig } from "../../../src/core/config/config.ts";
-import { sha } from "../../../src/core/kernel.ts";
 import { git } from "../../../src/adapters/git/git.ts";
 import { gitRepository } from "../../../src/adapters/git/repository.ts";
-import { readHistoryTerms } from "../../../src/adapters/github/trigger/conventions.ts";
+import { readHistoryTerms } from "../../../src/adapters/github/trigger/terms.ts";
+import { defaultConfig } from "../../../src/core/config/config.ts";
+import { sha } from "../../../src/core/kernel.ts";
 
 it("follows the history's titles and sign-offs, and names no co-author", async () => {
   const dir = mkdtempSync(join(tmpdir(), "quorum-history-"));

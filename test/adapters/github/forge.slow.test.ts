@@ -2,9 +2,8 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { z } from "zod";
 import type { FaultPlan } from "../../../lab/forge/forge.ts";
-import { draft, insist, line, name, path, stage, steps, tearDown, unit } from "./stage.ts";
-import { value } from "./stage.ts";
 import { until } from "../../until.ts";
+import { draft, insist, line, name, path, stage, steps, tearDown, unit, value } from "./stage.ts";
 
 afterEach(tearDown);
 

@@ -1,15 +1,19 @@
 // The webhook endpoint over real HTTP: what it takes, refuses and keeps.
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import { connect } from "node:net";
-import { once } from "node:events";
-import { randomUUID } from "node:crypto";
 import nock from "nock";
 import { afterEach, describe, expect, it } from "vitest";
 import { z } from "zod";
-import type { Incoming } from "../../../src/engine/inbox.ts";
-import { bodyBytesMax, makeIngress, webhookPath } from "../../../src/adapters/github/ingress.ts";
-import { sign } from "../../../src/adapters/github/signature.ts";
+import {
+  bodyBytesMax,
+  makeIngress,
+  sign,
+  webhookPath,
+} from "../../../src/adapters/github/ingress.ts";
 import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
+import type { Incoming } from "../../../src/engine/inbox.ts";
 import { until } from "../../until.ts";
 import { silence, standingClock } from "./world.ts";
 

@@ -1,8 +1,8 @@
 // How many repositories a sweep asks GitHub about.
 import { expect, it } from "vitest";
-import type { RepositoryRef } from "../../../src/core/run/names.ts";
-import { makePlaces } from "../../../src/adapters/github/api/locations.ts";
+import { makePlaces } from "../../../src/adapters/github/api/clients.ts";
 import { makeLifecycle } from "../../../src/adapters/github/lifecycle.ts";
+import type { RepositoryRef } from "../../../src/core/run/names.ts";
 
 it("checks 50 repositories in a sweep, and all of them in turn", async () => {
   const asked: number[] = [];

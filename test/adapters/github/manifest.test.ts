@@ -1,14 +1,13 @@
 // app.yml: exactly the events that are acted on, where they go, and nothing that could do harm.
-import { createRequire } from "node:module";
 import { readFileSync } from "node:fs";
-import { parse } from "yaml";
+import { createRequire } from "node:module";
 import { expect, it } from "vitest";
+import { parse } from "yaml";
 import { z } from "zod";
 import { webhookPath } from "../../../src/adapters/github/ingress.ts";
 import { events, permissions } from "../../../src/adapters/github/manifest.ts";
-import { defaultLabels } from "../../../src/adapters/github/webhook/outcome.ts";
 import { readWebhook } from "../../../src/adapters/github/webhook/parse.ts";
-import { parsePayload } from "../../../src/adapters/github/webhook/payload.ts";
+import { defaultLabels, parsePayload } from "../../../src/adapters/github/webhook/payload.ts";
 
 const manifest = z
   .strictObject({

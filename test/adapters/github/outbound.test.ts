@@ -2,8 +2,8 @@
 import { execFileSync } from "node:child_process";
 import { hash } from "node:crypto";
 import { afterEach, expect, it } from "vitest";
-import { assert } from "../../../src/core/kernel.ts";
 import { openOutbound } from "../../../src/adapters/github/outbound.ts";
+import { assert } from "../../../src/core/kernel.ts";
 import { leaked, shaped, statelessToken } from "../../secrets.ts";
 import { draft, line, name, path, stage, tearDown, unit, value, type Stage } from "./stage.ts";
 import { silence } from "./world.ts";

@@ -1,10 +1,10 @@
 // The handler of webhooks before a repository and runs in memory.
-import type { Level } from "../../../src/core/command/command.ts";
-import { OutsideError, type Repository } from "../../../src/engine/ports.ts";
-import { makeReplyLimit } from "../../../src/adapters/github/trigger/reply-limit.ts";
-import { defaultLabels, type IssueNow } from "../../../src/adapters/github/webhook/outcome.ts";
+import { makeReplyLimit } from "../../../src/adapters/github/trigger/reply.ts";
 import { makeWebhookHandler } from "../../../src/adapters/github/webhook/handle.ts";
+import { defaultLabels, type IssueNow } from "../../../src/adapters/github/webhook/payload.ts";
+import type { Level } from "../../../src/core/command/command.ts";
 import { makeTurns } from "../../../src/engine/limits/queues.ts";
+import { OutsideError, type Repository } from "../../../src/engine/ports.ts";
 import { fakeRepository } from "./memory.ts";
 import { fakeRuns, silence, standingClock } from "./world.ts";
 

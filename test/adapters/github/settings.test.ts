@@ -3,9 +3,9 @@ import { generateKeyPairSync } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
+import { permissions } from "../../../src/adapters/github/api/tokens.ts";
 import { webhookPath } from "../../../src/adapters/github/ingress.ts";
 import { readSettings } from "../../../src/adapters/github/settings.ts";
-import { permissions } from "../../../src/adapters/github/api/tokens.ts";
 import { privateKey } from "./world.ts";
 
 const lines = privateKey.trim().split("\n");

@@ -1,13 +1,13 @@
 // The edge with its store of welcomes, on a forge where the app is not installed yet.
 import { expect, onTestFinished } from "vitest";
+import { findRepository } from "../../../lab/forge/admin.ts";
 import type { Permissions } from "../../../lab/forge/store.ts";
 import { defaultPacing } from "../../../src/adapters/github/api/rate-limit.ts";
 import { githubEdge } from "../../../src/adapters/github/edge.ts";
 import { events, permissions } from "../../../src/adapters/github/manifest.ts";
-import { defaultLabels } from "../../../src/adapters/github/webhook/outcome.ts";
+import { defaultLabels } from "../../../src/adapters/github/webhook/payload.ts";
 import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
-import { openWelcomes } from "../../../src/adapters/sqlite/welcomes.ts";
-import { findRepository } from "../../../lab/forge/admin.ts";
+import { openWelcomes } from "../../../src/adapters/sqlite/repositories.ts";
 import { makeContract } from "../../contract/openapi/watched.ts";
 import { name, openForge, openServer, type Scene } from "../../flows/stage.ts";
 import { virtualTime } from "../../flows/virtual.ts";

@@ -1,13 +1,13 @@
 // Labels and one welcome issue for a newly installed repository: once, and in nobody's way.
 import { afterEach, expect, it } from "vitest";
 import { permissions } from "../../../src/adapters/github/manifest.ts";
-import { openWelcomes } from "../../../src/adapters/sqlite/welcomes.ts";
+import { openWelcomes } from "../../../src/adapters/sqlite/repositories.ts";
+import { expectLeast } from "../../flows/least.ts";
 import { faults, injector } from "../../flows/matrix/faults.ts";
 import { operationIn, operationsInSource } from "../../flows/matrix/operations.ts";
 import { name, tearDown } from "../../flows/stage.ts";
 import { minute } from "../../flows/virtual.ts";
 import { welcomeStage } from "./welcome-stage.ts";
-import { expectLeast } from "../../flows/least.ts";
 
 afterEach(tearDown);
 

@@ -1,19 +1,19 @@
 // A GitHub made of single nocked answers, and the clock, log and runs that the tests look into.
 import nock from "nock";
-import { sha, type Instant } from "../../../src/core/kernel.ts";
-import type { Event } from "../../../src/core/run/event.ts";
-import type { Started } from "../../../src/core/run/started.ts";
-import type { RepositoryRef, RunId } from "../../../src/core/run/names.ts";
-import type { Clock } from "../../../src/engine/ports.ts";
-import { makeApi, makeOctokit, type Api } from "../../../src/adapters/github/api/request.ts";
 import {
   defaultPacing,
   makeRateLimit,
   type RateLimit,
 } from "../../../src/adapters/github/api/rate-limit.ts";
-import type { Runs, RunSeen, Where } from "../../../src/adapters/github/runs.ts";
-import type { Log } from "../../../src/engine/log.ts";
+import { makeApi, makeOctokit, type Api } from "../../../src/adapters/github/api/request.ts";
 import { makeTokens } from "../../../src/adapters/github/api/tokens.ts";
+import type { Runs, RunSeen, Where } from "../../../src/adapters/github/runs.ts";
+import { sha, type Instant } from "../../../src/core/kernel.ts";
+import type { Event } from "../../../src/core/run/event.ts";
+import type { RepositoryRef, RunId } from "../../../src/core/run/names.ts";
+import type { Started } from "../../../src/core/run/started.ts";
+import type { Log } from "../../../src/engine/log.ts";
+import type { Clock } from "../../../src/engine/ports.ts";
 import { object } from "../../contract/objections.ts";
 import { validatingRequests } from "../../contract/openapi/validate.ts";
 import { keys } from "../../keys.ts";

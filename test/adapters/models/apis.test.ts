@@ -1,10 +1,10 @@
 // The three APIs behind the Model port: what each is sent, and that all are read alike.
 import nock from "nock";
 import { afterEach, describe, expect, it, vi } from "vitest";
+import { openModel } from "../../../src/adapters/models/model.ts";
+import { readEvents } from "../../../src/adapters/models/wire.ts";
 import type { Draw, Prompt } from "../../../src/core/prompts/prompt.ts";
 import { opening } from "../../../src/core/prompts/question.ts";
-import { readEvents } from "../../../src/adapters/models/fetch.ts";
-import { openModel } from "../../../src/adapters/models/model.ts";
 import { from } from "./exchanges/sources.ts";
 import * as given from "./exchanges/streams.ts";
 import { manualClock } from "./manual-clock.ts";

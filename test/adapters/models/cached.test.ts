@@ -1,9 +1,8 @@
 // Input that a server took from its cache: counted, priced, and shown.
 import { expect, it } from "vitest";
-import { auditFiles } from "../../../src/core/report/audit.ts";
 import { countCompletion } from "../../../src/adapters/models/chat.ts";
-import { recordUsage } from "../../../src/adapters/models/cost.ts";
-import { thinkingLog } from "../../../src/adapters/models/thinking.ts";
+import { recordUsage, thinkingLog } from "../../../src/adapters/models/cost.ts";
+import { auditFiles } from "../../../src/core/report/audit.ts";
 import { caching } from "../../engine/caching.ts";
 import { stage } from "../../engine/stage.ts";
 import { manualClock } from "./manual-clock.ts";

@@ -3,8 +3,8 @@ import nock from "nock";
 import { afterEach, expect, it } from "vitest";
 import { z } from "zod";
 import { machineClock } from "../../../src/adapters/clock.ts";
-import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { openModel } from "../../../src/adapters/models/model.ts";
+import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { leaked, personalToken, shaped } from "../../secrets.ts";
 import { completion, draw, host, key, prompt, saying, settings } from "./questions.ts";
 

@@ -1,6 +1,6 @@
 // Settings, a prompt and a draw for tests of the model edge.
-import type { Draw, Image, Prompt } from "../../../src/core/prompts/prompt.ts";
 import { parseSettings, type ModelSettings } from "../../../src/adapters/models/settings.ts";
+import type { Draw, Image, Prompt } from "../../../src/core/prompts/prompt.ts";
 
 export const key = "sk-test-0123456789abcdef";
 export const host = "https://models.example.test";

@@ -1,6 +1,6 @@
 // Messages of model servers: no key gets into the journal, in whatever form it is thrown back.
 import { describe, expect, it } from "vitest";
-import { redacted } from "../../../src/adapters/models/redact.ts";
+import { redacted } from "../../../src/adapters/models/failure.ts";
 
 describe("redacted", () => {
   it.each([

@@ -1,8 +1,8 @@
 // The self-check passes a model that follows the format, and says plainly why another is no use.
 import { describe, expect, it } from "vitest";
+import { selfCheck } from "../../../src/adapters/models/self-check.ts";
 import type { Prompt, Sample } from "../../../src/core/prompts/prompt.ts";
 import type { Model } from "../../../src/engine/ports.ts";
-import { selfCheck } from "../../../src/adapters/models/self-check.ts";
 
 const usage = { inputTokens: 300, outputTokens: 40, microUsd: 1234 };
 const answered = (text: string): Sample => ({ kind: "answered", text, finish: "stop", usage });

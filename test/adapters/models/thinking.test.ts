@@ -1,9 +1,9 @@
 // Thinking tokens in usage counts, reservations and the day's account.
 import { describe, expect, it } from "vitest";
-import { memoryDays } from "../../../src/engine/stores.ts";
-import { DayLedger } from "../../../src/engine/budget/ledger.ts";
-import { dayLimits } from "../../../src/adapters/models/settings.ts";
 import { openModel } from "../../../src/adapters/models/model.ts";
+import { dayLimits } from "../../../src/adapters/models/settings.ts";
+import { DayLedger } from "../../../src/engine/budget/ledger.ts";
+import { memoryDays } from "../../../src/engine/stores.ts";
 import { manualClock } from "./manual-clock.ts";
 import { draw, prompt, saying, settings } from "./questions.ts";
 import { thinkingServer } from "./thinking-server.ts";

@@ -2,13 +2,12 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterEach, describe, expect, it } from "vitest";
-import type { DayStore } from "../../../src/engine/stores.ts";
-import { OutsideError } from "../../../src/engine/ports.ts";
-import { memoryDays } from "../../../src/engine/stores.ts";
-import { tokensMax } from "../../../src/engine/budget/tokens.ts";
-import { DayLedger } from "../../../src/engine/budget/ledger.ts";
-import { dayLimits } from "../../../src/adapters/models/settings.ts";
 import { openModel } from "../../../src/adapters/models/model.ts";
+import { dayLimits } from "../../../src/adapters/models/settings.ts";
+import { DayLedger } from "../../../src/engine/budget/ledger.ts";
+import { tokensMax } from "../../../src/engine/budget/model-call.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
+import { memoryDays, type DayStore } from "../../../src/engine/stores.ts";
 import { asStream, eventStream, messageEvents } from "./exchanges/streams.ts";
 import { manualClock } from "./manual-clock.ts";
 import { completion, draw, prompt, saying, settings } from "./questions.ts";

@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { traceIdOf, version } from "../../../src/adapters/monitoring/observer.ts";
 import { openLog } from "../../../src/service/log.ts";
-import { traceIdOf, version } from "../../../src/adapters/monitoring/identity.ts";
 
 it("writes ECS fields, and keeps Quorum's own from colliding with them", () => {
   const folder = mkdtempSync(join(tmpdir(), "quorum-ecs-"));

@@ -2,8 +2,8 @@
 import { afterEach, expect, it } from "vitest";
 import { quorum } from "../../cli/quorum.ts";
 import { listening, name, stage, started, statusOf, tearDown } from "../../cli/verbs/app.ts";
-import { completion, saying } from "../models/questions.ts";
 import { until } from "../../until.ts";
+import { completion, saying } from "../models/questions.ts";
 
 afterEach(tearDown);
 

@@ -1,13 +1,13 @@
 // What the metrics count of a run, over the processes that worked on it.
 import { describe, expect, it } from "vitest";
-import { takeSnapshot } from "../../../src/core/run/snapshot.ts";
+import { makeMetrics, type Metrics } from "../../../src/adapters/monitoring/metrics.ts";
+import { openMeter } from "../../../src/adapters/monitoring/table.ts";
+import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import type { Event } from "../../../src/core/run/event.ts";
+import { takeSnapshot } from "../../../src/core/run/snapshot.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { openLog } from "../../../src/service/log.ts";
-import { openMeter } from "../../../src/adapters/monitoring/meter.ts";
-import { makeMetrics, type Metrics } from "../../../src/adapters/monitoring/metrics.ts";
-import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
 import { minute, stage, type Play } from "../../engine/stage.ts";
 import { scraped, sumOf } from "./scrapes.ts";
 

@@ -1,7 +1,7 @@
 // A worker that finds more in the database than one query can carry.
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { OutsideError } from "../../../src/engine/ports.ts";
 import type { Database, Query } from "../../../src/adapters/postgres/database.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
 import { facts, runNamed, told } from "../../contract/journal.ts";
 import { owner } from "./owner.ts";
 import { connect, hasPostgres, needsPostgres, usePostgres } from "./stage.ts";

@@ -1,9 +1,9 @@
 // Limits over several workers on a real server: under load, after a death, and across a crash.
 import { describe, expect, it, vi } from "vitest";
-import type { Limit, Rule } from "../../../src/engine/limits/limits.ts";
-import { OutsideError } from "../../../src/engine/ports.ts";
 import type { Database } from "../../../src/adapters/postgres/database.ts";
 import { postgresLimits } from "../../../src/adapters/postgres/limits.ts";
+import type { Limit, Rule } from "../../../src/engine/limits/limits.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
 import { hasPostgres, needsPostgres, usePostgres, worker } from "./stage.ts";
 
 const postgres = usePostgres();

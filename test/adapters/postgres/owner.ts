@@ -1,8 +1,8 @@
 // The stores of a worker, with a listener that a test can steer.
-import { openLog } from "../../../src/service/log.ts";
 import type { Database } from "../../../src/adapters/postgres/database.ts";
 import { join } from "../../../src/adapters/postgres/member.ts";
 import { openStores } from "../../../src/adapters/postgres/stores.ts";
+import { openLog } from "../../../src/service/log.ts";
 
 /** Resolves when it has loaded its first shards. */
 export async function owner(db: Database, leaseMs?: number) {

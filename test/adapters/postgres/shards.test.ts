@@ -1,7 +1,7 @@
 // A worker reads all shards that it takes over before their runs resume.
 import { expect, it } from "vitest";
-import { openLog } from "../../../src/service/log.ts";
 import { balancing, Owned, type ShardParts } from "../../../src/adapters/postgres/shards.ts";
+import { openLog } from "../../../src/service/log.ts";
 
 it("resumes once, with every shard that could be read, and tries the others again", async () => {
   const ids = [0, 1, 2, 3, 4, 5];

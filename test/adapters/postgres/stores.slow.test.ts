@@ -1,14 +1,14 @@
 // The journal and inbox on PostgreSQL: the contracts, and what several workers add to them.
 import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
-import { parseRunId } from "../../../src/core/run/names.ts";
-import { chained, chainStart } from "../../../src/engine/journal/chain.ts";
-import { loading, NotLoaded } from "../../../src/engine/journal/not-loaded.ts";
-import { OutsideError } from "../../../src/engine/ports.ts";
 import { openDatabase, type Database } from "../../../src/adapters/postgres/database.ts";
 import { eraserOf } from "../../../src/adapters/postgres/forget.ts";
-import { opened, planOf, unit } from "../../core/run/facts.ts";
+import { parseRunId } from "../../../src/core/run/names.ts";
+import { chained, chainStart } from "../../../src/engine/journal/chain.ts";
+import { loading, NotLoaded } from "../../../src/engine/journal/fold.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
 import { inboxContract, one, type KeptInbox } from "../../contract/inbox.ts";
 import { facts, journalContract, runNamed, told, type Kept } from "../../contract/journal.ts";
+import { opened, planOf, unit } from "../../core/run/facts.ts";
 import { owner } from "./owner.ts";
 import { connect, hasPostgres, needsPostgres, usePostgres, worker as starting } from "./stage.ts";
 

@@ -2,9 +2,9 @@
 import { existsSync, globSync, readFileSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Project } from "../../../src/core/verify/sandbox-port.ts";
 import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
 import { openBrowser } from "../../../src/adapters/sandbox/services/browser.ts";
+import type { Project } from "../../../src/core/verify/sandbox-port.ts";
 import { file, job, projectWith, treeOf } from "./job.ts";
 import { finished, isolates, opened } from "./opened.ts";
 

@@ -4,10 +4,10 @@ import { hash } from "node:crypto";
 import { chmodSync } from "node:fs";
 import { join } from "node:path";
 import { zstdCompressSync } from "node:zlib";
-import { assert } from "../../../src/core/kernel.ts";
+import { readInstallSettings } from "../../../src/adapters/sandbox/install/registries.ts";
 import { channel } from "../../../src/adapters/sandbox/micromamba.ts";
-import { readInstallSettings } from "../../../src/adapters/sandbox/install/settings.ts";
-import { isExecutable } from "../../../src/adapters/sandbox/tools.ts";
+import { isExecutable } from "../../../src/adapters/sandbox/refusal.ts";
+import { assert } from "../../../src/core/kernel.ts";
 import { write } from "../../cli/halves.ts";
 import { listener, scratch } from "./install/registry.ts";
 

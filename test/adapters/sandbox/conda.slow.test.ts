@@ -2,16 +2,16 @@
 import { chmodSync, globSync, readdirSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
+import type { InstallSettings } from "../../../src/adapters/sandbox/install/registries.ts";
+import { platform } from "../../../src/adapters/sandbox/micromamba.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { Recipe } from "../../../src/core/recipe/recipe.ts";
 import type { Project } from "../../../src/core/verify/sandbox-port.ts";
-import { platform } from "../../../src/adapters/sandbox/micromamba.ts";
-import type { InstallSettings } from "../../../src/adapters/sandbox/install/settings.ts";
 import { write } from "../../cli/halves.ts";
+import { micromamba, printing, tinyChannel } from "./channel.ts";
 import { scratch } from "./install/registry.ts";
 import { job, projectWith, treeOf } from "./job.ts";
 import { finished, isolates, opened } from "./opened.ts";
-import { micromamba, printing, tinyChannel } from "./channel.ts";
 
 const nodes = ["2.0.0", "3.1.0", "3.2.0", "5.0.0", "6.0.0"].map((version) =>
   printing("nodejs", version, "node"),

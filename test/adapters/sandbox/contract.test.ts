@@ -1,13 +1,13 @@
 // The Sandbox port's contract, kept by the real sandbox and by the plain runner alike.
 import { readdirSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { readReport } from "../../../src/core/verify/test-report.ts";
-import type { Sandbox } from "../../../src/core/verify/sandbox-port.ts";
 import { openPlain } from "../../../lab/demo/no-sandbox.ts";
+import type { Sandbox } from "../../../src/core/verify/sandbox-port.ts";
+import { readReport } from "../../../src/core/verify/test-report.ts";
+import { workspaceContract } from "../../contract/workspace.ts";
 import { inFolder, processesWith } from "./host.ts";
 import { file, job, treeOf } from "./job.ts";
 import { eventually, finished, isolates, needsBubblewrap, opened } from "./opened.ts";
-import { workspaceContract } from "../../contract/workspace.ts";
 
 const kinds = [
   {

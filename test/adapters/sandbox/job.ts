@@ -1,6 +1,6 @@
 // Trees and jobs from texts, for every suite of the sandbox.
 import { assert, sha } from "../../../src/core/kernel.ts";
-import { type Entry, type Mode, type Path, parsePath, type Tree } from "../../../src/core/tree.ts";
+import { parsePath, type Entry, type Mode, type Path, type Tree } from "../../../src/core/tree.ts";
 import type { Project, SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 
 function path(text: string): Path {

@@ -1,7 +1,13 @@
 // The seccomp program decides as it should, interpreted here instruction by instruction.
 import { describe, expect, it } from "vitest";
-import { denied, hidden, seccompProgram } from "../../../src/adapters/sandbox/seccomp.ts";
-import { type Arch, numberOf, type SystemCall } from "../../../src/adapters/sandbox/syscalls.ts";
+import {
+  denied,
+  hidden,
+  numberOf,
+  seccompProgram,
+  type Arch,
+  type SystemCall,
+} from "../../../src/adapters/sandbox/seccomp.ts";
 
 const auditArch = { x64: 0xc000003e, arm64: 0xc00000b7 } as const;
 

@@ -1,12 +1,12 @@
 // The machine's own servers in place of conda-forge's, so that no test downloads one.
 import { existsSync, globSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { no, ok } from "../../../src/core/kernel.ts";
 import {
   combined,
   type Conda,
   type CondaRequest,
 } from "../../../src/adapters/sandbox/provision.ts";
+import { no, ok } from "../../../src/core/kernel.ts";
 
 /** `.ci/run` makes a conda-forge environment for each of the other servers in this folder. */
 const servers = process.env["TEST_SERVERS"] ?? "/nowhere";

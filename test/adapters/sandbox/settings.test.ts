@@ -2,8 +2,8 @@
 import { chmodSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { writeEtc } from "../../../src/adapters/sandbox/etc.ts";
-import { limitsOf } from "../../../src/adapters/sandbox/limits.ts";
+import { writeEtc } from "../../../src/adapters/sandbox/environment.ts";
+import { limitsOf } from "../../../src/adapters/sandbox/job.ts";
 import { write } from "../../cli/halves.ts";
 import { inFolder } from "./host.ts";
 

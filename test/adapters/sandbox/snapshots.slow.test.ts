@@ -3,10 +3,10 @@ import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs
 import { release, tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { readInstallSettings } from "../../../src/adapters/sandbox/install/registries.ts";
+import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
-import { readInstallSettings } from "../../../src/adapters/sandbox/install/settings.ts";
-import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
 import { agentIn } from "../../contract/workspace.ts";
 import { projectWith, treeOf } from "./job.ts";
 import { finished, isolates, needsBubblewrap, opened } from "./opened.ts";

@@ -1,13 +1,13 @@
 // The supervising process: what it holds is not seen inside, and its death ends what runs inside.
-import { type ChildProcess, spawn } from "node:child_process";
+import { spawn, type ChildProcess } from "node:child_process";
 import { closeSync, openSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
+import { openPlain } from "../../../lab/demo/no-sandbox.ts";
 import { inFolder, processesWith } from "./host.ts";
 import { job } from "./job.ts";
 import { eventually, finished, isolates, needsBubblewrap, opened } from "./opened.ts";
-import { openPlain } from "../../../lab/demo/no-sandbox.ts";
 
 const main = fileURLToPath(new URL("supervised.ts", import.meta.url));
 

@@ -1,7 +1,7 @@
 // Which text may name a conda-forge package, and which releases a range stands for.
 import { expect, it } from "vitest";
+import { parseSpec, specWithin } from "../../../src/adapters/sandbox/micromamba.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { parseSpec, specWithin } from "../../../src/adapters/sandbox/versions.ts";
 
 it.each([
   ["libpq", "libpq"],

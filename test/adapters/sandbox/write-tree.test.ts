@@ -3,8 +3,8 @@ import { lstatSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { Tree } from "../../../src/core/tree.ts";
 import { writeTree } from "../../../src/adapters/sandbox/write-tree.ts";
+import type { Tree } from "../../../src/core/tree.ts";
 import { file, treeOf } from "./job.ts";
 
 let parent = "";

@@ -6,10 +6,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { afterAll, describe, expect, it } from "vitest";
-import { verify } from "../../../src/engine/journal/verify.ts";
+import { storedRunsOf } from "../../../src/adapters/sqlite/chain.ts";
 import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 import { openReader } from "../../../src/adapters/sqlite/reader.ts";
-import { storedRunsOf } from "../../../src/adapters/sqlite/stored.ts";
+import { verify } from "../../../src/engine/journal/chain.ts";
 import { facts, runNamed } from "../../contract/journal.ts";
 import { appendAsOlder, execute } from "./older.ts";
 

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { OutsideError } from "../../../src/engine/ports.ts";
 import { openDays } from "../../../src/adapters/sqlite/days.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-days-"));
 afterAll(() => rmSync(folder, { recursive: true }));

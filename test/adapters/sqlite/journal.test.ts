@@ -4,12 +4,12 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { parseRunId } from "../../../src/core/run/names.ts";
 import { eraserOf } from "../../../src/adapters/sqlite/forget.ts";
 import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
+import { parseRunId } from "../../../src/core/run/names.ts";
+import { facts, journalContract, runNamed, told, type Kept } from "../../contract/journal.ts";
 import { isolates, needsBubblewrap } from "../sandbox/opened.ts";
 import { isOpen, slowDisk } from "./slow-disk.ts";
-import { facts, journalContract, runNamed, told, type Kept } from "../../contract/journal.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-journal-"));
 afterAll(() => rmSync(folder, { recursive: true }));

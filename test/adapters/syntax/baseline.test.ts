@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
-import { type Language, languages, grammarOf } from "../../../src/languages/table.ts";
+import { grammarOf, languages, type Language } from "../../../src/languages/table.ts";
 
 const largeBytesMin = 20_000;
 const require = createRequire(import.meta.url);

@@ -1,7 +1,7 @@
 // What is an error in each language, and what is none.
 import { describe, expect, it } from "vitest";
-import type { Language } from "../../../src/languages/table.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import type { Language } from "../../../src/languages/table.ts";
 
 const syntax = await openSyntax();
 

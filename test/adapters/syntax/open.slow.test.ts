@@ -1,8 +1,8 @@
 // Parsing gives plain trees, symbols and errors, and survives whatever it is given.
 import { describe, expect, it } from "vitest";
-import type { SyntaxNode } from "../../../src/languages/syntax.ts";
-import { type Language, languageOf } from "../../../src/languages/table.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import type { SyntaxNode } from "../../../src/languages/syntax.ts";
+import { languageOf, type Language } from "../../../src/languages/table.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 
 const syntax = await openSyntax();

@@ -1,8 +1,8 @@
 // What a step can name in each language, with kind, ordinal and export.
 import { describe, expect, it } from "vitest";
+import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import type { SymbolSpan } from "../../../src/languages/syntax.ts";
 import type { Language } from "../../../src/languages/table.ts";
-import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 
 const syntax = await openSyntax();
 

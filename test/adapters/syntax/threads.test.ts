@@ -1,6 +1,6 @@
 // A parser thread that is late is waited for while it works and has processor time left.
 import { afterEach, expect, it, vi } from "vitest";
-import { Threads } from "../../../src/adapters/syntax/threads.ts";
+import { Threads } from "../../../src/adapters/syntax/open.ts";
 
 afterEach(() => void vi.restoreAllMocks());
 

@@ -1,8 +1,8 @@
 // Names in use: what is called, named as a type or mentioned, and never a comment or a string.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import type { Language } from "../../../src/languages/table.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import type { Language } from "../../../src/languages/table.ts";
 
 const syntax = await openSyntax();
 

@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { readServiceEnvironment } from "../../../src/cli/app-setup/variables.ts";
-import { isSeenBySandbox, writeSaved } from "../../../src/cli/app-setup/saved.ts";
 import { readSettings } from "../../../src/adapters/github/settings.ts";
+import { isSeenBySandbox, writeSaved } from "../../../src/cli/app-setup/saved.ts";
+import { readServiceEnvironment } from "../../../src/cli/app-setup/variables.ts";
 import type { Environment } from "../../../src/service/settings.ts";
 import { keys } from "../../keys.ts";
 

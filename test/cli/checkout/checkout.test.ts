@@ -3,13 +3,13 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { startForge } from "../../../lab/forge/forge.ts";
 import {
-  settingsOf,
   nameOf,
   openCheckout,
+  settingsOf,
   type Checkout,
 } from "../../../src/cli/checkout/checkout.ts";
-import { startForge } from "../../../lab/forge/forge.ts";
 import { git, repository } from "../halves.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-checkout-"));

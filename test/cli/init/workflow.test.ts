@@ -3,10 +3,14 @@ import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
-import { isWritable, renderWorkflow } from "../../../src/cli/init/workflow.ts";
-import { secretNames, workflowPath } from "../../../src/cli/init/workflow.ts";
-import type { WorkflowOptions } from "../../../src/cli/init/workflow.ts";
 import { permissions } from "../../../src/adapters/github/api/tokens.ts";
+import {
+  isWritable,
+  renderWorkflow,
+  secretNames,
+  workflowPath,
+  type WorkflowOptions,
+} from "../../../src/cli/init/workflow.ts";
 
 const action = "octo/quorum@v1.2.3";
 const parsed = (options: Partial<WorkflowOptions> = {}) =>

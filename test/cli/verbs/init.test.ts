@@ -1,14 +1,28 @@
 // `init` on real git repositories: what it writes, what it says, and what it refuses.
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from "node:fs";
-import { realpathSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { parse } from "yaml";
 import { obey } from "../../../src/cli.ts";
-import { nameAction, releaseTag, unpublished } from "../../../src/cli/init/action-name.ts";
-import { renderWorkflow, workflowPath } from "../../../src/cli/init/workflow.ts";
+import {
+  nameAction,
+  releaseTag,
+  renderWorkflow,
+  unpublished,
+  workflowPath,
+} from "../../../src/cli/init/workflow.ts";
 import { openTerminal } from "../../../src/cli/terminal.ts";
 import { top } from "../../tidy/source.ts";
 

@@ -4,10 +4,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 import { obey } from "../../../src/cli.ts";
 import { openTerminal } from "../../../src/cli/terminal.ts";
 import type { EventOf } from "../../../src/core/run/event.ts";
-import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 import * as halves from "../halves.ts";
 import { quorum, type Ended } from "../quorum.ts";

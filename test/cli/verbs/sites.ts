@@ -4,19 +4,18 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { onTestFinished, vi } from "vitest";
+import { insertRun } from "../../../src/adapters/postgres/archive.ts";
+import { storedRunsOf } from "../../../src/adapters/sqlite/chain.ts";
+import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
+import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
+import { openTakeovers, openWelcomes } from "../../../src/adapters/sqlite/repositories.ts";
 import { obey } from "../../../src/cli.ts";
 import { openTerminal } from "../../../src/cli/terminal.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { parseRunId, type RunId } from "../../../src/core/run/names.ts";
-import { dayMs } from "../../../src/engine/journal/forgetting.ts";
-import { insertRun } from "../../../src/adapters/postgres/stored.ts";
-import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
-import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
-import { storedRunsOf } from "../../../src/adapters/sqlite/stored.ts";
-import { openTakeovers } from "../../../src/adapters/sqlite/repositories.ts";
-import { openWelcomes } from "../../../src/adapters/sqlite/welcomes.ts";
-import { eventsOf } from "../../golden/golden.ts";
+import { dayMs } from "../../../src/engine/journal/archive.ts";
 import { connect, hasPostgres, usePostgres } from "../../adapters/postgres/stage.ts";
+import { eventsOf } from "../../golden/golden.ts";
 
 export function idOf(text: string): RunId {
   const id = parseRunId(text);

@@ -1,7 +1,7 @@
 // Checks a GraphQL request and its response against GitHub's own schema.
 import { readFileSync } from "node:fs";
-import { buildSchema, executeSync, parse, validate, type GraphQLSchema } from "graphql";
 import { isDeepStrictEqual } from "node:util";
+import { buildSchema, executeSync, parse, validate, type GraphQLSchema } from "graphql";
 import { z } from "zod";
 
 const file = new URL(

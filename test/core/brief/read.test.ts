@@ -1,10 +1,10 @@
 // Briefs as models write them, and what their authors are told about mistakes.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { orderOf } from "../../../src/core/brief/unit-graph.ts";
+import type { Requirement } from "../../../src/core/brief/brief.ts";
 import { briefMistakes } from "../../../src/core/brief/mistakes.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
-import type { Requirement } from "../../../src/core/brief/requirement.ts";
+import { orderOf } from "../../../src/core/brief/unit-graph.ts";
 import { requirement } from "../run/answers.ts";
 import { bounds } from "./bounds.ts";
 

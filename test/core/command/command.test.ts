@@ -2,9 +2,13 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseCommand } from "../../../src/core/command/parse.ts";
+import {
+  helpReply,
+  misusedReply,
+  notPermittedReply,
+  unknownReply,
+} from "../../../src/core/command/replies.ts";
 import { commandOf, commands, commandTable } from "../../../src/core/command/table.ts";
-import { helpReply, misusedReply } from "../../../src/core/command/replies.ts";
-import { notPermittedReply, unknownReply } from "../../../src/core/command/replies.ts";
 import { processorMs } from "../../processor.ts";
 
 const sent = { at: 5, by: { id: 9, login: "ann" }, key: "comment:1" };

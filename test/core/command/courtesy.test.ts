@@ -1,6 +1,6 @@
 // Which review comments ask for nothing.
 import { expect, it } from "vitest";
-import { isCourtesy } from "../../../src/core/command/courtesy.ts";
+import { isCourtesy } from "../../../src/core/command/parse.ts";
 
 it.each(["", "👍", "+1", "LGTM, thanks!", "> Rename it\n\nDone :tada:"])("%j is", (text) => {
   expect(isCourtesy(text)).toBe(true);

@@ -1,8 +1,8 @@
 // Marked programs of every language run in the sandbox, beside the same programs without markers.
 import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
-import { markLines } from "../../../src/core/comparison/coverage.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { markLines } from "../../../src/core/comparison/coverage.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
 import { programs } from "./marked-programs.ts";

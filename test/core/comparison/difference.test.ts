@@ -1,9 +1,9 @@
 // Which rows count as different.
 import { expect, it } from "vitest";
 import { findDifferences } from "../../../src/core/comparison/difference.ts";
-import { notReached } from "../../../src/core/election/findings.ts";
+import { shellHarness } from "../../../src/core/comparison/harness.ts";
+import { notReached } from "../../../src/core/election/election.ts";
 import { timedOut } from "../../../src/languages/scripts.ts";
-import { shellHarness } from "../../../src/core/comparison/shell.ts";
 
 const run = (result: string, ms = 1) => [{ input: "f()", result, ms }];
 const [one, two, late] = [run("1"), run("2"), [{ input: "f()", result: timedOut }]];

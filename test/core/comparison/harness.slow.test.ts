@@ -1,9 +1,9 @@
 // Scripts of every language run in the sandbox on tiny repositories.
 import { spawnSync } from "node:child_process";
 import { describe, expect, it, type TestContext } from "vitest";
-import { assert } from "../../../src/core/kernel.ts";
 import { harnessFor, harnessOrShellFor } from "../../../src/core/comparison/harness.ts";
 import { readRows } from "../../../src/core/comparison/script-output.ts";
+import { assert } from "../../../src/core/kernel.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
 

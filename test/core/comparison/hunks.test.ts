@@ -7,9 +7,9 @@ import {
   findHunks,
   lineRanges,
   undoHunk,
-} from "../../../src/core/comparison/hunks.ts";
-import { withFiles } from "../../../src/languages/supervisor.ts";
+} from "../../../src/core/comparison/difference.ts";
 import { textAt, type Path } from "../../../src/core/tree.ts";
+import { withFiles } from "../../../src/languages/supervisor.ts";
 
 const path = "a.txt" as Path;
 const treeOf = (text: string) => withFiles(new Map(), { [path]: text });

@@ -1,7 +1,7 @@
 // Rows are read from marked lines only, and stay comparable when they are cut.
 import { expect, it } from "vitest";
-import { mark } from "../../../src/languages/scripts.ts";
 import { readRows, steadyPart } from "../../../src/core/comparison/script-output.ts";
+import { mark } from "../../../src/languages/scripts.ts";
 
 const say = (kind: string, text: string) => `${mark}${kind} ${JSON.stringify(text)}\n`;
 const row = (input: string, result: string) => say("input", input) + say("result", result);

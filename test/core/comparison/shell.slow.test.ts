@@ -1,8 +1,8 @@
 // Shell scripts run in the sandbox on a command line, a server, and Java, C and C++ libraries.
 import { spawnSync } from "node:child_process";
 import { describe, expect, it, type TestContext } from "vitest";
+import { shellHarness } from "../../../src/core/comparison/harness.ts";
 import { readRows } from "../../../src/core/comparison/script-output.ts";
-import { shellHarness } from "../../../src/core/comparison/shell.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
 

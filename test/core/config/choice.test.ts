@@ -1,7 +1,7 @@
 // The lines and labels that choose a base branch, as people write them.
 import { expect, it } from "vitest";
-import { parseBaseBranch } from "../../../src/core/config/branch.ts";
 import { choiceIn } from "../../../src/core/config/base-and-project.ts";
+import { parseBaseBranch } from "../../../src/core/config/config.ts";
 
 function chosen(body: string, ...labels: string[]) {
   const choice = choiceIn("base", { body, labels });

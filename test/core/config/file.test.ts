@@ -1,8 +1,8 @@
 // A settings file gives the same result however it was saved, or an error that says why not.
 import { expect, it } from "vitest";
-import { parseConfig } from "../../../src/core/config/parse.ts";
 import { readSettings } from "../../../src/core/config/file.ts";
-import { decode, treeLimits } from "../../../src/engine/tree/limits.ts";
+import { parseConfig } from "../../../src/core/config/parse.ts";
+import { decode, treeLimits } from "../../../src/engine/tree/digest.ts";
 import { treeOf } from "../patch/trees.ts";
 
 const plain =

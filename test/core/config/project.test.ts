@@ -1,11 +1,15 @@
 // Which project an issue chooses, and what is installed, tested and formatted for it.
 import { describe, expect, it } from "vitest";
+import {
+  chooseProject,
+  projectHolding,
+  settingsFor,
+} from "../../../src/core/config/base-and-project.ts";
 import { parseConfig } from "../../../src/core/config/parse.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { styleTools } from "../../../src/features/formatting/model/tools.ts";
-import { chooseProject, projectHolding, settingsFor } from "../../../src/core/config/project.ts";
 import { testCandidates } from "../../../src/core/verify/candidates.ts";
 import { dependenciesOf } from "../../../src/core/verify/dependencies.ts";
+import { styleTools } from "../../../src/features/formatting/model.ts";
 import { treeOf } from "../../adapters/github/memory.ts";
 
 const needs = { dependencies: { a: "1" }, scripts: { test: "node --test" } };

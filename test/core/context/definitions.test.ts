@@ -1,8 +1,8 @@
 // Which definition a name means: same file, then imports, then the sole one.
 import { describe, expect, it } from "vitest";
-import { docLine } from "../../../src/core/context/signature.ts";
 import { definitionsOf } from "../../../src/core/context/definitions.ts";
-import { knowing, stemOf } from "../../../src/core/context/look.ts";
+import { docLine } from "../../../src/core/context/excerpts.ts";
+import { knowing, stemOf } from "../../../src/core/context/file.ts";
 import { named, pathOf, placeIn, repository, seenIn } from "./repository.ts";
 
 const files = {

@@ -1,7 +1,7 @@
 // Parts of long texts: within their size, in order, and saying what is missing.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { focused, oneLine } from "../../../src/core/context/excerpt.ts";
+import { focused, oneLine } from "../../../src/core/context/view.ts";
 
 describe("focused", () => {
   const lines = Array.from({ length: 400 }, (_, i) => `line ${i}`);

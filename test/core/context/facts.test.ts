@@ -5,10 +5,11 @@ import {
   bytesOf,
   factsOf,
   isMinified,
+  nameHash,
   positionOf,
+  wordHash,
   wordsOf,
-} from "../../../src/core/context/facts.ts";
-import { nameHash, wordHash } from "../../../src/core/context/words.ts";
+} from "../../../src/core/context/index.ts";
 
 describe("facts", () => {
   it("count words, and hold names that are defined and used", () => {

@@ -1,13 +1,19 @@
 // Which files an index puts first, and which it knows to define or use a name.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { factsOf, wordsOf } from "../../../src/core/context/facts.ts";
-import { defining, indexOf, using, type Index } from "../../../src/core/context/index.ts";
-import { isVendored } from "../../../src/core/context/places.ts";
-import { rank } from "../../../src/core/context/rank.ts";
-import { languageOf } from "../../../src/languages/table.ts";
-import { parsePath } from "../../../src/core/tree.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import {
+  defining,
+  factsOf,
+  indexOf,
+  rank,
+  using,
+  wordsOf,
+  type Index,
+} from "../../../src/core/context/index.ts";
+import { isVendored } from "../../../src/core/context/places.ts";
+import { parsePath } from "../../../src/core/tree.ts";
+import { languageOf } from "../../../src/languages/table.ts";
 
 const syntax = await openSyntax();
 

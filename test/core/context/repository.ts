@@ -1,11 +1,10 @@
 // A small repository with its index, for tests of what an agent is shown of it.
-import { factsOf } from "../../../src/core/context/facts.ts";
-import { indexOf } from "../../../src/core/context/index.ts";
-import { seenAt, type Place, type Seen, type Sources } from "../../../src/core/context/look.ts";
-import { languageOf } from "../../../src/languages/table.ts";
+import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { seenAt, type Place, type Seen, type Sources } from "../../../src/core/context/file.ts";
+import { factsOf, indexOf } from "../../../src/core/context/index.ts";
 import { isTestPath } from "../../../src/core/red-flags/paths.ts";
 import { parsePath, textAt, type Path, type Tree } from "../../../src/core/tree.ts";
-import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { languageOf } from "../../../src/languages/table.ts";
 
 export const syntax = await openSyntax();
 

@@ -4,8 +4,12 @@ import { describe, expect, it } from "vitest";
 import { letterOf } from "../../../src/core/brief/brief.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { decideBrief } from "../../../src/core/election/briefs.ts";
-import { emptyElection, recorded, type Answer } from "../../../src/core/election/election.ts";
-import type { Task } from "../../../src/core/election/task.ts";
+import {
+  emptyElection,
+  recorded,
+  type Answer,
+  type Task,
+} from "../../../src/core/election/election.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { spoiled } from "../run/facts.ts";
 

@@ -1,7 +1,6 @@
 // A unit's election at default settings: votes count for behaviour, and ballots judge results.
 import { describe, expect, it } from "vitest";
-import type { Mark } from "../../../src/core/election/election.ts";
-import type { Task } from "../../../src/core/election/task.ts";
+import type { Mark, Task } from "../../../src/core/election/election.ts";
 import { code, patch, spoiled, tests } from "../run/facts.ts";
 import { play, winner, type World } from "./world.ts";
 

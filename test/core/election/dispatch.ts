@@ -1,7 +1,12 @@
 // Deficit dispatch as the tests play it, and the fewest samples to an end by trying every future.
 import * as fc from "fast-check";
-import { standing, type StopRule } from "../../../src/core/election/stop-rule.ts";
-import { cast, emptyTally, type Tally } from "../../../src/core/election/tally.ts";
+import {
+  cast,
+  emptyTally,
+  standing,
+  type StopRule,
+  type Tally,
+} from "../../../src/core/election/stop-rule.ts";
 import { spoiled, vote, type Sample } from "./elections.ts";
 
 /** Keeps `short` samples in flight and lets any of them arrive next. */

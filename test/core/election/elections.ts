@@ -1,14 +1,16 @@
 // Ballots and rules for the tests of core/vote: arbitrary ones, and the sequential way to count.
 import * as fc from "fast-check";
 import {
-  type Ballot,
-  type ClassId,
   cast,
   emptyTally,
   failedCheck,
+  standing,
+  type Ballot,
+  type ClassId,
+  type Standing,
+  type StopRule,
   type Tally,
-} from "../../../src/core/election/tally.ts";
-import { standing, type Standing, type StopRule } from "../../../src/core/election/stop-rule.ts";
+} from "../../../src/core/election/stop-rule.ts";
 
 export const named = (name: string): ClassId => name as ClassId;
 export const vote = (name: string): Ballot => ({ kind: "valid", class: named(name) });

@@ -2,9 +2,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decideUnit } from "../../../src/core/election/decide.ts";
-import { recorded, verdicts } from "../../../src/core/election/election.ts";
+import { recorded, unsteady, verdicts } from "../../../src/core/election/election.ts";
 import { spoiled } from "../run/facts.ts";
-import { unsteady } from "../../../src/core/election/findings.ts";
 import { play, rules, type World } from "./world.ts";
 
 const version = fc

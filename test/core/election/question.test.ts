@@ -1,6 +1,6 @@
 // A question about a call names the lines of its script that the call relies on.
 import { expect, it } from "vitest";
-import type { Task } from "../../../src/core/election/task.ts";
+import type { Task } from "../../../src/core/election/election.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { questionBlock, questionText } from "../../../src/core/report/blocked.ts";
 import { opened, planOf, unit } from "../run/facts.ts";

@@ -1,8 +1,6 @@
 // Which results put a version out, which are judged again, and what is kept with the winner.
 import { describe, expect, it } from "vitest";
-import type { Mark } from "../../../src/core/election/election.ts";
-import { unsteady } from "../../../src/core/election/findings.ts";
-import type { Task } from "../../../src/core/election/task.ts";
+import { unsteady, type Mark, type Task } from "../../../src/core/election/election.ts";
 import { code, tests } from "../run/facts.ts";
 import { play, winner, type World } from "./world.ts";
 

@@ -1,8 +1,13 @@
 // The stop rule: split-margin against the paper's rule, deficit dispatch, caps, strata, futility.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { standing, type Standing, type StopRule } from "../../../src/core/election/stop-rule.ts";
-import { cast, type Tally } from "../../../src/core/election/tally.ts";
+import {
+  cast,
+  standing,
+  type Standing,
+  type StopRule,
+  type Tally,
+} from "../../../src/core/election/stop-rule.ts";
 import { dispatched, fewestToEnd, smallRule } from "./dispatch.ts";
 import {
   anyRule,

@@ -1,7 +1,7 @@
 // The tally: counting, spoiled ballots, struck classes, independence of order.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { cast, emptyTally } from "../../../src/core/election/tally.ts";
+import { cast, emptyTally } from "../../../src/core/election/stop-rule.ts";
 import { anyWeighted, named, samplesOf, spoiled, struck, tallyOf, vote } from "./elections.ts";
 
 describe("a tally", () => {

@@ -1,8 +1,7 @@
 // Votes of unequal weight: margins compare weights, and the bound on samples in flight still holds.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { standing } from "../../../src/core/election/stop-rule.ts";
-import { cast, emptyTally, type Tally } from "../../../src/core/election/tally.ts";
+import { cast, emptyTally, standing, type Tally } from "../../../src/core/election/stop-rule.ts";
 import { dispatched, fewestToEnd, smallRule } from "./dispatch.ts";
 import {
   anyRule,

@@ -2,10 +2,17 @@
 import { fullVote } from "../../../lab/panels.ts";
 import type { Config } from "../../../src/core/config/config.ts";
 import { decideUnit, type Decided, type Rules } from "../../../src/core/election/decide.ts";
-import { emptyElection, recorded, today } from "../../../src/core/election/election.ts";
-import type { Answer, Mark, Observation } from "../../../src/core/election/election.ts";
-import type { Finding } from "../../../src/core/election/findings.ts";
-import type { Observing, Task } from "../../../src/core/election/task.ts";
+import {
+  emptyElection,
+  recorded,
+  today,
+  type Answer,
+  type Finding,
+  type Mark,
+  type Observation,
+  type Observing,
+  type Task,
+} from "../../../src/core/election/election.ts";
 import type { Won } from "../../../src/core/election/winner.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { unitContext } from "../../../src/core/run/unit/plan.ts";

@@ -1,8 +1,8 @@
 // What models' votes are worth: the prior, labelled history, weights and dropping.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { rightShare, weightsOf } from "../../../src/core/election/worth.ts";
-import { cast, emptyTally } from "../../../src/core/election/tally.ts";
+import { rightShare, weightsOf } from "../../../src/core/election/odds.ts";
+import { cast, emptyTally } from "../../../src/core/election/stop-rule.ts";
 import { vote } from "./elections.ts";
 
 describe("the share of a model's right votes", () => {

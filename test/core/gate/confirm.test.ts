@@ -1,6 +1,6 @@
 // The second reading of passed checks.
 import { expect, it } from "vitest";
-import { awaitsCi, confirm } from "../../../src/core/gate/confirm.ts";
+import { awaitsCi, confirm } from "../../../src/core/gate/checks.ts";
 
 const first = confirm("a succeeded", null, 100, 30);
 

@@ -1,7 +1,6 @@
 // Which CI systems a base shows, and which of them have yet to report on a commit.
 import { expect, it } from "vitest";
-import type { Check } from "../../../src/core/gate/checks.ts";
-import { otherSystems, unheard } from "../../../src/core/gate/systems.ts";
+import { otherSystems, unheard, type Check } from "../../../src/core/gate/checks.ts";
 
 const passed = { status: "completed", conclusion: "success", url: null, summary: "" } as const;
 const status = (name: string): Check => ({ ...passed, app: "status", name });

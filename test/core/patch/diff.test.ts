@@ -1,8 +1,7 @@
 // A diff shows all that changes and little else.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { changedLines, diffOf } from "../../../src/core/patch/diff.ts";
-import { compareLines } from "../../../src/core/patch/lines.ts";
+import { changedLines, compareLines, diffOf } from "../../../src/core/patch/diff.ts";
 import { changesOf, treeOf } from "./trees.ts";
 
 describe("a diff", () => {

@@ -1,7 +1,7 @@
 // Answers in each language, opened the way the product opens them: place, indent, imports, flags.
 import { describe, expect, it } from "vitest";
-import { rulesOf, type Language } from "../../../src/languages/table.ts";
 import { voteKey } from "../../../src/core/patch/vote-key.ts";
+import { rulesOf, type Language } from "../../../src/languages/table.ts";
 import { flagsOf, keyOf, proposed, syntax, type Asked } from "../red-flags/reading.ts";
 import { treeOf } from "./trees.ts";
 

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { expect, it, onTestFinished } from "vitest";
-import { mergeText } from "../../../src/core/patch/merge.ts";
+import { mergeText } from "../../../src/core/patch/diff.ts";
 
 it.each([
   ["other lines", "A\nb\nc\n", "a\nb\nC\n", "A\nb\nC\n", true],

@@ -1,6 +1,6 @@
 // Existing files may have any name; new ones get a portable name and their neighbours' mode.
 import { expect, it } from "vitest";
-import { parseRef } from "../../../src/core/context/refs.ts";
+import { parseRef } from "../../../src/core/context/parts.ts";
 import { applyEdits } from "../../../src/core/patch/apply.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
 import { parseStoredPath, resolvePath, type Entry } from "../../../src/core/tree.ts";

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
-import { rewrite } from "../../../src/core/patch/rewrite.ts";
+import { rewrite } from "../../../src/core/patch/between.ts";
 import { parsePath, textAt } from "../../../src/core/tree.ts";
 import { edited } from "../../../src/engine/agents/suites.ts";
 import { treeOf } from "./trees.ts";

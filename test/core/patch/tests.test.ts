@@ -1,8 +1,8 @@
 // Names of tests as reporters print them.
 import { describe, expect, it } from "vitest";
-import type { Language } from "../../../src/languages/table.ts";
-import { testNamesIn } from "../../../src/core/patch/tests.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { testNamesIn } from "../../../src/core/patch/edit.ts";
+import type { Language } from "../../../src/languages/table.ts";
 
 const syntax = await openSyntax();
 

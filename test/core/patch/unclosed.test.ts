@@ -1,6 +1,6 @@
 // What stays open in C and C++, and what only seems to.
 import { describe, expect, it } from "vitest";
-import { unclosed } from "../../../src/languages/c/unclosed.ts";
+import { unclosed } from "../../../src/languages/c/syntax.ts";
 
 const even: readonly string[] = [
   "",

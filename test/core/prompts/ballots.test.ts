@@ -1,8 +1,8 @@
 // Ballots as models write them: no approval, fault or objection may get lost.
 import { describe, expect, it } from "vitest";
-import { askApproval, readApproval } from "../../../src/core/prompts/approval.ts";
+import type { Finding } from "../../../src/core/election/election.ts";
 import { askReview, readReview } from "../../../src/core/prompts/ballot.ts";
-import type { Finding } from "../../../src/core/election/findings.ts";
+import { askApproval, readApproval } from "../../../src/core/prompts/brief.ts";
 
 const example = ({ form }: { readonly form: string }): string => form.split("\n\n", 1)[0] ?? "";
 

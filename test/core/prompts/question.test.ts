@@ -1,14 +1,12 @@
 // Questions: quoted text stays inside its tags, and the examples in their forms can be read.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { askBrief } from "../../../src/core/prompts/brief.ts";
-import { scriptsText } from "../../../src/core/prompts/code.ts";
-import { askTests } from "../../../src/core/prompts/tests.ts";
-import { nonceOf } from "../../../src/core/prompts/nonce.ts";
-import { opening, quoted, variants, within } from "../../../src/core/prompts/question.ts";
 import { briefMistakes } from "../../../src/core/brief/mistakes.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
+import { askBrief } from "../../../src/core/prompts/brief.ts";
+import { askTests, scriptsText } from "../../../src/core/prompts/code.ts";
+import { nonceOf, opening, quoted, variants, within } from "../../../src/core/prompts/question.ts";
 import { bounds } from "../brief/bounds.ts";
 import { requirement } from "../run/answers.ts";
 

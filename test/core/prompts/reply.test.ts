@@ -1,8 +1,8 @@
 // What a reply is, and what becomes of edits over several replies.
 import { describe, expect, it } from "vitest";
-import { redrafted, redraftedOrAnew } from "../../../src/core/prompts/draft.ts";
-import { readReply, type Answered } from "../../../src/core/prompts/reply.ts";
 import type { Edit } from "../../../src/core/patch/edit.ts";
+import { redrafted, redraftedOrAnew } from "../../../src/core/prompts/draft.ts";
+import { readReply, type Answered } from "../../../src/core/prompts/tools.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";
 
 const usage = { inputTokens: 0, outputTokens: 0, microUsd: 0 };

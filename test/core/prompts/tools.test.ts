@@ -1,7 +1,6 @@
 // Tools are read alike from tool calls and from plain text.
 import { describe, expect, it } from "vitest";
-import type { Answered } from "../../../src/core/prompts/reply.ts";
-import { readUses, type ToolName } from "../../../src/core/prompts/tools.ts";
+import { readUses, type Answered, type ToolName } from "../../../src/core/prompts/tools.ts";
 
 const usage = { inputTokens: 0, outputTokens: 0, microUsd: 0 };
 const all: readonly ToolName[] = ["shell", "edit", "answer"];

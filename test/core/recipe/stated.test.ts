@@ -1,8 +1,12 @@
 // What a workflow states plainly becomes the recipe, and the settings override it.
 import { describe, expect, it } from "vitest";
-import { recipeForAgents, recipeLines, recipeWarnings } from "../../../src/core/recipe/describe.ts";
-import { recipeShape } from "../../../src/core/recipe/schema.ts";
-import { statedRecipe } from "../../../src/core/recipe/stated.ts";
+import {
+  recipeForAgents,
+  recipeLines,
+  recipeShape,
+  recipeWarnings,
+} from "../../../src/core/recipe/recipe.ts";
+import { statedRecipe } from "../../../src/core/recipe/workflows.ts";
 import { treeOf } from "../patch/trees.ts";
 import { job, python, repository, workflow } from "./repository.ts";
 

@@ -1,11 +1,10 @@
 // Changes of small trees, written as the new text of one symbol or file.
-import type { ImportLine } from "../../../src/adapters/book/imports.ts";
-import { withSymbol } from "../../../src/adapters/book/format1-symbols.ts";
+import { withSymbol, type ImportLine } from "../../../src/adapters/book/format1-symbols.ts";
+import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { voteKey } from "../../../src/core/patch/vote-key.ts";
 import type { Proposed } from "../../../src/core/red-flags/flag.ts";
 import { flagChange } from "../../../src/core/red-flags/judge.ts";
 import type { Entry } from "../../../src/core/tree.ts";
-import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { changesOf, targetAt, treeOf } from "../patch/trees.ts";
 
 export const syntax = await openSyntax();

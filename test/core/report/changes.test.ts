@@ -1,17 +1,17 @@
 // What changes for callers: few telling rows, objections first, and nothing dropped silently.
 import { expect, it } from "vitest";
 import type { ChangedRow, Won } from "../../../src/core/election/winner.ts";
-import { overviewOf } from "../../../src/core/report/behaviour.ts";
 import {
   allChangesText,
   changesMarkdown,
   changesText,
+  overviewOf,
 } from "../../../src/core/report/behaviour-changes.ts";
 import { gateCheck } from "../../../src/core/report/gate.ts";
 import { winnerOf } from "../../../src/core/report/numbers.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
-import { electedPhase } from "../../../src/core/run/unit/state.ts";
 import type { Run } from "../../../src/core/run/state.ts";
+import { electedPhase } from "../../../src/core/run/unit/state.ts";
 import { summaryText } from "../../../src/features/summary/report.ts";
 import * as story from "./story.ts";
 

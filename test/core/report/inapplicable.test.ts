@@ -1,7 +1,7 @@
 // Orders that do not fit: said so, in words that name what would.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { whyInapplicable, choiceProblem } from "../../../src/core/report/command-replies.ts";
+import { choiceProblem, whyInapplicable } from "../../../src/core/report/command-replies.ts";
 import type { Order } from "../../../src/core/run/control.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";

@@ -1,7 +1,7 @@
 // Code inside untrusted text stays exact, and nothing in it acts on GitHub.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { code, paragraphs, prose } from "../../../src/core/report/prose.ts";
+import { code, paragraphs, prose } from "../../../src/core/report/markdown.ts";
 
 const pieces = ["`", "|", "\\", "@mona", "fixes #3", "<b>", "&amp;", "  ", "*", "a", "https://x"];
 const texts = fc

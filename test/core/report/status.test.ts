@@ -6,8 +6,8 @@ import { status, statusComment } from "../../../src/core/report/status-comment.t
 import type { Event } from "../../../src/core/run/event.ts";
 import { statusMarker } from "../../../src/core/run/names.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import * as story from "./story.ts";
 import * as facts from "../run/facts.ts";
+import * as story from "./story.ts";
 
 const at = story.start;
 const by = { id: 5, login: "octocat" };

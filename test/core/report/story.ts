@@ -1,16 +1,14 @@
 // A small run told in events, so that the words are tested on states that the fold really makes.
-import type { Event, EventOf } from "../../../src/core/run/event.ts";
-import type { Started } from "../../../src/core/run/started.ts";
+import type { Plan, Requirement } from "../../../src/core/brief/brief.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
+import { findingsOf, type Mark, type Patch } from "../../../src/core/election/election.ts";
 import { sha, type Sha } from "../../../src/core/kernel.ts";
-import type { Plan } from "../../../src/core/brief/plan.ts";
-import type { Requirement } from "../../../src/core/brief/requirement.ts";
 import { inputsDigest } from "../../../src/core/report/status-comment.ts";
+import type { Event, EventOf } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { runId } from "../../../src/core/run/names.ts";
+import type { Started } from "../../../src/core/run/started.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import type { Mark, Patch } from "../../../src/core/election/election.ts";
-import { findingsOf } from "../../../src/core/election/findings.ts";
 import * as facts from "../run/facts.ts";
 
 export const start = 1_700_000_000_000;

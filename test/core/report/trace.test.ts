@@ -1,7 +1,7 @@
 // The table from requirement to result: tests, numbers, and what people saw.
 import { describe, expect, it } from "vitest";
+import { traceTable } from "../../../src/core/report/brief.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
-import { traceTable } from "../../../src/core/report/trace.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import * as facts from "../run/facts.ts";

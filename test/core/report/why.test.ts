@@ -1,10 +1,10 @@
 // The reply to `/quorum why`.
 import { describe, expect, it } from "vitest";
-import { fold } from "../run/facts.ts";
-import { eventsOf } from "../../golden/golden.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { explain } from "../../../src/core/report/why.ts";
 import type { Event } from "../../../src/core/run/event.ts";
+import { eventsOf } from "../../golden/golden.ts";
+import { fold } from "../run/facts.ts";
 import * as story from "./story.ts";
 
 const at = story.start;

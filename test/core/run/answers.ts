@@ -1,9 +1,12 @@
 // Briefs and answers as agents give them, for the tests of elections and runs.
-import type { Brief } from "../../../src/core/brief/brief.ts";
-import type { Plan, Unit } from "../../../src/core/brief/plan.ts";
-import type { Requirement } from "../../../src/core/brief/requirement.ts";
-import type { Answer, AnswerOf, Patch, Spoiled } from "../../../src/core/election/election.ts";
-import type { Task } from "../../../src/core/election/task.ts";
+import type { Brief, Plan, Requirement, Unit } from "../../../src/core/brief/brief.ts";
+import type {
+  Answer,
+  AnswerOf,
+  Patch,
+  Spoiled,
+  Task,
+} from "../../../src/core/election/election.ts";
 import { parsePath } from "../../../src/core/tree.ts";
 import { parsePackage, type Package } from "../../../src/languages/packages.ts";
 

@@ -2,8 +2,8 @@
 import * as fc from "fast-check";
 import type { Brief } from "../../../src/core/brief/brief.ts";
 import type { Event, EventOf } from "../../../src/core/run/event.ts";
-import { briefOf, briefed, commit, elect, failing, maintainer, planOf, unit } from "./facts.ts";
 import { roundContract } from "../../features/contracts/facts.ts";
+import { briefed, briefOf, commit, elect, failing, maintainer, planOf, unit } from "./facts.ts";
 
 const at = fc.integer({ min: 0, max: 10_000_000 });
 const confirmAt = fc.option(at, { nil: undefined });

@@ -1,8 +1,8 @@
 // Nothing is drawn before the test command has named its tests on the base.
 import { describe, expect, it } from "vitest";
+import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { allDue } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { commandsOf } from "../../../src/core/run/test-commands.ts";
 import { usesSandbox } from "../../../src/core/run/unit/plan.ts";
 import { fold, opened, planOf, plus, sandboxed, startedWith, unit } from "./facts.ts";

@@ -5,8 +5,8 @@ import type { Run } from "../../../src/core/run/state.ts";
 import { verdictOf } from "../../../src/core/run/unit/verdict.ts";
 import {
   answered,
-  briefOf,
   briefed,
+  briefOf,
   childPart,
   commit,
   elect,

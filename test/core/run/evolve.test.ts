@@ -1,12 +1,12 @@
 // The fold: total, pure, and the same whenever it is done again.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { asks } from "../../../src/core/report/headline.ts";
+import type { Due } from "../../../src/core/run/action.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
-import { dueIn, allDue, type Place } from "../../../src/core/run/next.ts";
-import type { Due } from "../../../src/core/run/action.ts";
+import { allDue, dueIn, type Place } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { asks } from "../../../src/core/report/headline.ts";
 import { anyEvent } from "./anything.ts";
 import {
   briefed,

@@ -1,17 +1,20 @@
 // Small runs told in events, for the tests of the fold and of what it asks for.
-import type { Brief } from "../../../src/core/brief/brief.ts";
-import type { Plan } from "../../../src/core/brief/plan.ts";
-import type { Requirement } from "../../../src/core/brief/requirement.ts";
+import type { Brief, Plan, Requirement } from "../../../src/core/brief/brief.ts";
 import { defaultConfig, type Config } from "../../../src/core/config/config.ts";
-import { today, type Answer, type Patch, type Role } from "../../../src/core/election/election.ts";
-import { findingsOf } from "../../../src/core/election/findings.ts";
+import {
+  findingsOf,
+  today,
+  type Answer,
+  type Patch,
+  type Role,
+} from "../../../src/core/election/election.ts";
 import { sha, type Instant, type Sha } from "../../../src/core/kernel.ts";
 import type { Action } from "../../../src/core/run/action.ts";
 import type { ElectionRef, Event, EventOf } from "../../../src/core/run/event.ts";
-import type { Started } from "../../../src/core/run/started.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import { allDue } from "../../../src/core/run/next.ts";
+import type { Started } from "../../../src/core/run/started.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import type { UnitState } from "../../../src/core/run/unit/state.ts";
 import { agreeing, briefOf, code, spoiled } from "./answers.ts";

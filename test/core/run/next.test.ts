@@ -1,18 +1,20 @@
 // What should be running, and from when: waits are arithmetic, never loops.
 import { describe, expect, it } from "vitest";
 import type { Instant } from "../../../src/core/kernel.ts";
-import { keyOf, laneOf } from "../../../src/core/run/action-table.ts";
+import { keyOf, laneOf } from "../../../src/core/run/action.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { allDue } from "../../../src/core/run/next.ts";
+import { retryAt } from "../../../src/core/run/retries.ts";
+import type { Run } from "../../../src/core/run/state.ts";
+import { turnOf } from "../../../src/core/run/unit/merge-order.ts";
 import {
-  next,
-  wakeAt,
   commit,
   elect,
   line,
   looked,
   maintainer,
   merged,
+  next,
   opened,
   passed,
   planOf,
@@ -23,10 +25,8 @@ import {
   sandboxed,
   unit,
   verified,
+  wakeAt,
 } from "./facts.ts";
-import { turnOf } from "../../../src/core/run/unit/merge-order.ts";
-import { retryAt } from "../../../src/core/run/retries.ts";
-import type { Run } from "../../../src/core/run/state.ts";
 
 const one = planOf(unit("u1"));
 const [a, b, c, d] = [commit("a"), commit("b"), commit("c"), commit("d")];

@@ -1,7 +1,7 @@
 // A person's answer to the question of a run or of a unit.
 import { describe, expect, it } from "vitest";
-import { questionOf } from "../../../src/core/run/question.ts";
 import type { Event } from "../../../src/core/run/event.ts";
+import { questionOf } from "../../../src/core/run/question.ts";
 import { requirementsOf } from "../../../src/core/run/unit/plan.ts";
 import { eventsOf } from "../../golden/golden.ts";
 import {

@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import type { Instant } from "../../../src/core/kernel.ts";
 import { allDue } from "../../../src/core/run/next.ts";
+import type { Run } from "../../../src/core/run/state.ts";
 import {
-  next,
   briefed,
   commit,
   elect,
@@ -12,6 +12,7 @@ import {
   lineOpened,
   maintainer,
   merged,
+  next,
   opened,
   planOf,
   plus,
@@ -19,7 +20,6 @@ import {
   startedWith,
   unit,
 } from "./facts.ts";
-import type { Run } from "../../../src/core/run/state.ts";
 
 const one = planOf(unit("u1"));
 const [a, b] = [commit("a"), commit("b")];

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { junitPath, withJunitFiles } from "../../../src/core/test-output/junit-file.ts";
+import { junitPath, withJunitFiles } from "../../../src/core/test-output/junit.ts";
 import { errorsOf } from "../../../src/core/verify/cases.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
 

@@ -1,6 +1,6 @@
 // Tests named in a text are found among full names, and no others with them.
 import { describe, expect, it } from "vitest";
-import { endsIn, once, statusesOf } from "../../../src/core/test-output/names.ts";
+import { endsIn, once, statusesOf } from "../../../src/core/test-output/reader.ts";
 import type { Status } from "../../../src/core/verify/test-report.ts";
 
 describe("a full name", () => {

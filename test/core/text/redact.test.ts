@@ -1,8 +1,8 @@
 // Secrets are found in every form and place, and text that only resembles one stays.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { redactShapes, redactWith, withValues } from "../../../src/core/text/redact.ts";
 import { fenced, neutral, plain, visible } from "../../../src/core/report/markdown.ts";
+import { redactShapes, redactWith, withValues } from "../../../src/core/text/redact.ts";
 import { leaked, personalToken, random, shaped, statelessToken } from "../../secrets.ts";
 
 describe.each(shaped)("%s", (_, text, secret) => {

@@ -2,8 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { issueText } from "../../../src/core/brief/issue.ts";
 import { plain } from "../../../src/core/report/markdown.ts";
-import { sanitize, sanitizeLog } from "../../../src/core/text/sanitize.ts";
-import { withoutCodes } from "../../../src/core/text/terminal-codes.ts";
+import { sanitize, sanitizeLog, withoutCodes } from "../../../src/core/text/sanitize.ts";
 
 const common: readonly [string, string][] = [
   ["colours", "\x1b[1;32mok\x1b[0m 1\x1b[m"],

@@ -1,8 +1,7 @@
 // Which test files a change can touch, by the imports in the engine's index.
 import { expect, it } from "vitest";
 import { affectedTests } from "../../../src/core/verify/affected-tests.ts";
-import { openIndexes } from "../../../src/engine/tree/indexes.ts";
-import { alone } from "../../../src/engine/tree/turns.ts";
+import { alone, openIndexes } from "../../../src/engine/tree/indexes.ts";
 import { pathOf, syntax, treeOf } from "../context/repository.ts";
 
 type Files = Readonly<Record<string, string>>;

@@ -1,10 +1,10 @@
 // Which of the base's compiler caches a changed tree may use.
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/config.ts";
-import { inFolder } from "../../../src/languages/folder.ts";
-import { cachesOf, isRenewedIn, isValidAfter } from "../../../src/core/verify/caches.ts";
 import { testCandidates } from "../../../src/core/verify/candidates.ts";
+import { cachesOf, isRenewedIn, isValidAfter } from "../../../src/core/verify/dependencies.ts";
 import { changesBetween } from "../../../src/engine/tree/trees.ts";
+import { inFolder } from "../../../src/languages/manifests.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 
 type Files = Readonly<Record<string, string>>;

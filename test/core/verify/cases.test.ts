@@ -1,15 +1,15 @@
 // A try beside the baseline: which cases are new, which files run, which type errors count.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { baselineOf } from "../../../src/core/verify/baseline.ts";
+import { narrowing } from "../../../src/core/verify/affected-tests.ts";
 import {
+  baselineOf,
   casesOf,
   errorsOf,
   isOutdated,
   retiredIn,
   tailOf,
 } from "../../../src/core/verify/cases.ts";
-import { narrowing } from "../../../src/core/verify/narrow.ts";
 import { readReport, type Report, type Status } from "../../../src/core/verify/test-report.ts";
 import { newTypeErrors, typeCommand } from "../../../src/core/verify/type-check.ts";
 import { treeOf } from "../patch/trees.ts";

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { errorsOf, tailOf } from "../../../src/core/verify/cases.ts";
-import { causeIn } from "../../../src/core/verify/cause.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
+import { causeIn } from "../../../src/core/verify/trial.ts";
 
 const output = (name: string): string =>
   readFileSync(new URL(`outputs/${name}.txt`, import.meta.url), "utf8");

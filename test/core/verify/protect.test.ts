@@ -1,7 +1,7 @@
 // What judges a candidate is the base's: changed, deleted and added protected files come back.
 import { describe, expect, it } from "vitest";
-import { protect } from "../../../src/core/verify/protect.ts";
 import type { Entry, Mode } from "../../../src/core/tree.ts";
+import { protect } from "../../../src/core/verify/verdict.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";
 
 const file = (content: string | Uint8Array, mode: Mode = "100644"): Entry => ({ mode, content });

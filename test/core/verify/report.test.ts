@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { array, assert, constantFrom, oneof, property, string } from "fast-check";
 import { describe, expect, it } from "vitest";
 import { plainLines } from "../../../src/core/test-output/reader.ts";
-import { readReport } from "../../../src/core/verify/test-report.ts";
 import { readTap } from "../../../src/core/test-output/tap.ts";
+import { readReport } from "../../../src/core/verify/test-report.ts";
 import { processorMs } from "../../processor.ts";
 
 const output = (name: string): string =>

@@ -1,6 +1,6 @@
 // Several reports in one output, and the dialects of JUnit XML.
 import { describe, expect, it } from "vitest";
-import { baselineOf } from "../../../src/core/verify/baseline.ts";
+import { baselineOf } from "../../../src/core/verify/cases.ts";
 import { readFailures, readReport } from "../../../src/core/verify/test-report.ts";
 import { verdict } from "../../../src/core/verify/verdict.ts";
 

@@ -1,9 +1,13 @@
 // Only named tests give a verdict: an exit code alone, or a report with tests missing, never does.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { baselineOf, steadyBaseline } from "../../../src/core/verify/baseline.ts";
-import { readReport, type Report, type Status } from "../../../src/core/verify/test-report.ts";
-import { runners } from "../../../src/core/verify/runners.ts";
+import { baselineOf, steadyBaseline } from "../../../src/core/verify/cases.ts";
+import {
+  readReport,
+  runners,
+  type Report,
+  type Status,
+} from "../../../src/core/verify/test-report.ts";
 import { refusalOf, trialOf } from "../../../src/core/verify/trial.ts";
 import { verdict } from "../../../src/core/verify/verdict.ts";
 

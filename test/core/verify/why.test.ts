@@ -1,8 +1,8 @@
 // Why tests failed is read from real outputs.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { failuresOf } from "../../../src/core/test-output/reader.ts";
 import { readFailures, readReport } from "../../../src/core/verify/test-report.ts";
-import { failuresOf } from "../../../src/core/test-output/failure.ts";
 import { processorMs } from "../../processor.ts";
 
 const output = (name: string): string =>

@@ -1,8 +1,8 @@
 // Where CI only sees the whole run branch, a person's fix on that branch lets the run finish.
 import { expect, it } from "vitest";
+import { maintainer } from "../../core/run/facts.ts";
 import { pushOnto } from "../pushing.ts";
 import { minute, stage } from "../stage.ts";
-import { maintainer } from "../../core/run/facts.ts";
 
 it("reads CI on the fix, not on the commit that failed, after a retry", async () => {
   const one = stage({ terms: { ciRoute: "line" }, green: () => false });

@@ -4,9 +4,12 @@ import { hub } from "../../../lab/simulate/hub.ts";
 import { random } from "../../../lab/simulate/random.ts";
 import { simulatedRepository } from "../../../lab/simulate/repository.ts";
 import type { Event } from "../../../src/core/run/event.ts";
+import { merge } from "../../../src/engine/actions/pull-request.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
+import { openTrees } from "../../../src/engine/tree/trees.ts";
 import {
-  next,
   commit,
+  next,
   opened,
   passed,
   planOf,
@@ -14,9 +17,6 @@ import {
   readyUnit,
   unit,
 } from "../../core/run/facts.ts";
-import { merge } from "../../../src/engine/actions/merge.ts";
-import { openTrees } from "../../../src/engine/tree/trees.ts";
-import { OutsideError } from "../../../src/engine/ports.ts";
 
 const plan = planOf(unit("u1"), unit("u2", ["u1"]));
 /** Opened at 0, with a quiet time of a minute; its unit is about to be merged. */

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { applyEdits } from "../../../src/core/patch/apply.ts";
 import type { Change } from "../../../src/core/tree.ts";
-import { openDraft, type Draft } from "../../../src/engine/agents/draft.ts";
+import { openDraft, type Draft } from "../../../src/engine/agents/workspace.ts";
 import { changesOf, pathAt, treeOf } from "../../core/patch/trees.ts";
 
 const opened = () => openDraft(treeOf({ "a.txt": "one\ntwo\n", "b.txt": "old\n" }));

@@ -1,13 +1,22 @@
 // What ballots refused outlives its election, and so does the call that a person was asked about.
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/config.ts";
-import type { Task } from "../../../src/core/election/task.ts";
+import type { Task } from "../../../src/core/election/election.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { play, rulesUnder, type World } from "../../core/election/world.ts";
 import { treeOf } from "../../core/patch/trees.ts";
-import { briefed, briefOf, maintainer, opened, planOf } from "../../core/run/facts.ts";
-import { plus, sandboxed, stateOf, unit } from "../../core/run/facts.ts";
+import {
+  briefed,
+  briefOf,
+  maintainer,
+  opened,
+  planOf,
+  plus,
+  sandboxed,
+  stateOf,
+  unit,
+} from "../../core/run/facts.ts";
 import { briefTask, codeTask, realAgents } from "../real.ts";
 
 const { vote } = defaultConfig;

@@ -1,10 +1,20 @@
 // What authors of scripts and ballots are shown, and what becomes of their answers.
 import { describe, expect, it } from "vitest";
-import type { Finding } from "../../../src/core/election/findings.ts";
-import { unit } from "../../core/run/facts.ts";
+import type { Finding } from "../../../src/core/election/election.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
-import { ask, fenced, inSandbox, patchOf, right, script, setup } from "./workplace.ts";
-import { source, swap, workplace } from "./workplace.ts";
+import { unit } from "../../core/run/facts.ts";
+import {
+  ask,
+  fenced,
+  inSandbox,
+  patchOf,
+  right,
+  script,
+  setup,
+  source,
+  swap,
+  workplace,
+} from "./workplace.ts";
 
 const sandboxed = await inSandbox();
 

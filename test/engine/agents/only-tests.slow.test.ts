@@ -2,8 +2,18 @@
 import { afterAll, describe, expect, it } from "vitest";
 import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
-import { append, ask, coding, fenced, right, suite, swap } from "./workplace.ts";
-import { imports, testCase, workplace } from "./workplace.ts";
+import {
+  append,
+  ask,
+  coding,
+  fenced,
+  imports,
+  right,
+  suite,
+  swap,
+  testCase,
+  workplace,
+} from "./workplace.ts";
 
 const sandbox = isolates ? await opened() : null;
 afterAll(() => sandbox?.close());

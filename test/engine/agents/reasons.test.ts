@@ -1,9 +1,9 @@
 // Why a brief was rejected holds for the whole run, not only for the next brief.
 import { describe, expect, it } from "vitest";
 import { briefMarkdown } from "../../../src/core/report/brief.ts";
-import { childIssue } from "../../../src/features/child-runs/report.ts";
-import { briefRejected } from "../../../src/features/plan-edits/run/anew.ts";
 import type { Run } from "../../../src/core/run/state.ts";
+import { childIssue } from "../../../src/features/child-runs/report.ts";
+import { briefRejected } from "../../../src/features/plan-edits/run/edits.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { opened, planOf, requirement, unit } from "../../core/run/facts.ts";
 import { childPart } from "../../features/child-runs/parted.ts";

@@ -1,12 +1,12 @@
 // A run's recipe is known to its agents and shown in its plan, and a new project gets one too.
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/config.ts";
-import { starters } from "../../../src/languages/javascript/starters.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { findingsMarkdown } from "../../../src/core/report/findings.ts";
+import { findingsMarkdown } from "../../../src/core/report/evidence.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
-import { baseProject } from "../../../src/engine/verification/project.ts";
-import { tryStarter } from "../../../src/features/new-project/engine/starter.ts";
+import { baseProject } from "../../../src/engine/verification/sandbox.ts";
+import { tryStarter } from "../../../src/features/new-project/engine.ts";
+import { starters } from "../../../src/languages/javascript/tooling.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { ask, coding, workplace } from "./workplace.ts";
 

@@ -3,8 +3,19 @@ import { describe, expect, it } from "vitest";
 import { tooLong, type Workplace } from "../../../src/engine/agents/agents.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
-import { ask, coding, fenced, inSandbox, right, setup, source, swap } from "./workplace.ts";
-import { imports, testCase, workplace } from "./workplace.ts";
+import {
+  ask,
+  coding,
+  fenced,
+  imports,
+  inSandbox,
+  right,
+  setup,
+  source,
+  swap,
+  testCase,
+  workplace,
+} from "./workplace.ts";
 
 const sandboxed = await inSandbox();
 

@@ -1,10 +1,10 @@
 // Tries against canned output: a run that ends early or fails as a whole spoils no right answer.
 import { describe, expect, it } from "vitest";
-import { mark } from "../../../src/languages/scripts.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import type { Workplace } from "../../../src/engine/agents/agents.ts";
 import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
+import { mark } from "../../../src/languages/scripts.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import { tests } from "../../core/run/facts.ts";
 import {

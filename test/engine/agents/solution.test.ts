@@ -2,8 +2,20 @@
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
-import { append, ask, coding, inSandbox, observe, patchOf, right, source } from "./workplace.ts";
-import { suite, swap, testCase, workplace } from "./workplace.ts";
+import {
+  append,
+  ask,
+  coding,
+  inSandbox,
+  observe,
+  patchOf,
+  right,
+  source,
+  suite,
+  swap,
+  testCase,
+  workplace,
+} from "./workplace.ts";
 
 const sandboxed = await inSandbox();
 const placeWith = (files = {}) => sandboxed({ config: { vote: defaultConfig.vote }, files });

@@ -2,9 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { textAt } from "../../../src/core/tree.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
+import { isolates } from "../../adapters/sandbox/opened.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import { tests } from "../../core/run/facts.ts";
-import { isolates } from "../../adapters/sandbox/opened.ts";
 import {
   append,
   ask,

@@ -1,17 +1,17 @@
 // Real agents on a tiny repository, with a model whose replies a test dictates.
 import { afterAll } from "vitest";
-import type { Prompt } from "../../../src/core/prompts/prompt.ts";
-import type { Answered } from "../../../src/core/prompts/reply.ts";
-import type { Unit } from "../../../src/core/brief/plan.ts";
-import type { Patch } from "../../../src/core/election/election.ts";
-import type { Assignment, Observing } from "../../../src/core/election/task.ts";
+import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import type { Unit } from "../../../src/core/brief/brief.ts";
+import type { Assignment, Observing, Patch } from "../../../src/core/election/election.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
-import { openAgents } from "../../../src/engine/agents/microagents.ts";
+import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import type { Answered } from "../../../src/core/prompts/tools.ts";
 import type { Workplace } from "../../../src/engine/agents/agents.ts";
+import { openAgents } from "../../../src/engine/agents/microagents.ts";
+import { alone } from "../../../src/engine/tree/indexes.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
-import { alone } from "../../../src/engine/tree/turns.ts";
-import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { isolates, opened as openedSandbox } from "../../adapters/sandbox/opened.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import {
   line,
@@ -22,7 +22,6 @@ import {
   unit,
   type Settings,
 } from "../../core/run/facts.ts";
-import { isolates, opened as openedSandbox } from "../../adapters/sandbox/opened.ts";
 
 export const [source, suite] = ["src/round.mjs", "test/round.test.mjs"];
 export const setup = `import { round } from "./${source}";`;

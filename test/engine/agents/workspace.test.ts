@@ -1,7 +1,7 @@
 // An agent with a shell: what its commands change is its solution, and no reply is bought twice.
 import { describe, expect, it } from "vitest";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
-import type { Answered } from "../../../src/core/prompts/reply.ts";
+import type { Answered } from "../../../src/core/prompts/tools.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import { ask, coding, fenced, inSandbox, right, source, swap, usage } from "./workplace.ts";

@@ -1,8 +1,8 @@
 // A day's account: never more reserved than the limit, whatever the order of calls.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { memoryDays } from "../../../src/engine/stores.ts";
 import { DayLedger, type Reservation } from "../../../src/engine/budget/ledger.ts";
+import { memoryDays } from "../../../src/engine/stores.ts";
 
 const money = (microUsd: number) => ({ microUsd, tokens: 0 });
 

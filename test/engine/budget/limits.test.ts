@@ -1,10 +1,10 @@
 // Budgets of units, tokens and a repository's day: held before each call, told in words.
 import { describe, expect, it } from "vitest";
-import type { Usage } from "../../../src/core/prompts/prompt.ts";
-import type { Config } from "../../../src/core/config/config.ts";
-import { openDays } from "../../../src/adapters/sqlite/days.ts";
-import type { DayStore } from "../../../src/engine/stores.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
+import { openDays } from "../../../src/adapters/sqlite/days.ts";
+import type { Config } from "../../../src/core/config/config.ts";
+import type { Usage } from "../../../src/core/prompts/prompt.ts";
+import type { DayStore } from "../../../src/engine/stores.ts";
 import { planOf, stateOf } from "../../core/run/facts.ts";
 import { payingForCode } from "../paying.ts";
 import { stage, type Stage } from "../stage.ts";

@@ -1,11 +1,9 @@
 // An index is built once for a tree, reads each text once, and lets others have their turn.
 import { describe, expect, it } from "vitest";
-import { defining } from "../../../src/core/context/index.ts";
-import { rank } from "../../../src/core/context/rank.ts";
-import type { Syntax } from "../../../src/core/patch/syntax.ts";
+import { defining, rank } from "../../../src/core/context/index.ts";
+import type { Syntax } from "../../../src/core/patch/edit.ts";
 import { parsePath, withChanges, type Tree } from "../../../src/core/tree.ts";
-import { openIndexes } from "../../../src/engine/tree/indexes.ts";
-import { alone } from "../../../src/engine/tree/turns.ts";
+import { alone, openIndexes } from "../../../src/engine/tree/indexes.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
 /** Counts what is read; every text defines its first word. */

@@ -1,11 +1,11 @@
 // What a child run changed, carried onto a line that moved on meanwhile.
 import { describe, expect, it } from "vitest";
-import { rebased } from "../../../src/engine/tree/rebase.ts";
-import type { Entry } from "../../../src/core/tree.ts";
 import { electedPhase } from "../../../src/core/run/unit/state.ts";
+import type { Entry } from "../../../src/core/tree.ts";
 import { electedTests } from "../../../src/engine/actions/verification.ts";
-import { elect, opened, planOf, plus, stateOf, unit } from "../../core/run/facts.ts";
+import { rebased } from "../../../src/engine/tree/merge.ts";
 import { treeOf } from "../../core/patch/trees.ts";
+import { elect, opened, planOf, plus, stateOf, unit } from "../../core/run/facts.ts";
 
 const same = (a: Entry, b: Entry): boolean => a.content === b.content;
 const base = treeOf({ "a.js": "a", "b.js": "b", "c.js": "c" });

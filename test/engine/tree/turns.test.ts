@@ -1,8 +1,8 @@
 // Reading in turns makes what reading at once makes, and reads each text once.
 import { expect, it } from "vitest";
+import type { Skim, Syntax } from "../../../src/core/patch/edit.ts";
+import { alone, inTurns } from "../../../src/engine/tree/indexes.ts";
 import type { Language } from "../../../src/languages/table.ts";
-import type { Skim, Syntax } from "../../../src/core/patch/syntax.ts";
-import { alone, inTurns } from "../../../src/engine/tree/turns.ts";
 
 const texts = ["one", "two", "three", "four", "one"];
 

@@ -1,8 +1,7 @@
 // A verification runs the affected tests first, and passes nothing without the whole suite.
 import { expect, it } from "vitest";
 import { textAt, type Tree } from "../../../src/core/tree.ts";
-import type { Tests } from "../../../src/engine/verification/attempt.ts";
-import { judge } from "../../../src/engine/verification/judge.ts";
+import { judge, type Tests } from "../../../src/engine/verification/judge.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 
 const file = (name: string) => `test/${name}.test.js`;

@@ -2,8 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { Tree } from "../../../src/core/tree.ts";
 import type { SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
-import type { Tests } from "../../../src/engine/verification/attempt.ts";
-import { judge, type Candidate } from "../../../src/engine/verification/judge.ts";
+import { judge, type Candidate, type Tests } from "../../../src/engine/verification/judge.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 
 /** TAP as `node --test` ends it. */

@@ -1,9 +1,9 @@
 // What the machine does to a run of the tests is never held against a change.
 import { expect, it } from "vitest";
 import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
-import { mark, type Harness } from "../../../src/languages/scripts.ts";
 import { cellsOf } from "../../../src/engine/agents/scripts.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
+import { mark, type Harness } from "../../../src/languages/scripts.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { opened, planOf, unit } from "../../core/run/facts.ts";
 

@@ -3,11 +3,11 @@ import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { sha } from "../../../src/core/kernel.ts";
 import { textAt } from "../../../src/core/tree.ts";
-import { plantedFault } from "../../../src/core/verify/exit-code.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
-import { parseSetup, type Setup } from "../../../src/features/setup-agent/model.ts";
+import { plantedFault } from "../../../src/core/verify/test-report.ts";
 import type { Call } from "../../../src/engine/agents/agents.ts";
 import { findTests } from "../../../src/engine/verification/find-tests.ts";
+import { parseSetup, type Setup } from "../../../src/features/setup-agent/model.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 
 const suite = (folder: string, count: number, body = "pass") =>

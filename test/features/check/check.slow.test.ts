@@ -1,14 +1,14 @@
 // Whole checks in the sandbox, with and without a model.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { sha } from "../../../src/core/kernel.ts";
-import { withFiles } from "../../../src/languages/supervisor.ts";
-import { baseProject } from "../../../src/engine/verification/project.ts";
+import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import { baseProject } from "../../../src/engine/verification/sandbox.ts";
 import { checkChange } from "../../../src/features/check/engine/check.ts";
 import type { CheckAgent } from "../../../src/features/check/engine/context.ts";
 import type { WrittenProbe } from "../../../src/features/check/model.ts";
-import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { withFiles } from "../../../src/languages/supervisor.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
 
 type Files = Readonly<Record<string, string>>;

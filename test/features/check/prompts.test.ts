@@ -1,6 +1,6 @@
 // How the answers of a check's agents are read.
 import { expect, it } from "vitest";
-import { shellHarness } from "../../../src/core/comparison/shell.ts";
+import { shellHarness } from "../../../src/core/comparison/harness.ts";
 import { readBallot, readProbes } from "../../../src/features/check/prompts.ts";
 
 it("reads a ballot, in which an objection prevails over a range", () => {

@@ -1,11 +1,11 @@
 // What agents are asked for a child run, and where parts may stand in a brief.
 import { describe, expect, it } from "vitest";
 import { childIssue } from "../../../src/features/child-runs/report.ts";
-import { childStart } from "../../../src/features/child-runs/run/start.ts";
+import { childStart } from "../../../src/features/child-runs/run/parent.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { fold, opened, planOf, plus, requirement, unit } from "../../core/run/facts.ts";
-import { childPart } from "./parted.ts";
 import { briefTask, sampled } from "../../engine/real.ts";
+import { childPart } from "./parted.ts";
 
 const tree = treeOf({ "src/a.ts": "export function a() {}\n", "src/b.ts": "" });
 

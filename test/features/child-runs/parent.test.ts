@@ -1,26 +1,25 @@
 // Child runs in the fold of their parent: when one begins, what it takes.
 import { describe, expect, it } from "vitest";
-import { childClosing } from "../../../src/features/child-runs/report.ts";
-import { keyOf } from "../../../src/core/run/action-table.ts";
-import type { ChildEvent, ChildView } from "../../../src/features/child-runs/model.ts";
-import { childStart } from "../../../src/features/child-runs/run/start.ts";
-import { childRunId } from "../../../src/features/child-runs/run/parent.ts";
-import { childView } from "../../../src/features/child-runs/report/child-view.ts";
 import { unitWait } from "../../../src/core/report/waits.ts";
+import { keyOf } from "../../../src/core/run/action.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { asksPeople } from "../../../src/features/measurements/run/unit.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { allDue } from "../../../src/core/run/next.ts";
+import type { Run } from "../../../src/core/run/state.ts";
+import { childClosing, childView } from "../../../src/features/child-runs/report.ts";
+import type { ChildEvent, ChildView } from "../../../src/features/child-runs/run/event.ts";
+import { childRunId, childStart } from "../../../src/features/child-runs/run/parent.ts";
+import { asksPeople } from "../../../src/features/measurements/run/unit.ts";
 import {
-  next,
   childPart,
   commit,
   line,
   looked,
-  passed,
   maintainer,
   merged,
+  next,
   opened,
+  passed,
   planOf,
   plus,
   readyUnit,
@@ -29,7 +28,6 @@ import {
   unit,
   type Settings,
 } from "../../core/run/facts.ts";
-import type { Run } from "../../../src/core/run/state.ts";
 
 const [a, b] = [commit("a"), commit("b")];
 const plan = planOf(unit("u1"), childPart("u2", ["u1"]), unit("u3", ["u1"]), unit("u4", ["u2"]));

@@ -1,10 +1,10 @@
 // A plan with a part that a child run works, beside a unit that is merged meanwhile.
-import type { Plan, Unit } from "../../../src/core/brief/plan.ts";
-import type { Parent } from "../../../src/features/child-runs/model.ts";
-import type { Agents } from "../../../src/engine/agents/agents.ts";
-import type { Repository } from "../../../src/engine/ports.ts";
 import { simulatedAgents } from "../../../lab/simulate/agents.ts";
 import { asPart, unit } from "../../../lab/simulate/plans.ts";
+import type { Plan, Unit } from "../../../src/core/brief/brief.ts";
+import type { Agents } from "../../../src/engine/agents/agents.ts";
+import type { Repository } from "../../../src/engine/ports.ts";
+import type { Parent } from "../../../src/features/child-runs/run/event.ts";
 import { planOf, stateOf } from "../../core/run/facts.ts";
 import type { Stage } from "../../engine/stage.ts";
 

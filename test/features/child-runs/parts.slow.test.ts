@@ -2,18 +2,18 @@
 import { expect, it } from "vitest";
 import { simulatedAgents } from "../../../lab/simulate/agents.ts";
 import { unit, type Problem } from "../../../lab/simulate/plans.ts";
-import type { Unit } from "../../../src/core/brief/plan.ts";
+import type { Unit } from "../../../src/core/brief/brief.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
-import { areChildrenIdle } from "../../../src/features/child-runs/report/child-view.ts";
-import { headline } from "../../../src/core/report/headline.ts";
 import { choiceProblem, whyInapplicable } from "../../../src/core/report/command-replies.ts";
+import { headline } from "../../../src/core/report/headline.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
-import { isOthers } from "../../../src/features/child-runs/run/ownership.ts";
-import { allQuestions, routed } from "../../../src/core/run/question.ts";
 import type { Event } from "../../../src/core/run/event.ts";
+import { allQuestions, routed } from "../../../src/core/run/question.ts";
+import { areChildrenIdle } from "../../../src/features/child-runs/report.ts";
+import { isOthers } from "../../../src/features/child-runs/run/unit.ts";
 import { maintainer, planOf } from "../../core/run/facts.ts";
-import { childPart } from "./parted.ts";
 import { minute, stage, type Play, type Stage } from "../../engine/stage.ts";
+import { childPart } from "./parted.ts";
 
 const part = (id: string, folder: string, lines = 100): Unit => ({
   ...childPart(id),

@@ -1,19 +1,19 @@
 // A part of a plan that a child run works: from its issue to the one pull request into the run
 // branch.
 import { describe, expect, it } from "vitest";
+import { standsAt } from "../../../lab/simulate/hub.ts";
+import { unit } from "../../../lab/simulate/plans.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { asks } from "../../../src/core/report/headline.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
+import { unitWait } from "../../../src/core/report/waits.ts";
 import type { EventOf } from "../../../src/core/run/event.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { unitWait } from "../../../src/core/report/waits.ts";
 import { parsePath, withChanges } from "../../../src/core/tree.ts";
-import { standsAt } from "../../../lab/simulate/hub.ts";
-import { unit } from "../../../lab/simulate/plans.ts";
 import { maintainer, planOf, stateOf } from "../../core/run/facts.ts";
-import { childPart, inner, leftAs, parted, planning, twiceRed } from "./parted.ts";
 import { payingForCode } from "../../engine/paying.ts";
 import { minute, stage, type Play, type Stage } from "../../engine/stage.ts";
+import { childPart, inner, leftAs, parted, planning, twiceRed } from "./parted.ts";
 
 const staged = (play: Play = {}): Stage => stage({ plan: parted, inner, ...play });
 

@@ -1,17 +1,28 @@
 // What becomes of contracts that cannot run, with a sandbox that gives prepared results.
 import { describe, expect, it } from "vitest";
-import { mark } from "../../../src/features/contracts/model/supervisor.ts";
-import { contractQuestion } from "../../../src/features/contracts/model/breaches.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { checkAll } from "../../../src/features/contracts/engine/verification-contracts.ts";
-import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
+import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
+import { checkAll } from "../../../src/features/contracts/engine.ts";
+import { contractQuestion } from "../../../src/features/contracts/model/breaches.ts";
+import { mark } from "../../../src/features/contracts/model/job.ts";
 import { treeOf } from "../../core/patch/trees.ts";
-import { contracted, contractOf, roundText } from "./facts.ts";
-import { briefed, briefOf, fold, maintainer, planOf, plus } from "../../core/run/facts.ts";
-import { line, requirement, sandboxed, startedWith, unit } from "../../core/run/facts.ts";
+import {
+  briefed,
+  briefOf,
+  fold,
+  line,
+  maintainer,
+  planOf,
+  plus,
+  requirement,
+  sandboxed,
+  startedWith,
+  unit,
+} from "../../core/run/facts.ts";
 import { agents } from "../../engine/agents/workplace.ts";
+import { contracted, contractOf, roundText } from "./facts.ts";
 
 const tree = treeOf({ "src/round.mjs": "export const round = Math.round;\n" });
 const holds = { kind: "holds", library: "Hypothesis 6", seed: 1, tried: 9 };

@@ -1,10 +1,10 @@
 // Contracts in briefs: when they are offered, how they are read, and which are kept.
 import { expect, it } from "vitest";
-import { statesRule, triedToday } from "../../../src/features/contracts/model/brief.ts";
 import { contractMistakes, readBrief } from "../../../src/core/brief/read.ts";
-import type { ContractResult, NotRun } from "../../../src/features/contracts/model/result.ts";
-import { contracted, roundContract, roundText } from "./facts.ts";
+import { statesRule, triedToday } from "../../../src/features/contracts/model/brief.ts";
+import type { ContractResult, NotRun } from "../../../src/features/contracts/model/contract.ts";
 import { unit } from "../../core/run/facts.ts";
+import { contracted, roundContract, roundText } from "./facts.ts";
 
 it.each([
   ["The result should NEVER be negative.", true],

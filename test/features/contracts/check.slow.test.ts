@@ -1,14 +1,12 @@
 // Contracts and their mutants run in the real sandbox, on tiny repositories.
 import { spawnSync } from "node:child_process";
 import { afterAll, describe, expect, it } from "vitest";
-import { readContract } from "../../../src/features/contracts/model/text.ts";
-import { resultText } from "../../../src/features/contracts/model/contract-text.ts";
-import { assert } from "../../../src/core/kernel.ts";
-import { checkContracts } from "../../../src/features/contracts/engine.ts";
-import { measureStrength } from "../../../src/features/contracts/engine/strength.ts";
-import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
-import { libraryFiles } from "../../../src/adapters/sandbox/library.ts";
+import { libraryFiles } from "../../../src/adapters/sandbox/programs.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { assert } from "../../../src/core/kernel.ts";
+import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
+import { checkContracts, measureStrength } from "../../../src/features/contracts/engine.ts";
+import { readContract, resultText } from "../../../src/features/contracts/model/text.ts";
 import { treeOf } from "../../adapters/sandbox/job.ts";
 import { isolates, opened } from "../../adapters/sandbox/opened.ts";
 

@@ -1,23 +1,23 @@
 // Contracts in the life of a run: people's edits, whom they bind, the question, and the reports.
 import { describe, expect, it } from "vitest";
 import { parseCommand } from "../../../src/core/command/parse.ts";
-import type { Strength } from "../../../src/features/contracts/model/result.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { childView } from "../../../src/features/child-runs/report/child-view.ts";
-import { contractsText } from "../../../src/features/contracts/report.ts";
 import { refusalOf } from "../../../src/core/report/command-replies.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { explain } from "../../../src/core/report/why.ts";
+import { questionOf } from "../../../src/core/run/question.ts";
+import type { Run } from "../../../src/core/run/state.ts";
+import { childView } from "../../../src/features/child-runs/report.ts";
+import type { Strength } from "../../../src/features/contracts/model/contract.ts";
+import { contractsText } from "../../../src/features/contracts/report.ts";
+import { withChildContracts } from "../../../src/features/contracts/run/edits.ts";
 import {
+  catchesOf,
   contractKey,
   contractsOf,
   handedDown,
-} from "../../../src/features/contracts/run/binding.ts";
-import { withChildContracts } from "../../../src/features/contracts/run/edits.ts";
-import { catchesOf } from "../../../src/features/contracts/run/record.ts";
-import { questionOf } from "../../../src/core/run/question.ts";
-import type { Run } from "../../../src/core/run/state.ts";
+} from "../../../src/features/contracts/run/record.ts";
 import {
   answered,
   briefed,
@@ -25,19 +25,25 @@ import {
   commit,
   elect,
   fold,
+  line,
   maintainer,
-} from "../../core/run/facts.ts";
-import {
   merged,
+  next,
   opened,
   planOf,
   plus,
+  pulled,
+  pushed,
   readyUnit,
   requirement,
   sandboxed,
+  spoiled,
+  startedWith,
+  stateOf,
+  unit,
+  verified,
+  votes,
 } from "../../core/run/facts.ts";
-import { spoiled, startedWith, stateOf, unit, verified, votes } from "../../core/run/facts.ts";
-import { line, next, pulled, pushed } from "../../core/run/facts.ts";
 import { breach, contracted, contractOf, refusedBy, roundText } from "./facts.ts";
 
 const meeting = (id: string, ...requirements: string[]) => ({ ...unit(id), requirements });

@@ -1,10 +1,10 @@
 // A contract about rounding, and answers that it refuses.
-import type { Contract } from "../../../src/features/contracts/model/contract.ts";
-import { readContract } from "../../../src/features/contracts/model/text.ts";
-import { breachCause } from "../../../src/features/contracts/model/breaches.ts";
 import type { Answer, Breach } from "../../../src/core/election/election.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { contractKey } from "../../../src/features/contracts/run/binding.ts";
+import { breachCause } from "../../../src/features/contracts/model/breaches.ts";
+import type { Contract } from "../../../src/features/contracts/model/contract.ts";
+import { readContract } from "../../../src/features/contracts/model/text.ts";
+import { contractKey } from "../../../src/features/contracts/run/record.ts";
 import { requirement } from "../../core/run/answers.ts";
 
 export function contractOf(text: string): Contract {

@@ -1,11 +1,10 @@
 // Which mutants a contract is measured with, and how they are counted.
 import { expect, it } from "vitest";
-import { readResult, whyUnsupported } from "../../../src/features/contracts/model/job.ts";
-import { mutantsFor, strengthOf } from "../../../src/features/contracts/model/mutants.ts";
-import { mark } from "../../../src/features/contracts/model/supervisor.ts";
+import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { parsePath } from "../../../src/core/tree.ts";
-import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { mark, readResult, whyUnsupported } from "../../../src/features/contracts/model/job.ts";
+import { mutantsFor, strengthOf } from "../../../src/features/contracts/model/mutants.ts";
 
 const syntax = await openSyntax();
 const holds = { kind: "holds", library: "fast-check 4", seed: 1, tried: 1 } as const;

@@ -1,12 +1,12 @@
 // The text form of contracts: what is read, what is printed, and how mistakes are named.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { type Domain, rangesOf } from "../../../src/features/contracts/model/contract.ts";
-import { readContract } from "../../../src/features/contracts/model/text.ts";
+import { rangesOf, type Domain } from "../../../src/features/contracts/model/contract.ts";
 import {
   contractInstructions,
   contractText,
-} from "../../../src/features/contracts/model/contract-text.ts";
+  readContract,
+} from "../../../src/features/contracts/model/text.ts";
 
 const start = "function: src/a.ts#f\n";
 const clean = `${start}input s: string 0..5 of "a-z"

@@ -2,13 +2,12 @@
 import { describe, expect, it } from "vitest";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
-import { catchesOf } from "../../../src/features/contracts/run/record.ts";
 import { questionOf } from "../../../src/core/run/question.ts";
 import { textAt } from "../../../src/core/tree.ts";
-import { pathAt, treeOf } from "../../core/patch/trees.ts";
-import { roundText } from "./facts.ts";
-import { maintainer } from "../../core/run/facts.ts";
+import { catchesOf } from "../../../src/features/contracts/run/record.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
+import { pathAt, treeOf } from "../../core/patch/trees.ts";
+import { maintainer } from "../../core/run/facts.ts";
 import {
   agents,
   append,
@@ -17,10 +16,13 @@ import {
   right,
   source,
   suite,
+  swap,
+  testCase,
+  usage,
 } from "../../engine/agents/workplace.ts";
-import { swap, testCase, usage } from "../../engine/agents/workplace.ts";
 import { realSandbox } from "../../engine/real-sandbox.ts";
 import { minute, stage } from "../../engine/stage.ts";
+import { roundText } from "./facts.ts";
 
 const base = treeOf({
   [source]: "export function round(x) {\n  return Math.round(x);\n}\n",

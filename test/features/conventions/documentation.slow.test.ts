@@ -1,7 +1,7 @@
 // The documentation that comes with code, in an agent's try in the real sandbox.
 import { describe, expect, it } from "vitest";
-import { conventionsIn } from "../../../src/features/conventions/model/find.ts";
 import { bestOf, candidatesOf } from "../../../src/core/election/classes.ts";
+import { conventionsIn } from "../../../src/features/conventions/model/find.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import {
   ask,

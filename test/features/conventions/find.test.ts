@@ -1,8 +1,7 @@
 // What Quorum reads from a repository's history and files.
 import { describe, expect, it } from "vitest";
-import { conventionsShape } from "../../../src/features/conventions/model/conventions.ts";
+import { conventionsShape, titleIn } from "../../../src/features/conventions/model/conventions.ts";
 import { conventionsIn, noreply } from "../../../src/features/conventions/model/find.ts";
-import { titleIn } from "../../../src/features/conventions/model/title.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
 type Files = Readonly<Record<string, string>>;

@@ -1,14 +1,13 @@
 // A repository's pull request template, filled in.
 import { expect, it } from "vitest";
+import { commitMessage, finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import { conventionsIn } from "../../../src/features/conventions/model/find.ts";
-import { commitMessage } from "../../../src/core/report/commit.ts";
 import {
   isProven,
+  templateAbove,
   withTicksOf,
   type Shown,
-} from "../../../src/features/conventions/report/boxes.ts";
-import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
-import { templateAbove } from "../../../src/features/conventions/report.ts";
+} from "../../../src/features/conventions/report.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import * as story from "../../core/report/story.ts";
 

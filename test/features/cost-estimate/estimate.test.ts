@@ -1,11 +1,11 @@
 // The estimated cost of a run, and its actual cost.
 import { describe, expect, it } from "vitest";
-import { childView } from "../../../src/features/child-runs/report/child-view.ts";
-import { unitCostOf } from "../../../src/features/cost-estimate/run/past-runs.ts";
-import { estimateLines } from "../../../src/features/cost-estimate/report.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import type { Started } from "../../../src/core/run/started.ts";
+import { childView } from "../../../src/features/child-runs/report.ts";
+import { estimateLines } from "../../../src/features/cost-estimate/report.ts";
+import { unitCostOf } from "../../../src/features/cost-estimate/run/past-runs.ts";
 import { childPart, planOf, unit } from "../../core/run/answers.ts";
 import { briefed, called, fold, plus, startedWith } from "../../core/run/facts.ts";
 

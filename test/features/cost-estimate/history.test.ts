@@ -1,8 +1,8 @@
 // The history that a new run starts from: ended runs only, each read once.
 import { describe, expect, it } from "vitest";
-import { noPast } from "../../../src/features/cost-estimate/run/past-runs.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import { openHistory } from "../../../src/features/cost-estimate/engine.ts";
+import { noPast } from "../../../src/features/cost-estimate/run/past-runs.ts";
 import { payingForCode } from "../../engine/paying.ts";
 import { stage } from "../../engine/stage.ts";
 

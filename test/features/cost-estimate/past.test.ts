@@ -7,8 +7,8 @@ import {
   together,
   unitCostsOf,
 } from "../../../src/features/cost-estimate/run/past-runs.ts";
-import { eventsOf } from "../../golden/golden.ts";
 import * as facts from "../../core/run/facts.ts";
+import { eventsOf } from "../../golden/golden.ts";
 
 const { called, commit, planOf, unit } = facts;
 const names = ["big", "small"];

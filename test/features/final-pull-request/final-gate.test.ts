@@ -1,8 +1,18 @@
 // The gate on the final pull request passes only a branch that consists of gated units.
 import { expect, it } from "vitest";
-import { finalGate } from "../../../src/features/final-pull-request/report/final-gate.ts";
-import { commit, line, merged, opened, passed, planOf, plus } from "../../core/run/facts.ts";
-import { readyUnit, unit, type Told } from "../../core/run/facts.ts";
+import { finalGate } from "../../../src/features/final-pull-request/report.ts";
+import {
+  commit,
+  line,
+  merged,
+  opened,
+  passed,
+  planOf,
+  plus,
+  readyUnit,
+  unit,
+  type Told,
+} from "../../core/run/facts.ts";
 
 const [first, second, other] = [commit("a"), commit("b"), commit("c")];
 const gated = (i: number, head: typeof line, onto: typeof line) => [

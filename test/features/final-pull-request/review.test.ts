@@ -1,14 +1,14 @@
 // A run in review, under any order of commands, polls and results.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { reviewGate } from "../../../src/features/final-pull-request/report.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { allDue } from "../../../src/core/run/next.ts";
-import type { ReviewEvent } from "../../../src/features/final-pull-request/run/state.ts";
-import { amended } from "../../../src/features/final-pull-request/run/amendments.ts";
 import type { Run } from "../../../src/core/run/state.ts";
+import { reviewGate } from "../../../src/features/final-pull-request/report.ts";
+import { amended } from "../../../src/features/final-pull-request/run/amendments.ts";
+import type { ReviewEvent } from "../../../src/features/final-pull-request/run/state.ts";
 import { patch } from "../../core/run/answers.ts";
 import {
   commit,

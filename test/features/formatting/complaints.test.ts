@@ -1,6 +1,6 @@
 // Which complaints of a linter are new.
 import { expect, it } from "vitest";
-import { newComplaints as found } from "../../../src/features/formatting/model/complaints.ts";
+import { newComplaints as found } from "../../../src/features/formatting/model.ts";
 
 const newComplaints = (...given: Parameters<typeof found>) =>
   found(...given).map(({ said }) => said);

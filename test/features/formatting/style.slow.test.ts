@@ -1,9 +1,9 @@
 // Formatters and linters in an agent's try, in the real sandbox.
 import { describe, expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
-import { probeStyle } from "../../../src/features/formatting/model/tools.ts";
-import { causeIn } from "../../../src/core/verify/cause.ts";
+import { causeIn } from "../../../src/core/verify/trial.ts";
 import { ran } from "../../../src/engine/verification/sandbox.ts";
+import { probeStyle } from "../../../src/features/formatting/model.ts";
 import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 import {
   append,

@@ -1,7 +1,7 @@
 // Which formatters and linters a repository uses.
 import { expect, it } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
-import { concerns, probeStyle, styleTools } from "../../../src/features/formatting/model/tools.ts";
+import { concerns, probeStyle, styleTools } from "../../../src/features/formatting/model.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
 const code = Object.fromEntries("js py go rs rb c java".split(" ").map((one) => [`a.${one}`, ""]));

@@ -1,8 +1,8 @@
 // What a pull request says of the files that generators wrote.
 import { expect, it } from "vitest";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
-import { commands } from "../../golden/commands.ts";
 import { stage } from "../../engine/stage.ts";
+import { commands } from "../../golden/commands.ts";
 
 it("names the generator, its files and those that were left", async () => {
   const one = stage(commands);

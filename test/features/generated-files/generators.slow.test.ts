@@ -1,13 +1,13 @@
 // Generators in an agent's try and in a verification, in the real sandbox.
 import { describe, expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
-import { combineEdits, type GeneratorJob } from "../../../src/features/generated-files/model.ts";
 import { textAt } from "../../../src/core/tree.ts";
-import { explainStale, regenerateEdits } from "../../../src/features/generated-files/engine.ts";
 import type { UnitContext } from "../../../src/engine/agents/assignment.ts";
 import { edited } from "../../../src/engine/agents/suites.ts";
-import { pathAt } from "../../core/patch/trees.ts";
+import { explainStale, regenerateEdits } from "../../../src/features/generated-files/engine.ts";
+import { combineEdits, type GeneratorJob } from "../../../src/features/generated-files/model.ts";
 import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
+import { pathAt } from "../../core/patch/trees.ts";
 import {
   ask,
   coding,
@@ -17,8 +17,8 @@ import {
   right,
   suite,
   swap,
+  type Scene,
 } from "../../engine/agents/workplace.ts";
-import type { Scene } from "../../engine/agents/workplace.ts";
 
 const sandboxed = await inSandbox();
 

@@ -1,6 +1,6 @@
 // A file is taken for what its bytes are, and no image is passed on that a provider would refuse.
 import { expect, it } from "vitest";
-import { contentOf } from "../../../src/features/linked-material/model/content.ts";
+import { contentOf } from "../../../src/features/linked-material/model/material.ts";
 import { png } from "./pictures.ts";
 
 const hex = (text: string): Buffer => Buffer.from(text.replaceAll(" ", ""), "hex");

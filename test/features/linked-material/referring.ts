@@ -1,10 +1,10 @@
 // A run with a child, whose issue shows two images and refers to a text.
 import { hash } from "node:crypto";
 import { no, ok } from "../../../src/core/kernel.ts";
-import type { Bytes } from "../../../src/engine/sources.ts";
-import { png } from "./pictures.ts";
-import { inner, parted } from "../child-runs/parted.ts";
+import type { Bytes } from "../../../src/engine/ports.ts";
 import type { Play } from "../../engine/stage.ts";
+import { inner, parted } from "../child-runs/parted.ts";
+import { png } from "./pictures.ts";
 
 export const shot = png(2);
 

@@ -1,14 +1,14 @@
 // A person's commit on a unit's branch is kept, verified and shown as theirs.
 import { describe, expect, it } from "vitest";
+import { unit } from "../../../lab/simulate/plans.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { blockedUnits } from "../../../src/core/run/next.ts";
 import type { Repository } from "../../../src/engine/ports.ts";
-import { unit } from "../../../lab/simulate/plans.ts";
 import { maintainer, planOf, stateOf } from "../../core/run/facts.ts";
-import { inner, parted } from "../child-runs/parted.ts";
 import { pushOnto } from "../../engine/pushing.ts";
 import { minute, stage, type Play, type Stage } from "../../engine/stage.ts";
+import { inner, parted } from "../child-runs/parted.ts";
 
 const line = "quorum/7-aaaa";
 const branch = `${line}.u1-unit-u1`;

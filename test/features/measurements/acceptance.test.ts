@@ -1,18 +1,18 @@
 // The unit that completes a requirement is measured, and seen by a person, before it is merged.
 import { describe, expect, it } from "vitest";
+import type { Requirement } from "../../../src/core/brief/brief.ts";
 import type { Config } from "../../../src/core/config/config.ts";
-import type { Requirement } from "../../../src/core/brief/requirement.ts";
-import type { Departure } from "../../../src/core/election/departures.ts";
+import type { Departure } from "../../../src/core/election/examine.ts";
 import { winnerOf } from "../../../src/core/report/numbers.ts";
-import { electedPhase } from "../../../src/core/run/unit/state.ts";
-import { toAccept, measuresOf } from "../../../src/features/measurements/run/unit.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { allDue } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
+import { electedPhase } from "../../../src/core/run/unit/state.ts";
 import { verdictOf } from "../../../src/core/run/unit/verdict.ts";
+import { measuresOf, toAccept } from "../../../src/features/measurements/run/unit.ts";
 import {
-  briefOf,
   briefed,
+  briefOf,
   commit,
   elect,
   fold,

@@ -1,16 +1,16 @@
 // Numbers that a requirement demands are measured once more on the finished run branch.
 import { describe, expect, it } from "vitest";
 import type { Config } from "../../../src/core/config/config.ts";
+import { whyInapplicable } from "../../../src/core/report/command-replies.ts";
 import { asks, headline } from "../../../src/core/report/headline.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
-import { whyInapplicable } from "../../../src/core/report/command-replies.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import type { Started } from "../../../src/core/run/started.ts";
 import { allDue } from "../../../src/core/run/next.ts";
+import type { Started } from "../../../src/core/run/started.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import {
-  briefOf,
   briefed,
+  briefOf,
   commit,
   elect,
   fold,

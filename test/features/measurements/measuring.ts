@@ -1,9 +1,9 @@
 // A play whose one requirement sets a threshold for a number, and a sandbox that prints one.
-import type { Requirement } from "../../../src/core/brief/requirement.ts";
-import type { Agents } from "../../../src/engine/agents/agents.ts";
-import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
-import type { Tree } from "../../../src/core/tree.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
+import type { Requirement } from "../../../src/core/brief/brief.ts";
+import type { Tree } from "../../../src/core/tree.ts";
+import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
+import type { Agents } from "../../../src/engine/agents/agents.ts";
 import { planOf } from "../../core/run/facts.ts";
 import type { Play } from "../../engine/stage.ts";
 

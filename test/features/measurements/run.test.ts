@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import type { Sha } from "../../../src/core/kernel.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 import { maintainer } from "../../core/run/facts.ts";
-import { brokenLater, later, measuring } from "./measuring.ts";
 import { minute, stage, type Play, type Stage } from "../../engine/stage.ts";
+import { brokenLater, later, measuring } from "./measuring.ts";
 
 async function measured(output: string, approvedBy: readonly string[] = []) {
   const jobs: SandboxJob[] = [];

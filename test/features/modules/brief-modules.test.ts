@@ -1,17 +1,17 @@
 // Interfaces in a brief, what units and child runs see of them, and their revision.
 import { expect, it } from "vitest";
-import { interfaceText, modulesIn } from "../../../src/features/modules/model/interface.ts";
+import { readBrief } from "../../../src/core/brief/read.ts";
+import { assert } from "../../../src/core/kernel.ts";
+import { released } from "../../../src/core/run/unit/plan.ts";
+import type { UnitState } from "../../../src/core/run/unit/state.ts";
+import type { Parent } from "../../../src/features/child-runs/run/event.ts";
 import {
   entryMistakes,
   moduleMistakes,
   withModules,
 } from "../../../src/features/modules/model/brief.ts";
-import { readBrief } from "../../../src/core/brief/read.ts";
-import { assert } from "../../../src/core/kernel.ts";
+import { interfaceText, modulesIn } from "../../../src/features/modules/model/interface.ts";
 import { interfacesFor, revisionsFor, withRevisions } from "../../../src/features/modules/run.ts";
-import type { Parent } from "../../../src/features/child-runs/model.ts";
-import { released } from "../../../src/core/run/unit/plan.ts";
-import type { UnitState } from "../../../src/core/run/unit/state.ts";
 import { line, opened, planOf, unit } from "../../core/run/facts.ts";
 
 const bounds = { promised: [], continues: false, tokensMax: 8000, isNew: () => true };

@@ -1,14 +1,14 @@
 // Design notes: how a brief states them, who reads them, and how a later brief replaces one.
 import { expect, it } from "vitest";
 import type { Brief } from "../../../src/core/brief/brief.ts";
+import { briefText } from "../../../src/core/brief/issue.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
-import { briefText } from "../../../src/core/brief/text.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { briefMarkdown } from "../../../src/core/report/brief.ts";
-import type { Parent } from "../../../src/features/child-runs/model.ts";
-import { addDesign, designOf, replacedDesign } from "../../../src/features/modules/run/design.ts";
 import { released } from "../../../src/core/run/unit/plan.ts";
 import type { UnitState } from "../../../src/core/run/unit/state.ts";
+import type { Parent } from "../../../src/features/child-runs/run/event.ts";
+import { addDesign, designOf, replacedDesign } from "../../../src/features/modules/run.ts";
 import { line, opened, planOf, unit } from "../../core/run/facts.ts";
 
 const errors = { topic: "errors", says: "Throw ParseError." };

@@ -2,11 +2,11 @@
 import { expect, it } from "vitest";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { blockedUnits } from "../../../src/core/run/next.ts";
-import { treeOf } from "../../core/patch/trees.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
+import { treeOf } from "../../core/patch/trees.ts";
 import { agents, fenced, swap, usage } from "../../engine/agents/workplace.ts";
-import { minute, stage } from "../../engine/stage.ts";
 import { realSandbox } from "../../engine/real-sandbox.ts";
+import { minute, stage } from "../../engine/stage.ts";
 
 const header = 'import assert from "node:assert/strict";\nimport { test } from "node:test";\n';
 const create = (path: string, text: string): string => `@@ ${path} new\n${fenced(text)}`;

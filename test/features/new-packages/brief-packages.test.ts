@@ -1,12 +1,12 @@
 // The packages that a brief may name, and the manifests that Quorum edits itself.
 import { expect, it } from "vitest";
 import { briefMistakes } from "../../../src/core/brief/mistakes.ts";
-import { additionOf, packageMistake } from "../../../src/features/new-packages/model.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
+import { additionOf, packageMistake } from "../../../src/features/new-packages/model.ts";
 import { packageText, parsePackage } from "../../../src/languages/packages.ts";
+import { bounds } from "../../core/brief/bounds.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { wanted } from "../../core/run/answers.ts";
-import { bounds } from "../../core/brief/bounds.ts";
 
 it.each([
   ["`@a/b.c@^1.2.0-rc.1` dev in a/package.json", "@a/b.c 1.2.0-rc.1 dev in a/package.json"],

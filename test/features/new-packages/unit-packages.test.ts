@@ -1,12 +1,13 @@
 // A unit with new packages: approval, rejection, and one lockfile change at a time.
 import { expect, it } from "vitest";
-import { headline } from "../../../src/core/report/headline.ts";
 import { refusalOf } from "../../../src/core/report/command-replies.ts";
+import { headline } from "../../../src/core/report/headline.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
 import { status } from "../../../src/core/report/status-comment.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { manifestsFor, preparedChanges } from "../../../src/engine/tree/prepared.ts";
+import { manifestsFor, preparedChanges } from "../../../src/engine/tree/trees.ts";
 import { treeOf } from "../../core/patch/trees.ts";
+import { wanted } from "../../core/run/answers.ts";
 import {
   briefed,
   commit,
@@ -16,9 +17,13 @@ import {
   maintainer,
   merged,
   next,
+  opened,
+  planOf,
+  plus,
+  readyUnit,
+  stateOf,
+  unit,
 } from "../../core/run/facts.ts";
-import { opened, planOf, plus, readyUnit, stateOf, unit } from "../../core/run/facts.ts";
-import { wanted } from "../../core/run/answers.ts";
 
 const npm = (name: string) => wanted(`${name} in package.json`);
 const adding = (id: string, ...names: string[]) => ({ ...unit(id), packages: names.map(npm) });

@@ -1,27 +1,38 @@
 // Starting a project: choosing a starter, its approval, and its unit.
 import { expect, it } from "vitest";
 import { parse } from "yaml";
+import { refusalOf } from "../../../src/core/report/command-replies.ts";
+import { statusComment } from "../../../src/core/report/status-comment.ts";
+import { commandsOf } from "../../../src/core/run/test-commands.ts";
+import { controlTree } from "../../../src/core/verify/verdict.ts";
 import {
   afterSetup,
+  hasNoCode,
   readSetup,
   starters,
   withStarter,
 } from "../../../src/features/new-project/model.ts";
-import { readText } from "../../../src/languages/manifests.ts";
-import { refusalOf } from "../../../src/core/report/command-replies.ts";
-import { workflowOf } from "../../../src/features/new-project/report.ts";
-import { statusComment } from "../../../src/core/report/status-comment.ts";
-import { commandsOf } from "../../../src/core/run/test-commands.ts";
-import { controlTree } from "../../../src/core/verify/control.ts";
-import { hasNoCode } from "../../../src/features/new-project/model/no-code.ts";
-import { treeOf } from "../../core/patch/trees.ts";
-import { briefed, fold, line, lineOpened, maintainer, next } from "../../core/run/facts.ts";
-import { planOf, plus, startedWith, stateOf, unit } from "../../core/run/facts.ts";
 import {
   importSection,
   publicImport,
   starterRule,
 } from "../../../src/features/new-project/prompts.ts";
+import { workflowOf } from "../../../src/features/new-project/report.ts";
+import { readText } from "../../../src/languages/manifests.ts";
+import { treeOf } from "../../core/patch/trees.ts";
+import {
+  briefed,
+  fold,
+  line,
+  lineOpened,
+  maintainer,
+  next,
+  planOf,
+  plus,
+  startedWith,
+  stateOf,
+  unit,
+} from "../../core/run/facts.ts";
 
 function setupOf(text: string) {
   const read = readSetup(`starter: ${text}`);

@@ -1,9 +1,9 @@
 // Units and their outcomes, for the tests of this folder.
 import { diffOf } from "../../../src/core/patch/diff.ts";
 import { runId } from "../../../src/core/run/names.ts";
-import type { Outcome } from "../../../src/features/outcomes/run/outcome-counts.ts";
-import type { RunRecord, UnitRecord } from "../../../src/features/outcomes/run/record.ts";
 import { parsePath, type Tree } from "../../../src/core/tree.ts";
+import type { Outcome } from "../../../src/features/outcomes/run/counts.ts";
+import type { RunRecord, UnitRecord } from "../../../src/features/outcomes/run/record.ts";
 
 export const day = 86_400_000;
 

@@ -1,9 +1,14 @@
 // Which later commits count as a revert or a fix of a unit.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { compareLines } from "../../../src/core/patch/lines.ts";
-import { fateOf, worthReading } from "../../../src/features/outcomes/run/fate.ts";
-import { parseDiff, rowsBetween, touches } from "../../../src/features/outcomes/run/lines.ts";
+import { compareLines } from "../../../src/core/patch/diff.ts";
+import {
+  fateOf,
+  parseDiff,
+  rowsBetween,
+  touches,
+  worthReading,
+} from "../../../src/features/outcomes/run/record.ts";
 import { day, diffText, run, unit } from "./facts.ts";
 
 const other = "function other(x) {\n  if (x) log(x);\n  return null;\n}\n\n";

@@ -1,15 +1,15 @@
 // Promised and real errors, and which flags are named as costly.
 import { expect, it } from "vitest";
-import { costlyFlags } from "../../../src/features/outcomes/report.ts";
-import { outcomesText } from "../../../src/features/outcomes/report/outcomes.ts";
+import { stepOdds } from "../../../src/core/election/odds.ts";
 import { runId } from "../../../src/core/run/names.ts";
+import { costlyFlags, outcomesText } from "../../../src/features/outcomes/report.ts";
 import {
   countsOf,
   intervalOf,
+  outcomesOf,
+  subjectsOf,
   type Outcome,
-} from "../../../src/features/outcomes/run/outcome-counts.ts";
-import { outcomesOf, subjectsOf } from "../../../src/features/outcomes/run/counts.ts";
-import { stepOdds } from "../../../src/core/election/odds.ts";
+} from "../../../src/features/outcomes/run/counts.ts";
 import { day, outcomes, reverted, run, unit } from "./facts.ts";
 
 const now = 40 * day;

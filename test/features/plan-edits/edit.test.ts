@@ -2,6 +2,11 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { unit } from "../../../lab/simulate/plans.ts";
+import { pathsOf, type Unit } from "../../../src/core/brief/brief.ts";
+import { isSameIssue } from "../../../src/core/brief/issue.ts";
+import { readBrief } from "../../../src/core/brief/read.ts";
+import { commandOf } from "../../../src/core/command/table.ts";
+import { ok } from "../../../src/core/kernel.ts";
 import {
   divided,
   dropped,
@@ -9,11 +14,6 @@ import {
   reordered,
   type Edited,
 } from "../../../src/features/plan-edits/model.ts";
-import { isSameIssue } from "../../../src/core/brief/issue.ts";
-import { pathsOf, type Unit } from "../../../src/core/brief/plan.ts";
-import { readBrief } from "../../../src/core/brief/read.ts";
-import { commandOf } from "../../../src/core/command/table.ts";
-import { ok } from "../../../src/core/kernel.ts";
 import { maintainer } from "../../core/run/facts.ts";
 
 const shape = (edited: Edited) =>

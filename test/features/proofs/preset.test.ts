@@ -1,11 +1,10 @@
 // Which theorems the preset finds, under which names; and the settings of provers.
 import { expect, it } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
-import { definitionsIn } from "../../../src/features/proofs/model/coq-syntax.ts";
-import { coq } from "../../../src/features/proofs/model/coq.ts";
-import { projectOf } from "../../../src/features/proofs/model/project.ts";
-import { goalMistakes, withLines } from "../../../src/features/proofs/model/goals.ts";
 import { isTestPath } from "../../../src/core/red-flags/paths.ts";
+import { definitionsIn } from "../../../src/features/proofs/model/coq-syntax.ts";
+import { coq, projectOf } from "../../../src/features/proofs/model/coq.ts";
+import { goalMistakes, withLines } from "../../../src/features/proofs/model/verdict.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { files } from "./example.ts";
 

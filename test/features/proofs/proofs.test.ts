@@ -5,8 +5,8 @@ import { assert } from "../../../src/core/kernel.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { proofMistakes, withProofs } from "../../../src/features/proofs/engine.ts";
 import { treeOf } from "../../core/patch/trees.ts";
-import { files } from "./example.ts";
 import { workplace } from "../../engine/agents/workplace.ts";
+import { files } from "./example.ts";
 
 const { run: usual } = workplace({});
 const config = { ...usual.started.config, provers: { coq: null } };

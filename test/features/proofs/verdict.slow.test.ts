@@ -1,8 +1,8 @@
 // Provers in the real sandbox. Red flags are left out here, so the reports alone must refuse.
 import { afterAll, describe, expect, it } from "vitest";
 import { coq } from "../../../src/features/proofs/model/coq.ts";
-import { custom } from "../../../src/features/proofs/model/custom.ts";
 import { proverJob, type Prover } from "../../../src/features/proofs/model/prover.ts";
+import { custom } from "../../../src/features/proofs/model/provers.ts";
 import { proofVerdict } from "../../../src/features/proofs/model/verdict.ts";
 import { finished, isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
 import { treeOf } from "../../core/patch/trees.ts";

@@ -4,11 +4,10 @@ import { unit } from "../../../lab/simulate/plans.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { runId } from "../../../src/core/run/names.ts";
-import { OutsideError } from "../../../src/engine/ports.ts";
-import type { PastReader } from "../../../src/engine/past.ts";
-import { alarming, soothing } from "./models.ts";
+import { OutsideError, type PastReader } from "../../../src/engine/ports.ts";
 import { planOf } from "../../core/run/facts.ts";
 import { minute, stage, type Play } from "../../engine/stage.ts";
+import { alarming, soothing } from "./models.ts";
 
 const plan = planOf(
   { ...unit("u1"), files: ["one.js"] },

@@ -1,7 +1,6 @@
 // Which changes a fix points to, and which commits are left out.
 import { expect, it } from "vitest";
-import { isFix, openTracer } from "../../../src/features/risk/model/fixes.ts";
-import { sizeOf } from "../../../src/features/risk/model/lines.ts";
+import { isFix, openTracer, sizeOf } from "../../../src/features/risk/model.ts";
 import { lines } from "../../adapters/git/past.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 

@@ -1,13 +1,13 @@
 // When a history gives a model, and the figures in it.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import type { PastChange } from "../../../src/features/risk/model/fixes.ts";
 import {
   aucOf,
   learn,
   percentileOf,
   similarTo,
   type Cut,
+  type PastChange,
 } from "../../../src/features/risk/model.ts";
 import { model } from "./models.ts";
 

@@ -1,15 +1,15 @@
 // The review risk: what the history says, the reasons beside it, and the order of units.
 import { expect, it } from "vitest";
 import type { Won } from "../../../src/core/election/winner.ts";
-import { overviewOf } from "../../../src/core/report/behaviour.ts";
-import { riskLine } from "../../../src/features/risk/report.ts";
+import { overviewOf } from "../../../src/core/report/behaviour-changes.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
-import type { NoModel } from "../../../src/features/risk/model.ts";
 import type { Run } from "../../../src/core/run/state.ts";
+import type { NoModel } from "../../../src/features/risk/model.ts";
+import { riskLine } from "../../../src/features/risk/report.ts";
 import { lines } from "../../adapters/git/past.ts";
 import { pathAt } from "../../core/patch/trees.ts";
-import { model } from "./models.ts";
 import { finished, judged, planned, told } from "../../core/report/story.ts";
+import { model } from "./models.ts";
 
 const run = told([...planned, ...judged(0)]);
 

@@ -1,15 +1,15 @@
 // The setup agent in the real sandbox: what the fixed check refuses, and what its shell reaches.
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import type { SandboxOptions } from "../../../src/adapters/sandbox/sandbox.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { sha } from "../../../src/core/kernel.ts";
+import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import type { Call } from "../../../src/engine/agents/agents.ts";
 import { findTests } from "../../../src/engine/verification/find-tests.ts";
-import { baseProject } from "../../../src/engine/verification/project.ts";
-import type { SandboxOptions } from "../../../src/adapters/sandbox/sandbox.ts";
-import { treeOf } from "../../core/patch/trees.ts";
+import { baseProject } from "../../../src/engine/verification/sandbox.ts";
 import { listener, privateRegistry, token } from "../../adapters/sandbox/install/registry.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
+import { treeOf } from "../../core/patch/trees.ts";
 
 const files = {
   "package.json": '{"type":"module","scripts":{"test":"node --test"}}',

@@ -1,8 +1,8 @@
 // A play in which the tests need a variable that only a setup agent finds.
 import { unit } from "../../../lab/simulate/plans.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
-import { plantedFault } from "../../../src/core/verify/exit-code.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
+import { plantedFault } from "../../../src/core/verify/test-report.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import type { Play } from "../../engine/stage.ts";
 

@@ -6,12 +6,12 @@ import { statusComment } from "../../../src/core/report/status-comment.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { parseRunId } from "../../../src/core/run/names.ts";
 import type { Started } from "../../../src/core/run/started.ts";
+import { NotLoaded } from "../../../src/engine/journal/fold.ts";
+import { openSetups } from "../../../src/features/setup-agent/engine/agent.ts";
 import { passedShareOf, shortfallIn } from "../../../src/features/setup-agent/model.ts";
-import { NotLoaded } from "../../../src/engine/journal/not-loaded.ts";
-import { openSetups } from "../../../src/features/setup-agent/engine/known.ts";
 import { treeOf } from "../../core/patch/trees.ts";
-import { inner, parted } from "../child-runs/parted.ts";
 import { minute, stage, type Stage } from "../../engine/stage.ts";
+import { inner, parted } from "../child-runs/parted.ts";
 import { files, looksThenAnswers, needy, rightRecipe } from "./needy.ts";
 
 const givesUp = ["ANSWER\ngiveUp: The tests need https://api.example.com: allow it."];

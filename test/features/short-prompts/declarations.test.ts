@@ -1,10 +1,10 @@
 // Plain code replaces the declarations that it names, and nothing else of a file.
 import { describe, expect, it } from "vitest";
-import { applyEdits } from "../../../src/core/patch/apply.ts";
-import { declarationEdits, declarationsIn } from "../../../src/features/short-prompts/model.ts";
-import { parsedAt } from "../../../src/core/patch/place.ts";
-import { resolvePath, type Tree } from "../../../src/core/tree.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { applyEdits } from "../../../src/core/patch/apply.ts";
+import { parsedAt } from "../../../src/core/patch/edit.ts";
+import { resolvePath, type Tree } from "../../../src/core/tree.ts";
+import { declarationEdits, declarationsIn } from "../../../src/features/short-prompts/model.ts";
 
 const syntax = await openSyntax();
 

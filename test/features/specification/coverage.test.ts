@@ -2,9 +2,9 @@
 import { expect, it } from "vitest";
 import { wholeReading } from "../../../src/features/specification/prompts.ts";
 import { coverageDocument } from "../../../src/features/specification/report.ts";
-import { testDuties } from "../../../src/features/specification/run/shown.ts";
-import { unit } from "../../core/run/facts.ts";
+import { testDuties } from "../../../src/features/specification/run.ts";
 import * as story from "../../core/report/story.ts";
+import { unit } from "../../core/run/facts.ts";
 
 const unread = { id: "1", title: "Title", path: "a.md", line: 1, text: "Months have two digits." };
 const spec = { paths: ["a.md"], sections: [{ ...unread, reading: wholeReading(unread) }] };

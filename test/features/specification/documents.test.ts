@@ -1,9 +1,8 @@
 // Which documents an issue points to, and the sections that they are cut into.
 import { describe, expect, it } from "vitest";
 import { sectionsIn } from "../../../src/features/specification/model/cut.ts";
-import { specificationIn } from "../../../src/features/specification/model/find.ts";
+import { pointersIn, specificationIn } from "../../../src/features/specification/model/find.ts";
 import { outlineText } from "../../../src/features/specification/model/outline.ts";
-import { pointersIn } from "../../../src/features/specification/model/pointers.ts";
 import { sectionsFor } from "../../../src/features/specification/model/section.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 

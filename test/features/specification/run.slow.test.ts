@@ -1,13 +1,13 @@
 // A specification through the engine: real readers and briefs, a child run, a crash, and the table.
 import { expect, it } from "vitest";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
-import { coverageDocument } from "../../../src/features/specification/report.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
+import { coverageDocument } from "../../../src/features/specification/report.ts";
+import { untested } from "../../../src/features/specification/run.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { codeTask, realAgents, sampled } from "../../engine/real.ts";
 import { minute, stage } from "../../engine/stage.ts";
-import { untested } from "../../../src/features/specification/run/shown.ts";
 
 const usage = { inputTokens: 10, outputTokens: 10, microUsd: 1 };
 const issue = { number: 7, title: "Dates", body: "Implement dates as specified in `spec.md`." };

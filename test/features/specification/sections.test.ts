@@ -2,18 +2,18 @@
 import { describe, expect, it } from "vitest";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { sectionMistakes } from "../../../src/features/specification/model/brief.ts";
-import { citedIn } from "../../../src/features/specification/model/citations.ts";
 import {
   lookUpSections,
   outlineText,
   refsIn,
 } from "../../../src/features/specification/model/outline.ts";
-import { readReadings, wholeReading } from "../../../src/features/specification/prompts.ts";
 import {
+  citedIn,
   sectionsNamed,
   sectionsText,
   type SpecSection,
 } from "../../../src/features/specification/model/section.ts";
+import { readReadings, wholeReading } from "../../../src/features/specification/prompts.ts";
 
 function section(id: string): SpecSection {
   const unread = { id, title: "Title", path: "a.md", line: 1, text: "Months have two digits." };

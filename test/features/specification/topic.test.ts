@@ -1,6 +1,6 @@
 // The words by which a file of conformance tests is named.
 import { expect, it } from "vitest";
-import { documentsOf, topicOf } from "../../../src/features/specification/model/topic.ts";
+import { documentsOf, topicOf } from "../../../src/features/specification/model/outline.ts";
 
 const titles = {
   "d1.1": "Table Instructions",

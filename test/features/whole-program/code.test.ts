@@ -1,8 +1,13 @@
 // What is read from a finished program without a model: interface, leftovers, README examples.
 import { expect, it } from "vitest";
-import { interfaceText, withoutSource } from "../../../src/features/whole-program/model/code.ts";
-import { leftoversIn, leftoverText } from "../../../src/features/whole-program/model/leftovers.ts";
-import { examplesIn, isStated } from "../../../src/features/whole-program/model/readme.ts";
+import {
+  examplesIn,
+  interfaceText,
+  isStated,
+  leftoversIn,
+  leftoverText,
+  withoutSource,
+} from "../../../src/features/whole-program/model/code.ts";
 import { repository } from "../../core/context/repository.ts";
 
 const entry = ["src/index.ts"];

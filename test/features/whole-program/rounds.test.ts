@@ -1,7 +1,7 @@
 // Rounds of the conformance unit: fixes by cause, their limit, and units that end without a change.
 import { expect, it } from "vitest";
-import type { Answer, Leftover } from "../../../src/core/election/election.ts";
-import type { Task } from "../../../src/core/election/task.ts";
+import type { Answer, Leftover, Task } from "../../../src/core/election/election.ts";
+import { oneLine } from "../../../src/core/report/terminal/live.ts";
 import type { Action } from "../../../src/core/run/action.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { allDue } from "../../../src/core/run/next.ts";
@@ -21,7 +21,6 @@ import {
   unit,
   verified,
 } from "../../core/run/facts.ts";
-import { oneLine } from "../../../src/core/report/terminal/live.ts";
 
 interface World {
   /** Each case is named after the file that ballots blame. */

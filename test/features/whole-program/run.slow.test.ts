@@ -1,16 +1,16 @@
 // The verification of a whole program, with the real engine, agents and sandbox.
 import { expect, it } from "vitest";
-import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import type { Answer } from "../../../src/core/election/election.ts";
+import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import { blockedUnits } from "../../../src/core/run/next.ts";
+import { isolates } from "../../adapters/sandbox/opened.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { requirement, unit } from "../../core/run/facts.ts";
-import { isolates } from "../../adapters/sandbox/opened.ts";
 import { agents, usage } from "../../engine/agents/workplace.ts";
+import { realSandbox } from "../../engine/real-sandbox.ts";
 import { minute, stage, type Play } from "../../engine/stage.ts";
 import { baseFiles, replyTo, rule, zeroRule } from "./whole-program.ts";
-import { realSandbox } from "../../engine/real-sandbox.ts";
 
 const paths = {
   files: ["src/index.mjs", "src/round.mjs"],

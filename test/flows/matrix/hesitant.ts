@@ -1,7 +1,7 @@
 // Simulated agents that fail at a review until its author was told so, and then add files.
 import { simulatedAgents } from "../../../lab/simulate/agents.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
-import type { Plan } from "../../../src/core/brief/plan.ts";
+import type { Plan } from "../../../src/core/brief/brief.ts";
 import type { Agents } from "../../../src/engine/agents/agents.ts";
 
 export function hesitant(plan: Plan): Agents {

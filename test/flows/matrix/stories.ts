@@ -4,12 +4,12 @@ import { unit } from "../../../lab/simulate/plans.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { planOf } from "../../core/run/facts.ts";
 import { agentsOfParts, childPart, inner } from "../../features/child-runs/parted.ts";
+import { checking, push, reports } from "../checking.ts";
 import { name, settings, type Scene } from "../stage.ts";
 import { minute, type VirtualStage } from "../virtual.ts";
 import { hesitant } from "./hesitant.ts";
 import type { People } from "./people.ts";
 import { askInThread } from "./thread.ts";
-import { checking, push, reports } from "../checking.ts";
 
 export interface Story {
   /** Makes a fresh scene, since its faults have state. */

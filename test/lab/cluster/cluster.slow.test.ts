@@ -1,7 +1,7 @@
 // A small cluster of real processes through a kill, a crash of the database and a partition.
 import { expect, it } from "vitest";
-import { quorum } from "../../cli/quorum.ts";
 import { hasPostgres, needsPostgres } from "../../adapters/postgres/stage.ts";
+import { quorum } from "../../cli/quorum.ts";
 
 it.runIf(hasPostgres)(
   `loses nothing and does nothing twice${needsPostgres}`,

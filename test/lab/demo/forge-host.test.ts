@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { workOnForge } from "../../../lab/demo/forge-host.ts";
+import type { Forge } from "../../../lab/forge/forge.ts";
 import { breathe } from "../../../src/adapters/clock.ts";
 import type { SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
-import type { Forge } from "../../../lab/forge/forge.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-local-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,10 +1,10 @@
 // The simulation is reproducible, fair to its baselines, and notices a weakened rule.
 import { describe, expect, it } from "vitest";
-import { defaultConfig, type Config } from "../../../src/core/config/config.ts";
 import { evaluate } from "../../../lab/eval/evaluation.ts";
 import { meanOf, shareOf } from "../../../lab/eval/figures.ts";
 import { defaultWorld, drawIssue, type World } from "../../../lab/eval/world.ts";
 import { random } from "../../../lab/simulate/random.ts";
+import { defaultConfig, type Config } from "../../../src/core/config/config.ts";
 
 const slowMs = 120_000;
 const options = (

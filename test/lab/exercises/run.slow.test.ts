@@ -7,11 +7,11 @@ import { check, editsOf } from "../../../lab/exercises/check.ts";
 import { draw, promptOf, readKept, sampleOf, type Kept } from "../../../lab/exercises/draw.ts";
 import { readExercises, sourceOf, type Exercise } from "../../../lab/exercises/exercise.ts";
 import { runExercise } from "../../../lab/exercises/run.ts";
-import { openLocalSandbox } from "../../../src/cli/checkout/project.ts";
-import type { Prompt } from "../../../src/core/prompts/prompt.ts";
-import { defaultConfig } from "../../../src/core/config/config.ts";
-import type { Model } from "../../../src/engine/ports.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { openLocalSandbox } from "../../../src/cli/checkout/project.ts";
+import { defaultConfig } from "../../../src/core/config/config.ts";
+import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import type { Model } from "../../../src/engine/ports.ts";
 
 const tools = { syntax: await openSyntax(), sandbox: await openLocalSandbox() };
 const scratch = mkdtempSync(join(tmpdir(), "quorum-test-"));

@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
-import { answered, startedWith } from "../../core/run/facts.ts";
-import { code, spoiled } from "../../core/run/answers.ts";
 import { quorum } from "../../cli/quorum.ts";
+import { code, spoiled } from "../../core/run/answers.ts";
+import { answered, startedWith } from "../../core/run/facts.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-flags-"));
 const file = join(folder, "journal.db");

@@ -1,7 +1,7 @@
 // A forge with people, a repository and an app whose receiver records what it hears, all checked.
 import { createPrivateKey, createSign } from "node:crypto";
-import { createServer } from "node:http";
 import { mkdtemp, rm } from "node:fs/promises";
+import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { z } from "zod";

@@ -8,6 +8,7 @@ import {
   type Choice,
   type Goal,
 } from "../../../lab/odds/margins.ts";
+import { pFull, wrongAllowed } from "../../../lab/odds/whole-run.ts";
 import {
   alike,
   mixtureOdds,
@@ -15,7 +16,6 @@ import {
   type StepOdds,
 } from "../../../src/core/election/odds.ts";
 import type { Margins } from "../../../src/core/election/stop-rule.ts";
-import { pFull, wrongAllowed } from "../../../lab/odds/whole-run.ts";
 import { beta } from "../../core/election/chance.ts";
 
 const kinds = (share: number, hard: number, easy: number): Mixture => [

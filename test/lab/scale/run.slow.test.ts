@@ -2,8 +2,8 @@
 import { expect, it } from "vitest";
 import { audit } from "../../../lab/scale/audit.ts";
 import { buildProgram } from "../../../lab/scale/run.ts";
-import { terminalLog } from "../../../src/cli/terminal.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { terminalLog } from "../../../src/cli/terminal.ts";
 
 it("loses nothing and does nothing twice", { timeout: 120_000 }, async () => {
   const setting = { units: 46, chain: false, seed: 1, crashEvery: 5 };

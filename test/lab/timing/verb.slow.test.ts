@@ -4,11 +4,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { serve } from "../../../lab/timing/server.ts";
+import { completion, saying } from "../../adapters/models/questions.ts";
+import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 import { replyTo } from "../../cli/adding.ts";
 import * as halves from "../../cli/halves.ts";
 import { quorum } from "../../cli/quorum.ts";
-import { completion, saying } from "../../adapters/models/questions.ts";
-import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 
 it.skipIf(!isolates)(
   `records a run and replays it${needsBubblewrap}`,

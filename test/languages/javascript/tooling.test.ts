@@ -1,9 +1,8 @@
 // What a JavaScript repository's files say about its Node.js, its install and its tests.
 import { describe, expect, it } from "vitest";
-import { testCandidates } from "../../../src/languages/javascript/test-commands.ts";
 import { installs } from "../../../src/languages/javascript/install.ts";
-import { toolchains } from "../../../src/languages/javascript/node-version.ts";
-import { tooling } from "../../../src/languages/javascript/tooling.ts";
+import { testCandidates } from "../../../src/languages/javascript/test-commands.ts";
+import { toolchains, tooling } from "../../../src/languages/javascript/tooling.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
 type Files = Readonly<Record<string, string>>;

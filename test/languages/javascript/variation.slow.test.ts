@@ -1,9 +1,9 @@
 // The calls of tiny repositories' tests are recorded and varied in the real sandbox.
 import { afterAll, describe, expect, it } from "vitest";
-import { assert } from "../../../src/core/kernel.ts";
-import { variation } from "../../../src/languages/javascript/variation.ts";
-import { type ProbeJob, variedMark } from "../../../src/languages/variation.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { assert } from "../../../src/core/kernel.ts";
+import { variation } from "../../../src/languages/javascript/scripts.ts";
+import { variedMark, type ProbeJob } from "../../../src/languages/scripts.ts";
 import { treeOf } from "../../adapters/sandbox/job.ts";
 import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
 

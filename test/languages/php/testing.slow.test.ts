@@ -2,11 +2,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
-import { tooling } from "../../../src/languages/php/tooling.ts";
 import { casesOf, errorsOf, isOutdated } from "../../../src/core/verify/cases.ts";
-import { controlTree } from "../../../src/core/verify/control.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
-import { verdict } from "../../../src/core/verify/verdict.ts";
+import { controlTree, verdict } from "../../../src/core/verify/verdict.ts";
+import { tooling } from "../../../src/languages/php/tooling.ts";
 import { job, treeOf } from "../../adapters/sandbox/job.ts";
 import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
 

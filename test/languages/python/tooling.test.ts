@@ -1,6 +1,6 @@
 // What is detected from the manifests of Python repositories.
 import { describe, expect, it } from "vitest";
-import { requirementsOf } from "../../../src/languages/python/requirements.ts";
+import { requirementsOf } from "../../../src/languages/python/manifests.ts";
 import { tooling } from "../../../src/languages/python/tooling.ts";
 import { treeOf } from "../../adapters/sandbox/job.ts";
 

@@ -3,9 +3,9 @@ import { spawnSync } from "node:child_process";
 import { beforeAll, describe, expect, it } from "vitest";
 import { z } from "zod";
 import { assert } from "../../../src/core/kernel.ts";
-import { variation } from "../../../src/languages/python/variation.ts";
-import { type ProbeJob, variedMark } from "../../../src/languages/variation.ts";
 import type { Tree } from "../../../src/core/tree.ts";
+import { variation } from "../../../src/languages/python/scripts.ts";
+import { variedMark, type ProbeJob } from "../../../src/languages/scripts.ts";
 import { treeOf } from "../../adapters/sandbox/job.ts";
 import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
 

@@ -1,9 +1,9 @@
 // Real Bundler installs in the sandbox, from a gem server on loopback.
 import { execFileSync, spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
-import { write } from "../../cli/halves.ts";
 import { scratch } from "../../adapters/sandbox/install/registry.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
+import { write } from "../../cli/halves.ts";
 import { installedFrom } from "../installed.ts";
 
 const registry = "https://gems.test/";

@@ -1,16 +1,27 @@
 // Whether webhooks, models and limits let the runs proceed. Whatever adds up the repositories of
 // others is shown to the operator only.
 import { capital, dollars, duration, many } from "../../../core/report/numbers.ts";
-import { dayOf } from "../../../engine/stores.ts";
 import type { Health, LimitUse } from "../../../engine/dashboard-ports.ts";
-import { yesterdayOf, type View } from "../catalog.ts";
+import { dayOf } from "../../../engine/stores.ts";
+import { repositoryOf, yesterdayOf, type Summary, type View } from "../catalog.ts";
+import { addUsage, noUsage, tokensOf, type Usage } from "../fold.ts";
 import type { Page } from "../frame.ts";
 import { markup, type Html, type Value } from "../html.ts";
-import { ago, bar, count, facts, line, list, pill, prose, section, table } from "../parts.ts";
-import { repositoryOf, type Summary } from "../summary.ts";
-import { addUsage, noUsage, tokensOf, type Usage } from "../usage.ts";
+import {
+  ago,
+  bar,
+  count,
+  facts,
+  issueLink,
+  line,
+  list,
+  pill,
+  prose,
+  runLink,
+  section,
+  table,
+} from "../parts.ts";
 import { maySee, type Context } from "../viewer.ts";
-import { issueLink, runLink } from "../about-run.ts";
 
 const rowsMax = 20;
 const lateMs = 60_000;

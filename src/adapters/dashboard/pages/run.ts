@@ -1,14 +1,15 @@
 // One run: what it needs, its units with their elections, its brief, and the issue it works from.
-import type { Unit } from "../../../core/brief/plan.ts";
-import type { Requirement } from "../../../core/brief/requirement.ts";
+import type { Requirement, Unit } from "../../../core/brief/brief.ts";
 import { capital, dollars, duration, many, winnerOf } from "../../../core/report/numbers.ts";
-import { stage } from "../../../core/report/stage.ts";
+import { stage } from "../../../core/report/unit-table.ts";
 import { unitWait } from "../../../core/report/waits.ts";
-import { budgetOf } from "../../../features/child-runs/run/limits.ts";
 import { parseRunId } from "../../../core/run/names.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { parkedBehind } from "../../../core/run/unit/ahead.ts";
-import { isOpen, type Polls } from "../elections.ts";
+import { budgetOf } from "../../../features/child-runs/run/budget.ts";
+import { contractText } from "../../../features/contracts/model/text.ts";
+import { nameOf, repositoryOf, type Summary } from "../catalog.ts";
+import { isOpen, tokensOf, usageOf, type Polls } from "../fold.ts";
 import type { Page } from "../frame.ts";
 import { markup, type Html, type Value } from "../html.ts";
 import {
@@ -19,17 +20,25 @@ import {
   count,
   details,
   diff,
+  doing,
   facts,
   figures,
+  issueLink,
   line,
   list,
+  mark,
+  needs,
+  onGithub,
+  paged,
+  pill,
+  prose,
+  runPath,
+  section,
+  statePill,
+  usageFigures,
+  type Tone,
 } from "../parts.ts";
-import { mark, paged, pill, prose, section, usageFigures, type Tone } from "../parts.ts";
-import { nameOf, repositoryOf, type Summary } from "../summary.ts";
-import { tokensOf, usageOf } from "../usage.ts";
 import type { Context } from "../viewer.ts";
-import { doing, issueLink, needs, onGithub, runPath, statePill } from "../about-run.ts";
-import { contractText } from "../../../features/contracts/model/contract-text.ts";
 
 /** What the pages of one run are made from. */
 export interface Subject {

@@ -1,13 +1,24 @@
 // The list of runs, open ones first, and the list of those that wait for a person.
 import { many } from "../../../core/report/numbers.ts";
-import { percentileText } from "../../../features/risk/report/risk-model.ts";
-import type { View } from "../catalog.ts";
+import { percentileText } from "../../../features/risk/report.ts";
+import { isWaiting, repositoryOf, type Summary, type View } from "../catalog.ts";
 import type { Page } from "../frame.ts";
 import { markup, type Html } from "../html.ts";
-import { ago, bar, cost, count, facts, line, list, paged } from "../parts.ts";
-import { isWaiting, repositoryOf, type Summary } from "../summary.ts";
+import {
+  ago,
+  bar,
+  cost,
+  count,
+  doing,
+  facts,
+  issueLink,
+  line,
+  list,
+  needs,
+  paged,
+  runHeading,
+} from "../parts.ts";
 import type { Context } from "../viewer.ts";
-import { doing, issueLink, needs, runHeading } from "../about-run.ts";
 
 export async function runsPage(context: Context, view: View): Promise<Page> {
   const { query, base } = context;

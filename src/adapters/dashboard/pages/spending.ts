@@ -2,11 +2,22 @@
 import { dollars } from "../../../core/report/numbers.ts";
 import { dayOf } from "../../../engine/stores.ts";
 import type { View } from "../catalog.ts";
+import { addUsage, noUsage, tokensOf, type Usage } from "../fold.ts";
 import type { Page } from "../frame.ts";
 import { markup, type Html, type Value } from "../html.ts";
-import { bar, cachedShare, cost, count, figures, line, list, paged, section } from "../parts.ts";
-import { table, usageFigures } from "../parts.ts";
-import { addUsage, noUsage, tokensOf, type Usage } from "../usage.ts";
+import {
+  bar,
+  cachedShare,
+  cost,
+  count,
+  figures,
+  line,
+  list,
+  paged,
+  section,
+  table,
+  usageFigures,
+} from "../parts.ts";
 import type { Context } from "../viewer.ts";
 
 const dayMs = 86_400_000;

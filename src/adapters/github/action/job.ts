@@ -1,31 +1,36 @@
 // One job of the GitHub Action: does all that is due in its repository, and ends when only people
 // or CI are awaited, or when its time is up.
-import type { Instant } from "../../../core/kernel.ts";
+import { z } from "zod";
+import type { Instant, Sha } from "../../../core/kernel.ts";
+import { pausedComment } from "../../../core/report/status-comment.ts";
+import { statusMarker } from "../../../core/run/names.ts";
+import { headsAwaitingCi, isInterrupted } from "../../../core/run/snapshot.ts";
+import type { Run } from "../../../core/run/state.ts";
 import type { Engine } from "../../../engine/interface.ts";
-import type { DayStore } from "../../../engine/stores.ts";
+import { makeTurns } from "../../../engine/limits/queues.ts";
 import { causeOf } from "../../../engine/log.ts";
 import {
   OutsideError,
+  type Clock,
   type Journal,
   type Model,
   type Ports,
   type Repository,
 } from "../../../engine/ports.ts";
+import type { DayStore } from "../../../engine/stores.ts";
+import * as answers from "../api/responses.ts";
+import { isOwnWorkflow, wasHeld, type OwnChecks } from "../repository/checks.ts";
 import type { Threads } from "../repository/threads.ts";
 import type { Runs } from "../runs.ts";
-import { makeReplyLimit } from "../trigger/reply-limit.ts";
+import { makePullChecks } from "../trigger/check.ts";
+import { makeReplyLimit } from "../trigger/reply.ts";
 import type { TriggerContext } from "../trigger/start.ts";
 import { wait } from "../waiting.ts";
-import type { Labels, Place } from "../webhook/outcome.ts";
-import { makeTurns } from "../../../engine/limits/queues.ts";
-import { isCiRunning } from "./approved-ci.ts";
-import { sayPaused } from "./cancelled.ts";
+import type { Labels, Place } from "../webhook/payload.ts";
 import type { Feed } from "./feed.ts";
+import { openSession, type Session, type SessionParts } from "./lease.ts";
 import { openRequests, type Requests } from "./requests.ts";
 import { retrying } from "./retry.ts";
-import { openSession, type Session, type SessionParts } from "./session.ts";
-import type { OwnChecks } from "../repository/checks.ts";
-import { makePullChecks } from "../trigger/check.ts";
 
 /** The job's repository on GitHub. */
 export interface Connection extends Pick<
@@ -326,4 +331,46 @@ function watch(parts: JobParts, { requests, isOver }: Job) {
       if (failure) throw failure.error;
     },
   };
+}
+
+// § What a cancelled job leaves on the issues of its runs, so that none keeps saying "working".
+
+/**
+ * Call it after the engine has stopped. Each comment is recorded as outdated first, so that the
+ * next job writes it again. Throws OutsideError.
+ */
+async function sayPaused(engine: Engine, github: Repository, clock: Clock): Promise<void> {
+  for (const run of engine.live()) {
+    const { published, started } = run;
+    if (published === null || started.check || !isInterrupted(run, clock.now())) continue;
+    const { comment } = published;
+    await engine.tell(started.run, { kind: "published", at: published.at, revision: 0, comment });
+    await github.comment(started.issue.number, statusMarker(started.run), pausedComment(run));
+  }
+}
+
+// § CI that a person has approved. GitHub does not document whether its end starts a workflow, so
+// jobs wait for it until one such event has arrived in the repository.
+
+const payloadShape = z.object({ workflow_run: answers.workflowRun });
+
+/** Whether a job's event tells of the end of CI that had waited for approval. */
+export function endsApprovedCi(payload: unknown): boolean {
+  const run = payloadShape.safeParse(payload).data?.workflow_run;
+  // The held attempt ends too, with any conclusion, and that proves nothing.
+  return !!run && wasHeld(run) && (run.run_attempt ?? 1) > 1 && !isOwnWorkflow(run);
+}
+
+/** Null where no run waits for CI. An outage of GitHub ends the wait, and does not fail the job. */
+async function isCiRunning(runs: readonly Run[], { jobs, usesWorkflowToken }: Repository) {
+  const heads = usesWorkflowToken ? runs.flatMap(headsAwaitingCi) : [];
+  if (!jobs || heads.length === 0) return null;
+  const isRunningOn = async (head: Sha) =>
+    (await jobs.workflowRuns(head)).some(({ isOver }) => !isOver);
+  try {
+    return (await Promise.all(heads.map(isRunningOn))).includes(true);
+  } catch (error) {
+    if (error instanceof OutsideError) return null;
+    throw error;
+  }
 }

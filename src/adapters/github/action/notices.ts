@@ -1,10 +1,10 @@
 // What a job that does no work says on the issue, where the person who asked for it is looking.
-import { quoted } from "../../../core/command/replies.ts";
 import { parseCommand } from "../../../core/command/parse.ts";
+import { quoted } from "../../../core/command/replies.ts";
 import type { Clock } from "../../../engine/ports.ts";
 import { atLeast } from "../api/permission.ts";
-import { readStored, stateFile } from "./state.ts";
 import type { Connected } from "./connect.ts";
+import { readStored, stateFile } from "./journal-files.ts";
 
 /**
  * Where the App has taken over, the first label or command in the repository is told so.

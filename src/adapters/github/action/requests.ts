@@ -1,13 +1,12 @@
 // Carries out what people ask for during a job: each item of the feed once, in order on its issue.
 import type { Instant } from "../../../core/kernel.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
-import type { State } from "./state.ts";
 import { answer } from "../trigger/command.ts";
-import { labelled } from "../trigger/label.ts";
-import { ageMsMax, type TriggerContext } from "../trigger/start.ts";
+import { ageMsMax, labelled, type TriggerContext } from "../trigger/start.ts";
 import { halt } from "../trigger/stop.ts";
-import type { Outcome } from "../webhook/outcome.ts";
+import type { Outcome } from "../webhook/payload.ts";
 import type { Feed, Item } from "./feed.ts";
+import type { State } from "./journal-files.ts";
 import { retrying } from "./retry.ts";
 
 /** What the next job needs to continue; `Requests` changes it in place. */

@@ -25,3 +25,42 @@ export async function retrying<T>(
     }
   }
 }
+
+// § The waits of a job, in milliseconds.
+
+export const jobTimes = {
+  /** From the start of one save to the next, so that an answer is saved within 20 s. */
+  saveMs: 18_000,
+  /** A job starts no write and no model call later than this after the start of its last save. */
+  holdMs: 40_000,
+  /** The timeout of a request. */
+  requestMs: 20_000,
+  /** How long reads may fail to show a write. */
+  lagMs: 40_000,
+  /** Between two reads of new comments. */
+  tickMs: 4000,
+  /** Between two reads of issue events. */
+  eventsMs: 12_000,
+  /** No model call starts when the newest comments that took effect were read longer ago. */
+  stopMs: 9000,
+  /** Between two checks of whether the job is done. */
+  idleMs: 500,
+  /** CI is read once more this much later, since reads may lag behind the event of its end. */
+  recheckMs: 15_000,
+  /** How long a job waits for another that holds the lease. */
+  queueMs: 300_000,
+  /** A job waits for work that is due this soon, such as after a rate limit. */
+  lingerMs: 3_660_000,
+};
+
+export type JobTimes = Readonly<typeof jobTimes>;
+
+/** The same waits, so many times shorter. */
+export function faster<Times extends Record<keyof Times, number>>(times: Times, speed: number) {
+  const shorter = Object.entries<number>(times).map(([name, ms]) => [name, Math.ceil(ms / speed)]);
+  return { ...times, ...Object.fromEntries(shorter) } satisfies Times;
+}
+
+/** How long others stay away after a save: until the job's last possible write can be read. */
+export const leaseMs = ({ holdMs, requestMs, lagMs }: JobTimes): number =>
+  holdMs + requestMs + lagMs;

@@ -1,15 +1,26 @@
 // Requests that the app makes as itself, and the listing of what it is installed on.
 import type { Octokit } from "@octokit/rest";
 import { z } from "zod";
-import { OutsideError, type Clock } from "../../../engine/ports.ts";
+import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
-import { accountName, isAllowed, type Accounts } from "../accounts.ts";
-import * as answers from "./responses.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
-import { archived, Denied, lacking } from "./denials.ts";
+import { OutsideError, type Clock } from "../../../engine/ports.ts";
+import { httpFetch } from "../../http.ts";
+import { events, permissions as permissions__manifest } from "../manifest.ts";
 import type { Identity } from "../repository/comments.ts";
-import { NotFound, outsideError, readFailure, timeoutMs } from "./errors.ts";
-import { permissions, repositoryShape, type Tokens } from "./tokens.ts";
+import { accountName, isAllowed, type Accounts, type GithubSettings } from "../settings.ts";
+import {
+  archived,
+  Denied,
+  lacking as lacking__denials,
+  NotFound,
+  outsideError,
+  readFailure,
+  timeoutMs,
+} from "./errors.ts";
+import { makeOctokit } from "./request.ts";
+import * as answers from "./responses.ts";
+import { makeTokens, permissions, repositoryShape, type Tokens } from "./tokens.ts";
 
 export interface Attempt {
   /** Decimal digits: delivery ids exceed 2^53. */
@@ -48,7 +59,7 @@ const installations = z.array(
   z.object({ id: z.number(), account: accountName, suspended_at: z.string().nullish() }),
 );
 
-const installationShape = z.object({
+const installationShape__app = z.object({
   id: z.number(),
   permissions: z.record(z.string(), z.string()),
 });
@@ -201,7 +212,7 @@ async function locate(
     "GET /repos/{owner}/{repo}/installation",
     `bearer ${await tokens.app()}`,
     { owner: ref.owner, repo: ref.name },
-    installationShape,
+    installationShape__app,
   ).catch((error: unknown) => {
     // Where GitHub knows no installation, the refusal of a token says why.
     if (error instanceof NotFound || (error instanceof OutsideError && error.lasting)) return null;
@@ -217,6 +228,176 @@ async function locate(
   }
   if (found.archived === true) throw new Denied(archived);
   const missing = suggested ? missingFrom(suggested.data.permissions) : "";
-  if (missing !== "") throw new Denied(lacking(missing));
+  if (missing !== "") throw new Denied(lacking__denials(missing));
   return installedIn(installation, found);
+}
+
+// § Asks GitHub who the app is and where it is installed, with requests that change nothing.
+
+const perPage__credentials = 100;
+const pagesMax__credentials = 30;
+
+/**
+ * Source: GitHub docs, "REST API endpoints for GitHub Apps", get the authenticated app and list
+ * its installations.
+ * @returns the registration, or a sentence about why GitHub does not show it and what to do.
+ */
+export async function readRegistration(
+  settings: GithubSettings,
+  clock: Clock,
+): Promise<Result<Registration, string>> {
+  const { apiUrl, appId, accounts } = settings;
+  const octokit = makeOctokit(apiUrl, settings.fetch ?? httpFetch);
+  const tokens = makeTokens(settings, octokit, clock);
+  const get = async <T>(path: string, shape: z.ZodType<T>): Promise<T> => {
+    const answer = await octokit.request(`GET ${path}`, {
+      headers: { authorization: `bearer ${await tokens.app()}` },
+      request: { signal: AbortSignal.timeout(timeoutMs) },
+    });
+    return shape.parse(answer.data);
+  };
+  try {
+    const app = await get("/app", appShape);
+    const installations = [];
+    for (let page = 1; page <= pagesMax__credentials; page += 1) {
+      const path = `/app/installations?per_page=${perPage__credentials}&page=${page}`;
+      installations.push(...(await get(path, z.array(installationShape))));
+      if (installations.length < page * perPage__credentials) break;
+    }
+    return ok(registrationOf(app, installations, accounts));
+  } catch (error) {
+    if (error instanceof z.ZodError)
+      return no(`${apiUrl} is not a GitHub API: check GITHUB_API_URL`);
+    return no(because(readFailure(error), appId, apiUrl));
+  }
+}
+
+function because(
+  { status, code, message }: ReturnType<typeof readFailure>,
+  appId: number,
+  apiUrl: string,
+): string {
+  switch (status) {
+    case null:
+      return `${apiUrl} is unreachable (${code ?? message}): check GITHUB_API_URL and the network`;
+    case 401:
+      return (
+        `GitHub rejected the key for app ${appId}: check that APP_ID and the private key ` +
+        "belong to the same app, and this machine's clock"
+      );
+    case 404:
+      return `GitHub has no app ${appId}: check APP_ID, the private key and GITHUB_API_URL`;
+    default:
+      return `GitHub answered ${status} (${message}) when asked for app ${appId}`;
+  }
+}
+
+// § Compares the app's registration and installations with what app.yml asks for.
+
+export const grants = z.object({
+  permissions: z.record(z.string(), z.string()).default({}),
+  events: z.array(z.string()).default([]),
+});
+
+const appShape = grants.extend({
+  id: z.number(),
+  slug: z.string().optional(),
+  owner: accountName,
+});
+
+const installationShape = grants.extend({
+  account: accountName,
+  suspended_at: z.string().nullish(),
+});
+
+type App = z.output<typeof appShape>;
+type Installation = z.output<typeof installationShape>;
+
+interface Registration {
+  readonly name: string;
+  readonly owner: string;
+  /** The accounts that have installed the app. */
+  readonly installedOn: readonly string[];
+  /** What is wrong and what to do. None of it stops the app from starting. */
+  readonly warnings: readonly string[];
+}
+
+function registrationOf(
+  app: App,
+  installations: readonly Installation[],
+  accounts: Accounts,
+): Registration {
+  const installedOn = installations.map((one) => one.account);
+  const allowed = installations.filter((one) => isAllowed(accounts, one.account));
+  const unregistered = lacking(app);
+  const warnings = [
+    ...reachWarnings(app.owner, installedOn, accounts),
+    ...allowed.flatMap((one) => [...installationWarnings(one, unregistered)]),
+  ];
+  if (unregistered.length > 0) {
+    warnings.unshift(
+      `the app lacks ${unregistered.join(", ")} of app.yml: add each under "Permissions & ` +
+        'events" in its settings, then accept new permissions in each installation',
+    );
+  }
+  return { name: app.slug ?? `app ${app.id}`, owner: app.owner, installedOn, warnings };
+}
+
+/** The first few of many names. */
+export const someOf = (names: readonly string[]): string =>
+  names.slice(0, 10).join(", ") + (names.length > 10 ? ` and ${names.length - 10} more` : "");
+
+/** GitHub's API does not say whether an app is public. */
+function* reachWarnings(owner: string, installedOn: readonly string[], accounts: Accounts) {
+  if (installedOn.length === 0) {
+    yield (
+      'the app is not installed anywhere: choose "Install App" in its settings. ' +
+      `A private app can only be installed on ${owner}. For another account or organization, ` +
+      "transfer the app to it, or make the app public and set QUORUM_ACCOUNTS"
+    );
+  }
+  if (accounts === undefined && installedOn.some((one) => one !== owner)) {
+    yield (
+      `accounts other than ${owner} can install the app and spend your model budget: ` +
+      "list the allowed ones in QUORUM_ACCOUNTS"
+    );
+  }
+  const ignored = installedOn.filter((one) => !isAllowed(accounts, one));
+  if (ignored.length > 0) {
+    yield `installations that are not in QUORUM_ACCOUNTS are ignored: ${someOf(ignored)}`;
+  }
+  const absent = accounts?.filter((one) => !installedOn.some((on) => on.toLowerCase() === one));
+  if (absent?.length && installedOn.length > 0) {
+    yield (
+      `QUORUM_ACCOUNTS lists accounts that have not installed the app: ${someOf(absent)}. ` +
+      `Check their spelling; a private app can only be installed on ${owner}`
+    );
+  }
+}
+
+function* installationWarnings(one: Installation, unregistered: readonly string[]) {
+  if (one.suspended_at) {
+    yield `the installation on ${one.account} is suspended: unsuspend it in its settings`;
+  }
+  const unaccepted = lacking(one).filter((what) => !unregistered.includes(what));
+  if (unaccepted.length > 0) {
+    yield (
+      `the installation on ${one.account} lacks ${unaccepted.join(", ")}: ` +
+      "an owner of the account must accept the request in the installation's settings"
+    );
+  }
+}
+
+const levels = ["read", "write", "admin"];
+
+/** What app.yml asks for and is not granted, in Markdown. */
+export function lacking(granted: z.output<typeof grants>): string[] {
+  const has = (name: string, level: string): boolean =>
+    levels.indexOf(granted.permissions[name] ?? "") >= levels.indexOf(level);
+  return [
+    ...Object.entries(permissions__manifest)
+      .filter(([name, level]) => !has(name, level))
+      .map(([name, level]) => `the permission \`${name}: ${level}\``),
+    ...events.filter((one) => !granted.events.includes(one)).map((one) => `the event \`${one}\``),
+  ];
 }

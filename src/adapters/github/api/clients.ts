@@ -1,5 +1,6 @@
 // One client for each repository that is in use. A client remembers its writes, which GitHub's
 // lists may not show yet, and makes them take turns; so there are never two for one repository.
+import type { RepositoryRef } from "../../../core/run/names.ts";
 import type { Clock } from "../../../engine/ports.ts";
 
 /** So many stay however long ago they were used. */
@@ -38,5 +39,26 @@ export function keepClients<Client extends object>(clock: Pick<Clock, "now">) {
     held.set(key, new WeakRef(client));
     collected.register(client, key);
     return keep(key, client);
+  };
+}
+
+// § Tracks each repository's current name and installation by its id.
+
+export interface Places {
+  learn(ref: RepositoryRef): void;
+  /** The same repository under its newest name and installation, as far as is known. */
+  current(ref: RepositoryRef): RepositoryRef;
+  /** Ids of the repositories that were last seen in an installation. */
+  under(installation: number): readonly number[];
+}
+
+/** A run keeps the name that its repository had when it began; GitHub redirects it for a while. */
+export function makePlaces(): Places {
+  const known = new Map<number, RepositoryRef>();
+  return {
+    learn: (ref) => void known.set(ref.id, ref),
+    current: (ref) => known.get(ref.id) ?? ref,
+    under: (installation) =>
+      [...known.values()].filter((one) => one.installation === installation).map((one) => one.id),
   };
 }

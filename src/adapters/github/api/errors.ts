@@ -2,7 +2,6 @@
 import { z } from "zod";
 import { OutsideError } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
-import { denialOf, Denied, lacking, workflowLacks } from "./denials.ts";
 
 export const timeoutMs = 20_000;
 
@@ -163,4 +162,87 @@ export function malformed(doing: string, write: boolean): OutsideError {
     `While ${doing}, GitHub's response could not be read. Quorum retries automatically.`,
     { outcome: write ? "unknown" : "none" },
   );
+}
+
+// § The causes of a 403 that apply to a whole repository, whatever was asked for.
+
+/** The app has no access to a repository until a person restores it. */
+export class Denied extends OutsideError {
+  constructor(message: string) {
+    super(message, { outcome: "none", lasting: true });
+  }
+}
+
+export const archived = "The repository is archived: unarchive it, then comment `/quorum retry`.";
+
+/** GitHub tells them apart only by its message, and single sign-on also by a header. */
+const denials: readonly (readonly [sign: RegExp, remedy: string])[] = [
+  [
+    /IP allow ?list/i,
+    "The organization's IP allow list blocks Quorum's server or runner: ask an owner to add the " +
+      "server's address to the list, then comment `/quorum retry`.",
+  ],
+  [
+    /SAML|single sign-on|^sso: required/im,
+    "The organization requires SAML single sign-on: ask an owner to sign in through SSO and " +
+      "install the app again, then comment `/quorum retry`.",
+  ],
+  [
+    /suspended/i,
+    "The installation is suspended: unsuspend it in its settings, then comment `/quorum retry`.",
+  ],
+  [/archived/i, archived],
+];
+
+/** @returns the cause and its remedy, or null when the response shows none of these causes. */
+export function denialOf(response: {
+  readonly status: number | null;
+  readonly message: string;
+  readonly headers: Readonly<Record<string, string>>;
+}): string | null {
+  if (response.status !== 403) return null;
+  const text = `${response.message}\nsso: ${response.headers["x-github-sso"]}`;
+  return denials.find(([sign]) => sign.test(text))?.[1] ?? null;
+}
+
+/** @param needed as GitHub's header writes it: "contents=write". Empty when it is not known. */
+export const lacking = (needed: string): string =>
+  `The app lacks a permission here${needed && ` (it needs ${needed})`}: accept the app's ` +
+  "permissions in the installation's settings, then comment `/quorum retry`.";
+
+/** Like `lacking`, for a workflow's token. Of several sets that would do, the first is named. */
+export function workflowLacks(needed: string): string {
+  const scopes = (needed.split(";")[0] ?? "").replaceAll("_", "-").replaceAll("=", ": ").trim();
+  return (
+    `The workflow's token lacks a permission: add ${scopes ? `\`${scopes}\`` : "it"} to ` +
+    "`permissions:` in Quorum's workflow file, then comment `/quorum retry`."
+  );
+}
+
+// § GraphQL reports failures with status 200. Those that REST has too are read as their REST status.
+// Source: GitHub docs, "Rate limits and query limits for the GraphQL API".
+
+const error = z.object({
+  type: z.string().optional(),
+  message: z.string(),
+  path: z.array(z.unknown()).optional(),
+});
+const failed = z.object({ errors: z.array(error) });
+
+/** @returns null when there is no error, or only such as the caller has to judge. */
+export function graphqlFailure(body: unknown, headers: Failure["headers"]): Failure | null {
+  for (const one of failed.safeParse(body).data?.errors ?? []) {
+    const status = statusOf(one);
+    if (status !== null) return { status, message: one.message, headers, code: "GraphQL" };
+  }
+  return null;
+}
+
+function statusOf({ type = "", message, path = [] }: z.output<typeof error>): number | null {
+  if (type.startsWith("RATE_LIMIT") || /rate limit/i.test(message)) return 429;
+  if (denialOf({ status: 403, message, headers: {} }) !== null) return 403;
+  // A nested field that the app may not read is null, and the rest of the data is there.
+  if (/not accessible by integration/i.test(message) && path.length < 2) return 403;
+  if (/something went wrong|couldn't respond .* in time/i.test(message)) return 502;
+  return null;
 }

@@ -1,8 +1,9 @@
 // What somebody may do in a repository right now, asked of GitHub and matched by numeric id.
-import type { Actor } from "../../../core/run/started.ts";
 import type { Level } from "../../../core/command/command.ts";
-import * as answers from "./responses.ts";
+import type { Actor } from "../../../core/run/started.ts";
+import type { IssueNow } from "../webhook/payload.ts";
 import type { Api } from "./request.ts";
+import * as answers from "./responses.ts";
 
 /** Ascending; `triage` may label but not push. */
 const levels: readonly Level[] = ["none", "read", "triage", "write", "admin"];
@@ -32,4 +33,22 @@ export async function permissionOf(api: Api, actor: Actor): Promise<Level> {
   if (permission === "admin" || permission === "write") return permission;
   if (permission === "read") return role === "triage" ? "triage" : "read";
   return "none";
+}
+
+// § One issue as GitHub shows it now.
+
+/**
+ * @returns null when it was deleted, or moved to where the app may not look; an issue of another id
+ * when it was moved elsewhere. Throws OutsideError when GitHub cannot say.
+ */
+export async function issueNow(api: Api, number: number): Promise<IssueNow | null> {
+  const answer = await api.call({
+    route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
+    phase: "read",
+    doing: `looking at #${number}`,
+    parameters: { issue_number: number },
+    shape: answers.issue,
+    expected: [301, 404, 410],
+  });
+  return answer.ok ? answer.value : null;
 }

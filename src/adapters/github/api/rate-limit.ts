@@ -1,9 +1,9 @@
 // Rate limits for one installation: writes are serial and spaced, reads run a few at a time.
 import pLimit from "p-limit";
+import type { Instant } from "../../../core/kernel.ts";
 import type { Limit, Limits, Rule, Window } from "../../../engine/limits/limits.ts";
 import { localLimits } from "../../../engine/limits/local.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
-import type { Instant } from "../../../core/kernel.ts";
 import { wait } from "../waiting.ts";
 
 export interface Pacing {

@@ -1,13 +1,16 @@
 // Sends one GitHub request with a scoped token, rate limit and timeout, and parses the response.
+import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { Octokit } from "@octokit/rest";
 import type { z } from "zod";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
-import type { RateLimit } from "./rate-limit.ts";
-import { Denied, denialOf } from "./denials.ts";
+import { wait } from "../waiting.ts";
 import {
+  denialOf,
+  Denied,
+  graphqlFailure,
   malformed,
   outsideError,
   rateLimitMs,
@@ -16,11 +19,8 @@ import {
   timeoutMs,
   type Failure,
 } from "./errors.ts";
-import { graphqlFailure } from "./graphql.ts";
-import { conditional } from "./conditional.ts";
-import { makeShare } from "./sharing.ts";
+import type { RateLimit } from "./rate-limit.ts";
 import type { Phase, Tokens } from "./tokens.ts";
-import { wait } from "../waiting.ts";
 
 /** A status that the caller takes as an answer. */
 export interface Refusal {
@@ -314,4 +314,114 @@ async function everyPage<T>(call: Api["call"], one: Call<readonly T[]>): Promise
 
 function plain(headers: object): Record<string, string> {
   return Object.fromEntries(Object.entries(headers).map(([k, v]) => [k.toLowerCase(), String(v)]));
+}
+
+// § Conditional requests: a response is reused only after GitHub confirms it with a 304.
+// Source: GitHub docs, "Best practices for using the REST API", conditional requests.
+
+interface Kept {
+  readonly etag: string;
+  /** In Latin-1, since a small Buffer holds a larger one. */
+  readonly deflated: string;
+  readonly characters: number;
+  readonly link: string | null;
+}
+
+/**
+ * Sends `If-None-Match` with each GET whose JSON response is still in memory, and turns a 304,
+ * which the primary rate limit does not count, into that response.
+ * @param charactersMax the size of all kept responses; the least recently used go first.
+ */
+export function conditional(fetcher: typeof fetch, charactersMax = 16_000_000): typeof fetch {
+  const kept = new Map<string, Kept>();
+  let characters = 0;
+
+  const forget = (url: string): void => {
+    characters -= kept.get(url)?.characters ?? 0;
+    kept.delete(url);
+  };
+
+  const keep = (url: string, one: Kept): void => {
+    forget(url);
+    // One large tree or file must not push out everything that is polled.
+    if (one.characters > charactersMax / 16) return;
+    kept.set(url, one);
+    characters += one.characters;
+    for (const oldest of kept.keys()) {
+      if (characters <= charactersMax) return;
+      forget(oldest);
+    }
+  };
+
+  return async (url, init) => {
+    if (typeof url !== "string" || init?.method !== "GET") return await fetcher(url, init);
+    const headers = new Headers(init.headers);
+    // Rendered HTML has signed addresses, which expire.
+    if (headers.get("accept")?.includes(".full")) return await fetcher(url, init);
+    const known = kept.get(url);
+    if (known) headers.set("if-none-match", known.etag);
+    const response = await fetcher(url, { ...init, headers: Object.fromEntries(headers) });
+    if (known && response.status === 304) {
+      keep(url, known);
+      return replay(inflateRawSync(Buffer.from(known.deflated, "latin1")), known.link, response);
+    }
+    const etag = response.headers.get("etag");
+    const isJson = response.headers.get("content-type")?.includes("json") === true;
+    if (response.status !== 200 || etag === null || !isJson) return response;
+    const [text, link] = [await response.text(), response.headers.get("link")];
+    if (isWhole(text)) {
+      const deflated = deflateRawSync(text, { level: 1 }).toString("latin1");
+      keep(url, { etag, link, deflated, characters: text.length });
+    }
+    return replay(text, link, response);
+  };
+}
+
+/** The kept body under the newest headers, which carry the rate limit. */
+function replay(body: string | Buffer, link: string | null, response: Response): Response {
+  const headers = new Headers(response.headers);
+  headers.set("content-type", "application/json");
+  if (link !== null && !headers.has("link")) headers.set("link", link);
+  return new Response(body, { headers });
+}
+
+/** A truncated body under a valid ETag would otherwise be confirmed for ever. */
+function isWhole(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+// § Shares identical reads. Nobody gets the response to a request that began before they asked.
+
+type Share<T> = (key: string, read: () => Promise<T>) => Promise<T>;
+
+/**
+ * Callers that arrive while a read is in flight share the next one, which begins when that ends.
+ * So a read after a write or a webhook is always fresh, and any number at once cost two requests.
+ */
+export function makeShare<T>(): Share<T> {
+  const inFlight = new Map<string, Promise<unknown>>();
+  const waiting = new Map<string, Promise<T>>();
+
+  const next = async (key: string, read: () => Promise<T>): Promise<T> => {
+    await Promise.allSettled([inFlight.get(key)]);
+    waiting.delete(key);
+    const response = read();
+    inFlight.set(key, response);
+    try {
+      return await response;
+    } finally {
+      inFlight.delete(key);
+    }
+  };
+
+  return (key, read) => {
+    const shared = waiting.get(key) ?? next(key, read);
+    waiting.set(key, shared);
+    return shared;
+  };
 }

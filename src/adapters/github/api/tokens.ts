@@ -2,11 +2,19 @@
 import { createAppAuth } from "@octokit/auth-app";
 import type { Octokit } from "@octokit/rest";
 import { z } from "zod";
-import { OutsideError, type Clock } from "../../../engine/ports.ts";
 import { sharedRepository } from "../../../core/config/shared.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
-import { Denied, lacking } from "./denials.ts";
-import { malformed, outsideError, readFailure, short, timeoutMs, type Failure } from "./errors.ts";
+import { OutsideError, type Clock } from "../../../engine/ports.ts";
+import {
+  Denied,
+  lacking,
+  malformed,
+  outsideError,
+  readFailure,
+  short,
+  timeoutMs,
+  type Failure,
+} from "./errors.ts";
 
 /** read: look · refs: objects and branches · talk: comments, pull requests, checks · merge. */
 export type Phase = "read" | "refs" | "talk" | "merge" | "actions" | "shared" | "rerun" | "issues";

@@ -1,13 +1,25 @@
 // What CI says about a commit, and the check runs that Quorum posts itself.
 import { isDeepStrictEqual } from "node:util";
-import type { Check } from "../../../core/gate/checks.ts";
+import { z } from "zod";
+import {
+  hasFailed,
+  type Check,
+  type Unapproved,
+  type Upcoming,
+} from "../../../core/gate/checks.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
+import { checkName, gateName, runOfCheck } from "../../../core/run/names.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
-import { OutsideError, type CheckDraft, type Repository } from "../../../engine/ports.ts";
-import * as answers from "../api/responses.ts";
-import type { Api } from "../api/request.ts";
 import { makeTurns } from "../../../engine/limits/queues.ts";
-import { isOwnCheck, listCiRuns } from "./own-checks.ts";
+import {
+  OutsideError,
+  type CheckDraft,
+  type Jobs,
+  type Repository,
+} from "../../../engine/ports.ts";
+import { redact } from "../../../engine/secrets.ts";
+import type { Api } from "../api/request.ts";
+import * as answers from "../api/responses.ts";
 
 const summaryMax = 4000;
 /** GitHub's own limit on a check run's summary, with room to spare. */
@@ -240,4 +252,279 @@ function bodyOf(draft: CheckDraft): object {
     },
     actions: draft.buttons ?? [],
   };
+}
+
+// § Which check runs and workflow runs on a commit are Quorum's, and so are not CI.
+
+/** The check that completes a suite which GitHub created for Quorum. */
+export const suiteCheck = { name: "quorum", externalId: "suite" } as const;
+
+/** The check on a pull request that changes the settings. */
+export const settingsCheck = { name: "quorum/settings", externalId: "settings" } as const;
+
+/** The external ids of gates that no run posts. */
+export const gateIds = { neutral: "neutral", group: "group" } as const;
+
+interface Where {
+  /** The app that Quorum acts as now. */
+  readonly appId: number;
+  readonly repositoryId: number;
+  readonly head: Sha;
+}
+
+/**
+ * By name and external id, whichever app posted it: CI may be the same app, and Quorum may have
+ * been another. A job can take the gate's name, but GitHub sets its external id.
+ */
+function isOwnCheck(run: answers.CheckRun, { appId, repositoryId, head }: Where): boolean {
+  const id = run.external_id ?? "";
+  const isNeutral = run.conclusion === "neutral";
+  if (run.name === suiteCheck.name) return id === suiteCheck.externalId && isNeutral;
+  if (run.name !== gateName && run.name !== checkName) return false;
+  if (run.app?.id === appId && appId !== actionsApp.id) return true;
+  if (id === gateIds.neutral) return isNeutral;
+  if (id === gateIds.group) return isNeutral || run.conclusion === "success";
+  const isOfRepository = runOfCheck(id)?.startsWith(`${repositoryId}/`) === true;
+  return isOfRepository && id.endsWith(`:${head.slice(0, 12)}`);
+}
+
+/** GitHub puts their runs on the default branch's head, whatever they are about. */
+const quorumEvents = new Set([
+  "issues",
+  "issue_comment",
+  "workflow_run",
+  "check_suite",
+  "status",
+  "repository_dispatch",
+  "schedule",
+]);
+
+/** Other workflows use these too. */
+const sharedEvents = ["workflow_dispatch", "pull_request_target", "pull_request_review"];
+const quorumWorkflow = /(?:^|\/)quorum\.ya?ml$/;
+
+/** Whether it is a run of Quorum's workflow, or of another that no push or pull request starts. */
+export function isOwnWorkflow({ event, path, name }: answers.WorkflowRun): boolean {
+  if (quorumEvents.has(event)) return true;
+  // CI uses `pull_request`, so the file's name alone must not keep its failures from counting.
+  const isShared = sharedEvents.includes(event) || (event === "pull_request" && name === "Quorum");
+  return isShared && quorumWorkflow.test(path);
+}
+
+/** GitHub shows a run that waits for "Approve workflows to run" as completed, without a job. */
+const needsApproval = (one: answers.WorkflowRun | answers.CheckSuite): boolean =>
+  one.conclusion === "action_required";
+
+/** Whether a workflow's token caused the run. Its first attempt then only waits for approval. */
+export const wasHeld = ({ event, actor }: answers.WorkflowRun): boolean =>
+  event === "pull_request" && actor?.login === actionsApp.login;
+
+/** Empty without `actions: read`. Throws OutsideError when GitHub fails. */
+const listWorkflowRuns = (api: Api, head: Sha): Promise<readonly answers.WorkflowRun[]> =>
+  api.listIfPermitted({
+    route: "GET /repos/{owner}/{repo}/actions/runs",
+    phase: "actions",
+    doing: `reading the workflow runs of ${head.slice(0, 12)}`,
+    parameters: { head_sha: head },
+    shape: answers.workflowRuns,
+  });
+
+/** The check runs of a commit, parted into Quorum's and others'. Throws OutsideError. */
+async function listCheckRuns(api: Api, appId: number, head: Sha) {
+  const runs = await api.list({
+    route: "GET /repos/{owner}/{repo}/commits/{ref}/check-runs",
+    phase: "read",
+    doing: `reading the checks of ${head.slice(0, 12)}`,
+    // In a suite of CI, the gate would hide an older job of the same name.
+    parameters: { ref: head, ...(appId === actionsApp.id && { filter: "all" }) },
+    shape: answers.checkRuns,
+  });
+  const where = { appId, repositoryId: api.repository.id, head };
+  return {
+    own: runs.filter((run) => isOwnCheck(run, where)),
+    others: runs.filter((run) => !isOwnCheck(run, where)),
+  };
+}
+
+/** The check runs that are neither Quorum's nor the jobs of its workflow. Throws OutsideError. */
+async function listCiRuns(api: Api, appId: number, head: Sha) {
+  const { others } = await listCheckRuns(api, appId, head);
+  // Most repositories of an App have no such workflow, so only a job's name makes it ask.
+  const isSuspect = ({ app, name }: answers.CheckRun): boolean =>
+    app?.id === actionsApp.id && (appId === actionsApp.id || /quorum/i.test(name));
+  if (!others.some(isSuspect)) return others;
+  const own = (await listWorkflowRuns(api, head)).filter(isOwnWorkflow);
+  const suites = new Set(own.flatMap((run) => run.check_suite_id ?? []));
+  return others.filter(({ check_suite: suite }) => !suite || !suites.has(suite.id));
+}
+
+// § Whether a commit will get more checks, according to its workflow runs and check suites.
+
+type Suite = answers.CheckSuite;
+type WorkflowRun = answers.WorkflowRun;
+
+/**
+ * Works without `actions: read`, but is never certain then. Throws OutsideError when a read fails.
+ * @param appId the app that Quorum acts as.
+ * @param branch of the pull request that is asked about; an earlier one may have had this head.
+ */
+export async function readUpcoming(
+  api: Api,
+  appId: number,
+  head: Sha,
+  branch: string,
+): Promise<Upcoming> {
+  const { workflows, suites, hasChecks } = await read(api, appId, head);
+  const isHere = (one: WorkflowRun | Suite): boolean => (one.head_branch ?? branch) === branch;
+  const jobless = workflows.filter((run) => mayLackJobs(run) && !hasChecks(run.check_suite_id));
+  const unapproved: Unapproved[] = [
+    ...jobless
+      .filter((run) => mayBeHeld(run) && isHere(run))
+      .filter((run) => !workflows.some((other) => isHere(other) && replaces(other, run)))
+      .map((run) => ({ name: nameOf(run), url: run.html_url ?? null })),
+    ...suites
+      .filter((suite) => suite.app?.id === actionsApp.id && needsApproval(suite))
+      .filter((suite) => isHere(suite) && !hasChecks(suite.id))
+      .map(() => ({ name: "GitHub Actions", url: null })),
+  ];
+  const running = [
+    // Pending, not failed: no job ran, so a new election could not fix it.
+    ...jobless
+      .filter((run) => !mayBeHeld(run) && !workflows.some((other) => replaces(other, run)))
+      .map((run) => `workflow ${nameOf(run)}, which ran no job (${run.conclusion})`),
+    ...workflows
+      .filter((run) => run.status !== "completed")
+      .map((run) => `workflow ${nameOf(run)}`),
+    ...suites
+      .filter((suite) => suite.status !== "completed")
+      // Every app that may write checks gets a suite, which stays queued if the app posts none.
+      .filter((suite) =>
+        suite.latest_check_runs_count > 0 ? hasChecks(suite.id) : (suite.status ?? idle) !== idle,
+      )
+      .map((suite) => `the check suite of ${suite.app?.slug ?? "an unknown app"}`),
+  ];
+  // The runs of a push can end before GitHub has created those of the pull request.
+  const certain = workflows.some((run) => run.event === "pull_request" && isHere(run));
+  return { running: [...new Set(running)], certain, ...(unapproved.length > 0 && { unapproved }) };
+}
+
+/** The workflow runs that are not Quorum's, and the suites that belong to no workflow run. */
+async function read(api: Api, appId: number, head: Sha) {
+  const [runs, all] = await Promise.all([
+    listWorkflowRuns(api, head),
+    api.list({
+      route: "GET /repos/{owner}/{repo}/commits/{ref}/check-suites",
+      phase: "read",
+      doing: `reading the check suites of ${head.slice(0, 12)}`,
+      parameters: { ref: head },
+      shape: answers.checkSuites,
+    }),
+  ]);
+  const workflows = runs.filter((run) => !isOwnWorkflow(run));
+  const suites = all.filter((suite) => !runs.some((run) => run.check_suite_id === suite.id));
+  const filled = new Set(all.filter((one) => one.latest_check_runs_count > 0).map(({ id }) => id));
+  const doubtful = [
+    ...workflows.filter(mayLackJobs).flatMap((run) => run.check_suite_id ?? []),
+    ...suites.filter((one) => one.status !== "completed" || needsApproval(one)).map(({ id }) => id),
+  ];
+  // GitHub puts a check that a workflow's token posts into the suite of any workflow.
+  if (doubtful.some((id) => filled.has(id))) {
+    const { own, others } = await listCheckRuns(api, appId, head);
+    for (const { check_suite: suite } of own) if (suite) filled.delete(suite.id);
+    for (const { check_suite: suite } of others) if (suite) filled.add(suite.id);
+  }
+  const hasChecks = (suite: number | undefined) => suite !== undefined && filled.has(suite);
+  return { workflows, suites, hasChecks };
+}
+
+const idle = "queued";
+
+const nameOf = (run: WorkflowRun): string => run.name || run.path;
+
+/** A gate that joins the suite of a held run may replace that run's conclusion with its own. */
+const mayBeHeld = (run: WorkflowRun): boolean =>
+  needsApproval(run) ||
+  (wasHeld(run) && run.run_attempt === 1 && ![null, "startup_failure"].includes(run.conclusion));
+
+const mayLackJobs = (run: WorkflowRun): boolean => hasFailed(run) || mayBeHeld(run);
+
+/** A concurrency group can also cancel a run in favour of one for another event. */
+function replaces(other: WorkflowRun, run: WorkflowRun): boolean {
+  if (other.path !== run.path) return false;
+  if (run.conclusion === "cancelled" && !hasFailed(other)) return true;
+  return other.event === run.event && other.id > run.id;
+}
+
+// § The jobs of GitHub Actions: their logs, and running the failed ones again.
+
+/** A log is read this far, and only its end is kept. */
+const readBytesMax = 32 * 1024 * 1024;
+const keptBytesMax = 1024 * 1024;
+
+export function makeJobs(api: Api): Jobs {
+  return {
+    // A log only helps, so nothing but a rate limit is worth waiting for.
+    log: (job) =>
+      readLog(api, job).catch((error: unknown) => {
+        if (error instanceof OutsideError && error.retryAfterMs === null) return null;
+        throw error;
+      }),
+    mayRerun: () => api.isPermitted("rerun"),
+    workflowRuns: async (head) =>
+      (await listWorkflowRuns(api, head))
+        .filter((run) => !isOwnWorkflow(run))
+        .map((run) => ({
+          id: run.id,
+          suite: run.check_suite_id ?? null,
+          attempt: run.run_attempt ?? 1,
+          ...(wasHeld(run) && { wasHeld: true }),
+          isOver: run.status === "completed",
+        })),
+    async rerun(run) {
+      const done = await api.call({
+        route: "POST /repos/{owner}/{repo}/actions/runs/{run_id}/rerun-failed-jobs",
+        phase: "rerun",
+        doing: "re-running failed jobs",
+        parameters: { run_id: run },
+        shape: answers.anything,
+        expected: [403, 404, 409, 422],
+      });
+      return done.ok;
+    },
+  };
+}
+
+/**
+ * GitHub redirects to another origin, to which `fetch` sends no Authorization header.
+ * Sources: GitHub docs, "Download job logs for a workflow run"; the Fetch Standard.
+ */
+async function readLog(api: Api, job: number): Promise<string | null> {
+  if (!(await api.isPermitted("actions"))) return null;
+  const stream = await api.call({
+    route: "GET /repos/{owner}/{repo}/actions/jobs/{job_id}/logs",
+    phase: "actions",
+    doing: "reading the log of a job",
+    parameters: { job_id: job },
+    shape: z.instanceof(ReadableStream<Uint8Array>),
+    raw: true,
+    expected: [403, 404, 410],
+  });
+  return stream.ok ? await endOf(stream.value).catch(() => null) : null;
+}
+
+async function endOf(stream: ReadableStream<Uint8Array>): Promise<string> {
+  const chunks: Uint8Array[] = [];
+  let [read, kept] = [0, 0];
+  for await (const chunk of stream) {
+    chunks.push(chunk);
+    [read, kept] = [read + chunk.length, kept + chunk.length];
+    while (kept - (chunks[0]?.length ?? 0) >= keptBytesMax) kept -= chunks.shift()?.length ?? 0;
+    if (read >= readBytesMax) break;
+  }
+  const text = Buffer.concat(chunks).subarray(-keptBytesMax).toString("utf8");
+  // A line that was cut may hold a part of a secret.
+  const from = read > keptBytesMax ? text.indexOf("\n") + 1 : 0;
+  const isCut = read >= readBytesMax;
+  const whole = text.slice(from, isCut ? text.lastIndexOf("\n") : undefined);
+  return redact(isCut ? `${whole}\n[the rest of the log is too long to read]` : whole);
 }

@@ -1,11 +1,13 @@
 // The CommitLog over Git's protocol: in memory, and outside the API's rate limit.
+import { z } from "zod";
+import { OutsideError, type PastReader, type Repository } from "../../../engine/ports.ts";
+import { historyMax } from "../../../features/conventions/model/conventions.ts";
+import { noreply } from "../../../features/conventions/model/find.ts";
 import type { CommitLog, LoggedCommit } from "../../../features/outcomes/engine.ts";
-import { OutsideError } from "../../../engine/ports.ts";
+import type { ChangedFile, Landed } from "../../../features/risk/model.ts";
 import type { Api } from "../api/request.ts";
-import { commitIn, comparer, type PackedCommit } from "./commits.ts";
-import { gitFetch } from "./git-protocol.ts";
-import { notSent } from "./listing.ts";
-import type { Pack } from "./pack.ts";
+import type { Identity } from "./comments.ts";
+import { entriesOf, gitFetch, modeOf, notSent, type Pack } from "./git-protocol.ts";
 import { readHead } from "./refs.ts";
 
 const bytesMax = 256 * 1024 * 1024;
@@ -85,3 +87,171 @@ function commitsIn(pack: Pack, head: string, since: number, paths: ReadonlySet<s
   }
   return commits;
 }
+
+// § The commits in a pack, and the files in which their trees differ.
+
+interface PackedCommit {
+  readonly tree: string;
+  readonly parents: readonly string[];
+  readonly at: number;
+  readonly message: string;
+}
+
+/** A few tree objects that repeat each other can describe billions of entries. */
+const entriesMax = 3_000_000;
+const pathCharsMax = 4096;
+const filesMax = 200_000;
+
+/** Null if the pack lacks it. Source: Pro Git, "Git Objects". */
+function commitIn({ objects }: Pack, id: string): PackedCommit | null {
+  const text = objects.get(id)?.bytes.toString();
+  if (text === undefined) return null;
+  const [header = ""] = text.split("\n\n", 1);
+  const lines = header.split("\n");
+  const all = (name: string) =>
+    lines.filter((line) => line.startsWith(`${name} `)).map((line) => line.split(" "));
+  return {
+    tree: all("tree")[0]?.[1] ?? "",
+    parents: all("parent").map(([, sha = ""]) => sha),
+    at: Number(all("committer")[0]?.at(-2)) * 1000,
+    message: text.slice(header.length).replaceAll("\r\n", "\n").trim(),
+  };
+}
+
+/**
+ * @param isWanted of a file, or of a folder, whose path ends with a slash.
+ * @returns a function from two trees to the files that differ. It returns null where the pack lacks
+ * a tree, and once all its calls together exceed the limits.
+ */
+export function comparer({ objects }: Pack, isWanted: (path: string) => boolean = () => true) {
+  let [entriesLeft, filesLeft] = [entriesMax, filesMax];
+  /** The ids of folders and of regular files, by name. */
+  const list = (id: string | null): Map<string, string> | null => {
+    const entries = new Map<string, string>();
+    if (id === null) return entries;
+    const tree = objects.get(id);
+    if (!tree) return null;
+    for (const entry of entriesOf(tree.bytes)) {
+      // A long name costs as much as many short ones.
+      if ((entriesLeft -= 1 + (entry.name.length >> 8)) < 0) return null;
+      const mode = modeOf(entry.bits);
+      if (mode !== "folder" && !mode.startsWith("100")) continue;
+      entries.set(mode === "folder" ? `${entry.name}/` : entry.name, entry.id);
+    }
+    return entries;
+  };
+  return (from: string, to: string): readonly ChangedFile[] | null => {
+    const files: ChangedFile[] = [];
+    const folders: ChangedFile[] = [{ path: "", before: from, after: to }];
+    for (let folder = folders.pop(); folder; folder = folders.pop()) {
+      const [old, now] = [list(folder.before), list(folder.after)];
+      if (!old || !now) return null;
+      for (const name of new Set([...old.keys(), ...now.keys()])) {
+        const [before, after] = [old.get(name) ?? null, now.get(name) ?? null];
+        const path = folder.path + name;
+        if (before === after || path.length > pathCharsMax || !isWanted(path)) continue;
+        if ((filesLeft -= 1) < 0) return null;
+        (path.endsWith("/") ? folders : files).push({ path, before, after });
+      }
+    }
+    return files.toSorted((a, b) => (a.path < b.path ? -1 : 1));
+  };
+}
+
+// § Past commits and their files over Git's protocol, in memory and outside the API's rate limit.
+
+/** @param url where the server serves Git, without a slash at its end. */
+export function makePast(api: Api, url: string): PastReader {
+  const doing = "reading the history of the base branch";
+  return {
+    isShallow: () => Promise.resolve(false),
+    async landed(head, countMax, bounds) {
+      const lines = [`want ${head}`, `deepen ${countMax + 1}`, "filter blob:none"];
+      return landedIn(await gitFetch(api, url, { doing, lines, ...bounds }), head, countMax);
+    },
+    async files(ids, bounds) {
+      if (ids.length === 0) return new Map();
+      const lines = [...ids.map((id) => `want ${id}`), "filter blob:none"];
+      const { objects, isComplete } = await gitFetch(api, url, { doing, lines, ...bounds });
+      if (!isComplete) return null;
+      const missing = ids.find((id) => !objects.has(id));
+      if (missing) throw notSent(missing);
+      return new Map([...objects].map(([id, { bytes }]) => [id, bytes]));
+    },
+  };
+}
+
+/** Ends at the first commit of which the pack lacks a part. */
+function landedIn(pack: Pack, head: string, countMax: number) {
+  const commits: Landed[] = [];
+  const compare = comparer(pack);
+  let commit = commitIn(pack, head);
+  while (commit?.parents[0] && commits.length < countMax) {
+    const parent = commitIn(pack, commit.parents[0]);
+    const files = parent && compare(parent.tree, commit.tree);
+    if (!files) break;
+    commits.push({ at: commit.at, message: commit.message, files });
+    commit = parent;
+  }
+  return { commits, cut: commit?.parents.length === 0 ? null : ("limit" as const) };
+}
+
+// § The latest commits of a branch, and the account that GitHub makes the author of Quorum's own.
+
+const commits = z.array(
+  z.object({
+    commit: z.object({
+      message: z.string(),
+      author: z.object({ name: z.string().optional() }).nullable(),
+    }),
+    parents: z.array(z.unknown()),
+  }),
+);
+
+/** @param url the repository's web address. */
+export function makeHistory(
+  api: Api,
+  identity: () => Promise<Identity>,
+  url: string,
+): Required<Pick<Repository, "history" | "author">> {
+  return {
+    async history(head) {
+      const found = await orElse(
+        [],
+        api.want({
+          route: "GET /repos/{owner}/{repo}/commits",
+          phase: "read",
+          doing: "reading the history of the base branch",
+          parameters: { sha: head, per_page: historyMax },
+          shape: commits,
+        }),
+      );
+      return found.map(({ commit: { message, author }, parents }) => ({
+        message,
+        author: author?.name ?? "",
+        isMerge: parents.length > 1,
+      }));
+    },
+    async author() {
+      const { login } = await identity();
+      const account = await orElse(
+        null,
+        api.want({
+          route: "GET /users/{username}",
+          phase: "read",
+          doing: "reading Quorum's own account",
+          parameters: { username: login },
+          shape: z.object({ id: z.number() }),
+        }),
+      );
+      return account && noreply({ id: account.id, login }, url);
+    },
+  };
+}
+
+/** A run starts also where GitHub refuses to answer. */
+const orElse = <T, Else>(otherwise: Else, answer: Promise<T>): Promise<T | Else> =>
+  answer.catch((error: unknown) => {
+    if (error instanceof OutsideError && error.lasting) return otherwise;
+    throw error;
+  });

@@ -1,8 +1,8 @@
 // Merges exactly the head that a pass names: by fast-forward into Quorum's own branches, and
 // elsewhere by the merge method or the merge queue that the branch's rules require.
 import { z } from "zod";
-import type { Pass } from "../../../core/gate/gate.ts";
 import type { MergeMethod } from "../../../core/gate/branch-rules.ts";
+import type { Pass } from "../../../core/gate/gate.ts";
 import { assert, no, ok, type Result, type Sha } from "../../../core/kernel.ts";
 import { plain } from "../../../core/report/markdown.ts";
 import { isOwnBranch, ownBranch } from "../../../core/run/names.ts";
@@ -10,8 +10,7 @@ import { OutsideError, type Repository } from "../../../engine/ports.ts";
 import { short } from "../api/errors.ts";
 import type { Api, Refusal } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
-import type { Graph } from "./graph.ts";
-import { markReady, mergeCommitOf, readPull, type Pull } from "./pull-record.ts";
+import { markReady, mergeCommitOf, readPull, type Graph, type Pull } from "./pull-record.ts";
 import { fastForward, readHead } from "./refs.ts";
 
 type Merged = Awaited<ReturnType<Repository["merge"]>>;

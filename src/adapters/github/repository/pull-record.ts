@@ -1,11 +1,10 @@
 // One pull request as GitHub has it, and the steps that both describing and merging it need.
 import { z } from "zod";
-import { parseSha, type Sha } from "../../../core/kernel.ts";
+import { no, ok, parseSha, type Result, type Sha } from "../../../core/kernel.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { short } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
-import type { Graph } from "./graph.ts";
 
 export type Pull = z.output<typeof answers.pull>;
 
@@ -47,4 +46,124 @@ export async function markReady(graph: Graph, pull: Pull): Promise<void> {
       "Mark it as ready for review, then comment `/quorum retry`.",
     { outcome: "none", lasting: true },
   );
+}
+
+// § What a check needs to know of anybody's pull request, from the API or from a webhook.
+
+const side = answers.object.extend({
+  ref: z.string(),
+  repo: z.object({ id: z.number(), pushed_at: z.string().nullish().catch(null) }).nullable(),
+});
+
+export const pullNowShape = z
+  .object({
+    number: z.int(),
+    state: z.enum(["open", "closed"]),
+    merged_at: z.string().nullable(),
+    updated_at: z.string(),
+    draft: z.boolean().optional(),
+    title: z.string(),
+    body: z.string().nullable(),
+    user: z.object({ id: z.number(), login: z.string() }).nullable(),
+    labels: z.array(z.object({ name: z.string() })),
+    head: side,
+    base: side,
+  })
+  .transform(({ head, base, ...pull }) => ({
+    number: pull.number,
+    state: pull.merged_at === null ? pull.state : ("merged" as const),
+    updatedAt: Date.parse(pull.updated_at),
+    isDraft: pull.draft === true,
+    title: pull.title,
+    body: pull.body ?? "",
+    author: pull.user,
+    labels: pull.labels.map(({ name }) => name),
+    head: head.sha,
+    /** Null if it comes from a fork. */
+    branch: head.repo && head.repo.id === base.repo?.id ? head.ref : null,
+    /** The last push to any branch of the head's repository. A commit's date can be made up. */
+    pushedAt: Date.parse(head.repo?.pushed_at ?? pull.updated_at),
+    base: base.ref,
+  }));
+
+export type PullNow = Readonly<z.output<typeof pullNowShape>>;
+
+/** Throws OutsideError. */
+export const readPullNow = (api: Api, number: number): Promise<PullNow> =>
+  api.want({
+    route: "GET /repos/{owner}/{repo}/pulls/{pull_number}",
+    phase: "read",
+    doing: `reading pull request #${number}`,
+    parameters: { pull_number: number },
+    shape: pullNowShape,
+  });
+
+/** The 100 open ones that changed last. Throws OutsideError. */
+export const listRecentPulls = (api: Api): Promise<readonly PullNow[]> =>
+  api.want({
+    route: "GET /repos/{owner}/{repo}/pulls",
+    phase: "read",
+    doing: "looking for pull requests to check",
+    parameters: { state: "open", sort: "updated", direction: "desc", per_page: 100 },
+    shape: z.array(pullNowShape),
+  });
+
+// § GraphQL requests about one repository, for what the REST API cannot do.
+
+export interface Graph {
+  /** Reads fields of the repository. `error` is GitHub's message; failures throw OutsideError. */
+  read<T>(query: Query<T>): Promise<Result<T, string>>;
+  /** Changes a pull request, given by its node id as `$id`; `$head` is a commit. */
+  mutate(doing: string, call: string, variables: Target): Promise<Result<null, string>>;
+}
+
+interface Query<T> {
+  readonly doing: string;
+  readonly fields: string;
+  /** Strings and integers, which `fields` names as `$name`. */
+  readonly variables: Readonly<Record<string, string | number>>;
+  readonly shape: z.ZodType<T>;
+}
+
+interface Target {
+  readonly id: string;
+  readonly head?: string;
+}
+
+const errors = z.array(z.object({ message: z.string() })).optional();
+
+export function makeGraph(api: Api, url: string): Graph {
+  const route = `POST ${url}`;
+  return {
+    async read({ doing, fields, shape, ...more }) {
+      const { owner, name } = api.repository;
+      const variables = { owner, name, ...more.variables };
+      const declared = Object.entries(variables).map(
+        ([key, value]) => `$${key}: ${typeof value === "number" ? "Int" : "String"}!`,
+      );
+      const selection = `repository(owner: $owner, name: $name) { ${fields} }`;
+      const answer = await api.want({
+        route,
+        readOnly: true,
+        phase: "read",
+        doing,
+        parameters: { query: `query(${declared.join(", ")}) { ${selection} }`, variables },
+        shape: z.object({ data: z.object({ repository: shape.nullable() }).nullish(), errors }),
+      });
+      const found = answer.data?.repository ?? null;
+      return found === null ? no(answer.errors?.[0]?.message ?? "no data") : ok(found);
+    },
+    async mutate(doing, call, variables) {
+      const declared = variables.head === undefined ? "$id: ID!" : "$id: ID!, $head: GitObjectID";
+      const answer = await api.want({
+        route,
+        phase: "merge",
+        doing,
+        parameters: { query: `mutation(${declared}) { ${call} { clientMutationId } }`, variables },
+        shape: z.object({ errors }),
+      });
+      const [error] = answer.errors ?? [];
+      return error ? no(error.message) : ok(null);
+    },
+  };
 }

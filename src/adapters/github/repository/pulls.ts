@@ -1,15 +1,23 @@
 // Pull requests: opened once per head and base, described, read and closed.
+import { hash } from "node:crypto";
 import { no, ok, type Result } from "../../../core/kernel.ts";
-import { ownBranch } from "../../../core/run/names.ts";
+import { compareLines } from "../../../core/patch/diff.ts";
+import { isOwnBranch, ownBranch, runOfBranch } from "../../../core/run/names.ts";
 import { pullsSetting, usesWorkflowToken } from "../../../core/run/workflow-token.ts";
-import { OutsideError, type PullDraft, type Repository } from "../../../engine/ports.ts";
-import { workflowLacks } from "../api/denials.ts";
-import { short } from "../api/errors.ts";
+import {
+  OutsideError,
+  type Leftovers,
+  type PullDraft,
+  type Repository,
+} from "../../../engine/ports.ts";
+import { redact } from "../../../engine/secrets.ts";
+import { withTicksOf } from "../../../features/conventions/report.ts";
+import { short, workflowLacks } from "../api/errors.ts";
 import type { Api, Refusal } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
-import { reworded, stamped } from "./description.ts";
-import type { Graph } from "./graph.ts";
-import { markReady, mergeCommitOf, readPull, type Pull } from "./pull-record.ts";
+import { isWrittenBy, type Identity } from "./comments.ts";
+import { markReady, mergeCommitOf, readPull, type Graph, type Pull } from "./pull-record.ts";
+import { deleteBranch } from "./refs.ts";
 import type { Reviews } from "./reviews.ts";
 
 type Pulls = Pick<Repository, "propose" | "pull" | "describe" | "close" | "openPulls">;
@@ -178,3 +186,103 @@ const shut = (api: Api, number: number) =>
 
 const because = (refusal: Refusal): string =>
   `GitHub refused the pull request (${refusal.message.slice(0, 300)})`;
+
+// § Rewrites a pull request's title and description, and keeps what people changed in them.
+
+interface Words {
+  readonly title: string;
+  readonly body: string;
+}
+
+/** GitHub's limit. */
+const bodyMax = 65_536;
+
+/** The digests of the title and of each paragraph that Quorum wrote last. */
+const stamp = /\n*<!-- quorum:wrote ([\da-f ]+) -->/u;
+
+/** GitHub's editor changes line endings, and a tick is no change of the text. */
+const digestOf = (text: string): string =>
+  hash("sha256", redact(text).trim().replaceAll(/\[x\]/giu, "[ ]")).slice(0, 6);
+
+const paragraphsOf = (body: string): readonly string[] =>
+  body.replaceAll("\r\n", "\n").split("\n\n");
+
+function withStamp(body: string, wanted: Words): string {
+  const digests = [wanted.title, ...paragraphsOf(wanted.body)].map(digestOf);
+  return `${body}\n\n<!-- quorum:wrote ${digests.join(" ")} -->`;
+}
+
+/** The description of a new pull request. */
+export function stamped(wanted: Words): string {
+  const body = withStamp(wanted.body, wanted);
+  return body.length > bodyMax ? wanted.body : body;
+}
+
+/** `wanted`, with a person's title, their paragraphs, and without those that they removed. */
+export function reworded(there: Words, wanted: Words): Words {
+  const [title, ...written] = stamp.exec(there.body)?.[1]?.split(" ") ?? [];
+  if (title === undefined) {
+    // An earlier version left no stamp. Without its summary, a person replaced the description.
+    if (there.body.trim() !== "" && !there.body.includes("Machine-readable summary")) return there;
+    return { title: wanted.title, body: withTicksOf(there.body, stamped(wanted)) };
+  }
+  const theirs = editsOf(written, paragraphsOf(there.body.replace(stamp, "")));
+  const ours = editsOf(written, paragraphsOf(wanted.body));
+  const paragraphs = theirs.flatMap(({ added, kept }, i) => [
+    ...added.filter((one) => !ours[i]?.added.includes(one)),
+    ...(ours[i]?.added ?? []),
+    ...(kept.length > 0 ? (ours[i]?.kept ?? []) : []),
+  ]);
+  const body = withStamp(withTicksOf(there.body, paragraphs.join("\n\n")), wanted);
+  return {
+    title: digestOf(there.title) === title ? wanted.title : there.title,
+    body: body.length > bodyMax ? there.body : body,
+  };
+}
+
+/** For each written paragraph, and for the end: what was added before it, and itself if kept. */
+function editsOf(written: readonly string[], paragraphs: readonly string[]) {
+  const places = [...written, ""].map(() => ({ added: Array<string>(), kept: Array<string>() }));
+  let [place, next] = [0, 0];
+  for (const { sign } of compareLines(written, paragraphs.map(digestOf))) {
+    if (sign !== "-") places[place]?.[sign === "+" ? "added" : "kept"].push(paragraphs[next] ?? "");
+    if (sign !== "-") next += 1;
+    if (sign !== "+") place += 1;
+  }
+  return places;
+}
+
+// § Finds the open pull requests of a run, and deletes its merged branches.
+
+export function makeLeftovers(api: Api, identity: () => Promise<Identity>): Leftovers {
+  const { id } = api.repository;
+  const listOpen = () =>
+    api.list({
+      route: "GET /repos/{owner}/{repo}/pulls",
+      phase: "read",
+      doing: "listing the open pull requests",
+      parameters: { state: "open" },
+      shape: answers.pulls,
+    });
+  return {
+    async openPulls(run) {
+      const self = await identity();
+      // A person may open one of their own from Quorum's branch, such as a backport.
+      return (await listOpen())
+        .filter(({ head }) => head.repo?.id === id && isOwnBranch(head.ref))
+        .filter(({ head }) => runOfBranch(id, head.ref) === run)
+        .filter(({ user = null }) => isWrittenBy(self, { user }))
+        .map(({ number }) => number);
+    },
+    async deleteBranches(branches) {
+      const self = await identity();
+      // Deleting a branch closes the pull requests from it and into it.
+      const used = (await listOpen())
+        .filter(({ user = null }) => !isWrittenBy(self, { user }))
+        .flatMap(({ head, base }) => (head.repo?.id === id ? [head.ref, base.ref] : base.ref));
+      for (const { name, head } of branches) {
+        if (!used.includes(name)) await deleteBranch(api, name, head);
+      }
+    },
+  };
+}

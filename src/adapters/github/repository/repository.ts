@@ -1,31 +1,22 @@
 // One repository through one installation: the engine's Repository port over GitHub's REST API.
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import type { Repository } from "../../../engine/ports.ts";
+import { appTreeLimits } from "../../../engine/tree/digest.ts";
 import type { Api } from "../api/request.ts";
 import { makeSources } from "../linked-material.ts";
 import { readAdvisories } from "./advisories.ts";
-import { makeChecks, type OwnChecks } from "./checks.ts";
-import { makeCommenter, type Identity } from "./comments.ts";
-import { makeCompare } from "./compare.ts";
-import { sharedFiles } from "./files.ts";
+import { makeChecks, makeJobs, readUpcoming, type OwnChecks } from "./checks.ts";
+import { makeCommenter, makeIssues, type Identity } from "./comments.ts";
 import { gitUrl } from "./git-protocol.ts";
-import { makeGraph } from "./graph.ts";
-import { makeHistory } from "./repository-history.ts";
-import { makeIssues } from "./issues.ts";
-import { makeJobs } from "./jobs.ts";
-import { makeLeftovers } from "./leftovers.ts";
+import { makeHistory, makePast } from "./history.ts";
 import { makeMerges } from "./merge.ts";
-import { makePast } from "./past.ts";
-import { makePulls } from "./pulls.ts";
-import type { KeepTree } from "./recent-trees.ts";
-import { makeRefs } from "./refs.ts";
-import { makeRemarks } from "./remarks.ts";
-import { makeReviews } from "./reviews.ts";
+import { makeGraph } from "./pull-record.ts";
+import { makeLeftovers, makePulls } from "./pulls.ts";
+import { makeCompare, makeRefs } from "./refs.ts";
+import { makeRemarks, makeReviews } from "./reviews.ts";
 import { makeRules } from "./rules.ts";
 import { makeThreads, type Threads } from "./threads.ts";
-import { makeTreeReader } from "./tree.ts";
-import { appTreeLimits } from "../../../engine/tree/limits.ts";
-import { readUpcoming } from "./upcoming.ts";
+import { makeTreeReader, sharedFiles, type KeepTree } from "./tree.ts";
 
 interface RepositoryParts {
   readonly api: Api;

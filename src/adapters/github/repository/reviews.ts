@@ -1,11 +1,19 @@
 // The latest review of each person on a pull request, as far as that person may decide here.
-import { isBareSummary } from "../../../core/command/courtesy.ts";
-import type { Actor } from "../../../core/run/started.ts";
+import { z } from "zod";
+import { hasOrders, isBareSummary, isCourtesy } from "../../../core/command/parse.ts";
 import type { Sha } from "../../../core/kernel.ts";
-import type { PullState } from "../../../engine/ports.ts";
-import * as answers from "../api/responses.ts";
-import type { Api } from "../api/request.ts";
+import type { Actor } from "../../../core/run/started.ts";
+import { clipped } from "../../../core/text/clip.ts";
+import { sanitize } from "../../../core/text/sanitize.ts";
+import type { PullState, RemarkPort, Submitted } from "../../../engine/ports.ts";
+import { redact } from "../../../engine/secrets.ts";
+import type { Remark } from "../../../features/review-comments/prompts.ts";
+import { replyMarker } from "../../../features/review-comments/report.ts";
 import { atLeast, permissionOf } from "../api/permission.ts";
+import type { Api } from "../api/request.ts";
+import * as answers from "../api/responses.ts";
+import { isWrittenBy, type Identity } from "./comments.ts";
+import type { Graph } from "./pull-record.ts";
 
 export type Reviews = (
   pull: number,
@@ -77,3 +85,155 @@ const standing = new Set(["APPROVED", "CHANGES_REQUESTED", "COMMENTED"]);
 
 const mayDecide = async (api: Api, by: Actor): Promise<boolean> =>
   atLeast(await permissionOf(api, by), "write");
+
+// § What people with write access wrote in reviews, and Quorum's replies in their threads.
+
+const [textMax, hunkLinesMax, earlierMax] = [3000, 12, 4];
+
+const commentShape = z.object({
+  id: z.number(),
+  pull_request_review_id: z.number().nullable(),
+  in_reply_to_id: z.number().nullish(),
+  user: z.object({ id: z.number(), login: z.string(), type: z.string() }).nullable(),
+  body: z.string(),
+  path: z.string(),
+  line: z.number().nullish(),
+  subject_type: z.string().optional(),
+  diff_hunk: z.string(),
+});
+type Comment = z.output<typeof commentShape>;
+
+interface Parts {
+  readonly api: Api;
+  readonly graph: Graph;
+  readonly identity: () => Promise<Identity>;
+}
+
+export function makeRemarks(parts: Parts): RemarkPort {
+  const { api, identity } = parts;
+  return {
+    read: (pull, reviews) => read(parts, pull, reviews),
+    async reply(pull, thread, marker, body) {
+      const [self, all] = [await identity(), await listComments(api, pull)];
+      const own = all.find((one) => isWrittenBy(self, one) && one.body.includes(marker));
+      const isGone = !all.some(({ id }) => id === thread);
+      if (isGone || own?.body === body) return;
+      await api.want({
+        route: own
+          ? "PATCH /repos/{owner}/{repo}/pulls/comments/{comment_id}"
+          : "POST /repos/{owner}/{repo}/pulls/{pull_number}/comments/{comment_id}/replies",
+        phase: "talk",
+        doing: `replying to a review comment on #${pull}`,
+        parameters: { ...(!own && { pull_number: pull }), comment_id: own?.id ?? thread, body },
+        shape: answers.created,
+      });
+    },
+  };
+}
+
+const listComments = (api: Api, pull: number): Promise<readonly Comment[]> =>
+  api.list({
+    route: "GET /repos/{owner}/{repo}/pulls/{pull_number}/comments",
+    phase: "read",
+    doing: `reading the review comments of #${pull}`,
+    parameters: { pull_number: pull },
+    shape: z.array(commentShape),
+  });
+
+const shown = (body: string, max = textMax): string =>
+  clipped(redact(sanitize(body).text).trim(), max);
+const threadOf = (comment: Comment): number => comment.in_reply_to_id ?? comment.id;
+const keyOf = ({ id }: Comment): string => `comment ${id}`;
+
+async function read({ api, graph, identity }: Parts, pull: number, given: readonly Submitted[]) {
+  const mayWrite = makeMayWrite(api);
+  const reviews: Submitted[] = [];
+  for (const one of given) if (await mayWrite(one.by)) reviews.push(one);
+  if (reviews.length === 0) return { remarks: [], mayLag: false };
+  const [self, all] = [await identity(), await listComments(api, pull)];
+  // Nothing that anybody else wrote is passed on, not even as the thread of a comment.
+  const trusted: Comment[] = [];
+  for (const one of all.toSorted((a, b) => a.id - b.id)) {
+    const isPerson = one.user !== null && one.user.type !== "Bot";
+    if (isWrittenBy(self, one) || (isPerson && (await mayWrite(one.user)))) trusted.push(one);
+  }
+  const asks = (body: string): boolean =>
+    !isCourtesy(shown(body)) && !hasOrders(body, self.login.replace("[bot]", ""));
+  const isIn = (one: Comment) => (review: Submitted) => review.id === one.pull_request_review_id;
+  const comments = trusted.filter(
+    (one) => reviews.some(isIn(one)) && asks(one.body) && !isAnswered(one, trusted, self),
+  );
+  const resolved = comments.length > 0 ? await resolvedThreads(graph, pull) : [];
+  const remarks = [
+    ...reviews
+      .filter(({ approves, body }) => !approves && !isBareSummary(body) && asks(body))
+      .map(({ id, by, body }) => ({ key: `review ${id}`, by: by.login, text: shown(body) })),
+    ...comments
+      .filter((one) => !resolved.includes(threadOf(one)))
+      .map((one) => remarkOf(one, trusted)),
+  ];
+  const isBare = (review: Submitted): boolean =>
+    !review.approves && review.body === "" && !all.some((one) => isIn(one)(review));
+  return { remarks, mayLag: reviews.some(isBare) };
+}
+
+/** Asks once for each person. */
+function makeMayWrite(api: Api): (person: Actor | null) => Promise<boolean> {
+  const known = new Map<number, boolean>();
+  return async (person) => {
+    if (person === null) return false;
+    const may = known.get(person.id) ?? atLeast(await permissionOf(api, person), "write");
+    known.set(person.id, may);
+    return may;
+  };
+}
+
+/** By Quorum's own reply; or its line has changed, and somebody else has replied to it. */
+function isAnswered(comment: Comment, trusted: readonly Comment[], self: Identity): boolean {
+  const later = trusted.filter((one) => threadOf(one) === threadOf(comment) && one.id > comment.id);
+  const marker = replyMarker({ key: keyOf(comment) });
+  const isOutdated = comment.subject_type !== "file" && (comment.line ?? null) === null;
+  return later.some((one) =>
+    isWrittenBy(self, one)
+      ? one.body.includes(marker)
+      : isOutdated && one.user?.id !== comment.user?.id,
+  );
+}
+
+function remarkOf(comment: Comment, trusted: readonly Comment[]): Remark {
+  const id = threadOf(comment);
+  const earlier = trusted
+    .filter((one) => threadOf(one) === id && one.id < comment.id)
+    .slice(-earlierMax)
+    .map((one) => ({ by: one.user?.login ?? "", text: shown(one.body, 600) }));
+  // A hunk ends at the line of its comment.
+  const lines = redact(comment.diff_hunk).split("\n").slice(-hunkLinesMax);
+  const hunk = lines.map((line) => clipped(line, 160)).join("\n");
+  const thread = { id, path: comment.path, line: comment.line ?? null, hunk, earlier };
+  return { key: keyOf(comment), by: comment.user?.login ?? "", text: shown(comment.body), thread };
+}
+
+const threadShape = z.object({
+  isResolved: z.boolean(),
+  comments: z.object({ nodes: z.array(z.object({ fullDatabaseId: z.coerce.number() })) }),
+});
+
+/** The ids of their first comments, among the newest 100; none where GitHub rejects the query. */
+async function resolvedThreads(graph: Graph, number: number): Promise<readonly number[]> {
+  const found = await graph.read({
+    doing: `reading the review threads of #${number}`,
+    fields:
+      "pullRequest(number: $number) { reviewThreads(last: 100) " +
+      "{ nodes { isResolved comments(first: 1) { nodes { fullDatabaseId } } } } }",
+    variables: { number },
+    shape: z.object({
+      pullRequest: z
+        .object({ reviewThreads: z.object({ nodes: z.array(threadShape) }) })
+        .nullable(),
+    }),
+  });
+  const threads = found.ok ? (found.value.pullRequest?.reviewThreads.nodes ?? []) : [];
+  return threads.flatMap(({ isResolved, comments }) =>
+    isResolved ? comments.nodes.map((one) => one.fullDatabaseId) : [],
+  );
+}

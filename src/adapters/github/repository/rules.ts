@@ -6,7 +6,7 @@ import { isOwnBranch } from "../../../core/run/names.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import type { Repository } from "../../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
-import type { Graph } from "./graph.ts";
+import type { Graph } from "./pull-record.ts";
 
 type Layer = Partial<BranchRules>;
 

@@ -1,16 +1,21 @@
 // Copies the runs and the day's spending from a claimed journal into the App's own stores.
 // Repeating it changes nothing: a run that the App has already is never touched.
 import { no, type Result } from "../../../core/kernel.ts";
-import type { Pace } from "../../../core/run/started.ts";
 import { issueOf, type RunId } from "../../../core/run/names.ts";
-import { dayOf, type DayStore } from "../../../engine/stores.ts";
+import type { Pace } from "../../../core/run/started.ts";
 import type { Engine } from "../../../engine/interface.ts";
 import { OutsideError, type Journal } from "../../../engine/ports.ts";
-import type { TakeoverStore } from "../../../engine/takeover-store.ts";
-import type { Snapshot } from "../action/objects.ts";
-import type { JournalRef } from "../action/journal-ref.ts";
-import { openRunFiles, type RunFiles } from "../action/journal-files.ts";
-import type { State } from "../action/state.ts";
+import { dayOf, type DayStore, type TakeoverStore } from "../../../engine/stores.ts";
+import { appTreeLimits } from "../../../engine/tree/digest.ts";
+import { openRunFiles, type RunFiles, type State } from "../action/journal-files.ts";
+import {
+  journalRef,
+  makeJournalRef,
+  startOver,
+  type JournalRef,
+  type Snapshot,
+} from "../action/journal-ref.ts";
+import type { Api } from "../api/request.ts";
 import type { TryOut } from "./try-out.ts";
 import { permitted, vet, type Events, type Terms } from "./vet.ts";
 
@@ -107,3 +112,52 @@ export async function importSpending(days: DayStore, state: State, { repository,
     if (spent > 0) await days.raise(key, spent);
   }
 }
+
+// § The journal's ref as the App reads it: within a limit on the memory that its contents take.
+
+export const mebibyte = 1024 * 1024;
+
+const limits = { ...appTreeLimits, bytesMax: 16 * mebibyte };
+const blobsAtOnce = 100;
+/** What an object or a list takes once it is parsed, however short its text is. */
+const objectBytes = 64;
+
+/**
+ * @param bytesMax for all reads together; a file counts each time that it is named. Beyond it,
+ * `read` throws a lasting OutsideError.
+ */
+export function boundedRef(api: Api, url: string, bytesMax: number): JournalRef {
+  const ref = makeJournalRef(api, url, limits);
+  let left = bytesMax;
+  return {
+    ...ref,
+    async read(ids) {
+      const texts = new Map<string, string>();
+      for (let from = 0; from < ids.length; from += blobsAtOnce) {
+        const some = ids.slice(from, from + blobsAtOnce);
+        const read = await ref.read(some);
+        for (const id of some) {
+          const text = read.get(id) ?? "";
+          if (left < 0 || (left -= bytesOf(text)) < 0) throw tooLarge(bytesMax);
+          texts.set(id, text);
+        }
+      }
+      return texts;
+    },
+  };
+}
+
+function bytesOf(json: string): number {
+  let objects = 0;
+  for (const opening of ["{", "["]) {
+    for (let at = json.indexOf(opening); at >= 0; at = json.indexOf(opening, at + 1)) objects += 1;
+  }
+  return json.length + objects * objectBytes;
+}
+
+const tooLarge = (bytesMax: number): OutsideError =>
+  new OutsideError(
+    `The journal in ${journalRef} is too large to load: it takes more than ` +
+      `${bytesMax / mebibyte} MiB. ${startOver}`,
+    { outcome: "none", lasting: true },
+  );

@@ -1,7 +1,7 @@
 // How far the takeover of one repository has come. Each step is stored before the next begins.
 import { z } from "zod";
 import type { Instant } from "../../../core/kernel.ts";
-import type { TakeoverStore } from "../../../engine/takeover-store.ts";
+import type { TakeoverStore } from "../../../engine/stores.ts";
 
 /** Fields are stored, so they are never renamed. */
 const schema = z.object({

@@ -3,18 +3,30 @@
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import { neutral } from "../../../core/report/markdown.ts";
 import { issueOf, shortName } from "../../../core/run/names.ts";
-import { causeOf } from "../../../engine/log.ts";
-import { jobTimes, leaseMs } from "../action/times.ts";
-import type { Snapshot } from "../action/objects.ts";
-import { journalRef } from "../action/journal-ref.ts";
-import type { State } from "../action/state.ts";
+import { causeOf, type Log } from "../../../engine/log.ts";
+import { OutsideError } from "../../../engine/ports.ts";
+import { makeFeed, type Feed, type Item } from "../action/feed.ts";
+import { readStored, stateFile, type State, type Stored } from "../action/journal-files.ts";
+import { journalRef, startOver, type JournalRef, type Snapshot } from "../action/journal-ref.ts";
+import { openRequests } from "../action/requests.ts";
+import { jobTimes, leaseMs } from "../action/retry.ts";
+import type { Api } from "../api/request.ts";
+import type { Identity } from "../repository/comments.ts";
 import { gitUrl } from "../repository/git-protocol.ts";
+import { makeGraph } from "../repository/pull-record.ts";
+import { graphqlUrl } from "../repository/repository.ts";
 import { reply } from "../trigger/reply.ts";
-import type { Place } from "../webhook/outcome.ts";
-import { boundedRef, mebibyte } from "./bounded.ts";
-import { catchUp, readMissed, type CatchUpParts } from "./catch-up.ts";
-import { claim } from "./claim.ts";
-import { importRuns, importSpending, type Home, type Refused } from "./import.ts";
+import { ageMsMax, type TriggerContext } from "../trigger/start.ts";
+import { wait } from "../waiting.ts";
+import type { Place } from "../webhook/payload.ts";
+import {
+  boundedRef,
+  importRuns,
+  importSpending,
+  mebibyte,
+  type Home,
+  type Refused,
+} from "./import.ts";
 import { readRecord, writeRecord, type Takeover } from "./record.ts";
 
 export interface TakeoverParts extends CatchUpParts {
@@ -139,5 +151,115 @@ async function explain({ context, place, log }: Steps, refused: readonly Refused
     await reply(context, where, `<!-- quorum:takeover ${run} -->`, words).catch((error: unknown) =>
       log.warn({ run, because: causeOf(error) }, "the issue was not told"),
     );
+  }
+}
+
+// § Marks a repository's journal as the App's by compare-and-swap, so that no job can save again.
+
+interface Claim {
+  readonly repository: number;
+  /** The App's bot account. */
+  readonly login: string;
+  readonly now: () => Instant;
+  /** Whether to claim a repository in which no job has begun a journal. */
+  readonly isWanted: () => Promise<boolean>;
+  /** Called before each try to claim the journal of jobs. */
+  readonly claiming: (state: State) => void;
+}
+
+const triesMax = 5;
+const journalPath = /^(?:state\.json|runs\/\d{1,15}\/[\w.-]{1,40}\/(?:ended|\d{1,10}\.jsonl))$/;
+
+/**
+ * Throws OutsideError, lasting for a journal that cannot be read or written.
+ * @returns what the ref holds afterwards, which may be another App's claim.
+ */
+async function claim(open: () => JournalRef, wish: Claim): Promise<Stored> {
+  for (let tries = 0; tries < triesMax; tries += 1) {
+    const ref = open();
+    const { snapshot, state } = await readStored(ref, wish.repository);
+    if (state ? state.app : !(await wish.isWanted())) return { snapshot, state };
+    if ([...(snapshot?.files.keys() ?? [])].some((path) => !journalPath.test(path))) {
+      const because = `The journal in ${journalRef} holds files that Quorum did not write.`;
+      throw new OutsideError(`${because} ${startOver}`, { outcome: "none", lasting: true });
+    }
+    if (state) wish.claiming(state);
+    const claimed = { ...(state ?? empty(wish)), app: { login: wish.login, told: false } };
+    const changed = new Map([stateFile(claimed)]);
+    const written = await ref.write({ parent: snapshot, changed, at: wish.now() });
+    if (written.ok) return { snapshot: written.value, state: claimed };
+  }
+  throw new OutsideError(`A job keeps saving ${journalRef}. Quorum retries automatically.`, {
+    outcome: "none",
+  });
+}
+
+const empty = ({ repository, now }: Claim): State => ({
+  format: 1,
+  repository,
+  createdAt: now(),
+  lease: { job: "", until: 0 },
+  identities: [],
+  since: now(),
+  handled: {},
+  unsent: [],
+  days: {},
+});
+
+// § Carries out the commands and labels that no job handled, in order, and sends the jobs' unsent
+// replies. Those from before the App was installed have no delivery that could bring them.
+
+interface CatchUpParts {
+  readonly context: TriggerContext;
+  readonly log: Log;
+  readonly apiUrl: string;
+  api(ref: Place["repository"]): Api;
+  identity(): Promise<Identity>;
+}
+
+const checkMs = 500;
+
+/** What the repository's lists hold and no job has handled. Throws OutsideError. */
+async function readMissed(parts: CatchUpParts, place: Place, record: Takeover) {
+  const { labels, clock } = parts.context;
+  const [api, own] = [parts.api(place.repository), await parts.identity()];
+  const graph = makeGraph(api, graphqlUrl(parts.apiUrl));
+  const feed = makeFeed({ api, graph, place, own, labels, event: { name: "", payload: {} } });
+  const since = Math.max(record.since, clock.now() - ageMsMax);
+  const { items } = await feed({ since, createdAt: record.createdAt, withEvents: true });
+  return items.filter(
+    ({ key, issue }) => !Object.hasOwn(record.handled, key) && !record.ownIssues.includes(issue),
+  );
+}
+
+interface Progress {
+  /** Stores the record; called whenever an item is finished. */
+  save(record: Takeover): void;
+  readonly isOver: () => boolean;
+}
+
+/** Retries each item as the inbox would. Rejects only if `save` throws. */
+async function catchUp(
+  { context, log }: CatchUpParts,
+  record: Takeover,
+  items: readonly Item[],
+  progress: Progress,
+): Promise<void> {
+  const { isOver } = progress;
+  const { since, createdAt } = record;
+  const done: Record<string, number> = {};
+  const cursor = { since, createdAt, handled: done, unsent: new Map(record.unsent) };
+  const feed: Feed = () => Promise.resolve({ items, isBehind: false });
+  const load = () => Promise.resolve();
+  const requests = openRequests({ feed, cursor, context, log, load, isOver });
+  await requests.read(false);
+  let saved = 0;
+  for (; !isOver(); await wait(context.clock, checkMs)) {
+    const handled = { ...record.handled, ...done };
+    if (requests.status() === "done") {
+      return progress.save({ ...record, step: "done", handled, owed: {}, unsent: [] });
+    }
+    if (saved < Object.keys(done).length) progress.save({ ...record, handled });
+    saved = Object.keys(done).length;
   }
 }

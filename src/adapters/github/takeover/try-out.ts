@@ -3,10 +3,10 @@
 import { glob, readFile } from "node:fs/promises";
 import { findPackageJSON } from "node:module";
 import { dirname, extname, join } from "node:path";
+import { packageFile } from "../../../core/package-files.ts";
 import { parsePath, type Entry, type Path, type Tree } from "../../../core/tree.ts";
 import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import { packageFile } from "../../../core/package-files.ts";
 import type { Events } from "./vet.ts";
 
 /** @returns for each run why it cannot be folded, or null. Throws OutsideError. */

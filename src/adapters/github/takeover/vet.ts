@@ -1,18 +1,18 @@
 // Turns the events of a run in a repository's ref into ones that the App may continue. Anybody with
 // write access can have written them, so they keep no say over anything but that repository.
 import { z } from "zod";
-import { conventionsShape } from "../../../features/conventions/model/conventions.ts";
 import { projectShape, tokensMax, usdMax, type Config } from "../../../core/config/config.ts";
 import { parseConfig } from "../../../core/config/parse.ts";
 import { no, ok, parseSha, type Instant, type Result } from "../../../core/kernel.ts";
-import { materialShape } from "../../../features/linked-material/model/material.ts";
-import { recipeShape } from "../../../core/recipe/schema.ts";
+import { recipeShape } from "../../../core/recipe/recipe.ts";
 import type { Event } from "../../../core/run/event.ts";
-import type { Pace, Started } from "../../../core/run/started.ts";
 import { evolve } from "../../../core/run/evolve.ts";
 import { issueOf, parseRunId, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
+import type { Pace, Started } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { usesSandbox } from "../../../core/run/unit/plan.ts";
+import { conventionsShape } from "../../../features/conventions/model/conventions.ts";
+import { materialShape } from "../../../features/linked-material/model/material.ts";
 
 /** What the App decides, whatever a run says. */
 export interface Terms {

@@ -1,24 +1,34 @@
 // Finds a run's base branch and project. Settings never come from the chosen branch.
 import { z } from "zod";
-import type { Config } from "../../../core/config/config.ts";
-import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
-import { nearest } from "../../../core/text/nearest.ts";
-import { code } from "../../../core/report/prose.ts";
-import { contradiction, origin, projectRefusal, suggestion } from "../../../core/report/target.ts";
-import type { Actor, Started } from "../../../core/run/started.ts";
-import { parseBaseBranch } from "../../../core/config/branch.ts";
-import { choiceIn, doubtfulBases, resembles } from "../../../core/config/base-and-project.ts";
-import type { BaseChoice, Choice } from "../../../core/config/base-and-project.ts";
-import { chooseProject, settingsFor } from "../../../core/config/project.ts";
-import type { RepositoryRef } from "../../../core/run/names.ts";
 import type { Level } from "../../../core/command/command.ts";
+import {
+  choiceIn,
+  chooseProject,
+  doubtfulBases,
+  resembles,
+  settingsFor,
+  type BaseChoice,
+  type Choice,
+} from "../../../core/config/base-and-project.ts";
+import { parseBaseBranch, type Config } from "../../../core/config/config.ts";
+import type { Settings } from "../../../core/config/shared.ts";
+import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
+import { code } from "../../../core/report/markdown.ts";
+import {
+  contradiction,
+  origin,
+  projectRefusal,
+  suggestion,
+} from "../../../core/report/repository.ts";
+import type { RepositoryRef } from "../../../core/run/names.ts";
+import type { Actor, Started } from "../../../core/run/started.ts";
+import { nearest } from "../../../core/text/nearest.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { OutsideError, type Repository } from "../../../engine/ports.ts";
 import { atLeast } from "../api/permission.ts";
 import type { Api } from "../api/request.ts";
-import type { IssueSeen, Place } from "../webhook/outcome.ts";
+import type { IssueSeen, Place } from "../webhook/payload.ts";
 import * as refusals from "./refusals.ts";
-import type { Settings } from "../../../core/config/shared.ts";
 
 export interface TargetContext {
   repository(ref: RepositoryRef): Repository;

@@ -1,20 +1,22 @@
 // Carries out the commands of a comment in order, and answers with reactions and at most one reply.
-import { parseCommands, type Parsed } from "../../../core/command/parse.ts";
 import type { Effect, Level } from "../../../core/command/command.ts";
+import { parseCommands, type Parsed } from "../../../core/command/parse.ts";
 import * as replies from "../../../core/command/replies.ts";
-import { no, ok, unreachable, type Result } from "../../../core/kernel.ts";
-import { settingsInEffect } from "../../../core/report/settings-in-effect.ts";
-import { issueOf, runOfBranch, type RunId } from "../../../core/run/names.ts";
-import { loading } from "../../../engine/journal/not-loaded.ts";
+import { notPermittedReply } from "../../../core/command/replies.ts";
+import { commandOf } from "../../../core/command/table.ts";
+import { assert, no, ok, unreachable, type Result } from "../../../core/kernel.ts";
+import { settingsInEffect } from "../../../core/report/settings.ts";
+import { issueOf, runOfBranch, runOfCheck, type RunId } from "../../../core/run/names.ts";
+import { loading } from "../../../engine/journal/fold.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { atLeast } from "../api/permission.ts";
+import type { OwnChecks } from "../repository/checks.ts";
 import type { Reaction } from "../repository/threads.ts";
-import { commentNumber } from "../webhook/outcome.ts";
+import { commentNumber, type Outcome } from "../webhook/payload.ts";
+import { fixFindings, requestCheck } from "./check.ts";
 import { reread } from "./edited.ts";
-import { answerInThread, react, refusedMark, type Commented } from "./reply.ts";
+import { answerInThread, react, refusedMark, reply, type Commented } from "./reply.ts";
 import { ageMsMax, readBase, request, type TriggerContext } from "./start.ts";
-import { requestCheck } from "./check.ts";
-import { fixFindings } from "./fix.ts";
 
 /** Bounds the replies of deliveries that were given up. */
 const unsentMax = 1000;
@@ -186,3 +188,52 @@ const noRun = "No run is in progress on this issue, so nothing was done. `/quoru
 const noRunOnPull =
   "This pull request belongs to no run in progress, so nothing was done. To start one, write " +
   "the command on the issue: `/quorum run`.";
+
+// § Carries out a button of Quorum's check, or "Re-run", as the command that it stands for.
+
+type Pressed = Extract<Outcome, { readonly kind: "pressed" }>;
+
+/**
+ * Only a refusal gets a comment: the gate itself shows a success. "Re-run" is a retry where that
+ * applies, and otherwise only a poll. Throws OutsideError when it has to be tried again.
+ * @param key identifies the delivery by its signed body.
+ * @returns what came of it, for the log.
+ */
+export async function press(
+  context: TriggerContext,
+  checks: OwnChecks,
+  { place, head, sender, button, externalId }: Pressed,
+  key: string,
+): Promise<string> {
+  const { runs, clock } = context;
+  const repositoryId = place.repository.id;
+  const isRerun = button === "rerun";
+  const restated = isRerun ? await checks.restate(head, clock.now()) : [];
+  const [run] = (externalId === null ? restated : [externalId]).flatMap(
+    (id) => runOfCheck(id) ?? [],
+  );
+  if (!run || !runs.runsOf(repositoryId, issueOf(run)).some(({ id }) => id === run))
+    return "no run";
+  const level = sender ? await context.permission(place.repository, sender) : "none";
+  if (!sender || !atLeast(level, "triage")) return "not permitted";
+  const refuse = async (words: string): Promise<string> => {
+    const issue = { number: issueOf(run) };
+    await reply(context, { place, issue }, `<!-- quorum:answer ${key} -->`, words);
+    return "refused";
+  };
+  const command = commandOf(isRerun ? "retry" : button);
+  assert(command !== null, `the button ${button} has no command`);
+  if (!atLeast(level, command.needs)) return await refuse(notPermittedReply(command));
+  if (isRerun && (await loading(() => runs.read(run)))?.started.check) {
+    const again = { place, number: issueOf(run), sender, key, seen: head };
+    const started = await requestCheck(context, again);
+    return started.ok ? started.value : await refuse(started.error);
+  }
+  const effect = command.effect("", { at: clock.now(), by: sender, key });
+  assert(effect.kind === "tell", `the button ${button} records nothing`);
+  const { event } = effect;
+  const told = await runs.tell(run, event.kind === "approved" ? { ...event, head } : event);
+  if (isRerun || button === "approve") runs.wake({ repositoryId, head });
+  if (told.ok) return event.kind;
+  return isRerun ? "polled" : await refuse(told.error);
+}

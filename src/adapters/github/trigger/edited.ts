@@ -1,9 +1,9 @@
 // Tells a run what its issue says now: after an edit, and before an approval.
-import { loading } from "../../../engine/journal/not-loaded.ts";
 import type { RunId } from "../../../core/run/names.ts";
+import { loading } from "../../../engine/journal/fold.ts";
 import { readMaterial } from "../../../features/linked-material/engine.ts";
 import { atLeast } from "../api/permission.ts";
-import type { IssueSeen, Outcome, Place } from "../webhook/outcome.ts";
+import type { IssueSeen, Outcome, Place } from "../webhook/payload.ts";
 import type { TriggerContext } from "./start.ts";
 
 /** An issue as a webhook carried it, at GitHub's time `at`. */

@@ -12,6 +12,8 @@ import {
 } from "../../../core/run/names.ts";
 import type { Limit } from "../../../engine/limits/limits.ts";
 import { localLimits } from "../../../engine/limits/local.ts";
+import { makeTurns } from "../../../engine/limits/queues.ts";
+import type { Log } from "../../../engine/log.ts";
 import {
   OutsideError,
   type CheckDraft,
@@ -21,10 +23,9 @@ import {
 import { allowance, spend } from "../api/rate-limit.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
-import type { OwnChecks } from "../repository/checks.ts";
-import { gateIds } from "../repository/own-checks.ts";
+import { gateIds, suiteCheck, type OwnChecks } from "../repository/checks.ts";
 import type { Runs } from "../runs.ts";
-import type { PullSeen } from "../webhook/outcome.ts";
+import type { PullSeen } from "../webhook/payload.ts";
 
 interface Parts {
   readonly runs: Runs;
@@ -232,3 +233,70 @@ const listPulls = (api: Api): Promise<readonly PullSeen[]> =>
     parameters: { state: "open" },
     shape: z.array(pullShape(api.repository)),
   });
+
+// § Stops GitHub from creating a check suite for Quorum on every push, where it would stay queued.
+
+interface Parts__suites {
+  readonly appId: number;
+  readonly clock: Clock;
+  readonly log: Log;
+  api(ref: RepositoryRef): Api;
+  repository(ref: RepositoryRef): OwnChecks;
+}
+
+const dayMs = 24 * 3_600_000;
+/** Enough for the pushes that came before the preference took effect. */
+const completionsPerDay = 20;
+
+/** Only a check run completes a suite. Its name is not the gate's, so it opens nothing. */
+const nothingToCheck = {
+  ...suiteCheck,
+  status: "completed",
+  conclusion: "neutral",
+  title: "Nothing to report",
+  summary: "This completes the check suite that GitHub created for Quorum. It judges nothing.",
+} as const;
+
+/**
+ * @returns what to do about a suite that GitHub created; its result is for the log. A repository
+ * costs at most 21 writes a day, even if GitHub refuses the preference. Throws OutsideError.
+ */
+export function makeSuites(
+  parts: Parts__suites,
+): (ref: RepositoryRef, head: Sha) => Promise<string> {
+  const days = new Map<number, { readonly until: Instant; left: number }>();
+  const turns = makeTurns();
+  return (ref, head) =>
+    turns(String(ref.id), async () => {
+      let day = days.get(ref.id);
+      if (!day || day.until <= parts.clock.now()) {
+        await turnOff(parts, ref);
+        day = { until: parts.clock.now() + dayMs, left: completionsPerDay };
+        days.set(ref.id, day);
+      }
+      if (day.left === 0) return "left queued";
+      await parts.repository(ref).checkOnce({ head, ...nothingToCheck });
+      day.left -= 1;
+      return "completed";
+    });
+}
+
+/** Source: GitHub docs, "Update repository preferences for check suites". */
+async function turnOff(parts: Parts__suites, ref: RepositoryRef): Promise<void> {
+  try {
+    await parts.api(ref).want({
+      route: "PATCH /repos/{owner}/{repo}/check-suites/preferences",
+      phase: "talk",
+      doing: "turning off automatic check suites",
+      parameters: { auto_trigger_checks: [{ app_id: parts.appId, setting: false }] },
+      shape: answers.anything,
+    });
+  } catch (error) {
+    if (!(error instanceof OutsideError) || !error.lasting) throw error;
+    const remedy =
+      `an administrator can set auto_trigger_checks to false for the app ${parts.appId} with ` +
+      `PATCH /repos/${ref.owner}/${ref.name}/check-suites/preferences`;
+    const fields = { repository: ref.id, because: error.message, remedy };
+    parts.log.warn(fields, "automatic check suites stay on");
+  }
+}

@@ -1,9 +1,9 @@
 // What Quorum says when a label or command starts no run, and what the person can do.
-import type { InvalidSettings } from "../../../core/config/file.ts";
+import { specificationHint } from "../../../core/brief/issue.ts";
 import { quoted } from "../../../core/command/replies.ts";
+import type { InvalidSettings } from "../../../core/config/file.ts";
 import { mistakeList } from "../../../core/report/settings.ts";
 import { shortName, type RunId } from "../../../core/run/names.ts";
-import { specificationHint } from "../../../core/brief/issue.ts";
 
 const again = "then add the label again or comment `/quorum run`.";
 

@@ -1,17 +1,15 @@
 // Checks the settings on a pull request that changes them, so that a mistake is seen before a run.
 import { z } from "zod";
-import { settingsPaths } from "../../../core/config/file.ts";
+import { mayBeMisplaced, misplacedNotes, settingsPaths } from "../../../core/config/file.ts";
 import { presetsFolder, resolveSettings, sharedRepository } from "../../../core/config/shared.ts";
 import { settingsReport } from "../../../core/report/settings.ts";
 import { isOwnBranch, type RepositoryRef } from "../../../core/run/names.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
-import type { OwnChecks } from "../repository/checks.ts";
-import { readFiles, sharedFiles } from "../repository/files.ts";
-import { settingsCheck } from "../repository/own-checks.ts";
-import type { PullSeen } from "../webhook/outcome.ts";
-import type { ReplyLimit } from "./reply-limit.ts";
-import { mayBeMisplaced, misplacedNotes } from "../../../core/config/misplaced.ts";
+import { settingsCheck, type OwnChecks } from "../repository/checks.ts";
+import { readFiles, sharedFiles } from "../repository/tree.ts";
+import type { PullSeen } from "../webhook/payload.ts";
+import type { ReplyLimit } from "./reply.ts";
 
 interface Parts {
   readonly replyLimit: ReplyLimit;

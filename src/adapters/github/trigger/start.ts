@@ -1,32 +1,30 @@
 // From a label or `/quorum run` to a started run: permission, frozen inputs, settings, way to CI.
 import { createHash } from "node:crypto";
+import { z } from "zod";
 import { issueRefusal } from "../../../core/brief/issue.ts";
+import { quoted } from "../../../core/command/replies.ts";
+import type { Config } from "../../../core/config/config.ts";
 import { resolveSettings, type Settings } from "../../../core/config/shared.ts";
-import type { Checks } from "../../../core/gate/checks.ts";
-import { otherSystems } from "../../../core/gate/systems.ts";
-import type { RunRules } from "../../../core/gate/branch-rules.ts";
-import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
-import type { Actor, Started } from "../../../core/run/started.ts";
-import { runId, shortName } from "../../../core/run/names.ts";
-import type { RepositoryRef, RunId } from "../../../core/run/names.ts";
-import type { Tree } from "../../../core/tree.ts";
-import { loading } from "../../../engine/journal/not-loaded.ts";
-import { readMaterial } from "../../../features/linked-material/engine.ts";
-import { OutsideError, type Clock, type Repository } from "../../../engine/ports.ts";
-import type { Discussion } from "./discussion.ts";
-import type { Runs } from "../runs.ts";
-import type { IssueNow, IssueSeen, Labels, Place } from "../webhook/outcome.ts";
-import { atLeast } from "../api/permission.ts";
-import { byBot, isListedBot, limitRefusal, openPullQuestion } from "./admission.ts";
-import { readRules, skipsDrafts } from "./conditions.ts";
-import { readHistoryTerms } from "./conventions.ts";
-import * as refusals from "./refusals.ts";
-import type { ReplyContext } from "./reply.ts";
-import { readTarget, type Target, type TargetContext } from "./base-and-project.ts";
-import { ciTerms, runRefusal } from "./terms.ts";
-import { replacedBy } from "../../../core/report/notices.ts";
 import { guideNotes } from "../../../core/context/guides.ts";
+import type { RunRules } from "../../../core/gate/branch-rules.ts";
+import { otherSystems, type Checks } from "../../../core/gate/checks.ts";
+import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
+import { replacedBy } from "../../../core/report/notices.ts";
+import { runId, shortName, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
+import type { Actor, IssueSnapshot, Started } from "../../../core/run/started.ts";
+import type { Tree } from "../../../core/tree.ts";
+import { loading } from "../../../engine/journal/fold.ts";
+import { OutsideError, type Clock, type Repository } from "../../../engine/ports.ts";
+import { readMaterial } from "../../../features/linked-material/engine.ts";
+import { atLeast, permissionOf } from "../api/permission.ts";
 import type { Api } from "../api/request.ts";
+import type { Threads } from "../repository/threads.ts";
+import type { Runs, RunSeen } from "../runs.ts";
+import type { IssueNow, IssueSeen, Labels, Outcome, Place } from "../webhook/payload.ts";
+import { readTarget, type Target, type TargetContext } from "./base-and-project.ts";
+import * as refusals from "./refusals.ts";
+import { react, reply, type ReplyContext } from "./reply.ts";
+import { ciTerms, readHistoryTerms, readRules, runRefusal, skipsDrafts } from "./terms.ts";
 
 export interface TriggerContext extends ReplyContext, TargetContext {
   readonly runs: Runs;
@@ -58,7 +56,7 @@ const issueBytesMax = 64 * 1024;
 /** GitHub delivers again for three days; anything older is a replay. */
 export const ageMsMax = 7 * 24 * 3_600_000;
 
-export const runOfRequest = ({ place, issue, cause }: RunRequest): RunId =>
+const runOfRequest = ({ place, issue, cause }: RunRequest): RunId =>
   runId(place.repository, issue.number, digest(cause));
 
 /**
@@ -240,3 +238,164 @@ export function digest(text: string): string {
   const hash = createHash("sha256").update(text).digest();
   return (hash.readUInt32BE(0) % 36 ** 4).toString(36).padStart(4, "0");
 }
+
+// § What may keep a well-formed request from starting a run: an open pull request, and the limits.
+
+const pullsShownMax = 5;
+
+interface Wish {
+  readonly place: Place;
+  readonly issue: { readonly number: number };
+  readonly sender: Actor;
+  readonly mode: "plan" | "auto";
+  readonly isConfirmed?: true;
+}
+
+/**
+ * The question to ask before a second solution is written; null if the issue has no open pull
+ * request, or the sender knows. Throws OutsideError.
+ */
+async function openPullQuestion(
+  threads: Threads,
+  { issue, mode, isConfirmed }: Wish,
+  earlier: readonly RunSeen[],
+): Promise<string | null> {
+  if (isConfirmed) return null;
+  // GitHub links only pull requests into the default branch, and no unit's.
+  const own = earlier.length > 0 ? await threads.ownPulls(issue.number) : [];
+  const all = [...new Set([...(await threads.closing(issue.number)), ...own])];
+  if (all.length === 0) return null;
+  const pulls = all.length === 1 ? "an open pull request" : `${all.length} open pull requests`;
+  const command = `/quorum run ${mode === "auto" ? "auto " : ""}anyway`;
+  return (
+    `This issue already has ${pulls} (${all.slice(0, pullsShownMax).join(", ")}), so no run was ` +
+    `started. To have Quorum write another solution, comment \`${command}\`.`
+  );
+}
+
+const defaults = { runsAtOnceMax: 50, runsPerPersonHourMax: 60 };
+const hourMs = 3_600_000;
+
+/** Why the repository's limits allow no further run now; null if they do. */
+export function limitRefusal(runs: Runs, config: Config, wish: Wish, now: Instant): string | null {
+  const [repository, by] = [wish.place.repository.id, wish.sender];
+  const atOnceMax = config.trigger?.runsAtOnceMax ?? defaults.runsAtOnceMax;
+  const working = runs
+    .live(repository)
+    .filter((one) => one.isWorking)
+    .filter((one) => !one.base.startsWith("quorum/"));
+  if (working.length >= atOnceMax) {
+    const issues = working.slice(0, pullsShownMax).map((one) => `#${one.issue}`);
+    return (
+      `No run was started: this repository has reached its limit of ${atOnceMax} working at once ` +
+      `(\`trigger.runsAtOnceMax\`), with ${issues.join(", ")}. When one is finished, is stopped ` +
+      "or waits for approval, comment `/quorum run`."
+    );
+  }
+  const hourMax = config.trigger?.runsPerPersonHourMax ?? defaults.runsPerPersonHourMax;
+  const oldest = runs.startedBy(repository, by.id, now - hourMs).at(hourMax - 1);
+  if (oldest === undefined) return null;
+  return (
+    `No run was started: ${quoted(by.login)} has reached the limit of ${hourMax} started in an ` +
+    `hour (\`trigger.runsPerPersonHourMax\`). Comment \`/quorum run\` in ` +
+    `${Math.ceil((oldest + hourMs - now) / 60_000)} min.`
+  );
+}
+
+/** Whether the settings let this bot's label start a run. */
+const isListedBot = ({ trigger }: Config, { login }: Actor): boolean =>
+  (trigger?.bots ?? []).some((name) => bare(name) === bare(login));
+
+const bare = (login: string): string => login.toLowerCase().replace(/\[bot\]$/, "");
+
+const byBot = ({ login }: Actor): string =>
+  `The bot ${quoted(bare(login))} added the label, so no run was started. Someone with write ` +
+  "access can start one by commenting `/quorum run`. A bot that is listed under `trigger.bots` " +
+  "in the settings can start an issue's first run, which then waits for approval.";
+
+// § The comments that belong to an issue: its author's and those of people with write access.
+
+type Discussion = NonNullable<IssueSnapshot["comments"]>;
+
+const comment = z.object({
+  body: z.string().nullish(),
+  user: z.object({ id: z.number(), login: z.string(), type: z.string() }).nullable(),
+  created_at: z.string(),
+  updated_at: z.string(),
+});
+
+/** A verb with at most one argument says nothing about the issue. */
+export const isBareCommand = (body: string): boolean =>
+  /^[/@]quorum(?:[^\S\n]+[\w-]+){0,2}(?: anyway)?[.!]?$/i.test(body.trim());
+
+/** GitHub's times are whole seconds, so an edit in the trigger's second may have followed it. */
+export const wasSeen = (created: string, updated: string, until: Instant): boolean =>
+  updated === created ? Date.parse(updated) <= until : Date.parse(updated) < until;
+
+/**
+ * Oldest first, without bots and bare commands. Permission is asked live, once for each person.
+ * Throws OutsideError when GitHub cannot say.
+ * @param until the trigger: who set it off has not seen what was written or edited later.
+ */
+export async function discussionOf(
+  api: Api,
+  issue: Pick<IssueSeen, "number" | "author">,
+  until: Instant,
+): Promise<Discussion> {
+  const all = await api.list({
+    route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
+    phase: "read",
+    doing: `reading the comments on #${issue.number}`,
+    parameters: { issue_number: issue.number },
+    shape: z.array(comment),
+  });
+  const known = new Map(issue.author ? [[issue.author.id, true]] : []);
+  const counts = async (user: Actor): Promise<boolean> => {
+    const does = known.get(user.id) ?? atLeast(await permissionOf(api, user), "write");
+    known.set(user.id, does);
+    return does;
+  };
+  const kept: Discussion[number][] = [];
+  for (const { user, body, created_at: created, updated_at: updated } of all) {
+    if (user === null || user.type === "Bot" || !body || isBareCommand(body)) continue;
+    if (wasSeen(created, updated, until) && (await counts(user)))
+      kept.push({ by: user.login, body });
+  }
+  return kept;
+}
+
+// § What a label of Quorum's leads to: a run and a reaction, or one comment that says why not.
+
+type Labelled = Extract<Outcome, { readonly kind: "trigger" }>;
+
+/**
+ * A label that no maintainer added is answered in one comment per issue, so that no bot can keep
+ * Quorum writing. Throws OutsideError when it has to be tried again.
+ * @returns what came of it, for the log.
+ */
+export async function labelled(context: TriggerContext, label: Labelled): Promise<string> {
+  const { place, issue, sender } = label;
+  const cause = `label:${issue.id}:${label.label}:${label.at}`;
+  const wish = { ...label, cause, at: Date.parse(label.at) };
+  const refuse = async (words: string, isNotice: boolean): Promise<string> => {
+    const name = isNotice ? `${place.repository.id}/${issue.number}` : runOfRequest(wish);
+    const marker = `<!-- quorum:trigger ${name} -->`;
+    const replied = await reply(context, label, marker, words, isNotice ? "notice" : "reply");
+    return replied ? "refused" : "refused; reply limit reached";
+  };
+  const started = await request(context, wish);
+  if (!started.ok) return await refuse(started.error, label.isBot === true);
+  // Only an issue template adds a label for somebody who may not triage.
+  if (started.value === "not permitted" && sender.id === issue.author?.id) {
+    return await refuse(byTemplate(label.label), true);
+  }
+  if (started.value === "started") {
+    context.replying?.();
+    await react(context, label, { kind: "issue", id: issue.number }, "eyes");
+  }
+  return started.value;
+}
+
+const byTemplate = (label: string): string =>
+  `The label ${quoted(label)} came with the issue, so no run was started. Someone with write ` +
+  "access can start one by commenting `/quorum run`.";

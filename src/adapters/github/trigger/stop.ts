@@ -1,11 +1,11 @@
 // Stops or ends a run when its issue is closed, deleted, transferred or unlabelled.
-import type { Event } from "../../../core/run/event.ts";
-import type { RunId } from "../../../core/run/names.ts";
 import { quoted } from "../../../core/command/replies.ts";
 import { unreachable } from "../../../core/kernel.ts";
-import { closeUntouchedPull } from "../../../engine/actions/close-pull.ts";
-import { modeOfLabel, type Outcome } from "../webhook/outcome.ts";
+import type { Event } from "../../../core/run/event.ts";
+import type { RunId } from "../../../core/run/names.ts";
+import { closeUntouchedPull } from "../../../engine/actions/leftovers.ts";
 import { atLeast } from "../api/permission.ts";
+import { modeOfLabel, type Outcome } from "../webhook/payload.ts";
 import type { TriggerContext } from "./start.ts";
 
 type Halt = Extract<Outcome, { readonly kind: "halt" }>;

@@ -1,13 +1,20 @@
 // How CI will see a run, and whether the run can succeed, given who Quorum acts as.
+import { isDeepStrictEqual } from "node:util";
+import { z } from "zod";
 import type { Config } from "../../../core/config/config.ts";
-import type { RunRules } from "../../../core/gate/branch-rules.ts";
-import { rulesRefusal } from "../../../core/report/repository.ts";
-import { appInputs, workflowList } from "../../../core/report/workflow-token.ts";
-import type { Started } from "../../../core/run/started.ts";
+import { noRules, type RunRules } from "../../../core/gate/branch-rules.ts";
+import type { Check } from "../../../core/gate/checks.ts";
+import { parseSha, type Sha } from "../../../core/kernel.ts";
+import { appInputs, rulesRefusal, workflowList } from "../../../core/report/repository.ts";
 import { checkName, gateName, runBranch, unitBranch, type RunId } from "../../../core/run/names.ts";
+import type { Actor, Started } from "../../../core/run/started.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
-import type { Tree } from "../../../core/tree.ts";
-import type { Place } from "../webhook/outcome.ts";
+import { textAt, type Tree } from "../../../core/tree.ts";
+import { OutsideError, type Repository } from "../../../engine/ports.ts";
+import { historyMax, type Conventions } from "../../../features/conventions/model/conventions.ts";
+import { conventionsIn, noreply } from "../../../features/conventions/model/find.ts";
+import type { Api } from "../api/request.ts";
+import type { Place } from "../webhook/payload.ts";
 import { ciRoute, ciWithToken } from "./workflows.ts";
 
 interface Base {
@@ -70,4 +77,83 @@ function tokenRefusal(run: RunId, base: Base): string | null {
     `A workflow's token cannot start ${workflowList(unstarted)}, so ${why}. Add \`pull_request\` ` +
     `to its \`on:\`, remove that setting, or ${appInputs}`
   );
+}
+
+// § What a repository requires of pull requests, read before a run starts.
+
+/** Null when neither branch has rules. Throws OutsideError when GitHub cannot say. */
+export async function readRules(
+  repository: Repository,
+  branch: string,
+  run: RunId,
+): Promise<RunRules | null> {
+  const rules = {
+    base: await repository.rules(branch),
+    own: await repository.rules(runBranch(run)),
+  };
+  return isDeepStrictEqual(rules, { base: noRules, own: noRules }) ? null : rules;
+}
+
+/** Skipped jobs pass, so on a draft such a workflow would be green without having run the code. */
+export const skipsDrafts = (tree: Tree): boolean =>
+  [...tree.keys()].some(
+    (path) =>
+      path.startsWith(".github/workflows/") && textAt(tree, path)?.includes("pull_request.draft"),
+  );
+
+// § What a run takes from the latest commits, and the accounts that its own commits name.
+
+/**
+ * Throws OutsideError when it has to be tried again.
+ * @param requester null in a local run, where nobody has an account.
+ */
+export async function readHistoryTerms(
+  repository: Repository,
+  { head, tree, config }: { readonly head: Sha; readonly tree: Tree; readonly config: Config },
+  requester: Actor | null,
+): Promise<Required<Pick<Started, "conventions" | "risk">>> {
+  const history = (await repository.history?.(head)) ?? [];
+  const { found, needsSignOff } = conventionsIn(tree, history, config.conventions);
+  const signOff = needsSignOff ? await repository.author?.() : undefined;
+  const isNamed = requester !== null && config.conventions?.coAuthor !== false;
+  const conventions: Conventions = {
+    ...found,
+    ...(isNamed && { coAuthor: noreply(requester, repository.url) }),
+    ...(signOff && { signOff }),
+    ...(requester === null && { local: true }),
+  };
+  // A history that ends within this one page is too short to be worth mining.
+  if (history.length === 0 || history.length >= historyMax) return { conventions, risk: "due" };
+  const cause = (await repository.past?.isShallow()) ? "shallow" : "short";
+  return { conventions, risk: { kind: "none", cause } };
+}
+
+// § What has reported on the base's latest commits, which shows the CI that a run should expect.
+
+/** More than the head, whose CI may not have started yet, or may have been skipped. */
+const commitsMax = 3;
+
+/**
+ * The checks and statuses of the latest commits up to `head`; none where GitHub refuses to say.
+ * Throws OutsideError when it has to be tried again.
+ */
+export async function recentChecks(
+  api: Api,
+  repository: Pick<Repository, "checks">,
+  head: Sha,
+): Promise<readonly Check[]> {
+  try {
+    const commits = await api.want({
+      route: "GET /repos/{owner}/{repo}/commits",
+      phase: "read",
+      doing: "reading the latest commits of the base branch",
+      parameters: { sha: head, per_page: commitsMax },
+      shape: z.array(z.object({ sha: z.string() })),
+    });
+    const shas = commits.flatMap(({ sha }) => parseSha(sha) ?? []);
+    return (await Promise.all(shas.map((sha) => repository.checks(sha)))).flat();
+  } catch (error) {
+    if (error instanceof OutsideError && error.lasting) return [];
+    throw error;
+  }
 }

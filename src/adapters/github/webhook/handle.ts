@@ -1,24 +1,20 @@
 // Handles one webhook delivery: parses it, acts on it and logs the result.
 import { z } from "zod";
-import { digest } from "../../../core/digest.ts";
-import { unreachable, type Sha } from "../../../core/kernel.ts";
+import { digest, unreachable, type Sha } from "../../../core/kernel.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
-import type { OwnChecks } from "../repository/checks.ts";
-import { press } from "../trigger/buttons.ts";
-import type { NeutralGates } from "../trigger/neutral-gate.ts";
-import { answer } from "../trigger/command.ts";
-import { halt } from "../trigger/stop.ts";
 import type { Log } from "../../../engine/log.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import type { Outcome, Own, PullSeen } from "./outcome.ts";
-import type { Event } from "./probot.ts";
-import { labelled } from "../trigger/label.ts";
-import type { TriggerContext } from "../trigger/start.ts";
-import { readWebhook } from "./parse.ts";
-import { parsePayload, repositoryOf } from "./payload.ts";
-import { edited } from "../trigger/edited.ts";
+import type { OwnChecks } from "../repository/checks.ts";
+import { pullNowShape } from "../repository/pull-record.ts";
 import type { PullChecks } from "../trigger/check.ts";
-import { pullNowShape } from "../repository/pull-now.ts";
+import { answer, press } from "../trigger/command.ts";
+import { edited } from "../trigger/edited.ts";
+import type { NeutralGates } from "../trigger/neutral-gate.ts";
+import { labelled, type TriggerContext } from "../trigger/start.ts";
+import { halt } from "../trigger/stop.ts";
+import type { Event } from "./dispatch.ts";
+import { readWebhook } from "./parse.ts";
+import { parsePayload, repositoryOf, type Outcome, type Own, type PullSeen } from "./payload.ts";
 
 interface HandlerParts {
   readonly context: TriggerContext;

@@ -1,9 +1,22 @@
 // Decides what a webhook means to Quorum. Anything unknown is ignored, with a reason for the log.
 import { hasOrders, parseCommand } from "../../../core/command/parse.ts";
-import { readCheckEvent } from "./check-events.ts";
-import { appName, ignored, modeOfLabel, type Labels, type Outcome, type Own } from "./outcome.ts";
-import { isFromBot, repositoryOf, type Payload } from "./payload.ts";
-import { readWake } from "./wakes.ts";
+import { hasFailed } from "../../../core/gate/checks.ts";
+import { parseSha } from "../../../core/kernel.ts";
+import { parseButton } from "../../../core/report/gate.ts";
+import type { News } from "../../../core/run/snapshot.ts";
+import type { Where } from "../runs.ts";
+import {
+  appName,
+  ignored,
+  isFromBot,
+  modeOfLabel,
+  repositoryOf,
+  type Labels,
+  type Outcome,
+  type Own,
+  type Payload,
+  type PullSeen,
+} from "./payload.ts";
 
 /** @param event the event's name as GitHub sent it. Never throws. */
 export function readWebhook(event: string, payload: Payload, own: Own, labels: Labels): Outcome {
@@ -128,4 +141,122 @@ function issueContext(payload: Payload) {
     sender: { id: sender.id, login: sender.login },
     at,
   };
+}
+
+// § The webhooks that ask something of Quorum's own checks: buttons, suites and the neutral gate.
+
+/** Null for an event that asks nothing of Quorum's checks. */
+function readCheckEvent(event: string, payload: Payload, own: Own): Outcome | null {
+  if (event === "merge_group") return readMergeGroup(payload);
+  if (event !== "check_run" && event !== "check_suite") return null;
+  const [check, repository] = [payload[event], repositoryOf(payload)];
+  const head = parseSha(check?.head_sha ?? "");
+  if (check?.app?.id !== own.appId || !repository || !head) return null;
+  const { action, sender, requested_action: requested } = payload;
+  if (event === "check_suite" && action === "requested") return { kind: "suite", repository, head };
+  if (action !== "rerequested" && action !== "requested_action") return null;
+  const button = action === "rerequested" ? "rerun" : parseButton(requested?.identifier ?? "");
+  if (button === null) return ignored("a button that Quorum does not have");
+  const isPerson = sender && !isFromBot(payload);
+  return {
+    kind: "pressed",
+    place: { repository, defaultBranch: payload.repository?.default_branch ?? "" },
+    head,
+    sender: isPerson && sender.id !== undefined ? { id: sender.id, login: sender.login } : null,
+    button,
+    externalId: payload.check_run?.external_id ?? null,
+  };
+}
+
+/** Source: GitHub docs, "Managing a merge queue". Only its branch names the pull request. */
+function readMergeGroup(payload: Payload): Outcome {
+  const { action, merge_group: group } = payload;
+  if (action !== "checks_requested") return ignored("a merge group that needs no checks");
+  const [repository, head] = [repositoryOf(payload), parseSha(group?.head_sha ?? "")];
+  const pull = /\/pr-(\d{1,10})-[0-9a-f]+$/.exec(group?.head_ref ?? "")?.[1];
+  if (!repository || !head || !pull) return ignored("not what merge_group looks like");
+  return { kind: "mergeGroup", repository, head, pull: Number(pull) };
+}
+
+/** The open pull request, if the event gave it another head or base. */
+function movedPull(payload: Payload): PullSeen | null {
+  const { action, changes, pull_request: pull } = payload;
+  const hasMoved = ["opened", "synchronize", "reopened"].includes(action ?? "") || changes?.base;
+  const [repository, head] = [repositoryOf(payload), parseSha(pull?.head.sha ?? "")];
+  if (!hasMoved || !repository || !head || !pull?.base || pull.state !== "open") return null;
+  const branch = pull.head.repo?.id === repository.id ? pull.head.ref : null;
+  return { repository, head, branch, base: pull.base.ref };
+}
+
+// § The webhooks that only make runs read GitHub again, and what each says about where to look.
+
+/** Ignores Quorum's own writes, which the run already knows about, but not the CI they start. */
+function readWake(event: string, payload: Payload, own: Own): Outcome {
+  if (!Object.hasOwn(wakingEvents, event)) return ignored("an event that Quorum does not use");
+  if (!payload.repository) return ignored("not about a repository");
+  if (payload.sender === null) return ignored("a malformed sender");
+  const where = wakingEvents[event]?.(payload);
+  if (!where) return ignored(`not what ${event} looks like`);
+  const check = payload.check_run ?? payload.check_suite;
+  if (check?.app?.id === own.appId) return ignored("Quorum's own check");
+  if (!where.ci && payload.sender?.login === own.login) return ignored("Quorum did it itself");
+  if (decidesNothing(event, payload)) return ignored("it changes no decision");
+  const pull = event === "pull_request" ? movedPull(payload) : null;
+  const repositoryId = payload.repository.id;
+  return { kind: "wake", where: { repositoryId, ...where }, ...(pull && { pull }) };
+}
+
+type Locate = (payload: Payload) => Omit<Where, "repositoryId"> | null | undefined;
+
+const locatePull: Locate = ({ pull_request: pull }) =>
+  pull && { pull: pull.number, branch: pull.head.ref, head: pull.head.sha };
+
+const heads = "refs/heads/";
+
+const wakingEvents: Readonly<Record<string, Locate>> = {
+  check_run: ({ check_run: run }) => run && ciNews(run, run.name),
+  check_suite: ({ check_suite: suite }) => suite && ciNews(suite),
+  workflow_run: ({ workflow_run: run }) => run && ciNews(run),
+  status({ sha, state, context }) {
+    const status = state === "pending" ? state : "completed";
+    return sha ? ciNews({ head_sha: sha, status, conclusion: state }, context) : null;
+  },
+  pull_request: locatePull,
+  pull_request_review: locatePull,
+  push: ({ ref, after }) =>
+    after && ref?.startsWith(heads) ? { head: after, branch: ref.slice(heads.length) } : null,
+  issues: ({ issue }) => (issue?.number ? { issue: issue.number } : null),
+  repository: () => ({}),
+};
+
+function ciNews(
+  from: Pick<NonNullable<Payload["workflow_run"]>, "head_sha" | "status" | "conclusion">,
+  check?: string | null,
+): News {
+  const [status, conclusion] = [from.status ?? "completed", from.conclusion ?? null];
+  const ended = hasFailed({ status, conclusion }) ? "failed" : "passed";
+  const state = status === "completed" ? ended : "started";
+  return { head: from.head_sha, ci: { state, ...(check && { check }) } };
+}
+
+const idleActions = new Set([
+  "assigned",
+  "unassigned",
+  "labeled",
+  "unlabeled",
+  "locked",
+  "unlocked",
+  "milestoned",
+  "demilestoned",
+  "review_requested",
+  "review_request_removed",
+]);
+
+function decidesNothing(event: string, { action, changes, review, sender }: Payload): boolean {
+  // A single comment on a line, and a reply to one, also submit a review.
+  if (event === "pull_request_review") {
+    return action === "edited" || (review?.state === "commented" && sender?.type === "Bot");
+  }
+  if (event !== "pull_request") return false;
+  return action === "edited" ? !changes?.base : idleActions.has(action ?? "");
 }

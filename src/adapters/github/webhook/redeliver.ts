@@ -1,8 +1,8 @@
 // Asks GitHub to repeat the webhook deliveries that failed, reading its log back to the last sweep.
 import type { Inbox } from "../../../engine/inbox.ts";
+import type { Log } from "../../../engine/log.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
 import type { AsApp, Attempt } from "../api/app.ts";
-import type { Log } from "../../../engine/log.ts";
 
 interface Parts {
   readonly asApp: Pick<AsApp, "attempts" | "redeliver">;

@@ -5,8 +5,7 @@ import { z } from "zod";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import type { Clock } from "../../../engine/ports.ts";
 import { httpFetch } from "../../http.ts";
-import { bodyBytesMax } from "../ingress.ts";
-import { isSigned } from "../signature.ts";
+import { bodyBytesMax, isSigned } from "../ingress.ts";
 
 interface RelayParts {
   readonly channel: string;

@@ -1,21 +1,19 @@
 // Makes up for missed webhooks: requests redeliveries, rebuilds lost labels, posts neutral gates.
 import { z } from "zod";
-import type { Clock } from "../../../engine/ports.ts";
-import type { Inbox } from "../../../engine/inbox.ts";
-import { everything, type Share } from "../../../engine/share.ts";
-import type { Api } from "../api/request.ts";
-import type { AsApp } from "../api/app.ts";
-import type { Runs } from "../runs.ts";
-import { causeOf, type Log } from "../../../engine/log.ts";
-import type { Labels } from "./outcome.ts";
-import { makeRedeliver, reachMs } from "./redeliver.ts";
-import type { NeutralGates } from "../trigger/neutral-gate.ts";
-import type { Takeovers } from "../takeover/takeovers.ts";
-import { missedLabel } from "../trigger/refusals.ts";
-import { identify, labelKey, parsePayload } from "./payload.ts";
-import type { Repository } from "../../../engine/ports.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
+import type { Inbox } from "../../../engine/inbox.ts";
+import { causeOf, type Log } from "../../../engine/log.ts";
+import type { Clock, Repository } from "../../../engine/ports.ts";
+import { everything, type Share } from "../../../engine/stores.ts";
+import type { AsApp } from "../api/app.ts";
+import type { Api } from "../api/request.ts";
+import type { Runs } from "../runs.ts";
+import type { Takeovers } from "../takeover/takeovers.ts";
 import type { PullChecks } from "../trigger/check.ts";
+import type { NeutralGates } from "../trigger/neutral-gate.ts";
+import { missedLabel } from "../trigger/refusals.ts";
+import { identify, labelKey, parsePayload, type Labels } from "./payload.ts";
+import { makeRedeliver, reachMs } from "./redeliver.ts";
 
 interface SweepParts {
   readonly asApp: AsApp;

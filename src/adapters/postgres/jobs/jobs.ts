@@ -2,16 +2,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
 import type { Model } from "../../../engine/ports.ts";
-import { openAsking } from "./ask.ts";
-import { deleteUnusedBlobs } from "./blobs.ts";
-import { openLoop } from "./loop.ts";
 import { modelPerformer, queuedModel } from "./model.ts";
-import { serve } from "./perform.ts";
-import { openPresence } from "./presence.ts";
-import { openQueue, type JobRef, type Place } from "./queue.ts";
-import { sandboxPerformer, type LocalSandbox } from "./sandbox-performer.ts";
-import { queuedSandbox } from "./sandbox.ts";
-import { openTreeCache } from "./trees.ts";
+import { openAsking, openLoop, serve } from "./perform.ts";
+import { deleteUnusedBlobs, openPresence, openQueue, type JobRef, type Place } from "./queue.ts";
+import { openTreeCache, queuedSandbox, sandboxPerformer, type LocalSandbox } from "./sandbox.ts";
 
 interface Jobs {
   readonly model: Model;

@@ -1,11 +1,10 @@
 // The Model port whose calls any worker makes, and the worker's side of it.
 import type { Draw, Prompt, Sample } from "../../../core/prompts/prompt.ts";
-import { inputTokensMax } from "../../../engine/budget/tokens.ts";
-import type { Learned } from "../../../engine/learned.ts";
+import { inputTokensMax } from "../../../engine/budget/model-call.ts";
 import type { Model } from "../../../engine/ports.ts";
+import type { Learned } from "../../../engine/stores.ts";
 import type { Member } from "../member.ts";
-import type { Ask } from "./ask.ts";
-import type { Performer } from "./perform.ts";
+import type { Ask, Performer } from "./perform.ts";
 
 interface Request {
   readonly prompt: Prompt;

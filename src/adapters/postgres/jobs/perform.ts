@@ -1,8 +1,19 @@
 // The performing side of one queue. A job runs only while its row names this worker.
+import { randomUUID } from "node:crypto";
 import { deserialize, serialize } from "node:v8";
+import pLimit, { type LimitFunction } from "p-limit";
+import type { JobSignal } from "../../../core/verify/sandbox-port.ts";
 import { causeOf } from "../../../engine/log.ts";
-import { openLoop } from "./loop.ts";
-import { channel, type Queue, type QueueName, type Reply } from "./queue.ts";
+import { OutsideError } from "../../../engine/ports.ts";
+import {
+  channel,
+  type JobRef,
+  type NewJob,
+  type Place,
+  type Queue,
+  type QueueName,
+  type Reply,
+} from "./queue.ts";
 
 export interface Performer<Request> {
   readonly queue: QueueName;
@@ -86,3 +97,168 @@ export function serve<Request>(queue: Queue, performer: Performer<Request>, poll
     await Promise.all([...running.values()].map(({ ended }) => ended));
   };
 }
+
+// § Repeats a step when it is woken and at intervals, one at a time, while the worker's lease holds.
+
+interface Loop {
+  /** The step begins once more after this call. */
+  readonly wake: () => void;
+  /** Resolves when the last step has ended. */
+  stop(): Promise<void>;
+}
+
+/** @param payloads the notifications that wake it. */
+export function openLoop(
+  { db, member, log }: Place,
+  { everyMs, payloads = [] }: { readonly everyMs: number; readonly payloads?: readonly string[] },
+  step: () => Promise<void>,
+): Loop {
+  let running: Promise<void> | null = null;
+  let [isWoken, isStopped] = [false, false];
+
+  function failed(error: unknown): void {
+    const isOutage = error instanceof OutsideError && !error.lasting;
+    log[isOutage ? "debug" : "error"]({ because: causeOf(error) }, "the job queue failed");
+  }
+
+  function wake(): void {
+    isWoken = running !== null;
+    if (isWoken || isStopped) return;
+    running = Promise.resolve()
+      .then(step)
+      .catch(failed)
+      .then(() => {
+        running = null;
+        if (isWoken) wake();
+      });
+  }
+
+  const timer = setInterval(wake, everyMs).unref();
+  const unlisten = db.listen(channel, (payload) => {
+    if (payload === null || payloads.includes(payload)) wake();
+  });
+
+  async function stop(): Promise<void> {
+    isStopped = true;
+    clearInterval(timer);
+    unlisten();
+    await running;
+  }
+
+  member.lost.addEventListener("abort", () => void stop());
+  return { wake, stop };
+}
+
+// § The asking side: sends a job, waits for its result, and removes it from the database.
+
+type Answer<T> =
+  | Reply<T>
+  /** Its performer is gone or did not answer an abort in time. The work may have been done. */
+  | { readonly kind: "lost" }
+  /** No worker has begun it, and none will. */
+  | { readonly kind: "withdrawn" };
+
+/** Never rejects. Once `signal` is aborted, it resolves within `abortMs`. */
+export type Ask = <T>(
+  job: Pick<NewJob, "queue" | "repository" | "performer">,
+  request: unknown,
+  signal?: JobSignal,
+) => Promise<Answer<T>>;
+
+interface Open {
+  stage: "waiting" | "sending" | "sent";
+  isAborted: boolean;
+  settle(answer: Answer<never>): void;
+}
+
+interface Row extends JobRef {
+  readonly state: "open" | "aborting" | "done" | "lost" | "withdrawn";
+}
+
+const mine__ask = `
+  select id, queue, case
+    when result is not null then 'done' when taken and performer is null then 'lost'
+    when not aborted then 'open' when taken then 'aborting' else 'withdrawn' end as state
+  from quorum.job where asker = $1`;
+
+const abort = `
+  update quorum.job set aborted = true where id = any($1) and not aborted
+  returning pg_notify('${channel}', performer)`;
+
+/** Values travel in V8's format, which keeps bytes, NUL characters and lone surrogates. */
+export function openAsking(queue: Queue, pollMs: number, abortMs: number) {
+  const { db, member } = queue;
+  const open = new Map<string, Open>();
+  /** One send at a time for each repository: turns are counted, and connections stay free. */
+  const lines = new Map<string, LimitFunction>();
+  let hasRows = false;
+
+  async function collect(): Promise<void> {
+    if (open.size === 0 && !hasRows) return;
+    const sent = new Map([...open].filter(([, job]) => job.stage === "sent"));
+    const aborted = [...sent].flatMap(([id, job]) => (job.isAborted ? [id] : []));
+    if (aborted.length > 0) await db.query(abort, [aborted]);
+    const rows = await db.query<Row>(mine__ask, [member.id]);
+    hasRows = rows.length > 0;
+    const states = new Map(rows.map((row) => [row.id, row.state]));
+    for (const [id, job] of sent) {
+      const state = states.get(id) ?? "lost";
+      if (state === "done") job.settle(await resultOf(id));
+      if (state === "lost" || state === "withdrawn") job.settle({ kind: state });
+    }
+    await queue.remove(rows.filter(({ id }) => !open.has(id)));
+  }
+
+  async function resultOf(id: string): Promise<Answer<never>> {
+    const sql = "select result from quorum.job where id = $1";
+    const [row] = await db.query<{ result: Buffer }>(sql, [id]);
+    return row ? deserialize(row.result) : { kind: "lost" };
+  }
+
+  const loop = openLoop(queue, { everyMs: pollMs, payloads: [member.id] }, collect);
+
+  async function send(job: Open, fields: Omit<NewJob, "request">, request: unknown): Promise<void> {
+    const key = `${fields.queue} ${fields.repository}`;
+    const line = lines.get(key) ?? pLimit(1);
+    lines.set(key, line);
+    await line(() =>
+      member.persist(async () => {
+        if (!open.has(fields.id)) return;
+        job.stage = "sending";
+        await queue.send({ ...fields, request: serialize(request) });
+        [job.stage, hasRows] = ["sent", true];
+        loop.wake();
+      }),
+    ).catch((error: unknown) => job.settle({ kind: "failed", because: causeOf(error) }));
+    if (line.activeCount + line.pendingCount === 0) lines.delete(key);
+  }
+
+  const ask: Ask = (fields, request, signal) =>
+    new Promise((resolve) => {
+      if (signal?.aborted || member.lost.aborted) return resolve({ kind: "withdrawn" });
+      const id = randomUUID();
+      let timer: NodeJS.Timeout | undefined;
+      const onAbort = (): void => {
+        job.isAborted = true;
+        if (job.stage === "waiting") return giveUp(job);
+        timer = setTimeout(giveUp, abortMs, job);
+        loop.wake();
+      };
+      const settle = (answer: Answer<never>): void => {
+        open.delete(id);
+        clearTimeout(timer);
+        signal?.removeEventListener("abort", onAbort);
+        resolve(answer);
+      };
+      const job: Open = { stage: "waiting", isAborted: false, settle };
+      open.set(id, job);
+      signal?.addEventListener("abort", onAbort);
+      void send(job, { id, ...fields }, request);
+    });
+
+  member.lost.addEventListener("abort", () => open.forEach(giveUp));
+  return { ask, stop: () => loop.stop() };
+}
+
+const giveUp = (job: Open): void =>
+  job.settle({ kind: job.stage === "waiting" ? "withdrawn" : "lost" });

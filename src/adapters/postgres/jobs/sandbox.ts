@@ -3,9 +3,11 @@
 // the job's tree.
 import { randomUUID } from "node:crypto";
 import { no, ok, type Result } from "../../../core/kernel.ts";
-import type { Tree } from "../../../core/tree.ts";
-import type { JobSignal, Prepared, PrepareFailure } from "../../../core/verify/sandbox-port.ts";
+import type { Entry, Path, Tree } from "../../../core/tree.ts";
 import type {
+  JobSignal,
+  Prepared,
+  PrepareFailure,
   Project,
   Sandbox,
   SandboxJob,
@@ -14,18 +16,15 @@ import type {
 import { makeTurns } from "../../../engine/limits/queues.ts";
 import { causeOf } from "../../../engine/log.ts";
 import { treeDigest } from "../../../engine/tree/trees.ts";
-import type { Ask } from "./ask.ts";
-import type { Ref } from "./blobs.ts";
-import type { Presence } from "./presence.ts";
-import type { Place } from "./queue.ts";
-import { openTreeSender, type Difference } from "./trees.ts";
+import type { Ask, Performer } from "./perform.ts";
+import { get, put, trustedMs, type Place, type Presence, type Ref, type Stored } from "./queue.ts";
 
-export interface PackedProject extends Omit<Project, "base" | "manifests"> {
+interface PackedProject extends Omit<Project, "base" | "manifests"> {
   readonly base: { readonly head: Project["base"]["head"]; readonly tree: Ref };
   readonly manifests: Ref;
 }
 
-export type SandboxRequest =
+type SandboxRequest =
   | { readonly kind: "prepare"; readonly project: PackedProject; readonly preparation: string }
   | { readonly kind: "release"; readonly workspace: string }
   | {
@@ -43,7 +42,7 @@ export type SandboxRequest =
 type Unavailable = Extract<SandboxOutcome, { readonly kind: "unavailable" }>;
 type Ended<T> =
   { readonly kind: "done"; readonly value: T; readonly worker?: string } | Unavailable;
-export type SandboxResponse<T> = Ended<T> | { readonly kind: "files missing" };
+type SandboxResponse<T> = Ended<T> | { readonly kind: "files missing" };
 
 /** A job that ends its workers must not end them all. */
 const attemptsMax = 4;
@@ -189,3 +188,191 @@ function unless<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
     work.then(resolve, reject);
   });
 }
+
+// § Performs queued jobs in this worker's own sandbox, as many as it has slots.
+
+export interface LocalSandbox extends Sandbox {
+  readonly slots: number;
+}
+
+const preparationsMax__sandbox_performer = 2000;
+const missing = { kind: "files missing" } as const;
+
+/** @param worker the id of this worker. */
+export function sandboxPerformer(
+  local: LocalSandbox,
+  trees: TreeCache,
+  worker: string,
+): Performer<SandboxRequest> {
+  const preparations = new Set<string>();
+
+  async function unpacked(project: PackedProject): Promise<Project | null> {
+    const tree = await trees.whole(project.id, project.base.tree);
+    const manifests = await trees.whole(project.id, project.manifests);
+    return tree && manifests && { ...project, base: { ...project.base, tree }, manifests };
+  }
+
+  async function prepare(project: Project, id: string, signal: AbortSignal) {
+    const result = await local.prepare?.(project, signal);
+    if (result?.ok === false) return { kind: "unavailable", ...result.error } as const;
+    if (preparations.size >= preparationsMax__sandbox_performer) preparations.clear();
+    preparations.add(id);
+    return { kind: "done", value: result?.value ?? { lines: [], warnings: [] } } as const;
+  }
+
+  async function perform(
+    request: SandboxRequest,
+    signal: AbortSignal,
+  ): Promise<SandboxResponse<unknown>> {
+    if (request.kind === "release") {
+      return { kind: "done", value: await local.release?.(request.workspace) };
+    }
+    if (request.kind === "prepare") {
+      const project = await unpacked(request.project);
+      return project ? await prepare(project, request.preparation, signal) : missing;
+    }
+    const project = request.project && (await unpacked(request.project));
+    if (project === null) return missing;
+    // Otherwise the job would run without dependencies whose install once failed on this worker.
+    if (project && request.preparation && !preparations.has(request.preparation)) {
+      const prepared = await prepare(project, request.preparation, signal);
+      if (prepared.kind !== "done") return { ...prepared, lasting: false };
+    }
+    const unpack = (files: Difference) =>
+      trees.changed(project?.id ?? "", project?.base.tree, files);
+    const tree = await unpack(request.files);
+    const start = request.workspace?.start && (await unpack(request.workspace.start));
+    if (tree === null || start === null) return missing;
+    const workspace = request.workspace && { workspace: { name: request.workspace.name, start } };
+    const job = { ...request.job, tree, ...(project && { project }), ...workspace, signal };
+    const value = await local.run(job);
+    return value.kind === "unavailable" ? value : { kind: "done", value, worker };
+  }
+
+  const capacity = (): number => (local.isAvailable?.() === false ? 0 : local.slots);
+  return { queue: "sandbox", batch: 1, capacity, perform };
+}
+
+// § Trees on their way to a worker: a base is stored once, and a job names what differs from it.
+
+/** Null deletes the path. */
+type Difference = readonly (readonly [Path, Ref | null])[];
+
+const none: Tree = new Map();
+
+function isSame(a: Entry, b: Entry | undefined): boolean {
+  if (a.mode !== b?.mode || a.submodule !== b.submodule || a.lfs !== b.lfs) return false;
+  if (a.content === b.content) return true;
+  if (typeof a.content === "string" || typeof b.content === "string") return false;
+  return Buffer.compare(a.content, b.content) === 0;
+}
+
+export function openTreeSender(place: Place) {
+  type Sent = { readonly repository: string; readonly until: number; readonly ref: Promise<Ref> };
+  const sent = new WeakMap<Tree, Sent>();
+
+  async function difference(repository: string, base: Tree, tree: Tree): Promise<Difference> {
+    const changed = [...tree].filter(([path, entry]) => !isSame(entry, base.get(path)));
+    const entries = changed.map(([, entry]) => entry);
+    const refs = await put(place, repository, entries);
+    const deleted = [...base.keys()].filter((path) => !tree.has(path));
+    return [
+      ...changed.map(([path], i) => [path, refs[i] ?? null] as const),
+      ...deleted.map((path) => [path, null] as const),
+    ];
+  }
+
+  /** @returns the reference of the list of its files. */
+  function whole(repository: string, tree: Tree): Promise<Ref> {
+    const known = sent.get(tree);
+    if (known?.repository === repository && Date.now() < known.until) return known.ref;
+    const ref = difference(repository, none, tree)
+      .then((files) => put(place, repository, [files]))
+      .then((refs) => refs.join());
+    sent.set(tree, { repository, until: Date.now() + trustedMs, ref });
+    ref.catch(() => sent.delete(tree));
+    return ref;
+  }
+
+  return { whole, difference, forget: (tree: Tree): void => void sent.delete(tree) };
+}
+
+interface Cached {
+  readonly repository: string;
+  readonly tree: Tree;
+  readonly entries: ReadonlyMap<Ref, Stored<Entry>>;
+  readonly bytes: number;
+  usedAt: number;
+}
+
+const idleMs = 10 * 60_000;
+
+/**
+ * Equal references give the same Tree object, by which the sandbox remembers what it found there.
+ * `whole` and `changed` resolve with null if files have been deleted from the database.
+ * @param bytesMax of all trees but the one that was used last.
+ */
+export function openTreeCache(place: Place, bytesMax = 128 * 1024 * 1024) {
+  /** The least recently used comes first. */
+  const cache = new Map<string, Cached>();
+  const loading = new Map<string, Promise<Cached | null>>();
+
+  async function apply(repository: string, base: Tree, files: Difference) {
+    const near = [...cache.values()].findLast((one) => one.repository === repository)?.entries;
+    const lacking = files.flatMap(([, ref]) => (ref === null || near?.has(ref) ? [] : [ref]));
+    const entries = await get<Entry>(place, repository, lacking);
+    if (entries === null) return null;
+    const tree = new Map(base);
+    let bytes = 0;
+    for (const [path, ref] of files) {
+      const stored = ref === null ? undefined : (entries.get(ref) ?? near?.get(ref));
+      if (ref === null || !stored) tree.delete(path);
+      else {
+        entries.set(ref, stored);
+        tree.set(path, stored.value);
+        bytes += stored.bytes;
+      }
+    }
+    return { repository, tree, entries, bytes, usedAt: 0 };
+  }
+
+  async function load(repository: string, ref: Ref): Promise<Cached | null> {
+    const list = (await get<Difference>(place, repository, [ref]))?.get(ref);
+    const loaded = list && (await apply(repository, none, list.value));
+    return loaded ? { ...loaded, bytes: loaded.bytes + list.bytes } : null;
+  }
+
+  async function whole(repository: string, ref: Ref): Promise<Tree | null> {
+    const key = `${repository} ${ref}`;
+    if (!cache.has(key) && !loading.has(key)) loading.set(key, load(repository, ref));
+    const cached = cache.get(key) ?? (await loading.get(key)?.finally(() => loading.delete(key)));
+    if (!cached) return null;
+    cached.usedAt = Date.now();
+    cache.delete(key);
+    trim();
+    cache.set(key, cached);
+    return cached.tree;
+  }
+
+  function trim(): void {
+    let bytes = [...cache.values()].reduce((sum, one) => sum + one.bytes, 0);
+    for (const [key, one] of cache) {
+      if (bytes <= bytesMax && Date.now() - one.usedAt < idleMs) return;
+      cache.delete(key);
+      bytes -= one.bytes;
+    }
+  }
+
+  async function changed(repository: string, base: Tree | undefined, files: Difference) {
+    if (base && files.length === 0) return base;
+    return (await apply(repository, base ?? none, files))?.tree ?? null;
+  }
+
+  function dropIdle(): void {
+    for (const [key, one] of cache) if (Date.now() - one.usedAt >= idleMs) cache.delete(key);
+  }
+
+  return { whole, changed, dropIdle };
+}
+
+type TreeCache = ReturnType<typeof openTreeCache>;

@@ -1,13 +1,14 @@
 // Chooses a repository's toolchain: the version that it names, from the host or else from
 // conda-forge; failing that, the nearest one.
-import { existsSync, globSync } from "node:fs";
-import { basename, join } from "node:path";
+import { existsSync, globSync, lstatSync, readlinkSync, symlinkSync } from "node:fs";
+import { basename, dirname, join, relative } from "node:path";
 import semver from "semver";
 import { ok, type Result } from "../../../core/kernel.ts";
-import type { ToolchainNeed } from "../../../languages/tooling.ts";
 import type { Prepared, PrepareFailure } from "../../../core/verify/sandbox-port.ts";
+import type { ToolchainNeed } from "../../../languages/tooling.ts";
 import { insideNode } from "../bubblewrap.ts";
-import { leastOf, widening } from "../versions.ts";
+import { linkOrCopy, makeFolders, mirror } from "../folders.ts";
+import { leastOf, widening } from "../micromamba.ts";
 import {
   combined,
   type CondaEnvironment,
@@ -17,17 +18,8 @@ import {
   type Workshop,
 } from "../provision.ts";
 import type { Stage } from "../stage.ts";
-import { expose } from "./expose.ts";
-import {
-  installationsOf,
-  rootOf,
-  type Search,
-  setUpByWorkflow,
-  versionOf,
-} from "./installations.ts";
-import { kitOf } from "./kits.ts";
-import { once } from "./once.ts";
-import type { Screen } from "./screen.ts";
+import type { Screen } from "./installed.ts";
+import { installationsOf, kitOf, rootOf, setUpByWorkflow, versionOf, type Search } from "./kits.ts";
 
 export interface Part extends Prepared {
   readonly provision: Provision;
@@ -241,4 +233,79 @@ function describe({ asked, chosen, broken }: Found, failure: PrepareFailure | nu
   const lack = isNear && !failure ? {} : { lack: { because, lasting: failure?.lasting ?? true } };
   const lines = line === null ? [] : [line];
   return { provision, lines, warnings: [...warnings, because], ...lack, version: chosen?.version };
+}
+
+// § Shows an installation to jobs at its own path, because programs find their libraries by it.
+
+/**
+ * Throws when the installation cannot be read.
+ * @param file the real path of the program.
+ * @param screen for packages that were installed into it; null shows them as they are.
+ */
+async function expose(
+  stage: Stage,
+  program: string,
+  file: string,
+  hasPackages: boolean,
+  screen: Screen | null,
+): Promise<Provision> {
+  const { aliases = [], companions = [], system = [], parts, globals, env } = kitOf(program);
+  const links = { from: stage.newFolder(), at: `/opt/toolchains/${program}` };
+  for (const name of [program, ...aliases]) symlinkSync(file, join(links.from, name));
+  // A folder of the system would hide the other toolchains.
+  const isShared = /^\/usr(?:\/local)?\/bin$/u.test(dirname(file));
+  for (const name of isShared ? companions : []) {
+    symlinkSync(join(dirname(file), name), join(links.from, name));
+  }
+  const unneeded = hasPackages ? globals : undefined;
+  const mounts = file.startsWith("/usr/")
+    ? system.filter(existsSync).map((at) => ({ from: at, at }))
+    : await mountsOf(stage, file, parts, unneeded);
+  const { packages } = kitOf(program);
+  if (screen && packages && !file.startsWith("/usr/")) {
+    for (const part of globSync(packages, { cwd: rootOf(file) })) {
+      mounts.push(await screened(stage, join(rootOf(file), part), screen, unneeded));
+    }
+  }
+  return combined({
+    mounts: [links, ...mounts],
+    path: isShared ? [links.at] : [dirname(file), links.at],
+    env: env?.(rootOf(file)) ?? {},
+  });
+}
+
+async function screened(stage: Stage, at: string, screen: Screen, unneeded?: RegExp) {
+  const from = stage.newFolder();
+  const without = (path: string): boolean =>
+    unneeded?.test(join(basename(at), path)) === true || screen.withholds(join(at, path));
+  await mirror(at, from, { without });
+  return { from, at };
+}
+
+/** Folders are mounted one by one; files and links by way of a folder that holds only them. */
+async function mountsOf(stage: Stage, file: string, parts: readonly string[], unneeded?: RegExp) {
+  const root = rootOf(file);
+  const outline = stage.newFolder();
+  const mounts: Mount[] = [{ from: outline, at: root }];
+  for (const part of new Set([relative(root, file), ...globSync([...parts], { cwd: root })])) {
+    const [at, made] = [join(root, part), join(outline, part)];
+    const entry = lstatSync(at);
+    makeFolders(outline, entry.isDirectory() ? part : dirname(part));
+    if (entry.isDirectory()) mounts.push({ from: await stage.reachable(at, unneeded), at });
+    else if (entry.isSymbolicLink()) symlinkSync(readlinkSync(at), made);
+    else linkOrCopy(at, made);
+  }
+  return mounts;
+}
+
+// § Does a piece of work once per key; work that failed is done again.
+
+export function once<T>(): (key: string, work: () => Promise<T>) => Promise<T> {
+  const started = new Map<string, Promise<T>>();
+  return (key, work) => {
+    const result = started.get(key) ?? work();
+    started.set(key, result);
+    result.catch(() => started.delete(key));
+    return result;
+  };
 }

@@ -1,11 +1,10 @@
 // Explains how an install ended: the cause, what to do, and whether a retry can help.
 import { stripVTControlCharacters } from "node:util";
-import type { Install } from "../../../languages/tooling.ts";
 import type { PrepareFailure, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
 import { listed } from "../../../core/verify/verdict.ts";
-import type { Problem } from "./relay.ts";
-import { resolve, type Route } from "./registries.ts";
-import { mebibyte, type InstallSettings } from "./settings.ts";
+import type { Install } from "../../../languages/tooling.ts";
+import type { Problem } from "./proxy.ts";
+import { mebibyte, resolve, type InstallSettings, type Route } from "./registries.ts";
 
 type Problems = ReadonlyMap<string, Problem>;
 

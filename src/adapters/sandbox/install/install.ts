@@ -3,17 +3,20 @@ import { statfs } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { withSubmodules } from "../../../core/checkout/files.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
-import type { Install } from "../../../languages/tooling.ts";
 import type { Tree } from "../../../core/tree.ts";
-import type { PrepareFailure } from "../../../core/verify/sandbox-port.ts";
+import type {
+  PrepareFailure,
+  SandboxJob,
+  SandboxOutcome,
+} from "../../../core/verify/sandbox-port.ts";
+import type { Install } from "../../../languages/tooling.ts";
 import { insideHome, insideTree } from "../bubblewrap.ts";
-import { combined, type Provision, type Workbench } from "../provision.ts";
-import { layerIn } from "./cache.ts";
-import { bytesIn, makeWritable, removePaths } from "../disk.ts";
-import type { Downloads } from "./downloads.ts";
+import { bytesIn, makeWritable, removePaths } from "../folders.ts";
+import { combined, type Provision, type Workbench, type Workshop } from "../provision.ts";
+import { layerIn, type Downloads } from "./cache.ts";
 import * as explain from "./explain.ts";
-import type { Route } from "./registries.ts";
-import { mebibyte, type InstallSettings } from "./settings.ts";
+import { describeProblems, hasOutage } from "./explain.ts";
+import { mebibyte, type InstallSettings, type Route } from "./registries.ts";
 
 export interface InstallTask {
   readonly install: Install;
@@ -143,4 +146,33 @@ export async function runInstall(
   const end = (): void => stop.abort();
   const [result, overflow] = await Promise.all([steps().finally(end), watchDisk().finally(end)]);
   return overflow === null ? result : no(overflow);
+}
+
+// § A job that reaches package registries as an install does. Nothing that it writes is kept.
+
+/** A job that fails because of the proxy or a registry is `unavailable`, with the cause. */
+export async function runOnline(
+  workshop: Workshop,
+  settings: InstallSettings,
+  job: SandboxJob,
+  { provision, routes }: { readonly provision: Provision; readonly routes: readonly Route[] },
+): Promise<SandboxOutcome> {
+  const { withRegistries } = await import("./proxy.ts");
+  const { outcome, problems } = await withRegistries(
+    workshop,
+    { routes, outbound: settings.outbound },
+    job.command,
+    (command, access) => workshop.run({ ...job, command }, combined(provision, access)),
+  );
+  // Package managers succeed without optional packages that they cannot reach, and lock the rest.
+  const hasSucceeded = outcome.kind === "finished" && outcome.code === 0 && !hasOutage(problems);
+  if (hasSucceeded && !job.workspace) return outcome;
+  const because = describeProblems({ registries: job.registries ?? [] }, problems, settings).join(
+    " ",
+  );
+  if (because === "") return outcome;
+  // An agent reads the cause and tries something else.
+  if (job.workspace && "output" in outcome)
+    return { ...outcome, output: `${outcome.output}\n[${because}]` };
+  return { kind: "unavailable", because, lasting: !hasOutage(problems) };
 }

@@ -6,13 +6,19 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { Entry } from "../../../core/tree.ts";
 import type { JobSignal, PrepareFailure } from "../../../core/verify/sandbox-port.ts";
 import type { Workbench } from "../provision.ts";
-import { makeCacheFolder } from "./cache-folder.ts";
-import { evict, hold, publish, readEntry, withDraft } from "./cache.ts";
-import { downloadsIn, openDownloads } from "./downloads.ts";
+import {
+  downloadsIn,
+  evict,
+  hold,
+  makeCacheFolder,
+  openDownloads,
+  publish,
+  readEntry,
+  withDraft,
+} from "./cache.ts";
 import { failure } from "./explain.ts";
 import { runInstall, type InstallTask } from "./install.ts";
-import type { InstallSettings } from "./settings.ts";
-import { sharedWork } from "./shared-work.ts";
+import type { InstallSettings } from "./registries.ts";
 
 type Obtained = Result<
   {
@@ -119,5 +125,44 @@ export function openInstaller(workshop: Workbench, settings: InstallSettings) {
         );
       }
     },
+  };
+}
+
+// § Does work once for all who ask at the same time, and aborts it when the last of them has left.
+
+interface Work<T> {
+  readonly result: Promise<T>;
+  readonly stop: AbortController;
+  waiting: number;
+}
+
+/** @returns a function that joins or starts the work of a key; it gives null once aborted. */
+export function sharedWork<T>() {
+  const running = new Map<string, Work<T>>();
+  return async function join(
+    key: string,
+    signal: JobSignal | undefined,
+    start: (signal: AbortSignal) => Promise<T>,
+  ): Promise<T | null> {
+    if (signal?.aborted) return null;
+    const stop = new AbortController();
+    const work = running.get(key) ?? { result: start(stop.signal), stop, waiting: 0 };
+    running.set(key, work);
+    work.waiting += 1;
+    const aborted = Promise.withResolvers<null>();
+    const leave = (): void => aborted.resolve(null);
+    signal?.addEventListener("abort", leave);
+    try {
+      return await Promise.race([work.result, aborted.promise]);
+    } finally {
+      signal?.removeEventListener("abort", leave);
+      work.waiting -= 1;
+      if (work.waiting === 0) {
+        running.delete(key);
+        work.stop.abort();
+        // The last to leave waits for the cleanup.
+        await Promise.allSettled([work.result]);
+      }
+    }
   };
 }

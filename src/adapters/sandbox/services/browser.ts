@@ -5,8 +5,8 @@ import { decodeText } from "../../../core/text/encoding.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { Prepared, Project } from "../../../core/verify/sandbox-port.ts";
 import type { Provision } from "../provision.ts";
-import { resolved } from "../tools.ts";
-import { openStagedFiles, type StagedFiles } from "./staged-files.ts";
+import { resolved } from "../refusal.ts";
+import { openStagedFiles, type StagedFiles } from "./services.ts";
 
 export interface Browser extends Prepared {
   readonly provision: Partial<Provision>;

@@ -4,7 +4,7 @@
 // second server on the same data, which a job cannot have. It gets a page of its own memory.
 // MongoDB aborts unless it can keep passwords from being swapped out, and is told that it can. The
 // kernel is never asked. The library is assembled here because a host need not have a compiler.
-import type { Arch } from "../syscalls.ts";
+import type { Arch } from "../seccomp.ts";
 
 const pageBytes = 0x10000;
 /** Where each part lies, both in the file and in memory. The page follows the file's own. */

@@ -1,25 +1,37 @@
 // Gives jobs the servers of their recipe: the programs, a copy of prepared data, and host names.
 import { hash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
-import { extname, join } from "node:path";
+import {
+  chmodSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, extname, join } from "node:path";
 import { assert, no, ok, type Result } from "../../../core/kernel.ts";
-import type { Service } from "../../../core/recipe/recipe.ts";
-import { servicesMax } from "../../../core/recipe/schema.ts";
-import type { JobSignal, PrepareFailure, Project } from "../../../core/verify/sandbox-port.ts";
 import { packageFile } from "../../../core/package-files.ts";
+import { servicesMax, type Service } from "../../../core/recipe/recipe.ts";
+import type { JobSignal, PrepareFailure, Project } from "../../../core/verify/sandbox-port.ts";
 import { insideNode } from "../bubblewrap.ts";
-import { widening } from "../versions.ts";
-import { makeReadable } from "../folders.ts";
-import { makeCacheFolder } from "../install/cache-folder.ts";
-import { evict, hold, layerIn, publish, readEntry, withDraft } from "../install/cache.ts";
-import type { InstallSettings } from "../install/settings.ts";
-import { sharedWork } from "../install/shared-work.ts";
+import { makeFolders, makeReadable } from "../folders.ts";
+import {
+  evict,
+  hold,
+  layerIn,
+  makeCacheFolder,
+  publish,
+  readEntry,
+  withDraft,
+} from "../install/cache.ts";
+import { sharedWork } from "../install/installer.ts";
+import type { InstallSettings } from "../install/registries.ts";
+import { widening } from "../micromamba.ts";
 import { combined, type Provision, type Workshop } from "../provision.ts";
-import { archOf } from "../syscalls.ts";
-import type { Server } from "./server.ts";
+import { archOf } from "../seccomp.ts";
 import { kinds, mysqlSocket } from "./kinds.ts";
 import { assemblePreload } from "./preload.ts";
-import { openStagedFiles, type StagedFiles } from "./staged-files.ts";
+import type { Server } from "./server.ts";
 
 interface Served {
   /** Without the services that failed. */
@@ -247,5 +259,33 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
       lines: ready.map(describe),
       failure: failed.length > 0 ? failure : null,
     };
+  };
+}
+
+// § Folders of Quorum's own files that jobs mount. Each is written once for a sandbox.
+
+/** By relative path. Every file can be executed; a link's target is a path inside the sandbox. */
+export type StagedFiles = Readonly<Record<string, string | Buffer | { readonly link: string }>>;
+
+/** @returns a function that gives the folder of a key, and lists its files only the first time. */
+export function openStagedFiles(parent: string) {
+  const staged = new Map<string, string>();
+  return function stage(key: string, list: () => StagedFiles): string {
+    const known = staged.get(key);
+    if (known !== undefined) return known;
+    const folder = mkdtempSync(join(parent, "files-"));
+    chmodSync(folder, 0o755);
+    for (const [name, content] of Object.entries(list())) {
+      const path = join(folder, name);
+      makeFolders(folder, dirname(name));
+      if (typeof content === "object" && "link" in content) {
+        symlinkSync(content.link, path);
+      } else {
+        writeFileSync(path, content);
+        chmodSync(path, 0o755);
+      }
+    }
+    staged.set(key, folder);
+    return folder;
   };
 }

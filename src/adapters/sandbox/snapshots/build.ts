@@ -4,17 +4,15 @@ import { chmodSync, lchownSync, lstatSync, mkdirSync, renameSync, unlinkSync } f
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkedOut } from "../../../core/checkout/files.ts";
-import type { BuildCache } from "../../../languages/caches.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
+import type { BuildCache } from "../../../languages/testing.ts";
 import { insideGit } from "../bubblewrap.ts";
-import { changeOwner, walk } from "../folders.ts";
+import { bytesIn, changeOwner, removeFolder, removePaths, walk } from "../folders.ts";
 import { layerIn } from "../install/cache.ts";
-import { bytesIn, removeFolder, removePaths } from "../disk.ts";
 import type { Layer, Provision, Workbench } from "../provision.ts";
-import { shareBytes, type Site } from "../workspaces/folder.ts";
-import { measureIdleSpace, watchSpace } from "../workspaces/space.ts";
-import { stampOf } from "../workspaces/sync.ts";
+import { stampOf } from "../workspaces/changes.ts";
+import { measureIdleSpace, shareBytes, watchSpace, type Site } from "../workspaces/folder.ts";
 import { ageFiles, writeTree } from "../write-tree.ts";
 import { listOutput } from "./on-demand.ts";
 

@@ -2,29 +2,35 @@
 // base gets all of it and skips `setup`. A job on a changed tree gets only the compilers' caches
 // that are valid for it, and runs `setup`. Without a snapshot, a job builds everything itself.
 import { hash } from "node:crypto";
+import { lstatSync, readFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
 import { isTestPath } from "../../../core/red-flags/paths.ts";
 import type { Change, Tree } from "../../../core/tree.ts";
-import { cachesOf, isRenewedIn, isValidAfter, splitBuild } from "../../../core/verify/caches.ts";
+import {
+  cachesOf,
+  isRenewedIn,
+  isValidAfter,
+  splitBuild,
+} from "../../../core/verify/dependencies.ts";
 import type { Project, SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
 import { changesBetween, treeDigest } from "../../../engine/tree/trees.ts";
-import { makeCacheFolder } from "../install/cache-folder.ts";
-import { evict, hold, layerIn, publish, withDraft } from "../install/cache.ts";
-import type { InstallSettings } from "../install/settings.ts";
-import { sharedWork } from "../install/shared-work.ts";
-import { combined, type Provision } from "../provision.ts";
+import { walk } from "../folders.ts";
+import { once } from "../host/toolchains.ts";
+import { evict, hold, layerIn, makeCacheFolder, publish, withDraft } from "../install/cache.ts";
+import { sharedWork } from "../install/installer.ts";
+import type { InstallSettings } from "../install/registries.ts";
+import { combined, type Layer, type Provision } from "../provision.ts";
 import { aborted } from "../supervise.ts";
-import { buildBase, type Builder, type BuildTask, type Built, cacheLayerIn } from "./build.ts";
-import { openFingerprints } from "./fingerprints.ts";
+import { buildBase, cacheLayerIn, type Builder, type BuildTask, type Built } from "./build.ts";
 import {
   listMount,
   runAfter,
-  type Step,
   stepsWriting,
   traceSteps,
+  type Step,
   type Watched,
 } from "./on-demand.ts";
 
@@ -269,4 +275,34 @@ async function readSnapshot(folder: string): Promise<Snapshot | null> {
     .catch(() => null)
     .finally(release);
   return built !== null && built.endedAtMs <= Date.now() ? { ...built, folder } : null;
+}
+
+// § Tells whether the layers below a snapshot are still those that it was built on.
+
+const installed = /\/(?:node_modules|\.venv)\//u;
+
+/** @param stage holds the copies of a checkout's own files, which each process makes anew. */
+export function openFingerprints(stage: string) {
+  const listings = once<string>();
+  return async ({ tree }: Layer): Promise<string> =>
+    tree.startsWith(`${stage}/`)
+      ? listings(tree, () => digestFiles(tree))
+      : // The time changes when an install is repeated.
+        `${tree} ${Math.floor(lstatSync(tree).mtimeMs / 1000)}`;
+}
+
+/**
+ * Packages are too large to read, so the sizes and times of their files count. Copies keep the
+ * time, except for the few that this process rewrote.
+ */
+async function digestFiles(folder: string): Promise<string> {
+  const lines: string[] = [];
+  await walk(folder, (path) => {
+    const [name, entry] = [path.toString().slice(folder.length), lstatSync(path)];
+    if (!entry.isFile()) return;
+    const isAsInstalled = installed.test(name) && entry.mtimeMs < performance.timeOrigin;
+    const state = isAsInstalled ? [entry.size, entry.mtimeMs] : hash("sha256", readFileSync(path));
+    lines.push(JSON.stringify([name, state]));
+  });
+  return hash("sha256", lines.sort().join("\n"));
 }

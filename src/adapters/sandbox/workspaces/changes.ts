@@ -1,15 +1,47 @@
 // Turns the files that a command touched into changes of its tree, or says why they cannot be any.
 import { isUtf8 } from "node:buffer";
-import { readFileSync, readlinkSync, type Stats } from "node:fs";
-import { join } from "node:path";
-import { conversionsIn } from "../../../core/checkout/attributes.ts";
-import { unconverted } from "../../../core/checkout/convert.ts";
-import { leadsOutside, withSubmodules } from "../../../core/checkout/files.ts";
-import { type Change, type Entry, isUndecodable, parseStoredPath } from "../../../core/tree.ts";
-import { type Path, resolvePath, type Tree, withChanges } from "../../../core/tree.ts";
+import {
+  chmodSync,
+  lchownSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmdirSync,
+  symlinkSync,
+  unlinkSync,
+  type Stats,
+} from "node:fs";
+import { dirname, join } from "node:path";
+import { setImmediate as breathe, setTimeout as sleep } from "node:timers/promises";
+import {
+  conversionsIn,
+  isIgnored,
+  parseIgnoreRules,
+  type IgnoreRule,
+} from "../../../core/checkout/attributes.ts";
+import {
+  checkedOut,
+  leadsOutside,
+  unconverted,
+  withSubmodules,
+} from "../../../core/checkout/files.ts";
+import { toBytes } from "../../../core/text/encoding.ts";
+import {
+  isUndecodable,
+  parseStoredPath,
+  resolvePath,
+  withChanges,
+  type Change,
+  type Entry,
+  type Path,
+  type Tree,
+} from "../../../core/tree.ts";
 import type { FilesAfter } from "../../../core/verify/sandbox-port.ts";
-import { foldersOf, type Touched } from "./scan.ts";
-import { type Files, isSameEntry, pacing } from "./sync.ts";
+import { removeFolder } from "../folders.ts";
+import type { Outside } from "../provision.ts";
+import { makeFile } from "../write-tree.ts";
 
 const mebibyte = 1024 * 1024;
 const fileMaxMb = 16;
@@ -164,4 +196,241 @@ function shorten(leftOut: readonly LeftOut[]): readonly LeftOut[] {
     ...last,
     cause: `${last.cause}; ${more} more paths are left out too`,
   });
+}
+
+// § Finds the files of a workspace that differ from their stamps, without reading any or following a
+// link. None of the commands' processes may be alive.
+
+/** What tools leave behind. A repository's own rules come later, so they can override these. */
+export const litter = [
+  "node_modules .venv __pycache__/ *.py[co] *.egg-info/ .pytest_cache/ .mypy_cache/ .ruff_cache/",
+  ".hypothesis/ .tox/ .coverage .nyc_output/ .eslintcache .phpunit.result.cache .gradle/ /target/",
+  "*.o /a.out /core !/core/ *.orig *.rej *.swp *~ nohup.out",
+].flatMap((line) => line.split(" "));
+
+const litterRules = parseIgnoreRules(litter.join("\n"));
+/** Commands can write ignore files, and each new file is held against every rule. */
+const rulesMax = 5000;
+const ignoreFileBytesMax = 128 * 1024;
+/** Well below the longest path that the system takes, and above the longest legal one. */
+const folderBytesMax = 2000;
+
+interface Touched {
+  readonly path: string;
+  /** Null: it was deleted. A folder is reported only where Quorum cannot look into it. */
+  readonly found: Stats | null;
+}
+
+interface Folder {
+  /** Empty, or ends with a slash. */
+  readonly path: string;
+  readonly rules: readonly IgnoreRule[];
+  /** The layers that have this folder too. */
+  readonly layers: readonly string[];
+  /** Only the tree's own files count here. */
+  readonly isIgnored: boolean;
+}
+
+/** The folders that lead to these paths. */
+export function foldersOf(paths: Iterable<string>): Set<string> {
+  const folders = new Set<string>();
+  for (const path of paths) {
+    for (let at = dirname(path); at !== "." && !folders.has(at); at = dirname(at)) folders.add(at);
+  }
+  return folders;
+}
+
+/**
+ * Renews the stamps.
+ * @param layers folders of installed dependencies, whose files and folders are passed over.
+ * @param built paths that are passed over as well.
+ */
+export async function scanFiles(
+  { root, held, stamps }: Files,
+  layers: readonly string[],
+  built: ReadonlySet<string>,
+): Promise<Touched[]> {
+  const pace = pacing();
+  const tracked = foldersOf(held.keys());
+  const unseen = new Set(stamps.keys());
+  const touched: Touched[] = [];
+  const open: Folder[] = [{ path: "", rules: litterRules, layers, isIgnored: false }];
+  for (let folder = open.pop(); folder !== undefined; folder = open.pop()) {
+    const at = join(root, folder.path);
+    openUp(at);
+    const rules = folder.isIgnored
+      ? []
+      : [...folder.rules, ...readRules(at, folder.path)].slice(0, rulesMax);
+    const installed = folder.layers.flatMap((layer) => listLayer(layer, folder.path));
+    const installedNames = new Set(installed.map(({ name }) => name));
+    for (const entry of readdirSync(at, { withFileTypes: true, encoding: "buffer" })) {
+      await pace();
+      const [name, isFolder] = [entry.name.toString(), entry.isDirectory()];
+      const path = folder.path + name;
+      const isOwn = isFolder ? tracked.has(path) : held.has(path);
+      const isPassedOver = (): boolean =>
+        folder.isIgnored || built.has(path) || isIgnored(rules, path, isFolder);
+      if (name === ".git" || (!isOwn && (installedNames.has(name) || isPassedOver()))) continue;
+      if (isFolder && isUtf8(entry.name) && Buffer.byteLength(path) <= folderBytesMax) {
+        const below = installed.filter((one) => one.name === name && one.isFolder);
+        const layers = below.map(({ layer }) => layer);
+        open.push({ path: `${path}/`, rules, layers, isIgnored: isOwn && isPassedOver() });
+        continue;
+      }
+      const found = statReadable(
+        Buffer.concat([Buffer.from(`${at}/`), entry.name]),
+        held.get(path),
+      );
+      // An overlay marks a deleted file of a layer with the device 0.
+      if (found.isCharacterDevice() && found.rdev === 0) continue;
+      unseen.delete(path);
+      if (stamps.get(path) === stampOf(found)) continue;
+      stamps.set(path, stampOf(found));
+      touched.push({ path, found });
+    }
+  }
+  for (const path of unseen) stamps.delete(path);
+  const deleted = [...unseen].filter((path) => held.has(path));
+  return [...touched, ...deleted.map((path) => ({ path, found: null }))];
+}
+
+/** Gives a file that a command made unreadable the mode that it had. */
+function statReadable(full: Buffer, held?: { readonly mode: string } | null): Stats {
+  const found = lstatSync(full);
+  if (!found.isFile() || (found.mode & 0o400) !== 0) return found;
+  chmodSync(full, held?.mode === "100755" ? 0o755 : 0o644);
+  return lstatSync(full);
+}
+
+function readRules(at: string, folder: string): readonly IgnoreRule[] {
+  const file = join(at, ".gitignore");
+  const found = lstatSync(file, { throwIfNoEntry: false });
+  if (!found?.isFile() || found.size > ignoreFileBytesMax) return [];
+  statReadable(Buffer.from(file));
+  return parseIgnoreRules(readFileSync(file, "utf8"), folder);
+}
+
+const listLayer = (layer: string, folder: string) =>
+  readdirSync(join(layer, folder), { withFileTypes: true }).map((entry) => ({
+    layer,
+    name: entry.name,
+    isFolder: entry.isDirectory(),
+  }));
+
+// § Makes the files of a workspace equal to a tree, and writes only those that differ. Commands have
+// been in the folder, so no link in it is followed. None of their processes may be alive.
+
+/** A workspace's checkout, and what Quorum knows about it. */
+export interface Files {
+  readonly root: string;
+  readonly owner: Outside;
+  /** What each path stands for, even if `setup` changed it. Null: it must be rewritten. */
+  readonly held: Map<string, Entry | null>;
+  /** Each file that is not ignored, as it was last seen. */
+  readonly stamps: Map<string, string>;
+}
+
+const busyMaxMs = 20;
+
+/** @returns a function to await in long loops, so that other work gets its turn. */
+function pacing(): () => Promise<void> | undefined {
+  let since = performance.now();
+  return () => {
+    if (performance.now() - since < busyMaxMs) return undefined;
+    return breathe().then(() => void (since = performance.now()));
+  };
+}
+
+/** No program can set a file's change time, so an equal stamp means an unchanged file. */
+export const stampOf = ({ ino, size, mode, ctimeMs }: Stats): string =>
+  `${ino} ${size} ${mode} ${ctimeMs}`;
+
+export const isSameEntry = (a: Entry, b: Entry | null | undefined): boolean =>
+  a.mode === b?.mode &&
+  (a.content === b.content || Buffer.compare(toBytes(a.content), toBytes(b.content)) === 0);
+
+/** Undoes a `chmod 000`, which would hide a folder from the next command and from Quorum. */
+export function openUp(folder: string, { mode }: Stats = lstatSync(folder)): void {
+  if ((mode & 0o700) !== 0o700) chmodSync(folder, (mode & 0o777) | 0o700);
+}
+
+/** Throws when a file cannot be written. */
+export async function syncFiles(files: Files, tree: Tree): Promise<void> {
+  const { root, owner, held, stamps } = files;
+  const pace = pacing();
+  const wanted = new Map(checkedOut(tree));
+  const folders = new Set(["."]);
+  const give = (path: string) => owner && lchownSync(path, owner.uid, owner.gid);
+
+  /** Replaces whatever else is in the way. */
+  function makeFolder(path: string): void {
+    if (folders.has(path)) return;
+    makeFolder(dirname(path));
+    const full = join(root, path);
+    const found = lstatSync(full, { throwIfNoEntry: false });
+    if (found?.isDirectory()) openUp(full, found);
+    else {
+      if (found !== undefined) unlinkSync(full);
+      mkdirSync(full);
+      chmodSync(full, 0o755);
+      give(full);
+    }
+    folders.add(path);
+  }
+
+  for (const path of [...held.keys()].filter((one) => !wanted.has(one))) {
+    await removePath(root, path);
+    held.delete(path);
+    stamps.delete(path);
+    await pace();
+  }
+  for (const [path, entry] of wanted) {
+    if (entry.mode === "160000") makeFolder(path);
+    else if (!isSameEntry(entry, held.get(path))) {
+      makeFolder(dirname(path));
+      const full = join(root, path);
+      const found = lstatSync(full, { throwIfNoEntry: false });
+      if (found?.isDirectory()) {
+        await removeFolder(full);
+        folders.clear();
+        folders.add(".");
+      } else if (found !== undefined) {
+        await awaitNextSecond(found, entry);
+        unlinkSync(full);
+      }
+      if (entry.mode === "120000") symlinkSync(Buffer.from(entry.content), full);
+      else makeFile(full, entry.content, entry.mode === "100755" ? 0o755 : 0o644);
+      give(full);
+      stamps.set(path, stampOf(lstatSync(full)));
+    }
+    held.set(path, entry);
+    await pace();
+  }
+}
+
+/** Python trusts its bytecode while the source has the same size and the same second. */
+async function awaitNextSecond(old: Stats, entry: Entry): Promise<void> {
+  const leftMs = (Math.floor(old.mtimeMs / 1000) + 1) * 1000 + 20 - Date.now();
+  const isSameSize = old.size === Buffer.byteLength(entry.content);
+  if (isSameSize && leftMs > 0 && leftMs <= 1020) await sleep(leftMs);
+}
+
+/** Removes a file, and the folders that held nothing else. */
+async function removePath(root: string, path: string): Promise<void> {
+  const above: string[] = [];
+  let full = root;
+  for (const name of path.split("/")) {
+    if (!lstatSync(full, { throwIfNoEntry: false })?.isDirectory()) return;
+    openUp(full);
+    above.unshift(full);
+    full = join(full, name);
+  }
+  const found = lstatSync(full, { throwIfNoEntry: false });
+  if (found?.isDirectory()) await removeFolder(full);
+  else if (found !== undefined) unlinkSync(full);
+  try {
+    for (const folder of above.slice(0, -1)) rmdirSync(folder);
+  } catch {
+    // The folder holds other files.
+  }
 }

@@ -3,10 +3,10 @@
 import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
 import { makeTurns } from "../../../engine/limits/queues.ts";
 import { refusedVariable } from "../environment.ts";
-import { removeFolder } from "../disk.ts";
-import { type Provision, withSnapshot } from "../provision.ts";
+import { removeFolder } from "../folders.ts";
+import { withSnapshot, type Provision } from "../provision.ts";
 import { aborted } from "../supervise.ts";
-import { type Folder, makeFolder, runInFolder, shareBytes, type Site } from "./folder.ts";
+import { makeFolder, runInFolder, shareBytes, type Folder, type Site } from "./folder.ts";
 
 export interface Workspaces {
   /** Rejects when the folder cannot be made or read. */

@@ -1,6 +1,6 @@
 // What was found of a language's packages in a checkout. Nothing of the checkout is run for it.
-import { no, type Result } from "../../../core/kernel.ts";
 import type { Installed } from "../../../adapters/sandbox/host/installed.ts";
+import { no, type Result } from "../../../core/kernel.ts";
 
 /** Null if nothing is installed; an error says why what is installed is not used. */
 export type Finding = Result<Installed, string> | null;

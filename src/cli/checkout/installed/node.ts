@@ -3,10 +3,10 @@ import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { dirname, join } from "node:path";
 import semver from "semver";
 import { z } from "zod";
-import { messageOf } from "../../../core/config/mistakes.ts";
+import { messageOf } from "../../../core/config/parse.ts";
 import { no, ok } from "../../../core/kernel.ts";
 import { Refusal } from "../../verb.ts";
-import { type Checkout, committedFiles } from "../checkout.ts";
+import { committedFiles, type Checkout } from "../checkout.ts";
 import { differs, type Finding } from "./finding.ts";
 
 const versions = z.record(z.string(), z.string()).default({});

@@ -2,10 +2,10 @@
 import { existsSync, globSync, readFileSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
 import { parse } from "smol-toml";
+import { rootOf } from "../../../adapters/sandbox/host/kits.ts";
 import { no, ok } from "../../../core/kernel.ts";
 import { entriesOf, field, stringsOf } from "../../../languages/manifests.ts";
-import { rootOf } from "../../../adapters/sandbox/host/installations.ts";
-import { type Checkout, committedFiles } from "../checkout.ts";
+import { committedFiles, type Checkout } from "../checkout.ts";
 import { differs, type Finding } from "./finding.ts";
 
 const inputs = ["pyproject.toml", "setup.py", "requirements.txt", "uv.lock", "poetry.lock"];

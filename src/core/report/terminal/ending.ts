@@ -1,32 +1,32 @@
 // The summary that a local run prints when it ends.
-import { proofsText } from "../../../features/proofs/report.ts";
-import { partsText } from "../../../features/child-runs/report/parts.ts";
-import { unreachable } from "../../kernel.ts";
+import { partsText } from "../../../features/child-runs/report.ts";
 import { branchOf } from "../../../features/child-runs/run/parent.ts";
-import type { Run } from "../../run/state.ts";
-import { waitsBelow, headline, statusLine } from "../headline.ts";
-import { flat, visible } from "../markdown.ts";
-import { interruptedCost, capital, many, usage } from "../numbers.ts";
-import { whyInapplicable } from "../command-replies.ts";
-import { awaitsProjectApproval, projectNames } from "../../../features/new-project/run.ts";
-import { projectText, workflowOf, workflowPath } from "../../../features/new-project/report.ts";
-import { reviewsOf, type Review } from "./review.ts";
-import { unitWait } from "../waits.ts";
-import { allQuestions, questionOf } from "../../run/question.ts";
-import { overviewOf } from "../behaviour.ts";
-import { draftsOf, questionText } from "../blocked.ts";
-import { blockingBudget, doubled } from "../budget.ts";
-import { changesText } from "../behaviour-changes.ts";
-import type { Question } from "../../brief/brief.ts";
-import { runBranch } from "../../run/names.ts";
-import { awaited } from "../../../features/new-packages/run.ts";
-import { namesOf } from "../../../features/new-packages/report.ts";
-import { coverageText } from "../../../features/specification/report.ts";
+import { contractsText } from "../../../features/contracts/report.ts";
 import { generatedText } from "../../../features/generated-files/report.ts";
+import { namesOf } from "../../../features/new-packages/report.ts";
+import { awaited } from "../../../features/new-packages/run.ts";
+import { projectText, workflowOf, workflowPath } from "../../../features/new-project/report.ts";
+import { awaitsProjectApproval, projectNames } from "../../../features/new-project/run.ts";
+import { proofsText } from "../../../features/proofs/report.ts";
 import { riskText } from "../../../features/risk/report.ts";
+import { coverageText } from "../../../features/specification/report.ts";
 import { summaryText } from "../../../features/summary/report.ts";
 import { wholeText } from "../../../features/whole-program/report.ts";
-import { contractsText } from "../../../features/contracts/report.ts";
+import type { Question } from "../../brief/brief.ts";
+import { needsPerson } from "../../gate/gate.ts";
+import { unreachable, type Sha } from "../../kernel.ts";
+import { runBranch, type RunId } from "../../run/names.ts";
+import { allQuestions, questionOf } from "../../run/question.ts";
+import type { Run } from "../../run/state.ts";
+import { verdictOf } from "../../run/unit/verdict.ts";
+import { changesText, overviewOf } from "../behaviour-changes.ts";
+import { blockingBudget, doubled, draftsOf, questionText } from "../blocked.ts";
+import { whyInapplicable } from "../command-replies.ts";
+import { flagMeanings } from "../gate.ts";
+import { headline, statusLine, waitsBelow } from "../headline.ts";
+import { exact, flat, visible } from "../markdown.ts";
+import { capital, interruptedCost, many, short, usage } from "../numbers.ts";
+import { unitWait } from "../waits.ts";
 
 interface Place {
   /** The user's checkout, and the bare repository that was worked on. */
@@ -238,3 +238,52 @@ const resultOf = (run: Run): string => runBranch(run.started.run);
 /** A word for a POSIX shell. */
 const quoted = (word: string): string =>
   /^[\w./:@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
+
+// § The approving reviews that the units of a local run are waiting for.
+
+export interface Review {
+  /** `u3`, or `u3.u2` for a unit of the child run of u3. */
+  readonly name: string;
+  readonly pull: number;
+  readonly head: Sha;
+  /** The commits to compare, for `git diff`. */
+  readonly range: string;
+  /** The unit and every reason why it needs a person. */
+  readonly text: string;
+  /** Stays the same only if Quorum rebases the same elected edits, and the reasons stay too. */
+  readonly subject: string;
+}
+
+/** Those of the run and of its child runs. */
+export function reviewsOf(
+  run: Run,
+  read: (id: RunId) => Run | null,
+  prefix = "",
+): readonly Review[] {
+  if (run.phase.kind !== "units") return [];
+  return run.active.flatMap((i) => {
+    const [unit, state] = [run.plan.units[i], run.units[i]];
+    if (!unit || !state) return [];
+    const { phase, pull, attempt, manual } = state;
+    const name = prefix + unit.id;
+    const child = phase.kind === "child" && state.child?.run ? read(state.child.run) : null;
+    if (child) return reviewsOf(child, read, `${name}.`);
+    if (phase.kind !== "elected" || phase.push === null || pull === null) return [];
+    const reasons = verdictOf(run, i)
+      .conditions.filter(needsPerson)
+      .map(({ detail }) => detail);
+    if (reasons.length === 0 || unitWait(run, i).on !== "person") return [];
+    const { head, onto } = phase.push;
+    const text = [
+      `${name} “${flat(unit.title, 80)}”: ${flat(reasons.join("; "), 4000)}`,
+      ...flagMeanings([...(phase.won?.flags ?? []), ...(manual?.flags ?? [])], state, exact),
+    ].join("\n");
+    const subject = JSON.stringify([
+      pull,
+      attempt,
+      manual ? head : (phase.won?.key ?? head),
+      reasons,
+    ]);
+    return [{ name, pull, head, range: `${short(onto)}..${short(head)}`, text, subject }];
+  });
+}

@@ -1,23 +1,27 @@
 // One terminal line per event, with control characters removed from untrusted text.
-import { replacementText } from "../../../features/plan-edits/report.ts";
-import { unreachable } from "../../kernel.ts";
-import type { ChildEvent } from "../../../features/child-runs/model.ts";
+import type { ChildEvent } from "../../../features/child-runs/run/event.ts";
 import { isAboutChild } from "../../../features/child-runs/run/parent.ts";
-import type { CommandEvent, Event, EventOf } from "../../run/event.ts";
+import { reviewLine } from "../../../features/final-pull-request/report.ts";
+import { isAboutReview } from "../../../features/final-pull-request/run/transitions.ts";
+import { noCodeText } from "../../../features/new-project/report.ts";
+import { replacementText } from "../../../features/plan-edits/report.ts";
+import { remarkLine } from "../../../features/review-comments/report.ts";
 import type { RemarkEvent } from "../../../features/review-comments/run/remarks.ts";
 import { isAboutRemarks } from "../../../features/review-comments/run/rounds.ts";
-import { remarkLine } from "../../../features/review-comments/report.ts";
-import { isAboutReview } from "../../../features/final-pull-request/run/transitions.ts";
-import { reviewLine } from "../../../features/final-pull-request/report.ts";
+import { isBranchVersion } from "../../../features/whole-program/model/round.ts";
+import { today, type Answer, type AnswerOf } from "../../election/election.ts";
+import { unreachable } from "../../kernel.ts";
+import { actions, type Action, type ActionKind } from "../../run/action.ts";
+import { isCommand } from "../../run/commands.ts";
+import type { CommandEvent, ElectionRef, Event, EventOf } from "../../run/event.ts";
+import { actualSpend } from "../../run/spend.ts";
 import type { Run } from "../../run/state.ts";
-import { noCodeText } from "../../../features/new-project/report.ts";
+import { resultText } from "../../verify/trial.ts";
+import { budgetText } from "../blocked.ts";
 import { headline } from "../headline.ts";
 import { flat } from "../markdown.ts";
-import { many, short } from "../numbers.ts";
-import { answeredLine, observedLine } from "./live-election.ts";
-import { isCommand } from "../../run/commands.ts";
-import { budgetText } from "../budget.ts";
-import { resultText } from "../../verify/trial.ts";
+import { dollars, many, score, short } from "../numbers.ts";
+import { sampleNames } from "../waits.ts";
 
 const lineMax = 300;
 
@@ -261,4 +265,181 @@ function pullPolled(event: EventOf<"looked">, run: Run): string {
   const reviews = people.length > 0 ? `; ${people.join(", ")}` : "";
   const ci = `${event.ci} (${event.because})`;
   return `${idOf(run, event.unit)} CI on ${short(event.head)}: ${ci}${reviews}`;
+}
+
+// § Live lines for what arrives in an election, and for what the election came to by it.
+
+/** `u1 solution 2: 14 changed lines`. @param run the run after the event. */
+function answeredLine(event: EventOf<"answered">, run: Run): string {
+  const { role, round, n, answer } = event.sample;
+  if (role === "reading") return `specification, batch ${round + 1}: ${answerSummary(answer)}`;
+  const step = role === "script" ? "measurement" : "batch";
+  const later = round > 0 ? ` of round ${round + 1}` : "";
+  const place = isConformance(run, event.unit) ? ` for ${step} ${round + 1}` : later;
+  const isOfStructure = role === "brief" && isConformance(run, event.unit);
+  const name = isOfStructure ? "review of the structure" : `${sampleNames[role]} ${n + 1}${place}`;
+  // Usable tests end no election, and may arrive after it has ended.
+  const decides = role !== "tests" || answer.kind === "spoiled";
+  return line(event, run, `${name}: ${flat(answerSummary(answer), 160)}`, decides);
+}
+
+/** `u1 ran version 3fa2c1d: 24 calls, 6 of 6 new tests pass`. */
+function observedLine(event: EventOf<"observed">, run: Run): string {
+  const { of, cells, suites } = event.observation;
+  const passed = suites.reduce((sum, suite) => sum + suite.passed.length, 0);
+  const all = passed + suites.flatMap(({ failed }) => failed).length;
+  const tests = all === 0 ? "" : `, ${passed} of ${many(all, "new test")} passed`;
+  if (isBranchVersion(of)) return line(event, run, `checked the run branch${tests}`);
+  const what = of === today ? "today's code" : versionName(of);
+  if (cells.length === 0) return line(event, run, `checked ${what}${tests}`);
+  return line(event, run, `ran ${what}: ${many(cells.length, "call")}${tests}`);
+}
+
+const isConformance = (run: Run, unit: number | null): boolean =>
+  unit !== null && run.plan.units[unit]?.duty?.kind === "conformance";
+
+const versionName = (key: string): string => `version ${key.slice(-7)}`;
+
+function line({ unit, attempt }: ElectionRef, run: Run, words: string, decides = true): string {
+  const who = unit === null ? "brief" : (run.plan.units[unit]?.id ?? `unit ${unit}`);
+  const again = attempt > 1 ? ` (attempt ${attempt})` : "";
+  const outcome = unit === null ? briefOutcome(run) : unitOutcome(run, unit, attempt);
+  return `${who}${again} ${words}${decides && outcome ? ` → ${outcome}` : ""}`;
+}
+
+const noUnits = { answer: "an answer", holds: "holds already", question: "a question" } as const;
+
+/** The other new tests keep what works today. */
+function redPart({ red, redCases, cases }: AnswerOf<"tests">): string {
+  if (!red) return "";
+  if (redCases === 0) return "; a changed test is red on today's code";
+  const some = redCases === cases.length ? "" : `${redCases ?? "some"} of them `;
+  return `, ${some}red on today's code`;
+}
+
+/** `14 changed lines`; may quote outside text. */
+export function answerSummary(answer: Answer): string {
+  switch (answer.kind) {
+    case "reading":
+      return `${many(answer.sections.length, "section")} read`;
+    case "brief": {
+      const { brief } = answer;
+      return brief.kind === "change" ? many(brief.units.length, "unit") : noUnits[brief.kind];
+    }
+    case "approval": {
+      const approved = answer.briefs.filter((one) => one.approved);
+      return `approves ${approved.length} of ${answer.briefs.length}`;
+    }
+    case "code": {
+      const code = `${versionName(answer.key)}, ${many(answer.lines, "changed line")}`;
+      const { suite } = answer;
+      if (!suite) return code;
+      return `${code}; ${suite.cases.length === 0 ? "tests " : ""}${answerSummary(suite)}`;
+    }
+    case "tests":
+      if (answer.cases.length === 0) return answer.red ? "red on today's code" : "written";
+      return `${many(answer.cases.length, "new test")}${redPart(answer)}`;
+    case "script":
+      return answer.text === "" ? "nothing to call" : "written";
+    case "review": {
+      const against = answer.marks.filter(
+        ({ verdict }) => verdict !== "asked" && verdict !== "fine",
+      );
+      return against.length === 0 ? "no objection" : many(against.length, "objection");
+    }
+    case "spoiled":
+      return `spoiled (${answer.flag}): ${answer.cause}`;
+  }
+}
+
+function briefOutcome(run: Run): string {
+  const { kind } = run.phase;
+  if (kind === "blocked" || kind === "done") return headline(run).doing;
+  if (kind !== "approval" && kind !== "units") return "";
+  const units = run.plan.units.map(({ id, needs, title }) => {
+    if (run.single) return title;
+    return needs.length > 0 ? `${id} ← ${needs.join("+")}` : id;
+  });
+  return `brief elected, ${many(units.length, "unit")}: ${units.join(", ")}`;
+}
+
+function unitOutcome(run: Run, i: number, attempt: number): string {
+  const state = run.units[i];
+  if (!state) return "";
+  if (state.attempt !== attempt) return `now at attempt ${state.attempt}`;
+  const { phase } = state;
+  if (phase.kind === "blocked") return `blocked: ${phase.cause}`;
+  if (phase.kind === "briefing" && phase.election.samples.length === 0) {
+    return `needs a new brief: ${phase.cause}`;
+  }
+  if (phase.kind !== "elected" || phase.won === null) return "";
+  if (isConformance(run, i)) return "the check of the whole program is finished";
+  const { length } = phase.won.changed;
+  return `elected ${score(phase.won)}${length > 0 ? `, changes ${many(length, "call")}` : ""}`;
+}
+
+// § The words for what a run is doing right now, between its events.
+
+const stepCharsMax = 100;
+/** So many activities fit into one line of a log. */
+const listedMax = 6;
+
+const doings: Readonly<Partial<Record<ActionKind, string>>> = {
+  testBase: "installing any dependencies and testing the base",
+  loadSpec: "reading the specification",
+  learnRisk: "reading the history",
+  prepareFiles: "installing packages",
+  verify: "verifying",
+  verifyFinal: "verifying with the newest base",
+  measure: "measuring",
+  measureBranch: "measuring the run branch",
+  push: "committing",
+  pushFinal: "committing",
+  merge: "merging",
+};
+
+/**
+ * `u1 solution 2: runs npm test`.
+ * @param step may quote a model. The line has no control characters and no line break.
+ */
+export function activityLine(run: Run, action: Action, step: string | null): string {
+  if (action.kind === "testBase" && step !== null)
+    return `setup agent: ${flat(step, stepCharsMax)}`;
+  const unit = "unit" in action ? action.unit : undefined;
+  const id = typeof unit === "number" ? (run.plan.units[unit]?.id ?? `unit ${unit}`) : null;
+  const subject = unit === null && action.kind === "sample" ? "brief" : id;
+  const what = subject === null ? nameOf(action) : `${subject} ${nameOf(action)}`;
+  return step === null ? what : `${what}: ${flat(step, stepCharsMax)}`;
+}
+
+function nameOf(action: Action): string {
+  if (action.kind === "sample") return `${sampleNames[action.task.role]} ${action.task.n + 1}`;
+  if (action.kind === "observe") {
+    const key = action.observing.version?.key ?? today;
+    return key === today ? "running today's code" : `comparing version ${key.slice(-7)}`;
+  }
+  const other = actions[action.kind].access === "compute" ? "checking" : "updating the repository";
+  return doings[action.kind] ?? other;
+}
+
+/** `$0.12 spent`, with child runs; tokens where calls have no price. */
+export function spentText({ spend }: Run): string {
+  const { spent, tokens, children } = actualSpend(spend);
+  const [microUsd, allTokens] = [spent + children.microUsd, tokens + children.tokens];
+  if (microUsd > 0 || allTokens === 0) return `${dollars(microUsd)} spent`;
+  return `${allTokens.toLocaleString("en-US")} tokens used`;
+}
+
+/** What a setup agent took. */
+export const setupCostText = ({
+  microUsd,
+  tokens,
+  calls,
+}: NonNullable<Run["setupSpend"]>): string =>
+  `${dollars(microUsd)} for ${tokens} tokens in ${many(calls, "call")}`;
+
+/** The first of the lines, and how many others there are. */
+export function firstActivities(lines: readonly string[], max = listedMax): readonly string[] {
+  if (lines.length <= max) return lines;
+  return [...lines.slice(0, max - 1), `and ${many(lines.length - max + 1, "other step")}`];
 }

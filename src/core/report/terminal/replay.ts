@@ -1,8 +1,8 @@
 // One line for an event of a stored journal, whichever format it has.
 import type { OldSampled, Stored } from "../../run/format1/event.ts";
 import type { Run } from "../../run/state.ts";
-import { oneLine } from "./live.ts";
 import { flat } from "../markdown.ts";
+import { oneLine } from "./live.ts";
 
 const lineMax = 300;
 

@@ -1,15 +1,29 @@
 // The requirements and the plan that a run of format 1 elected. Later events name units by their
 // index, so parts and units are split exactly as they were then.
-import { ancestorsOf, orderOf } from "../../brief/unit-graph.ts";
-import { pathsOf, type Plan } from "../../brief/plan.ts";
-import { splitInPlace } from "../../brief/split.ts";
+import { pathsOf, type Plan } from "../../brief/brief.ts";
+import { ancestorsOf, orderOf, splitInPlace } from "../../brief/unit-graph.ts";
+import {
+  cast,
+  emptyTally,
+  failedCheck,
+  standing,
+  type Ballot,
+  type ClassId,
+  type Standing,
+  type StopRule,
+} from "../../election/stop-rule.ts";
 import { blocked } from "../control.ts";
-import type { Run } from "../state.ts";
+import { modelOf, originOf } from "../sample-origin.ts";
+import { emptyChoice, type Choice, type Format1, type Run } from "../state.ts";
 import { openUnits, planned } from "../unit/plan.ts";
-import { parsePlan, parseRequirements, planOf } from "./convert.ts";
-import { choose, type OldRun } from "./count.ts";
-import type { ChoicePoll, OldPlan, Vote } from "./event.ts";
-import { emptyChoice, type Format1 } from "../format1-state.ts";
+import {
+  parsePlan,
+  parseRequirements,
+  planOf,
+  type ChoicePoll,
+  type OldPlan,
+  type Vote,
+} from "./event.ts";
 
 /** Counts proposals or ballots of the run's own choice; those of an earlier one change nothing. */
 export function planning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]): Run {
@@ -92,4 +106,75 @@ export function replanned(run: Run, i: number, text: string): Plan | null {
     paths.some((other, b) => beside(a, b) && own.some((path) => other.includes(path))),
   );
   return shared ? null : plan;
+}
+
+// § Format 1 records votes but no results: they are counted again by the run's stop rule.
+
+/** A run whose journal is of format 1 so far. */
+export type OldRun = Run & { readonly format1: Format1 };
+
+/** Votes in the order of their numbers; a number counts once. */
+export const joined = (known: readonly Vote[], more: readonly Vote[]): readonly Vote[] =>
+  [...known, ...more.filter(({ n }) => known.every((vote) => vote.n !== n))].sort(
+    (a, b) => a.n - b.n,
+  );
+
+/** The standing after each vote, up to the first gap. @param failed classes that do not count. */
+export function standings(
+  { started }: Run,
+  rule: StopRule,
+  votes: readonly Vote[],
+  failed: readonly (string | null)[] = [],
+): readonly Standing[] {
+  let tally = emptyTally;
+  return votes
+    .filter(({ n }, i) => n === i)
+    .map(({ n, model = modelOf(started, n), class: name }) => {
+      const { stratum, weight } = originOf(started, { n, model });
+      tally = cast(tally, n, stratum, parseBallot(name, failed), weight);
+      return standing(tally, rule);
+    });
+}
+
+function parseBallot(name: string | undefined, failed: readonly (string | null)[]): Ballot {
+  if (name === undefined) return { kind: "spoiled", flags: ["spoiled"] };
+  const of = { class: name as ClassId };
+  return failed.includes(name)
+    ? { kind: "spoiled", flags: [failedCheck], ...of }
+    : { kind: "valid", ...of };
+}
+
+/** The first standing that ends an election. */
+export const endOf = (all: readonly Standing[]): Standing | undefined =>
+  all.find(({ kind }) => kind !== "open");
+
+type Chosen =
+  | { readonly kind: "open"; readonly choice: Choice }
+  | { readonly kind: "elected"; readonly text: string }
+  | { readonly kind: "blocked"; readonly cause: string };
+
+/** What a choice comes to with more proposals or ballots. */
+export function choose(run: Run, known: Choice, poll: ChoicePoll, votes: readonly Vote[]): Chosen {
+  const due = isComplete(run, known.propose) ? "choose" : "propose";
+  const choice = poll.kind === due ? { ...known, [due]: joined(known[due], votes) } : known;
+  if (!isComplete(run, choice.propose)) return { kind: "open", choice };
+  const valid = choice.propose.flatMap((vote) => vote.class ?? []);
+  const elected = (name: string | undefined): Chosen => {
+    const text = choice.propose.find((one) => one.class === name && "text" in one)?.text;
+    const cause = "the ballots found none of the proposals right";
+    return text === undefined ? { kind: "blocked", cause } : { kind: "elected", text };
+  };
+  if (valid.length === 0) return { kind: "blocked", cause: "all proposals were spoiled" };
+  if (new Set(valid).size === 1 && valid.length >= run.rule.unanimous) return elected(valid[0]);
+  const end = endOf(standings(run, { ...run.rule, discardsFrom: 0 }, choice.choose));
+  if (end?.kind === "elected") return elected(end.class);
+  return end ? { kind: "blocked", cause: "the ballots did not agree" } : { kind: "open", choice };
+}
+
+function isComplete({ started }: Run, votes: readonly Vote[]): boolean {
+  const { proposals, discardsFrom, samplesMax } = started.config.vote;
+  const most = discardsFrom > 0 ? Math.max(discardsFrom, 3 * proposals) : Infinity;
+  const valid = votes.filter((vote) => vote.class !== undefined).length;
+  const enough = valid >= proposals || votes.length >= Math.min(samplesMax, most);
+  return enough && votes.every(({ n }, i) => n === i);
 }

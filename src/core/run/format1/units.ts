@@ -2,15 +2,13 @@
 // an event of a later attempt that the earlier one failed. Only that a unit is blocked has no event
 // of its own; that is inferred from its last votes, and any later event corrects it.
 import { emptyElection } from "../../election/election.ts";
-import { electedPhase, blockedPhase, type UnitPhase } from "../unit/state.ts";
-import type { Run } from "../state.ts";
+import { emptyChoice, type Progress, type Run } from "../state.ts";
+import { openUnits, planned, released, withUnit } from "../unit/plan.ts";
 import { merged } from "../unit/pull-request.ts";
+import { blockedPhase, electedPhase, type UnitPhase } from "../unit/state.ts";
 import { restarted } from "../unit/transitions.ts";
-import { openUnits, planned, withUnit, released } from "../unit/plan.ts";
-import { choose, endOf, joined, standings, type OldRun } from "./count.ts";
 import type { ChoicePoll, OldVerified, StepPoll, StepRef, Vote } from "./event.ts";
-import { replanned } from "./plan.ts";
-import { emptyChoice, type Progress } from "../format1-state.ts";
+import { choose, endOf, joined, replanned, standings, type OldRun } from "./plan.ts";
 
 const noVotes = { votes: [], runoff: [], checks: [] };
 

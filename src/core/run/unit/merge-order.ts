@@ -1,10 +1,11 @@
 // Which unit may be pushed, rebuilt or merged. Only one is on its way at a time: a merge makes
 // every other pull request stale, so its CI run and its writes would have been in vain.
+import { closingUnits } from "../../../features/whole-program/run/units.ts";
 import { gate, type GateInput } from "../../gate/gate.ts";
+import { isOwnBranch } from "../names.ts";
 import type { Run } from "../state.ts";
-import { isParked } from "./ahead.ts";
-import { deferralOf } from "./deferral.ts";
-import { conclusionOf, inputOf } from "./verdict.ts";
+import { deferralOf, isParked } from "./ahead.ts";
+import { conclusionOf, inputOf, verdictOf } from "./verdict.ts";
 
 /** The unit that may merge or be rebuilt. */
 export const turnOf = (run: Run): number | null => orderOf(run).turn;
@@ -67,3 +68,30 @@ function inOpeningOrder(run: Run): readonly number[] {
   const pullOf = (j: number): number => run.units[j]?.pull ?? Number.MAX_SAFE_INTEGER;
   return run.active.toSorted((a, b) => pullOf(a) - pullOf(b));
 }
+
+// § Which pull requests are drafts. GitHub asks code owners to review every one that is not.
+
+/** Pull requests into Quorum's own branches are not for people, unless CI would skip a draft. */
+export const draftsInto = ({ started }: Run, base: string): boolean =>
+  isOwnBranch(base) && started.ciSkipsDrafts === false;
+
+export const isDraft = (run: Run, i: number): boolean =>
+  draftsInto(run, run.branch.name) && conclusionOf(verdictOf(run, i)) !== "action_required";
+
+// § With `merge.into: base` there is no final pull request, so the last unit's closes the issue.
+
+/** Whether the unit's merge ends the run. Runs without `baseChoice` never say `Fixes` there. */
+export const completes = (run: Run, i: number): boolean =>
+  run.started.config.merge.into === "base" &&
+  run.started.baseChoice !== undefined &&
+  run.active.includes(i) &&
+  run.merged === run.units.length - 1 &&
+  closingUnits(run).length === 0;
+
+/** The unit became the last one, or is no longer, since its pull request was described. */
+export const isMisdescribed = (run: Run, i: number): boolean =>
+  (run.units[i]?.saysFixes ?? false) !== completes(run, i);
+
+/** The open pull request whose merge makes GitHub close the issue; null if there is none. */
+export const completingPull = (run: Run): number | null =>
+  run.active.flatMap((i) => (run.units[i]?.saysFixes ? (run.units[i].pull ?? []) : []))[0] ?? null;

@@ -1,23 +1,22 @@
 // The actions that are due for one unit, and the order in which units are pushed and merged.
+import { childActions } from "../../../features/child-runs/run/parent.ts";
+import { hasUncheckedContract } from "../../../features/contracts/run/record.ts";
+import { isAmendment } from "../../../features/final-pull-request/run/begin.ts";
+import { isUnprepared, mayPrepare } from "../../../features/new-packages/run.ts";
 import { hasProvers } from "../../../features/proofs/run.ts";
 import { decideBrief } from "../../election/briefs.ts";
 import type { Election } from "../../election/election.ts";
+import { needsPerson } from "../../gate/gate.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { Timed } from "../action.ts";
-import { childActions } from "../../../features/child-runs/run/parent.ts";
-import { hasUncheckedContract } from "../../../features/contracts/run/record.ts";
 import type { ElectionRef } from "../event.ts";
 import { nextPollAt } from "../schedule.ts";
-import { isAmendment } from "../../../features/final-pull-request/run/begin.ts";
 import type { Run } from "../state.ts";
-import { isParked } from "./ahead.ts";
-import { isMisdescribed } from "./completing.ts";
-import { deferralOf, mustDequeue, recheckAt } from "./deferral.ts";
-import { isUnprepared, mayPrepare } from "../../../features/new-packages/run.ts";
+import { deferralOf, isParked, mustDequeue, recheckAt } from "./ahead.ts";
+import { isMisdescribed, mayOpen, turnOf } from "./merge-order.ts";
 import { unitContext, usesSandbox } from "./plan.ts";
 import type { ElectedPhase, UnitState } from "./state.ts";
 import { resultOf } from "./transitions.ts";
-import { mayOpen, turnOf } from "./merge-order.ts";
 import { conclusionOf, unmeasured, verdictOf } from "./verdict.ts";
 
 const inconclusivePauseMs = 5000;
@@ -146,4 +145,25 @@ function electedActions(
   const usual = phase.status ? nextPollAt(run, phase.status, push.at) : 0;
   const from = Math.min(usual, recheckAt(run, state));
   return [...list, [{ kind: "pollPull", unit: i, head: push.head }, from]];
+}
+
+// § When a unit's gate offers Approve, and when it changes to offer Retry.
+
+/** Whether the gate waits for an approval. A request for changes is its author's to withdraw. */
+export const awaitsApproval = (run: Run, i: number): boolean =>
+  verdictOf(run, i).conditions.some(
+    (one) => one.kind !== "reviews" && one.kind !== "ci" && needsPerson(one),
+  );
+
+/** A blocked unit's gate fails. In a stopped run, a gate that has buttons is cancelled. */
+export function haltedGate(run: Run, unit: number): Timed[] {
+  const state = run.units[unit];
+  if (!state || state.pull === null || state.branch === null) return [];
+  const { branch: head, gatePosted, phase } = state;
+  const shows = (conclusion: string): boolean => gatePosted === `${head}:${conclusion}`;
+  if (run.phase.kind === "stopped" && (shows("action_required") || shows("failure"))) {
+    return [[{ kind: "postGate", unit, head, conclusion: "cancelled" }, 0]];
+  }
+  const isDue = run.phase.kind === "units" && phase.kind === "blocked" && !shows("failure");
+  return isDue ? [[{ kind: "postGate", unit, head, conclusion: "failure" }, 0]] : [];
 }

@@ -1,22 +1,18 @@
 // Units inside the run: opening the plan, moving one unit, and releasing those that waited for it.
-import { proofRules } from "../../../features/proofs/run.ts";
-import { isNewCode } from "../../../features/modules/model/brief.ts";
-import { dependentsOf } from "../../brief/unit-graph.ts";
-import type { Plan } from "../../brief/plan.ts";
-import type { Requirement } from "../../brief/requirement.ts";
-import { servingOf } from "../../brief/serving.ts";
-import { assert, type Sha } from "../../kernel.ts";
-import { withDuty } from "../../../features/whole-program/run/election.ts";
-import { closingUnits } from "../../../features/whole-program/run/units.ts";
-import type { CiRoute, Started } from "../started.ts";
-import type { TransitionContext, UnitState } from "./state.ts";
-import { originOf } from "../sample-origin.ts";
 import { ready } from "../../../features/final-pull-request/run/begin.ts";
+import { isNewCode } from "../../../features/modules/model/brief.ts";
+import { addDesign, withPartRevisions } from "../../../features/modules/run.ts";
+import { proofRules } from "../../../features/proofs/run.ts";
 import { openRounds } from "../../../features/review-comments/run/remarks.ts";
+import { closingUnits, withDuty } from "../../../features/whole-program/run/units.ts";
+import type { Plan, Requirement } from "../../brief/brief.ts";
+import { dependentsOf, servingOf } from "../../brief/unit-graph.ts";
+import { assert, type Sha } from "../../kernel.ts";
+import { originOf } from "../sample-origin.ts";
+import type { CiRoute, Started } from "../started.ts";
 import type { Run } from "../state.ts";
-import { addDesign } from "../../../features/modules/run/design.ts";
-import { withPartRevisions } from "../../../features/modules/run.ts";
-import * as unit from "./transitions.ts";
+import type { TransitionContext, UnitState } from "./state.ts";
+import { begun as begun__unit, unitAtStart } from "./transitions.ts";
 
 /** The run with a plan. @param known states of its first units; the others wait. */
 export function planned(run: Run, plan: Plan, known: readonly UnitState[] = []): Run {
@@ -25,7 +21,7 @@ export function planned(run: Run, plan: Plan, known: readonly UnitState[] = []):
     plan.units.flatMap(({ id }, i) => (known[i]?.phase.kind === "merged" ? [id] : [])),
   );
   const states = plan.units.map((one, i): UnitState => {
-    const state = known[i] ?? unit.unitAtStart(one, attemptsMax);
+    const state = known[i] ?? unitAtStart(one, attemptsMax);
     if (state.phase.kind !== "waiting") return state;
     const missing = one.needs.filter((id) => !merged.has(id)).length;
     return { ...state, phase: { kind: "waiting", missing } };
@@ -51,7 +47,7 @@ export function openUnits(run: Run): Run {
 export function starting(run: Run, i: number, target: Sha): Run {
   const state = run.units[i];
   if (!state) return run;
-  const begun = unit.begun(state, unitContext(run, i), target);
+  const begun = begun__unit(state, unitContext(run, i), target);
   const units = run.units.with(i, begun);
   const active = [...run.active, i].sort((a, b) => a - b);
   return { ...run, units, active };

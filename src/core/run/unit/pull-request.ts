@@ -1,17 +1,16 @@
 // The transitions of an elected unit: push, pull request, CI, gate and merge.
-import { isChild } from "../../brief/plan.ts";
+import { red } from "../../../features/child-runs/run/unit.ts";
+import { awaitingTakeover, hasManual } from "../../../features/manual-commits/run.ts";
 import { logsOf } from "../../../features/red-ci/model.ts";
-import { awaitsCi, awaitsStart, readingOf } from "../../gate/confirm.ts";
-import { mergedInto } from "../branch-state.ts";
+import { isChild } from "../../brief/brief.ts";
+import { awaitsCi, awaitsStart, readingOf } from "../../gate/checks.ts";
 import type { EventOf } from "../event.ts";
 import { withSilentCi } from "../schedule.ts";
-import type { Run } from "../state.ts";
-import { completes } from "./completing.ts";
+import { mergedInto, type Run } from "../state.ts";
+import { completes } from "./merge-order.ts";
 import { released, revised, withUnit, withUnitRevised } from "./plan.ts";
 import { blockedPhase, type TransitionContext, type UnitState } from "./state.ts";
-import { awaitingTakeover, hasManual } from "../../../features/manual-commits/run.ts";
 import { nextAttempt } from "./transitions.ts";
-import * as child from "../../../features/child-runs/run/unit.ts";
 
 /** How the cause of an attempt after red CI begins. */
 export const ciWasRed = "CI was red on";
@@ -58,7 +57,7 @@ function polled(state: UnitState, event: EventOf<"looked">, context: TransitionC
     );
     const cause = `${ciWasRed} ${event.head.slice(0, 12)}: ${tails.join(" · ")}`;
     const replaceable = isChild(context.unit) && !hasManual(state);
-    if (replaceable) return child.red(state, cause);
+    if (replaceable) return red(state, cause);
     const { ciLog: _earlier, ...rest } = state;
     const ciLog = logsOf(event.failed);
     return nextAttempt({ ...rest, ...(ciLog !== "" && { ciLog }) }, context, cause);

@@ -1,22 +1,20 @@
 // The state of one unit; each phase carries only its own data.
-import type { PartRun } from "../../verify/part.ts";
-import type { Checked } from "../../../features/proofs/model/verdict.ts";
-import type { Question } from "../../brief/brief.ts";
+import type { Child, Dropped } from "../../../features/child-runs/run/event.ts";
+import type { ContractRecord } from "../../../features/contracts/model/event.ts";
+import type { Manual } from "../../../features/manual-commits/model.ts";
 import type { Reading } from "../../../features/measurements/model.ts";
-import type { Unit } from "../../brief/plan.ts";
+import type { FilesPrepared } from "../../../features/new-packages/model.ts";
+import type { Checked } from "../../../features/proofs/model/verdict.ts";
+import type { Question, Unit } from "../../brief/brief.ts";
 import type { Decided, Rules } from "../../election/decide.ts";
-import type { Election } from "../../election/election.ts";
-import type { Among } from "../../election/task.ts";
+import type { Among, Election } from "../../election/election.ts";
 import type { Won } from "../../election/winner.ts";
-import type { CiReading } from "../../gate/confirm.ts";
 import type { Deferral } from "../../gate/branch-rules.ts";
+import type { CiReading } from "../../gate/checks.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { Edit } from "../../patch/edit.ts";
+import type { PartRun } from "../../verify/affected-tests.ts";
 import type { BudgetLimit, Sum } from "../spend.ts";
-import type { Child, Dropped } from "../../../features/child-runs/model.ts";
-import type { Manual } from "../../../features/manual-commits/model.ts";
-import type { FilesPrepared } from "../../../features/new-packages/model/prepared.ts";
-import type { ContractRecord } from "../../../features/contracts/model/event.ts";
 
 export interface UnitState {
   readonly attempt: number;

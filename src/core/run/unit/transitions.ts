@@ -1,7 +1,15 @@
 // The transitions of a unit until it is verified.
-import { isChild, type Unit } from "../../brief/plan.ts";
-import { isMidBatch, noteAwaited } from "../../election/awaited.ts";
-import { decideUnit, faultsIn, type Decided } from "../../election/decide.ts";
+import { gaveUp, retried as retried__child } from "../../../features/child-runs/run/unit.ts";
+import { withChecked } from "../../../features/contracts/run/record.ts";
+import { awaitingTakeover, hasManual, rereading } from "../../../features/manual-commits/run.ts";
+import { isChild, type Unit } from "../../brief/brief.ts";
+import {
+  decideUnit,
+  faultsIn,
+  isMidBatch,
+  noteAwaited,
+  type Decided,
+} from "../../election/decide.ts";
 import {
   emptyElection,
   recorded,
@@ -12,12 +20,9 @@ import {
 } from "../../election/election.ts";
 import type { Won } from "../../election/winner.ts";
 import type { Instant, Sha } from "../../kernel.ts";
-import type { BudgetLimit, Sum } from "../spend.ts";
 import type { EventOf } from "../event.ts";
+import type { BudgetLimit, Sum } from "../spend.ts";
 import { blockedPhase, electedPhase, type TransitionContext, type UnitState } from "./state.ts";
-import { awaitingTakeover, hasManual, rereading } from "../../../features/manual-commits/run.ts";
-import * as child from "../../../features/child-runs/run/unit.ts";
-import { withChecked } from "../../../features/contracts/run/record.ts";
 
 const inconclusiveMax = 4;
 const evidenceMax = 3;
@@ -63,7 +68,7 @@ export function nextAttempt(
 ): UnitState {
   const known = remembering(state, evidence);
   if (hasManual(state)) return awaitingTakeover(known, evidence);
-  if (isChild(context.unit)) return child.gaveUp(known, evidence);
+  if (isChild(context.unit)) return gaveUp(known, evidence);
   if (state.attempt < state.attemptsMax && context.target !== null) {
     return voting({ ...known, attempt: state.attempt + 1 }, context.target);
   }
@@ -210,7 +215,7 @@ function inconclusive(state: UnitState, at: Instant, because: string): UnitState
 export function retried(before: UnitState, context: TransitionContext): UnitState {
   if (before.phase.kind !== "blocked") return before;
   const state = rereading(before);
-  if (isChild(context.unit)) return child.retried(state);
+  if (isChild(context.unit)) return retried__child(state);
   const { paused } = before.phase;
   const funded = { ...state, spend: noSpend };
   return paused ? { ...funded, phase: paused.phase } : restarted(funded, context);

@@ -1,22 +1,19 @@
 // The agents of a check: one writes probes, and others vote on what these show.
-import { nonceOf } from "../../../core/prompts/nonce.ts";
-import type { Section } from "../../../core/prompts/question.ts";
-import { spoiled } from "../../../core/prompts/reply.ts";
-import { conversationTokens } from "../../../core/prompts/window.ts";
-import { clipped } from "../../../core/text/clip.ts";
 import { unreachedText } from "../../../core/comparison/coverage.ts";
+import { harnessFor, shellHarness } from "../../../core/comparison/harness.ts";
 import { isAuxiliary } from "../../../core/context/places.ts";
-import { digest } from "../../../core/digest.ts";
-import type { Harness } from "../../../languages/scripts.ts";
+import { digest } from "../../../core/kernel.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
-import { recipeForAgents } from "../../../core/recipe/describe.ts";
-import { harnessFor } from "../../../core/comparison/harness.ts";
-import { shellHarness } from "../../../core/comparison/shell.ts";
+import { conversationTokens, nonceOf, type Section } from "../../../core/prompts/question.ts";
+import { spoiled } from "../../../core/prompts/tools.ts";
+import { recipeForAgents } from "../../../core/recipe/recipe.ts";
+import { clipped } from "../../../core/text/clip.ts";
 import type { Change } from "../../../core/tree.ts";
-import { commandLimitMs } from "../../../core/verify/time-limits.ts";
-import { converseIn, inShrinkingRoom, type Dialogue } from "../../../engine/agents/conversation.ts";
+import { commandLimitMs } from "../../../core/verify/sandbox-port.ts";
 import { malformed } from "../../../engine/agents/assignment.ts";
+import { converseIn, inShrinkingRoom, type Dialogue } from "../../../engine/agents/conversation.ts";
 import type { Shell } from "../../../engine/agents/workspace.ts";
+import type { Harness } from "../../../languages/scripts.ts";
 import {
   askBallot,
   askProbe,

@@ -1,25 +1,39 @@
 // Checks a change: runs it beside its base, and says what is different for callers.
-import { clipped } from "../../../core/text/clip.ts";
+import { addedLines, type Hunk } from "../../../core/comparison/difference.ts";
+import { callKey } from "../../../core/comparison/pasteable-calls.ts";
+import { readRows } from "../../../core/comparison/script-output.ts";
 import { switchesOf } from "../../../core/config/config.ts";
 import { hasNoCallers } from "../../../core/context/places.ts";
-import { supportAt } from "../../../languages/table.ts";
+import { works } from "../../../core/election/election.ts";
 import { voteKey } from "../../../core/patch/vote-key.ts";
-import { redactShapes } from "../../../core/text/redact.ts";
 import { flagChange } from "../../../core/red-flags/judge.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
-import { callKey } from "../../../core/comparison/pasteable-calls.ts";
+import { around, clipped } from "../../../core/text/clip.ts";
+import { redactShapes } from "../../../core/text/redact.ts";
 import { withChanges } from "../../../core/tree.ts";
 import { installsOf } from "../../../core/verify/dependencies.ts";
-import { variationsOf } from "../../../engine/agents/vary.ts";
+import { findCauses, variationsOf } from "../../../engine/agents/probes.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { findTests } from "../../../engine/verification/find-tests.ts";
-import { emptyResult, type CheckResult, type Flag } from "../model.ts";
+import { supportAt } from "../../../languages/table.ts";
+import {
+  emptyResult,
+  needsAttention,
+  type CheckResult,
+  type Finding,
+  type Flag,
+  type WrittenProbe,
+} from "../model.ts";
+import type { Ruling } from "../prompts.ts";
 import { askForBallots, askForProbes, repeatProbes } from "./agents.ts";
-import { openContext, sortChanges } from "./context.ts";
-import type { CheckedChange, CheckMeans, Context } from "./context.ts";
-import { buildFindings, failsNow, judgeByRule, probesBehind } from "./findings.ts";
-import { observeVaried, type Seen } from "./observe.ts";
-import { testChange, type Tested } from "./suite.ts";
+import {
+  openContext,
+  sortChanges,
+  type CheckedChange,
+  type CheckMeans,
+  type Context,
+} from "./context.ts";
+import { observeVaried, runWatched, testChange, type Seen, type Tested } from "./observe.ts";
 
 const namesMax = 200;
 
@@ -178,4 +192,147 @@ function findFlags(change: CheckedChange, { syntax }: CheckMeans): readonly Flag
       return { id, path, line: (!isOld && line) || null, text: line ? text : redactShapes(said) };
     }),
   );
+}
+
+// § Turns judged differences into findings: one for each cause, with the line that causes it.
+
+const order: readonly Finding["kind"][] = ["regression", "difference", "asked", "harmless"];
+const findingsMax = 20;
+const probesMax = 6;
+
+const failsNow = ({ before, after }: Seen): boolean => works(before) && !works(after);
+
+/** Without ballots, only a call that no longer returns is judged. */
+const judgeByRule = (seen: readonly Seen[]): readonly Ruling[] =>
+  seen.map((one, index) => {
+    const own = { about: [index], place: null };
+    if (!failsNow(one) || one.isExpected === null)
+      return { ...own, kind: "difference", reason: "" };
+    if (one.isExpected) return { ...own, kind: "asked", reason: "The change's tests expect this." };
+    const reason = "The call returned before, and no test of the change expects it to fail.";
+    return { ...own, kind: "regression", reason };
+  });
+
+function probesBehind(seen: readonly Seen[], rulings: readonly Ruling[]): readonly WrittenProbe[] {
+  const probes = rulings
+    .filter(needsAttention)
+    .flatMap(({ about }) => about.flatMap((index) => seen[index] ?? []))
+    .map(({ probe }) => probe);
+  return [...new Set(probes)]
+    .slice(0, probesMax)
+    .map(({ harness, script }) => ({ language: harness.language, script }));
+}
+
+async function buildFindings(
+  seen: readonly Seen[],
+  rulings: readonly Ruling[],
+  context: Context,
+): Promise<readonly Finding[]> {
+  const groups = rulings
+    .flatMap((ruling) => {
+      const shown = seen[ruling.about[0] ?? -1];
+      return shown ? { ...ruling, shown } : [];
+    })
+    .toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+  const open = groups.filter(needsAttention);
+  const causes = await locateCauses(open, context);
+
+  const findings = groups.map(({ kind, about, reason, shown }): Finding => ({
+    kind,
+    language: shown.probe.harness.language,
+    setup: clipped(redactShapes(shown.setup), 4000),
+    call: redactShapes(shown.call),
+    before: redactShapes(shown.before),
+    after: redactShapes(shown.after),
+    cause: causes.get(shown) ?? null,
+    reason: clipped(reason, 600),
+    others: about.length - 1,
+  }));
+  // Without a proved cause, only failures with the same error are taken to have the same.
+  const keyOf = ({ kind, cause, reason, after }: Finding): string =>
+    JSON.stringify([kind, cause, reason, cause?.isProved || works(after) || after.split(":")[0]]);
+  return [...Map.groupBy(findings, keyOf).values()].slice(0, findingsMax).flatMap((same) => {
+    const others = same.reduce((sum, one) => sum + one.others + 1, -1);
+    const similar = same.slice(1, findingsMax).map(({ call, before, after }) => ({
+      call: clipped(call, 200),
+      before: around(before, [after], 80),
+      after: around(after, [before], 80),
+    }));
+    return same
+      .slice(0, 1)
+      .map((first) => ({ ...first, others, ...(first.kind === "difference" && { similar }) }));
+  });
+}
+
+// § Finds the changed line that causes each finding.
+
+/** In a change with more hunks, the first findings are traced one by one. */
+const [hunksMax, tracedMax] = [10, 4];
+
+async function locateCauses(
+  open: readonly (Ruling & { readonly shown: Seen })[],
+  context: Context,
+): Promise<ReadonlyMap<Seen, Finding["cause"]>> {
+  const hunks = rankHunks(open, context);
+  const traces = new Map<Seen, Awaited<ReturnType<typeof trace>>>();
+  for (const { shown } of hunks.length > hunksMax ? open.slice(0, tracedMax) : []) {
+    traces.set(shown, await trace(shown, hunks, context));
+  }
+  const rest = open.flatMap(({ shown }) => (traces.get(shown)?.proved ? [] : shown));
+  const causes = await findCauses(rest, hunks, context.head, 10_000);
+  return new Map(
+    open.map(({ shown, place }) => {
+      const proved = traces.get(shown)?.proved ?? causes.get(shown);
+      const named = hunks.find((one) => isNamed(one, place));
+      const likely = hunks.length > hunksMax ? traces.get(shown)?.likely : hunks[0];
+      const hunk = proved ?? named ?? likely;
+      return [shown, hunk ? { ...placeIn(hunk, place, context), isProved: hunk === proved } : null];
+    }),
+  );
+}
+
+/** Runs the call alone, and searches among the hunks that it reaches beyond its set-up. */
+async function trace(shown: Seen, hunks: readonly Hunk[], context: Context) {
+  const { coverage, head } = context;
+  const { harness } = shown.probe;
+  const run = (script: string) => runWatched(harness.job(coverage.tree(), script), context);
+  const probe = { harness, script: harness.scriptOf(shown.setup, [shown.call]) };
+  const output = await run(probe.script);
+  const byCall = coverage.linesIn(output);
+  const bySetup = coverage.linesIn(await run(harness.scriptOf(shown.setup, [])));
+  const reached = hunks.filter((hunk) =>
+    addedLines(hunk).some(
+      (line) => byCall.get(hunk.path)?.includes(line) && !bySetup.get(hunk.path)?.includes(line),
+    ),
+  );
+  const [row] = readRows(output).rows;
+  // A call that needs the rows before it shows nothing alone.
+  if (row?.result !== shown.after) return {};
+  const alone = { ...shown, probe, label: row.input };
+  return {
+    likely: reached[0],
+    proved: (await findCauses([alone], reached, head, 5000)).get(alone),
+  };
+}
+
+/** Models count the lines of a diff only roughly. */
+const isNamed = ({ path, line, added }: Hunk, place: Ruling["place"]): boolean =>
+  place?.path === path && place.line >= line - 2 && place.line <= line + added + 1;
+
+/** The likeliest causes first. */
+function rankHunks(rulings: readonly Ruling[], { hunks, compared, coverage }: Context) {
+  const weigh = (hunk: Hunk): number =>
+    8 * Number(rulings.some(({ place }) => isNamed(hunk, place))) +
+    4 * Number(compared.lines.has(hunk.path)) +
+    2 * Number(addedLines(hunk).some((line) => coverage.hasRun(hunk.path, line))) +
+    Number(hunk.removed.length > 0);
+  return hunks.toSorted((a, b) => weigh(b) - weigh(a));
+}
+
+/** The line that a ballot names if the hunk has it, or else the first one that ran. */
+function placeIn(hunk: Hunk, named: Ruling["place"], { coverage }: Context) {
+  const { path } = hunk;
+  const lines = addedLines(hunk).filter((line) => coverage.hasRun(path, line));
+  const own = lines.find((line) => named?.path === path && line >= named.line);
+  return { path, line: own ?? lines[0] ?? hunk.line };
 }

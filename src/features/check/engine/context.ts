@@ -1,23 +1,22 @@
 // What the steps of a check share: the change, its sides in the sandbox, and the lines that ran.
 import { markLines } from "../../../core/comparison/coverage.ts";
-import { compareTrees, findHunks } from "../../../core/comparison/hunks.ts";
+import { compareTrees, findHunks } from "../../../core/comparison/difference.ts";
 import type { Config } from "../../../core/config/config.ts";
 import { hasNoCallers, isDocument } from "../../../core/context/places.ts";
-import { supportAt } from "../../../languages/table.ts";
-import type { Compared, ProbeJob } from "../../../languages/variation.ts";
-import type { Syntax } from "../../../core/patch/syntax.ts";
-import { statedRecipe } from "../../../core/recipe/stated.ts";
+import type { Syntax } from "../../../core/patch/edit.ts";
+import { statedRecipe } from "../../../core/recipe/workflows.ts";
 import { isTestPath, protectedPath } from "../../../core/red-flags/paths.ts";
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";
 import type { TestSettings } from "../../../core/verify/candidates.ts";
-import type { Project, Sandbox } from "../../../core/verify/sandbox-port.ts";
-import { patience } from "../../../core/verify/time-limits.ts";
+import { patience, type Project, type Sandbox } from "../../../core/verify/sandbox-port.ts";
 import type { Call } from "../../../engine/agents/agents.ts";
 import type { SavedConversation } from "../../../engine/loop/conversations.ts";
-import type { Found } from "../../setup-agent/engine/check.ts";
-import type { SetupMeans } from "../../../engine/verification/find-tests.ts";
 import { changesBetween } from "../../../engine/tree/trees.ts";
-import type { Coverage, WrittenProbe } from "../model.ts";
+import type { SetupMeans } from "../../../engine/verification/find-tests.ts";
+import type { Compared, ProbeJob } from "../../../languages/scripts.ts";
+import { supportAt } from "../../../languages/table.ts";
+import type { Found } from "../../setup-agent/engine/check.ts";
+import type { CheckResult, Coverage, WrittenProbe } from "../model.ts";
 
 export interface CheckedChange {
   /** Its base is the merge base. */
@@ -150,4 +149,11 @@ function openCoverage(compared: Compared, syntax: Syntax) {
       return isUsable ? { lines, ran, unreached } : null;
     },
   };
+}
+
+// § What the engine asks of its agents for a pull request, beside `Agents`. They bring the parser.
+
+export interface Checker {
+  /** Throws OutsideError where the model or the sandbox fails. Absent in simulations. */
+  check?(change: CheckedChange, means: Omit<CheckMeans, "syntax">): Promise<CheckResult>;
 }

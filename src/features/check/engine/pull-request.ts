@@ -1,25 +1,24 @@
 // The two actions of a pull request's check: comparing its head, and showing the result on GitHub.
 import { assert } from "../../../core/kernel.ts";
-import { quotableText } from "../../linked-material/model/material.ts";
-import { budgetAsk } from "../../../core/report/budget.ts";
+import { budgetAsk } from "../../../core/report/blocked.ts";
+import { sentence } from "../../../core/report/markdown.ts";
 import { capital } from "../../../core/report/numbers.ts";
-import { sentence } from "../../../core/report/prose.ts";
-import { spentText } from "../../../core/report/terminal/activity.ts";
+import { spentText } from "../../../core/report/terminal/live.ts";
 import type { ActionOf } from "../../../core/run/action.ts";
-import { budgetOf } from "../../child-runs/run/limits.ts";
 import { checkName, gateCheckId, isOwnBranch } from "../../../core/run/names.ts";
 import { leavesNoModel } from "../../../core/run/retries.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
 import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
-import type { Setup } from "../../setup-agent/model.ts";
-import { openCalls, replacesModels } from "../../../engine/actions/calls.ts";
 import type { ActionContext, Outcome } from "../../../engine/actions/context.ts";
-import { setupMeansOf } from "../../../engine/actions/setup.ts";
+import { openCalls, replacesModels } from "../../../engine/actions/election.ts";
+import { setupMeansOf } from "../../../engine/actions/verification.ts";
 import { OutsideError, type CheckDraft } from "../../../engine/ports.ts";
+import { baseProject, noSandbox, runJob } from "../../../engine/verification/sandbox.ts";
+import { budgetOf } from "../../child-runs/run/budget.ts";
+import { quotableText } from "../../linked-material/model/material.ts";
 import { hasSpentShare } from "../../setup-agent/engine/agent.ts";
-import { baseProject } from "../../../engine/verification/project.ts";
-import { noSandbox, runJob } from "../../../engine/verification/sandbox.ts";
+import type { Setup } from "../../setup-agent/model.ts";
 import { needsAttention, type CheckResult } from "../model.ts";
 import { annotationsOf, checkMarkdown, checkTitle } from "../report.ts";
 

@@ -1,10 +1,10 @@
 // How a run shares its budget with its child runs. It never grants more than it has left, so the
 // whole tree stays within the budget of the top run.
-import { budgetOf } from "./limits.ts";
+import type { Config } from "../../../core/config/config.ts";
 import type { Sum } from "../../../core/run/spend.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { withUnit } from "../../../core/run/unit/plan.ts";
-import type { Child, Grant, Shortfall } from "../model.ts";
+import type { Child, Grant, Shortfall } from "./event.ts";
 import { continuing } from "./unit.ts";
 
 export const measures = ["microUsd", "tokens"] as const;
@@ -69,3 +69,19 @@ export function toppedUp(run: Run, i: number, promised: Sum): Run {
     return { ...state, child: continuing({ ...child, grant }) };
   });
 }
+
+// § A run's own limits on spending: those of its settings, unless a person raised them since.
+
+/** The limits in force, in dollars and tokens; null is no limit. */
+export function budgetOf({ started, raises = [] }: Run): Config["budget"] {
+  const inForce = { ...started.config.budget };
+  for (const { limit, amount } of raises) inForce[limit] = amount;
+  return inForce;
+}
+
+/** The limits of a child run: its share of the run's, and the same ones for each unit. */
+export const childBudget = (run: Run, grant: Grant): Config["budget"] => ({
+  ...budgetOf(run),
+  runUsd: grant.microUsd / 1e6,
+  runTokens: grant.tokens,
+});

@@ -3,7 +3,7 @@
 import type { EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { withUnitRevised } from "../../../core/run/unit/plan.ts";
-import type { Child } from "../model.ts";
+import type { Child } from "./event.ts";
 import { continuing } from "./unit.ts";
 
 /** The child runs in progress, each with the index of its part. */

@@ -1,21 +1,33 @@
 // Child runs as their parent sees them. A part that is too large for the plan gets its own run and
 // a share of the budget. Its one pull request passes the parent's gate like a unit's.
-import { unblocked } from "../../../core/run/raise.ts";
-import { partsAhead } from "./ownership.ts";
-import { limitOf, measures, shareOf, toppedUp } from "./budget.ts";
-import { assert, unreachable, type Instant } from "../../../core/kernel.ts";
-import { digest } from "../../../core/digest.ts";
-import { isChild } from "../../../core/brief/plan.ts";
+import { isChild } from "../../../core/brief/brief.ts";
+import { issueText } from "../../../core/brief/issue.ts";
+import { assert, digest, unreachable, type Instant } from "../../../core/kernel.ts";
 import type { Timed } from "../../../core/run/action.ts";
-import { budgetOf } from "./limits.ts";
-import type { ChildEvent } from "../model.ts";
+import { unblocked } from "../../../core/run/commands.ts";
 import type { Event } from "../../../core/run/event.ts";
 import { runBranch, runId, unitBranch, type RunId } from "../../../core/run/names.ts";
 import { addInterrupted, type Sum } from "../../../core/run/spend.ts";
+import type { IssueSnapshot, Started } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
+import {
+  ciRouteOf,
+  requirementsOf,
+  revised,
+  usesSandbox,
+  withUnit,
+  withUnitRevised,
+} from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
-import { withUnitRevised, usesSandbox, revised, withUnit } from "../../../core/run/unit/plan.ts";
+import { handedDown } from "../../contracts/run/record.ts";
+import { expectedUnits } from "../../cost-estimate/run/forecast.ts";
+import { designOf, interfacesFor } from "../../modules/run.ts";
+import { reasonsText } from "../../plan-edits/run/wishes.ts";
+import { specOfPart } from "../../specification/run.ts";
+import { budgetOf, childBudget, limitOf, measures, shareOf, toppedUp } from "./budget.ts";
+import type { ChildEvent, Parent, Progress } from "./event.ts";
 import * as child from "./unit.ts";
+import { baseOf, partsAhead, scopeOf } from "./unit.ts";
 
 const events = ["childNamed", "childStarted", "childSeen", "childTold", "childClosed"] as const;
 
@@ -155,4 +167,101 @@ export function childRunId(run: Run, unit: number, attempt: number): RunId {
   const { repository, run: id } = run.started;
   assert(issue !== undefined && repository !== null, `unit ${unit} has no issue of its own`);
   return runId(repository, issue, digest(`${id}/${unit}/${attempt}`).slice(0, 8));
+}
+
+// § How far a run is, counted over the units of all its descendants.
+
+/** A part without a brief is expected to split like the parts beside it that have one. */
+export function progressOf(run: Run): Progress {
+  const sum = { merged: 0, units: 0, unsplit: 0, microUsd: 0, tokens: 0 };
+  const parts = { actual: 0, expected: 0, pending: 0 };
+  run.plan.units.forEach((unit, i) => {
+    const state = run.units[i];
+    const [view, isMerged] = [state?.child?.view, state?.phase.kind === "merged"];
+    const cost = isMerged ? (view ?? state?.spend) : view?.progress;
+    sum.microUsd += cost?.microUsd ?? 0;
+    sum.tokens += cost?.tokens ?? 0;
+    const inner = isChild(unit) ? (view?.progress ?? view) : { merged: +isMerged, units: 1 };
+    if (!inner || inner.units === 0) {
+      parts.pending += expectedUnits(unit);
+      sum.unsplit += 1;
+      return;
+    }
+    sum.merged += inner.merged;
+    sum.units += inner.units;
+    sum.unsplit += view?.progress?.unsplit ?? 0;
+    if (!isChild(unit)) return;
+    parts.actual += inner.units;
+    parts.expected += expectedUnits(unit);
+  });
+  const scale = parts.expected === 0 ? 1 : parts.actual / parts.expected;
+  return { ...sum, units: sum.units + Math.ceil(parts.pending * scale) };
+}
+
+// § The beginning of a child run: everything is frozen by its parent, whose authority it has.
+
+/**
+ * The first event of a child. Its base is the parent's run branch, its own run branch goes there by
+ * one pull request; it plans and votes by the parent's rules, within what the parent set aside. The
+ * approval of the top run's brief covers it.
+ * @param issue the text that it works from; its number is the sub-issue's.
+ */
+export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: Instant): Started {
+  const state = run.units[unit];
+  const { started, branch } = run;
+  assert(state?.child != null && branch.head !== null, `unit ${unit} has no child run to start`);
+  const { follows: _parentsOnly, ...inherited } = started;
+  return {
+    ...inherited,
+    at: now,
+    run: childRunId(run, unit, state.attempt),
+    issue,
+    mode: "auto",
+    base: { branch: branch.name, head: baseOf(run, unit, branch.head) },
+    config: {
+      ...started.config,
+      approval: "label",
+      budget: childBudget(run, state.child.grant),
+      // Its units go into a run branch of its own, wherever those of the parent go.
+      merge: { into: "line" },
+    },
+    // CI that runs on the parent's run branch alone runs nowhere on the child's.
+    ciRoute: ciRouteOf(run) === "line" ? "none" : started.ciRoute,
+    seed: digest(`${started.seed}/${unit}/${state.attempt}`),
+    parent: parentOf(run, unit),
+    sandboxed: usesSandbox(run),
+    ...(run.risk && { risk: run.risk }),
+    ...(run.findings && { inheritedTest: run.findings.test }),
+    ...(run.findings?.recipe && { inheritedRecipe: run.findings.recipe }),
+    ...(run.setup && { inheritedSetup: run.setup }),
+  };
+}
+
+function parentOf(run: Run, unit: number): Parent {
+  const { started, plan } = run;
+  const design = designOf(run);
+  return {
+    run: started.run,
+    issue: started.issue.number,
+    unit: plan.units[unit]?.id ?? "",
+    title: plan.units[unit]?.title ?? "",
+    depth: (started.parent?.depth ?? 0) + 1,
+    ...(started.parent && { root: started.parent.root ?? started.parent.issue }),
+    requirements: requirementsOf(run, unit).map((one) => handedDown(run, unit, one)),
+    ...interfacesFor(run, unit),
+    ...(design.length > 0 && { design }),
+    ...(run.spec && { spec: specOfPart(run.spec, plan.units[unit]?.sections) }),
+    ...scopeOf(run, unit),
+    top: topOf(run),
+  };
+}
+
+/** What every descendant reads of the runs above it, however deep it is. */
+export function topOf(above: Run): NonNullable<Parent["top"]> {
+  const { parent, run, issue } = above.started;
+  const top = parent?.top ?? { run: parent?.run ?? run, issue: issueText(issue), decided: [] };
+  const own = above.decisions.map(
+    ({ question, by, answer }) => `${question} Decided by ${by}: ${answer}`,
+  );
+  return { ...top, decided: [...top.decided, ...reasonsText(above), ...own] };
 }

@@ -1,7 +1,7 @@
 // Answers that a contract refused, and the question for a person when no answer meets one.
 import type { Question } from "../../../core/brief/brief.ts";
-import { clipped } from "../../../core/text/clip.ts";
 import type { Answer, Breach } from "../../../core/election/election.ts";
+import { clipped } from "../../../core/text/clip.ts";
 
 /** The same for all answers that one contract refuses, whatever their failing inputs. */
 export const breachCause = ({ requirement, ran }: Breach): string =>

@@ -1,11 +1,9 @@
 // Contracts in a brief: when its authors are offered one, and what its run on today's code means.
+import { owns, pathsOf, type Requirement, type Unit } from "../../../core/brief/brief.ts";
+import { unitText } from "../../../core/brief/issue.ts";
 import { clipped } from "../../../core/text/clip.ts";
-import type { Contract } from "./contract.ts";
-import type { ContractResult, CounterExample, NotRun } from "./result.ts";
-import { resultText } from "./contract-text.ts";
-import { owns, pathsOf, type Unit } from "../../../core/brief/plan.ts";
-import type { Requirement } from "../../../core/brief/requirement.ts";
-import { unitText } from "../../../core/brief/text.ts";
+import type { Contract, ContractResult, CounterExample, NotRun } from "./contract.ts";
+import { resultText } from "./text.ts";
 
 const universal = new RegExp(
   String.raw`(?<![\p{L}\d_-])(?:never|always|for (?:any|all|every)|(?:any|all|every) (?:\w+ )?` +

@@ -1,7 +1,6 @@
 // What the journal says about contracts, and what a unit keeps of it.
-import type { Contract } from "./contract.ts";
-import type { Holds, Strength } from "./result.ts";
 import type { Breach } from "../../../core/election/election.ts";
+import type { Contract, Holds, Strength } from "./contract.ts";
 
 /** A person set the contract of a requirement, or removed it (null). */
 export interface ContractEdit {

@@ -1,16 +1,16 @@
 // Chooses the mutants of a contract's function, and counts those that the contract kills.
 import { no, ok, type Result } from "../../../core/kernel.ts";
-import { dialectOf, type Mutant, mutantsOf } from "../../../languages/mutants.ts";
+import type { ParsedText, Syntax } from "../../../core/patch/edit.ts";
+import type { Path } from "../../../core/tree.ts";
+import { dialectOf, mutantsOf, type Mutant } from "../../../languages/mutants.ts";
 import {
   childAt,
   partsOf,
+  visit,
   type SyntaxNode,
   type SyntaxTree,
-  visit,
 } from "../../../languages/syntax.ts";
-import type { ParsedText, Syntax } from "../../../core/patch/syntax.ts";
-import type { Path } from "../../../core/tree.ts";
-import type { ContractResult, Strength, Survivor } from "./result.ts";
+import type { ContractResult, Strength, Survivor } from "./contract.ts";
 
 const mutantsMax = 24;
 

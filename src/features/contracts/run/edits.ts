@@ -1,20 +1,18 @@
 // How people change contracts: freely before the approval, and afterwards only where work is
 // blocked. Agents never do.
-import type { Question } from "../../../core/brief/brief.ts";
-import { withContract } from "../model/brief.ts";
-import type { Requirement } from "../../../core/brief/requirement.ts";
-import type { Contract } from "../model/contract.ts";
-import { whyUnsupported } from "../model/job.ts";
-import { readContract } from "../model/text.ts";
-import { contractText } from "../model/contract-text.ts";
-import { contractOptions } from "../model/breaches.ts";
+import type { Question, Requirement } from "../../../core/brief/brief.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
-import { replaced, withPlanning } from "../../plan-edits/run/wishes.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { revised, usesSandbox, withUnitRevised } from "../../../core/run/unit/plan.ts";
 import { retried } from "../../../core/run/unit/transitions.ts";
-import { contractsOf } from "./binding.ts";
+import { replaced, withPlanning } from "../../plan-edits/run/wishes.ts";
+import { contractOptions } from "../model/breaches.ts";
+import { withContract } from "../model/brief.ts";
+import type { Contract } from "../model/contract.ts";
+import { whyUnsupported } from "../model/job.ts";
+import { contractText, readContract } from "../model/text.ts";
+import { contractsOf } from "./record.ts";
 
 type Edit = Pick<EventOf<"contractEdited">, "requirement" | "contract" | "by">;
 

@@ -1,4 +1,7 @@
 // Finds how a repository collects the changes for its next release.
+import { parseDocument } from "yaml";
+import { clipped } from "../../../core/text/clip.ts";
+import type { Tree } from "../../../core/tree.ts";
 import {
   entriesOf,
   field,
@@ -6,11 +9,9 @@ import {
   readJson,
   readText,
   readToml,
+  stringsOf,
 } from "../../../languages/manifests.ts";
-import { stringsOf } from "../../../languages/manifests.ts";
-import type { Tree } from "../../../core/tree.ts";
-import { word, type Changelog } from "./conventions.ts";
-import { workflowsIn } from "./history.ts";
+import { word, workflowsIn, type Changelog } from "./conventions.ts";
 
 const generatorFile = /^\.?(?:releaserc|release\.config\.|release-please-|versionrc|cliff\.toml)/u;
 const generator = /semantic-release|release-please|standard-version|changelogen|git-cliff/u;
@@ -40,7 +41,7 @@ const unreleased = /^(?:#{1,3} .{0,40}\bunreleased\b.*|.{0,40}\bunreleased\b.*\n
 const release = /^(?:#{1,3} \D{0,12}\d+\.\d|\D{0,12}\d+\.\d.*\n[-=~^]{3,}$)/mu;
 
 /** The heading and the text of the section for the next release; null where there is none. */
-export function unreleasedIn(text: string) {
+function unreleasedIn(text: string) {
   const found = unreleased.exec(text);
   if (!found || release.test(text.slice(0, found.index))) return null;
   const rest = text.slice(found.index + found[0].length);
@@ -74,5 +75,136 @@ function fragmentsIn(tree: Tree, paths: readonly string[]): Changelog | null {
     folder,
     types: config === undefined ? [] : declared.length > 0 ? declared.slice(0, 40) : towncrierTypes,
     extension: /\.(?:md|rst|txt)$/u.exec(like[0] ?? ".rst")?.[0] ?? "",
+  };
+}
+
+// § A unit's changelog entry: what its author is told, and whether the entry has the right form.
+
+export interface Wanted {
+  /** Where it goes, perhaps with a word to fill in. */
+  readonly path: string;
+  readonly told: string;
+  /** @returns null where there is no entry; otherwise what is wrong with it, or "". */
+  check(after: Tree, changed: readonly string[]): string | null;
+}
+
+export interface Naming {
+  /** Null where the run has no issue on GitHub. */
+  readonly issue: number | null;
+  /** Differs between any two units, of any run: lowercase letters, digits and hyphens. */
+  readonly slug: string;
+  /** The unit's index in its plan. */
+  readonly index: number;
+}
+
+/** @param sources the files that the unit changes. @returns null where they need no entry. */
+export function entryFor(
+  changelog: Changelog,
+  tree: Tree,
+  sources: readonly string[],
+  naming: Naming,
+): Wanted | null {
+  if (changelog.kind === "unreleased") return line(changelog.path, tree);
+  if (changelog.kind === "fragments") return fragment(changelog, tree, naming);
+  const names = sources.flatMap((path) => packageOf(tree, path));
+  const released = [...new Set(names)].filter((name) => !changelog.ignored.includes(name));
+  return released.length === 0 ? null : changeset(released, tree, naming);
+}
+
+const sentence = "one sentence for users on what changes";
+
+function line(path: string, tree: Tree): Wanted | null {
+  const text = readText(tree, path) ?? "";
+  const old = unreleasedIn(text);
+  if (old === null) return null;
+  const start = clipped(text.slice(text.indexOf(old.heading)), 700);
+  return {
+    path,
+    told:
+      `Add ${sentence} to the unreleased section of ${path}, in the style of its other entries. ` +
+      `Others add theirs too, so keep the old text of that edit short. It begins:\n${start}`,
+    check(after) {
+      const now = readText(after, path) ?? "";
+      if (now === text) return null;
+      const added = (unreleasedIn(now)?.entries.trim().length ?? 0) > old.entries.trim().length;
+      return added ? "" : `The entry in ${path} belongs in its unreleased section.`;
+    },
+  };
+}
+
+/** Checks each new file of a folder. */
+const newFiles =
+  (tree: Tree, folder: string, fault: (name: string, text: string) => string): Wanted["check"] =>
+  (after, changed) => {
+    const files = changed.filter((path) => path.startsWith(`${folder}/`) && !hasFile(tree, path));
+    const faults = files.map((path) => {
+      const text = readText(after, path)?.trim() ?? "";
+      const why = text === "" ? "is empty" : fault(path.slice(folder.length + 1), text);
+      return why && `${path} ${why}.`;
+    });
+    return files.length === 0 ? null : faults.filter((one) => one !== "").join("\n");
+  };
+
+function fragment(
+  { folder, types, extension }: Extract<Changelog, { kind: "fragments" }>,
+  tree: Tree,
+  { issue, slug, index }: Naming,
+): Wanted {
+  const others = [...tree.keys()].filter((path) => path.startsWith(`${folder}/`));
+  const id = issue === null ? `+${slug}` : String(issue);
+  // Units that work at the same time must not create the same file.
+  const count = index + others.filter((path) => path.startsWith(`${folder}/${id}.`)).length * 100;
+  const ending = `${issue !== null && count > 0 ? `.${count}` : ""}${extension}`;
+  const name = types.length === 0 ? `${slug}${extension}` : `${id}.TYPE${ending}`;
+  const like = others.findLast((path) => !/\/[._]|readme|template/iu.test(path));
+  const form = `${folder}/${name}${types.length > 0 ? ` (TYPE: ${types.join(", ")})` : ""}`;
+  const sample = like ? ` Like ${like}:\n${clipped(readText(tree, like) ?? "", 300)}` : "";
+  return {
+    path: `${folder}/${name}`,
+    told: `Create ${form} with ${sentence}.${sample}`,
+    check: newFiles(tree, folder, (given) => {
+      const [own, type = "", ...rest] = given.split(".");
+      const isTyped = own === id && types.includes(type) && /^(?:\d+\.)?\w*$/u.test(rest.join("."));
+      return given.endsWith(extension) && (isTyped || types.length === 0)
+        ? ""
+        : `has the wrong name: delete it, and create ${form}`;
+    }),
+  };
+}
+
+/** The name of the package that holds a file. The root of a workspace is none. */
+function packageOf(tree: Tree, path: string): readonly string[] {
+  const parts = path.split("/");
+  const manifest = parts
+    .map((_, i) => [...parts.slice(0, i), "package.json"].join("/"))
+    .findLast((one) => hasFile(tree, one));
+  const json = readJson(tree, manifest ?? "package.json");
+  const hasMembers = hasFile(tree, "pnpm-workspace.yaml") || field(json, "workspaces");
+  const isRoot = manifest === "package.json" && hasMembers && field(json, "private") === true;
+  return isRoot ? [] : stringsOf(field(json, "name"));
+}
+
+const bumps = new Set<unknown>(["patch", "minor", "major", "none"]);
+
+function changeset(packages: readonly string[], tree: Tree, { slug }: Naming): Wanted {
+  const path = `.changeset/${slug}.md`;
+  const head = packages.map((name) => `${JSON.stringify(name)}: patch`).join("\n");
+  const isKnown = (name: string): boolean =>
+    [...tree.keys()].some(
+      (one) => one.endsWith("package.json") && packageOf(tree, one)[0] === name,
+    );
+  return {
+    path,
+    told: `Create ${path}, with \`minor\` for a feature:\n---\n${head}\n---\n\n(${sentence})`,
+    check: newFiles(tree, ".changeset", (name, text) => {
+      const [, front] = /^---\n([^]*?)\n---\s+\S/u.exec(text) ?? [];
+      const document = parseDocument(front ?? "");
+      const entries = document.errors.length > 0 ? [] : entriesOf(document.toJSON());
+      if (!name.endsWith(".md") || entries.length === 0) {
+        return `must be Markdown that begins like this, then a summary:\n---\n${head}\n---`;
+      }
+      const [bad] = entries.find(([key, bump]) => !isKnown(key) || !bumps.has(bump)) ?? [];
+      return bad === undefined ? "" : `names no package here, or no valid bump, for ${bad}`;
+    }),
   };
 }

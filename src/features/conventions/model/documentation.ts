@@ -1,13 +1,28 @@
 // The documentation that a repository expects with a change, and what of it an answer lacks.
-import type { DocPart, Docs } from "../../../core/election/election.ts";
-import type { Syntax } from "../../../core/patch/syntax.ts";
-import { readText } from "../../../languages/manifests.ts";
-import type { Path, Tree } from "../../../core/tree.ts";
-import { type Conventions } from "./conventions.ts";
+import type { readRows } from "../../../core/comparison/script-output.ts";
 import { isDocument } from "../../../core/context/places.ts";
-import { entryFor, type Naming, type Wanted } from "./entry.ts";
-import { areCommented, describedIn, excerptAt, exportsOf } from "./interface.ts";
-import { mentionIn, neighborsOf, readmeOf, type Exported } from "./interface.ts";
+import type { DocPart, Docs } from "../../../core/election/election.ts";
+import { parsedAt, type Syntax } from "../../../core/patch/edit.ts";
+import { internal, isPublic } from "../../../core/red-flags/broken-references.ts";
+import { isTestPath } from "../../../core/red-flags/paths.ts";
+import { clipped } from "../../../core/text/clip.ts";
+import type { Path, Tree } from "../../../core/tree.ts";
+import type { LanguageSupport } from "../../../languages/language.ts";
+import { readText } from "../../../languages/manifests.ts";
+import { folderOf } from "../../../languages/modules.ts";
+import {
+  asStated,
+  crashed,
+  dedented,
+  fencesIn,
+  timedOut,
+  type Examples,
+} from "../../../languages/scripts.ts";
+import type { SymbolSpan } from "../../../languages/syntax.ts";
+import { supportAt, supported } from "../../../languages/table.ts";
+import { isStated } from "../../whole-program/model/code.ts";
+import { entryFor, type Naming, type Wanted } from "./changelog.ts";
+import type { Conventions } from "./conventions.ts";
 
 export interface Documenting {
   readonly conventions: Conventions;
@@ -132,4 +147,169 @@ function outdatedFor(given: Documenting, after: Tree, one: Exported): readonly M
   if (!readme || at < 0) return [];
   const told = `The signature of ${one.name} changed. Update ${readme.path}:`;
   return [["readme", `${told}\n${excerptAt(readme.text, at)}`]];
+}
+
+// § What a change does to the public interface, and where its neighbors are documented.
+
+interface Exported {
+  readonly path: Path;
+  readonly name: string;
+  readonly kind: SymbolSpan["kind"];
+  readonly signature: string;
+  readonly isDocumented: boolean;
+}
+
+const leadingComment = /^(?:\s*(?:@.*|#\[.*)\n)*\s*(?:\/\*|\/\/|#(?!\[))/u;
+
+/** The public functions, classes, methods and types of a file; overloads count once. */
+export function exportsOf(tree: Tree, path: Path, syntax: Syntax): readonly Exported[] {
+  const parsed =
+    internal.test(path) || isTestPath(path, tree) ? null : parsedAt(tree, path, syntax);
+  if (parsed === null) return [];
+  const has = (symbol: SymbolSpan): boolean =>
+    supportAt(path)?.examples?.isDocumented?.(parsed.text, symbol) ??
+    leadingComment.test(parsed.text.slice(symbol.start, symbol.end));
+  const symbols = parsed.symbols.filter(
+    (one) => isPublic(one) && one.kind !== "variable" && !/\.(?:__|constructor$)/u.test(one.name),
+  );
+  return [...Map.groupBy(symbols, ({ name }) => name)].flatMap(([name, all]) => {
+    const signature = all.map((one) => one.signature.replace(/\s+|,(?=\s*\))/gu, "")).join();
+    return all[0]
+      ? [{ path, name, kind: all[0].kind, signature, isDocumented: all.some(has) }]
+      : [];
+  });
+}
+
+/** The exports of a file or, if it has fewer than two, those of some files in its folder. */
+function neighborsOf(tree: Tree, path: Path, syntax: Syntax): readonly Exported[] {
+  const own = exportsOf(tree, path, syntax);
+  if (own.length >= 2) return own;
+  return [...tree.keys()]
+    .filter((one) => folderOf(one) === folderOf(path) && supportAt(one) === supportAt(path))
+    .slice(0, 8)
+    .flatMap((one) => exportsOf(tree, one, syntax));
+}
+
+const isHabit = (all: readonly Exported[], has: (one: Exported) => boolean): boolean =>
+  all.length >= 2 && all.filter(has).length * 3 >= all.length * 2;
+
+/** Whether at least two thirds of them have a doc comment. */
+const areCommented = (neighbors: readonly Exported[]): boolean =>
+  isHabit(neighbors, ({ isDocumented }) => isDocumented);
+
+/** Where a text names it as code, not as an ordinary word; -1 if nowhere. */
+function mentionIn(text: string, { name }: Exported): number {
+  const last = (name.split(".").at(-1) ?? "").replace(/\W/gu, "\\$&");
+  return text.search(new RegExp(`(?<![\\w$])${last}[(\`]|^#+ \\W?${last}\\b`, "mu"));
+}
+
+/** A README that a tool writes from the doc comments. */
+const generated = /<!-- *(?:automd|typedoc|api|generated|auto-?generated|cargo-rdme)\b/iu;
+
+/** The nearest README above a file; null if there is none, or a tool writes it. */
+function readmeOf(tree: Tree, path: string) {
+  const [found] = [...tree.keys()]
+    .filter((one) => /(?:^|\/)readme\.(?:md|rst)$/iu.test(one))
+    .filter((one) => path.startsWith(one.slice(0, one.lastIndexOf("/") + 1)))
+    .toSorted((a, b) => b.length - a.length);
+  const text = (found && readText(tree, found)) ?? "";
+  return found === undefined || generated.test(text) ? null : { path: found, text };
+}
+
+/** Where the README describes the last of them, if it describes at least two thirds. */
+function describedIn(readme: string, neighbors: readonly Exported[]): string | null {
+  const callable = neighbors.filter(({ kind }) => kind !== "type");
+  if (!isHabit(callable, (one) => mentionIn(readme, one) >= 0)) return null;
+  return excerptAt(readme, Math.max(...callable.map((one) => mentionIn(readme, one))));
+}
+
+const excerptCharsMax = 600;
+
+/** Whole lines from the one at an offset, so that an edit can quote them. */
+function excerptAt(text: string, at: number): string {
+  const rest = text.slice(text.lastIndexOf("\n", at) + 1);
+  const end = rest.length > excerptCharsMax ? rest.lastIndexOf("\n", excerptCharsMax) : -1;
+  return end > 0 ? rest.slice(0, end) : clipped(rest, excerptCharsMax);
+}
+
+// § The examples that a change adds to documents and doc comments, and what their runs show.
+
+export interface Example {
+  readonly path: Path;
+  readonly code: string;
+  readonly support: LanguageSupport;
+}
+
+/** Those in these files of `tree` that `other` does not have in any of them. */
+export function examplesOnlyIn(tree: Tree, other: Tree, paths: readonly Path[]): Example[] {
+  const known = new Set(paths.flatMap((path) => examplesAt(other, path)).map(({ code }) => code));
+  return paths.flatMap((path) => examplesAt(tree, path)).filter(({ code }) => !known.has(code));
+}
+
+function examplesAt(tree: Tree, path: Path): readonly Example[] {
+  const text = readText(tree, path) ?? "";
+  const own = supportAt(path);
+  if (own)
+    return (own.examples?.inComments(text) ?? []).map((code) => ({ path, code, support: own }));
+  if (!isDocument(path)) return [];
+  const sessions = path.endsWith(".rst") ? text.match(/^ *>>> .*(?:\n *\S.*)*/gmu) : null;
+  const blocks = sessions?.map((code) => ({ tag: "", code: dedented(code) })) ?? fencesIn(text);
+  return blocks.flatMap(({ tag, code }) => {
+    const support = supported.find((one) => one.examples?.claims(tag, code) ?? tag in one.grammars);
+    return support ? [{ path, code, support }] : [];
+  });
+}
+
+/** `wrong`: a result differs from the stated one. `throws`: it may only lack something. */
+export interface Fault {
+  readonly kind: "wrong" | "throws" | "unrunnable";
+  /** What failed: the same in every version of an example. */
+  readonly call: string;
+  readonly text: string;
+}
+
+const network = /ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ENETUNREACH|Network is unreachable|getaddrinfo/u;
+
+/** @param stated for each row. @returns none where the example ran as stated. */
+export function faultsIn(
+  { rows, ended, noise }: ReturnType<typeof readRows>,
+  stated: readonly (string | null)[],
+  { unrunnable, wrong }: Examples,
+): readonly Fault[] {
+  const error = wrong?.exec(noise)?.[0];
+  if (error) return [{ kind: "wrong", call: error, text: error }];
+  const cannotRun = (text: string): boolean =>
+    unrunnable.test(text) ||
+    network.test(text) ||
+    [timedOut, crashed].some((s) => text.includes(s));
+  const faults = rows.flatMap(({ input: call, result: shown }, i): Fault[] => {
+    const [result, expected] = [shown.replace(/, prints ".*"$/u, ""), stated[i]];
+    const throws = /^(?:throws|exits with code) /u.test(result);
+    const holds = expected === null ? !throws : agrees(result, expected ?? asStated);
+    if (holds) return [];
+    const text = `${call} gives ${clipped(result, 600)}${expected ? `, not ${expected}` : ""}`;
+    return [{ kind: cannotRun(result) ? "unrunnable" : throws ? "throws" : "wrong", call, text }];
+  });
+  const text = clipped(noise.replace(/^\s+at .*\n?/gmu, "").trim(), 600);
+  if (!ended) faults.push({ kind: cannotRun(noise) ? "unrunnable" : "throws", call: "", text });
+  // What follows a statement that could not run shows nothing.
+  const unrun = faults.find(({ kind }) => kind === "unrunnable");
+  return unrun ? [unrun] : faults;
+}
+
+/** Also but for the order of keys, the spelling of numbers, and quotes that printing removes. */
+function agrees(result: string, expected: string): boolean {
+  if (isStated(result, expected) || result.slice(1, -1) === expected) return true;
+  // An instance has no literal, so documents write it as they like.
+  if (/^[A-Z]\w+(?: \{|\()|^</u.test(result) && !expected.startsWith("throws")) return true;
+  const tokens = (text: string): string => {
+    const all = (text.match(/(["'])(?:\\.|(?!\1)[^\\])*\1\s*:?|[\w$.-]+:?|[[\]{}]/gu) ?? []).map(
+      (one) => one.replace(/^["'](.*)["']\s*:$/u, "$1:").replace(/^'(.*)'$/u, '"$1"'),
+    );
+    const plain = all.map((one) => (/^-?[\d.]+$/u.test(one) ? String(Number(one)) : one));
+    // A key stays with the start of its value.
+    const pairs = plain.join("\n").replaceAll(":\n", ":").split("\n");
+    return (text.includes("{") ? pairs.toSorted() : pairs).join();
+  };
+  return tokens(result) === tokens(expected);
 }

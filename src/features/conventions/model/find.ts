@@ -1,11 +1,18 @@
 // Finds a repository's conventions in its files and its latest commits. The settings override them.
 import type { Config } from "../../../core/config/config.ts";
-import { hasFile, readText } from "../../../languages/manifests.ts";
 import { sanitizePlain } from "../../../core/text/sanitize.ts";
 import type { Tree } from "../../../core/tree.ts";
+import { hasFile, readText } from "../../../languages/manifests.ts";
 import { changelogIn } from "./changelog.ts";
-import { templateCharsMax, type Conventions, type PastCommit } from "./conventions.ts";
-import { byPeople, commitsMin, titleFormOf, workflowsIn } from "./history.ts";
+import {
+  byPeople,
+  commitsMin,
+  templateCharsMax,
+  titleFormOf,
+  workflowsIn,
+  type Conventions,
+  type PastCommit,
+} from "./conventions.ts";
 
 type Settings = NonNullable<Config["conventions"]>;
 

@@ -1,10 +1,10 @@
 // A run's expected cost, worked out once when its brief is elected (docs/models-and-cost.md).
-import { isChild, type Unit } from "../../../core/brief/plan.ts";
+import { isChild, type Unit } from "../../../core/brief/brief.ts";
 import {
   actualSpend,
-  type Spend,
   type Forecast,
   type RunForecast,
+  type Spend,
   type Sum,
 } from "../../../core/run/spend.ts";
 import type { Run } from "../../../core/run/state.ts";

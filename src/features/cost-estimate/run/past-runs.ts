@@ -1,9 +1,9 @@
 // Statistics of finished runs: how often each model was right, and what a unit costs.
-import { weightsOf, type Labelled } from "../../../core/election/worth.ts";
+import { weightsOf, type Labelled } from "../../../core/election/odds.ts";
 import type { Event } from "../../../core/run/event.ts";
-import type { ModelTerm } from "../../../core/run/started.ts";
 import { evolve } from "../../../core/run/evolve.ts";
 import { actualSpend, type UnitCost } from "../../../core/run/spend.ts";
+import type { ModelTerm } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
 
 /** What estimates need to know of an ended run. */

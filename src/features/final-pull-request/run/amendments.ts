@@ -1,12 +1,12 @@
 // Amendments: units whose commit goes straight onto the branch of the final pull request.
-import { codePathsOf, emptyLists, lastNumber, type Unit } from "../../../core/brief/plan.ts";
+import { codePathsOf, emptyLists, lastNumber, type Unit } from "../../../core/brief/brief.ts";
 import type { Check } from "../../../core/gate/checks.ts";
-import { logsOf } from "../../red-ci/model.ts";
 import type { Sha } from "../../../core/kernel.ts";
 import { blocked } from "../../../core/run/control.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { openUnits, planned, released, revised, withUnit } from "../../../core/run/unit/plan.ts";
 import { unitAtStart } from "../../../core/run/unit/transitions.ts";
+import { logsOf } from "../../red-ci/model.ts";
 import { isAmendment } from "./begin.ts";
 import type { Merge, Problem } from "./state.ts";
 

@@ -1,9 +1,8 @@
 // How a run comes to look after its final pull request, and which one it watches.
-import { lacksReport } from "../../proofs/run.ts";
 import type { Instant } from "../../../core/kernel.ts";
-import { movedTo } from "../../../core/run/branch-state.ts";
 import { runBranch } from "../../../core/run/names.ts";
-import type { Run } from "../../../core/run/state.ts";
+import { movedTo, type Run } from "../../../core/run/state.ts";
+import { lacksReport } from "../../proofs/run.ts";
 
 /** The pull request is ready. A run that does not follow it is done. */
 export function ready(run: Run): Run {

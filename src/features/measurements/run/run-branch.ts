@@ -1,9 +1,9 @@
 // Measurements on the finished run branch, where a later unit may have undone an earlier result.
 import type { Sha } from "../../../core/kernel.ts";
-import { reaches, unworsened, type Reading } from "../model.ts";
-import { asksPeople, barOf, measuringOf, readingsOf, type Measuring } from "./unit.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { revised } from "../../../core/run/unit/plan.ts";
+import { reaches, unworsened, type Reading } from "../model.ts";
+import { asksPeople, barOf, measuringOf, readingsOf, type Measuring } from "./unit.ts";
 
 /** What is measured before the final pull request. A child run leaves this to its parent. */
 export function branchMeasures(run: Run): readonly Measuring[] {

@@ -1,14 +1,14 @@
 // What a requirement needs beyond tests: measurements, or acceptance by a person.
-import type { Sha } from "../../../core/kernel.ts";
-import { reaches, type Reading } from "../model.ts";
-import { measureLine, type Measure, type Requirement } from "../../../core/brief/requirement.ts";
-import { isWrongGuess } from "../../../core/election/departures.ts";
+import { measureLine, type Measure, type Requirement } from "../../../core/brief/brief.ts";
+import { isWrongGuess } from "../../../core/election/examine.ts";
 import type { Won } from "../../../core/election/winner.ts";
-import { isAboutReadme, unverified, verifiesWhole } from "../../whole-program/run/scope.ts";
+import type { Sha } from "../../../core/kernel.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
-import type { UnitState } from "../../../core/run/unit/state.ts";
 import { usesSandbox } from "../../../core/run/unit/plan.ts";
+import type { UnitState } from "../../../core/run/unit/state.ts";
+import { isAboutReadme, unverified, verifiesWhole } from "../../whole-program/run/units.ts";
+import { reaches, type Reading } from "../model.ts";
 
 /** A number that is to be measured by a command of the repository's settings. */
 export interface Measuring {

@@ -1,7 +1,13 @@
 // A brief that is divided into modules: what Quorum adds to it, and what it must keep to.
-import type { Brief } from "../../../core/brief/brief.ts";
+import {
+  codePathsOf,
+  isChild,
+  owns,
+  type Brief,
+  type Plan,
+  type Unit,
+} from "../../../core/brief/brief.ts";
 import { interfaceText, modulesIn, type Module } from "./interface.ts";
-import { codePathsOf, isChild, owns, type Plan, type Unit } from "../../../core/brief/plan.ts";
 
 /** Present where the work may be large enough for modules. */
 export interface ModuleBounds {

@@ -1,5 +1,9 @@
 // The interfaces that a brief fixes: for each module its path and its exported declarations.
 import type { Field } from "../../../core/brief/fields.ts";
+import { parsedAt, type Syntax } from "../../../core/patch/edit.ts";
+import { codeOnly } from "../../../core/red-flags/changed-code.ts";
+import { clipped } from "../../../core/text/clip.ts";
+import { findPath, type Tree } from "../../../core/tree.ts";
 
 export interface Module {
   readonly path: string;
@@ -64,3 +68,81 @@ export const pathsIn = (values: readonly string[]): readonly string[] =>
       .split(/[,\s]+/u)
       .flatMap((word) => pathLine.exec(word.replace(/#.*/u, ""))?.[1] ?? []),
   );
+
+// § Design notes: the decisions that all units of a large program share. Only an elected brief adds
+// or replaces one.
+
+export interface DesignNote {
+  /** In lower case. A later note on the same topic replaces this one. */
+  readonly topic: string;
+  readonly says: string;
+}
+
+/** Every agent reads all notes. */
+const [notesMax, noteCharsMax] = [20, 1500];
+
+/**
+ * Reads the values of `design:` lines, and joins those on one topic. Without `topic =>`, the first
+ * words are the topic.
+ */
+export function readDesign(values: readonly string[]): readonly DesignNote[] {
+  const notes = values
+    .flatMap((value) => value.split(/\n(?=[-* ]{0,20}\w[\w -]{0,79}=>)/u))
+    .map((value) => value.replace(/^[-* ]+/u, "").trim())
+    .filter((value) => value !== "")
+    .map((value): DesignNote => {
+      const [, topic = value.split(/\s+/u, 3).join(" "), says = value] =
+        /^([^\n=]{1,80}?) *=> *([^]+)/u.exec(value) ?? [];
+      return { topic: clipped(topic.toLowerCase(), 80), says };
+    });
+  return [...Map.groupBy(notes, ({ topic }) => topic)].map(([topic, same]) => ({
+    topic,
+    says: same.map(({ says }) => says).join("\n"),
+  }));
+}
+
+/** Sentences for the brief's author. */
+export const designMistakes = (notes: readonly DesignNote[] = []): readonly string[] => [
+  ...(notes.length > notesMax ? [`There may be at most ${notesMax} \`design:\` lines.`] : []),
+  ...notes
+    .filter(({ says }) => says.length > noteCharsMax)
+    .map(({ topic }) => `Shorten the design note "${topic}" to ${noteCharsMax} chars.`),
+];
+
+/** The notes in force after later ones, each in the place where its topic first stood. */
+export const mergeDesign = (
+  earlier: readonly DesignNote[] = [],
+  later: readonly DesignNote[] = [],
+): readonly DesignNote[] => [
+  ...new Map([...earlier, ...later].map((note) => [note.topic, note])).values(),
+];
+
+export const designText = (notes: readonly DesignNote[] = []): string =>
+  notes.map(({ topic, says }) => `${topic} => ${says}`).join("\n");
+
+// § Compares a solution with the interface that its unit declares. Types and tests check signatures.
+
+/** Lists of exports, and imports in languages where they export too. */
+const forwarding =
+  /\bexports?\b(?: type)?[\s=]*(?:\{[^}]*|[.*].*)|^(?:from|pub use) [^(\n{]*(?:[({][^)}]*)?/gmu;
+
+/** The declared files, and names as `path#name`, that the tree lacks. */
+export function missingExports(declared: string | undefined, tree: Tree, syntax: Syntax): string[] {
+  return modulesIn(declared).flatMap(({ path, code }) => {
+    const found = findPath(tree, path);
+    if (found === null) return [path];
+    const parsed = parsedAt(tree, found, syntax);
+    if (parsed === null) return [];
+    const lists = codeOnly(parsed, parsed.text, 0).match(forwarding)?.join(" ") ?? "";
+    if (lists.includes("*")) return [];
+    const exported = parsed.symbols.filter((one) => one.exported).map(({ name }) => name);
+    const offered = new Set([...exported, ...lists.split(/[^\w$]+/u)]);
+    const wanted = syntax.parse(parsed.language, code)?.symbols ?? [];
+    // A signature without a body is no declaration in every grammar.
+    const bodiless = code.match(/(?<=^export (?:async )?function |^def |^pub fn )[a-z][\w$]*/gimu);
+    const names = wanted.filter((one) => one.exported).map(({ name }) => name);
+    return [...new Set([...names, ...(bodiless ?? [])])]
+      .filter((name) => !name.includes(".") && name !== "default" && !offered.has(name))
+      .map((name) => `${path}#${name}`);
+  });
+}

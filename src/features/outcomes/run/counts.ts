@@ -1,12 +1,19 @@
 // The outcomes of one repository's units, by kind, model and flag (docs/monitoring.md#outcomes).
+import { tooLenient } from "../../../core/config/config.ts";
+import { logRatio, rightShare } from "../../../core/election/odds.ts";
 import type { Instant } from "../../../core/kernel.ts";
+import type { Switch } from "../../../core/red-flags/flag.ts";
+import { redFlags } from "../../../core/red-flags/table.ts";
 import type { RunId } from "../../../core/run/names.ts";
-import { rightShare } from "../../../core/election/worth.ts";
-import { countsOf, isJudged, isWrong, type Counts, type Outcome } from "./outcome-counts.ts";
-import { titleOf, type Subject } from "./fate.ts";
-import { flagCostsOf, type FlagCost } from "./flag-costs.ts";
-import { kindNames } from "./kinds.ts";
-import type { Correction, RunRecord } from "./record.ts";
+import {
+  kindNames,
+  titleOf,
+  windowMs,
+  type Correction,
+  type Fate,
+  type RunRecord,
+  type Subject,
+} from "./record.ts";
 
 export type Group = Counts & { readonly name: string };
 
@@ -88,4 +95,163 @@ function mistakeOf({ unit, run, later, mergedAt }: Outcome): readonly Mistake[] 
   if (kind === null || mergedAt === null || unit.vote === null) return [];
   const commit = later && { sha: later.by.sha, title: titleOf(later.by) };
   return [{ run: run.run, unit: unit.id, title: unit.title, kind, commit }];
+}
+
+// § Counts the outcomes of a group of units, and sets the promised errors beside the real ones.
+
+export type Outcome = Subject & Fate;
+
+interface Interval {
+  readonly low: number;
+  readonly high: number;
+}
+
+export interface Counts {
+  readonly units: number;
+  readonly asked: number;
+  readonly merged: number;
+  /** Of the merged, at any age; each unit is in the first that applies. */
+  readonly reverted: number;
+  readonly fixed: number;
+  readonly corrected: number;
+  /** Of the merged: too young to judge, and not found in the history. The others are judged. */
+  readonly tooEarly: number;
+  readonly unchecked: number;
+  readonly judged: number;
+  /** Of the judged: the expected number of wrong winners, and the real one. */
+  readonly promised: number;
+  readonly wrong: number;
+  /** For the share of wrong ones; null where none is judged. */
+  readonly interval: Interval | null;
+  readonly verdict:
+    "too few" | "no clear difference" | "more than promised" | "fewer than promised";
+}
+
+/** Fewer judged units get no verdict. */
+export const judgedMin = 10;
+
+const isWrong = ({ unit, later }: Outcome): boolean => (later ?? unit.correction) !== null;
+
+/** Young units are left out even if they are known to be wrong, or the share would be too high. */
+const isJudged = ({ mergedAt, isSeen }: Outcome, now: Instant): boolean =>
+  mergedAt !== null && isSeen && mergedAt + windowMs <= now;
+
+/** The 95 % score interval of a share (Wilson 1927). @param of at least 1. */
+export function intervalOf(hits: number, of: number): Interval {
+  const z = 1.96;
+  const middle = hits + z ** 2 / 2;
+  const half = z * Math.sqrt((hits * (of - hits)) / of + z ** 2 / 4);
+  return {
+    low: hits === 0 ? 0 : (middle - half) / (of + z ** 2),
+    high: hits === of ? 1 : (middle + half) / (of + z ** 2),
+  };
+}
+
+/** @param p the chance that a vote is right. A lead of k is wrong with 1 / (1 + (p/(1−p))^k). */
+export function countsOf(outcomes: readonly Outcome[], p: number, now: Instant): Counts {
+  const merged = outcomes.filter(({ unit, mergedAt }) => unit.vote && mergedAt !== null);
+  const judged = merged.filter((one) => isJudged(one, now));
+  const unchecked = merged.filter(({ isSeen }) => !isSeen).length;
+  const promised = judged.reduce(
+    (sum, { unit }) => sum + 1 / (1 + Math.exp(-(unit.vote?.lead ?? 0) * logRatio(p))),
+    0,
+  );
+  const wrong = judged.filter(isWrong).length;
+  const interval = judged.length === 0 ? null : intervalOf(wrong, judged.length);
+  return {
+    units: outcomes.length,
+    asked: outcomes.filter(({ unit }) => unit.asked).length,
+    merged: merged.length,
+    reverted: merged.filter(({ later }) => later?.kind === "reverted").length,
+    fixed: merged.filter(({ later }) => later?.kind === "fixed").length,
+    corrected: merged.filter(({ later, unit }) => !later && unit.correction).length,
+    tooEarly: merged.length - judged.length - unchecked,
+    unchecked,
+    judged: judged.length,
+    promised,
+    wrong,
+    interval,
+    verdict:
+      interval && judged.length >= judgedMin
+        ? verdictOf(promised / judged.length, interval)
+        : "too few",
+  };
+}
+
+const verdictOf = (share: number, { low, high }: Interval): Counts["verdict"] =>
+  share < low ? "more than promised" : share > high ? "fewer than promised" : "no clear difference";
+
+// § What each red flag cost and caught. A flag is costly only on the evidence of units it stopped.
+
+export interface FlagCost {
+  readonly flag: string;
+  /** Samples that it spoiled, and an estimate of their cost. */
+  readonly spoiled: number;
+  readonly microUsd: number;
+  readonly tokens: number;
+  /** Units that waited for a person because of it. */
+  readonly stopped: number;
+  /** Of those: merged unchanged and never fixed; changed, reverted or left unmerged. */
+  readonly needless: number;
+  readonly caught: number;
+  /** `unknown`: it only spoiled samples, and nothing shows whether those were wrong. */
+  readonly verdict: "costly" | "useful" | "undecided" | "too few" | "unknown";
+  /** The severity in `redFlags` that stops less; null where the flag cannot be lowered. */
+  readonly lowerTo: Switch | null;
+}
+
+/** A flag pays if at least one in this many of its stops is right. */
+export const stopsPerCatch = 5;
+
+/** Costly flags first, then by what they stopped and spoiled. */
+function flagCostsOf(
+  runs: readonly RunRecord[],
+  outcomes: readonly Outcome[],
+  now: Instant,
+): readonly FlagCost[] {
+  const spoils = Map.groupBy(
+    runs.flatMap(({ spoiled }) => spoiled),
+    ({ flag }) => flag,
+  );
+  const ids = new Set([...spoils.keys(), ...outcomes.flatMap(({ unit }) => unit.stoppedBy)]);
+  // A failed try is no red flag.
+  ids.delete("check");
+  const costs = [...ids].map((flag) => {
+    const sum = (key: "samples" | "microUsd" | "tokens"): number =>
+      Math.round((spoils.get(flag) ?? []).reduce((total, one) => total + one[key], 0));
+    const stopped = outcomes.filter(({ unit }) => unit.stoppedBy.includes(flag));
+    const judged = stopped.filter((one) => isJudged(one, now));
+    const left = stopped.filter(
+      (one) => one.mergedAt === null && one.isSeen && one.root.lastAt + windowMs <= now,
+    );
+    const needless = judged.filter((one) => !isWrong(one)).length;
+    const caught = judged.length - needless + left.length;
+    return {
+      flag,
+      spoiled: sum("samples"),
+      microUsd: sum("microUsd"),
+      tokens: sum("tokens"),
+      stopped: stopped.length,
+      needless,
+      caught,
+      verdict: stopped.length === 0 ? "unknown" : verdictOf__flag_costs(caught, caught + needless),
+      lowerTo: lowered(flag, sum("samples") > 0),
+    } as const;
+  });
+  const rank = ({ verdict }: FlagCost): number => Number(verdict === "costly");
+  return costs.toSorted(
+    (a, b) => rank(b) - rank(a) || b.stopped - a.stopped || b.spoiled - a.spoiled,
+  );
+}
+
+function verdictOf__flag_costs(caught: number, of: number): FlagCost["verdict"] {
+  if (of < judgedMin) return "too few";
+  const { low, high } = intervalOf(caught, of);
+  return high < 1 / stopsPerCatch ? "costly" : low > 1 / stopsPerCatch ? "useful" : "undecided";
+}
+
+function lowered(flag: string, spoils: boolean): Switch | null {
+  if (!redFlags.some(({ id }) => id === flag)) return null;
+  const milder: readonly Switch[] = spoils ? ["warn", "person"] : ["warn"];
+  return milder.find((to) => tooLenient({ [flag]: to }).length === 0) ?? null;
 }

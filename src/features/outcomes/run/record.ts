@@ -1,16 +1,16 @@
 // What a run's journal tells of each unit's outcome: its vote, its flags, and who had to step in.
-import { isChild, type Unit } from "../../../core/brief/plan.ts";
+import { isChild, type Unit } from "../../../core/brief/brief.ts";
 import type { Won } from "../../../core/election/winner.ts";
 import type { Instant } from "../../../core/kernel.ts";
-import { actualSpend, type Sum } from "../../../core/run/spend.ts";
+import { compareLines, type Row } from "../../../core/patch/diff.ts";
 import { evolve } from "../../../core/run/evolve.ts";
 import type { Stored } from "../../../core/run/format1/event.ts";
 import type { RepositoryRef, RunId } from "../../../core/run/names.ts";
-import { isAmendment } from "../../final-pull-request/run/begin.ts";
+import { actualSpend, type Sum } from "../../../core/run/spend.ts";
 import type { Run } from "../../../core/run/state.ts";
+import { isAmendment } from "../../final-pull-request/run/begin.ts";
 import type { ManualCommit } from "../../manual-commits/model.ts";
-import { kindsOf } from "./kinds.ts";
-import { parseDiff, touches, type Diff } from "./lines.ts";
+import { isFix } from "../../risk/model.ts";
 
 /** Why a winner that was pushed had to change before the merge. */
 export type Correction = "review" | "red CI" | "a person's commit";
@@ -185,3 +185,256 @@ function unitOf(run: Run, i: number, unit: Unit, trail: Trail): Omit<UnitRecord,
     correction,
   };
 }
+
+// § The kinds by which units are compared. A unit has several.
+
+type Facts = Pick<Unit, "duty"> & {
+  readonly isNew: boolean;
+  readonly lines: number;
+  readonly won: Won | null;
+};
+
+const table: Readonly<Record<string, (facts: Facts) => boolean>> = {
+  "changes existing code": ({ duty, isNew }) => !duty && !isNew,
+  "adds files": ({ duty, isNew }) => !duty && isNew,
+  "finishes the program": ({ duty }) => duty !== undefined,
+  "up to 20 lines": ({ lines }) => lines <= 20,
+  "21 to 100 lines": ({ lines }) => lines > 20 && lines <= 100,
+  "over 100 lines": ({ lines }) => lines > 100,
+  unanimous: ({ won }) => won !== null && won.votes > 0 && won.disagreed.length === 0,
+  contested: ({ won }) => won !== null && won.disagreed.length > 0,
+  repaired: ({ won }) => won !== null && won.votes > 0 && won.repaired,
+  "read, not run": ({ won }) => won?.read === true,
+};
+
+export const kindNames = Object.keys(table);
+
+/** Without a winner, the brief's estimates decide. */
+function kindsOf(unit: Unit, won: Won | null): readonly string[] {
+  const isNew = won?.code.some(({ kind }) => kind === "create") ?? (unit.creates?.length ?? 0) > 0;
+  const facts = { ...unit, isNew, lines: won?.lines ?? unit.lines, won };
+  return kindNames.filter((name) => table[name]?.(facts));
+}
+
+// § What the base branch's commits tell of a unit: when it was merged, and whether it stayed.
+
+/** Fixes count for this long after a merge, and a younger merge is not judged. */
+export const windowDays = 30;
+export const windowMs = windowDays * 86_400_000;
+
+export interface Commit {
+  readonly sha: string;
+  readonly at: Instant;
+  readonly message: string;
+  readonly isMerge: boolean;
+}
+
+/** A unit with its run, and the run that a person started, which may be the same. */
+export interface Subject {
+  readonly unit: UnitRecord;
+  readonly run: RunRecord;
+  readonly root: RunRecord;
+}
+
+export interface Fate {
+  /** Null if it is not known to be merged. */
+  readonly mergedAt: Instant | null;
+  /** The history was read, and has its merge if there is one, and so also what followed. */
+  readonly isSeen: boolean;
+  readonly later: { readonly kind: "reverted" | "fixed"; readonly by: Commit } | null;
+}
+
+/** The share of a unit's lines that makes a commit the same change, whatever its message. */
+const sameShare = 0.9;
+
+/** How far the clocks of Quorum and of a committer may differ. */
+const skewMs = 300_000;
+
+/** A merge on GitHub has the pull request's title in its body. Other merges have no title. */
+export function titleOf({ message, isMerge }: Commit): string {
+  const [subject = "", , body = ""] = message.split("\n", 3);
+  return isMerge ? (subject.startsWith("Merge pull request #") ? body : "") : subject;
+}
+
+const saysRevert = (commit: Commit): boolean =>
+  /\b(?:revert(?:s|ed|ing)?|roll(?:ed)? ?back|back(?:ed)? out|undo)\b/iu.test(titleOf(commit));
+
+/** A revert of somebody else's commit may well restore the unit's lines. */
+const saysFix = (commit: Commit): boolean =>
+  isFix(titleOf(commit)) && !/^revert\b/iu.test(titleOf(commit));
+
+/** Trailers survive a merge, a rebase and most squashes. The others name the pull request. */
+function brings({ message }: Commit, { unit, run, root }: Subject): boolean {
+  if (`${message}\n`.includes(`Quorum-Run: ${run.run}\nQuorum-Unit: ${unit.id}\n`)) {
+    return unit.vote !== null;
+  }
+  if (root.pull === null || unit.vote === null) return false;
+  const [subject = ""] = message.split("\n", 1);
+  return (
+    subject.endsWith(` (#${root.pull})`) || subject.startsWith(`Merge pull request #${root.pull} `)
+  );
+}
+
+const journalsMerge = ({ unit, root }: Subject): Instant | null =>
+  unit.vote && (unit.mergedAt ?? root.mergedAt);
+
+/** The commits whose changes `fateOf` needs, if they touch the unit's files. */
+export function worthReading<C extends Commit>(subject: Subject, commits: readonly C[]): C[] {
+  const since = commits.filter(({ at }) => at >= subject.run.startedAt - skewMs);
+  const named = since.find((one) => brings(one, subject));
+  const until = (journalsMerge(subject) ?? named?.at ?? subject.root.lastAt + windowMs) + windowMs;
+  return since.filter(
+    (one) => one.at <= until || saysRevert(one) || one.message.startsWith("Reapply "),
+  );
+}
+
+/**
+ * @param commits of the base branch, parents first; null if they could not be read.
+ * @param diffs by commit, of those read.
+ */
+export function fateOf(
+  subject: Subject,
+  commits: readonly Commit[] | null,
+  diffs: ReadonlyMap<string, Diff>,
+): Fate {
+  const recorded = journalsMerge(subject);
+  if (commits === null) return { mergedAt: recorded, isSeen: false, later: null };
+  const { diff } = subject.unit;
+  const share = ({ sha }: Commit, how: "made" | "undone"): number => {
+    const other = diffs.get(sha);
+    return other ? shareOf(diff, other, how) : 0;
+  };
+  const isSame = (one: Commit) =>
+    one.at >= subject.run.startedAt - skewMs && share(one, "made") >= sameShare;
+  const own = commits.filter((one) => brings(one, subject));
+  const landing = own[0] ?? commits.find(isSame);
+  if (!landing) return { mergedAt: recorded, isSeen: recorded === null, later: null };
+  const mergedAt = recorded ?? landing.at;
+  const after = commits
+    .slice(commits.indexOf(landing) + 1)
+    .filter((one) => !own.includes(one) && !one.message.includes(`Quorum-Run: ${subject.run.run}`));
+  const isRecent = ({ at }: Commit): boolean => at <= mergedAt + windowMs;
+  const names = ({ message }: Commit, { sha }: Commit) => message.includes(`reverts commit ${sha}`);
+  // Code that was only added may have moved to another file, so its removal must say `revert`.
+  const undoes = (one: Commit): boolean =>
+    [landing, ...own].some((reverted) => names(one, reverted)) ||
+    (saysRevert(one) && share(one, "undone") >= 0.5) ||
+    (isRecent(one) && replaces(diff) && share(one, "undone") >= sameShare);
+  const restored = after.findLastIndex(isSame);
+  const revert = after.slice(restored + 1).find(undoes);
+  if (revert) return { mergedAt, isSeen: true, later: { kind: "reverted", by: revert } };
+  const by = after.find((one) => {
+    const other = diffs.get(one.sha);
+    return other && isRecent(one) && saysFix(one) && !isSame(one) && touches(diff, other);
+  });
+  return { mergedAt, isSeen: true, later: by ? { kind: "fixed", by } : null };
+}
+
+// § Recognizes a unit's lines in later commits by their text, so that it works after any kind of
+// merge. Indentation, blank lines and lines of punctuation are ignored.
+
+/** The rows of a diff with their context, by path. */
+export type Diff = ReadonlyMap<string, readonly Row[]>;
+
+const isTelling = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
+
+/** Changelogs and manuals change all the time, and nobody votes on them. */
+const isProse = (path: string): boolean => /\.(?:md|mdx|rst|adoc)$|^changelog$/iu.test(path);
+
+/** Reads what `diffOf` wrote. Documentation is left out, unless there is nothing else. */
+export function parseDiff(text: string): Diff {
+  const files = new Map<string, Row[]>();
+  const lines = text.split("\n");
+  let rows: Row[] = [];
+  for (let i = 0; i < lines.length; i += 1) {
+    const [line = "", next = "", third = ""] = lines.slice(i, i + 3);
+    const sign = line.charAt(0);
+    if (line.startsWith("--- ") && next.startsWith("+++ ") && third.startsWith("@@ ")) {
+      const path = (next === "+++ /dev/null" ? line : next).slice("--- a/".length);
+      rows = files.get(path) ?? [];
+      files.set(path, rows);
+      i += 2;
+    } else if ((sign === "+" || sign === "-" || sign === " ") && line.slice(1).trim() !== "") {
+      rows.push({ sign, text: line.slice(1).trim() });
+    }
+  }
+  const code = [...files].filter(([path]) => !isProse(path));
+  return code.length > 0 ? new Map(code) : files;
+}
+
+/**
+ * The rows of a file that `shareOf` and `touches` look at: the changed ones, their neighbours, and
+ * others with the same text. Blank lines tell a new function from a new line.
+ */
+export function rowsBetween(before: string, after: string): readonly Row[] {
+  const trimmed = (text: string) => (text === "" ? [] : text.split("\n").map((one) => one.trim()));
+  const rows = compareLines(trimmed(before), trimmed(after));
+  const filled = rows.filter(({ sign, text }) => sign !== " " || text !== "");
+  const isChanged = (i: number): boolean => (filled[i]?.sign ?? " ") !== " ";
+  const near = new Set(
+    filled.filter(
+      (_, i) => isChanged(i - 2) || isChanged(i - 1) || isChanged(i) || isChanged(i + 1),
+    ),
+  );
+  const texts = new Set([...near].flatMap(({ text }) => (isTelling(text) ? text : [])));
+  return rows.filter(
+    (row, i) => near.has(row) || texts.has(row.text) || (rows[i - 1]?.sign ?? " ") !== " ",
+  );
+}
+
+const textsOf = (rows: readonly Row[] | undefined, sign: Row["sign"]): Set<string> =>
+  new Set(rows?.flatMap((row) => (row.sign === sign && isTelling(row.text) ? row.text : [])));
+
+/** Without lines that only moved. */
+function net(rows: readonly Row[] | undefined) {
+  const [added, removed] = [textsOf(rows, "+"), textsOf(rows, "-")];
+  return {
+    added: [...added].filter((text) => !removed.has(text)),
+    removed: [...removed].filter((text) => !added.has(text)),
+  };
+}
+
+/** The share of the unit's changed lines that a commit makes, or undoes; 0 where it has none. */
+function shareOf(unit: Diff, commit: Diff, how: "made" | "undone"): number {
+  let [all, found] = [0, 0];
+  for (const [path, rows] of unit) {
+    const { added, removed } = net(rows);
+    const [plus, minus] = [textsOf(commit.get(path), "+"), textsOf(commit.get(path), "-")];
+    const [same, other] = how === "made" ? [plus, minus] : [minus, plus];
+    all += added.length + removed.length;
+    found += added.filter((text) => same.has(text)).length;
+    found += removed.filter((text) => other.has(text)).length;
+  }
+  return found / Math.max(1, all);
+}
+
+/** Whether the unit removed or replaced a line. */
+const replaces = (unit: Diff): boolean =>
+  [...unit.values()].some((rows) => net(rows).removed.length > 0);
+
+/** Whether a commit changes or removes one of the unit's lines, or inserts right above one. */
+export const touches = (unit: Diff, commit: Diff): boolean =>
+  [...unit].some(([path, rows]) => touchesFile(rows, commit.get(path) ?? []));
+
+function touchesFile(unit: readonly Row[], commit: readonly Row[]): boolean {
+  const written = unit.filter(({ sign }) => sign !== "-");
+  const added = new Set(net(unit).added);
+  const places = new Set(
+    written.flatMap(({ sign }, i) => (sign === "+" ? placeOf(written, i) : [])),
+  );
+  const before = commit.flatMap((row, i) => {
+    if (row.sign === "+" || row.text === "") return [];
+    const [above, second] = [commit[i - 1], commit[i - 2]];
+    const isInserted = above?.sign === "+" && above.text !== "" && second?.sign !== "-";
+    return { ...row, isHit: row.sign === "-" || isInserted };
+  });
+  const same = Map.groupBy(before, ({ text }) => text);
+  // A line such as `return null;` is the unit's only between the same neighbours.
+  return before.some(
+    ({ text, isHit }, i) =>
+      isHit && added.has(text) && (same.get(text)?.length === 1 || places.has(placeOf(before, i))),
+  );
+}
+
+const placeOf = (rows: readonly Row[], i: number): string =>
+  [i - 1, i, i + 1].map((n) => rows[n]?.text ?? "").join("\n");

@@ -1,11 +1,27 @@
 // The preset `coq`.
-import { textAt, type Tree } from "../../../core/tree.ts";
-import { phrasesIn } from "./mask.ts";
-import { matching, type Prover, type ProverSettings } from "./prover.ts";
-import { standardLibraries, surroundingsOf, tacticLibraries, unfrozenIn } from "./frozen.ts";
-import { definitionsIn, itemsOf, theoremsIn } from "./coq-syntax.ts";
-import { coqJob, readCoq } from "./job.ts";
-import { isProjectFile, projectOf } from "./project.ts";
+import { textAt, type Path, type Tree } from "../../../core/tree.ts";
+import { shellWord } from "../../../languages/manifests.ts";
+import {
+  definitionsIn,
+  itemsOf,
+  standardLibraries,
+  surroundingsOf,
+  tacticLibraries,
+  theoremsIn,
+  unfrozenIn,
+} from "./coq-syntax.ts";
+import {
+  jobFolder,
+  matching,
+  phrasesIn,
+  tagFunction,
+  tagged,
+  type Accepted,
+  type Prover,
+  type ProverSettings,
+  type Report,
+  type Theorem,
+} from "./prover.ts";
 
 const forbidden = [
   ..."Admitted Admit admit give_up Axiom Axioms Parameter Parameters Conjecture".split(" "),
@@ -57,4 +73,191 @@ export function coq(name: string, settings: ProverSettings): Prover {
     },
     read: readCoq,
   };
+}
+
+// § Which Coq files are compiled, with which options and under which names.
+
+interface CoqProject {
+  /** Where Coq runs; empty, or with a slash at its end. */
+  readonly folder: string;
+  /** `-Q` and `-R` with their arguments. */
+  readonly loadPath: readonly string[];
+  readonly options: readonly string[];
+  /** `file` is relative to the folder. */
+  readonly libraries: readonly { path: Path; file: string; name: string }[];
+}
+
+interface Binding {
+  readonly flag: string;
+  /** Like `CoqProject.folder`, and relative to it. */
+  readonly folder: string;
+  readonly prefix: string;
+}
+
+const isProjectFile = (path: string): boolean => /(?:^|\/)_CoqProject$/u.test(path);
+
+const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
+
+const normalized = (path: string): string =>
+  path
+    .split("/")
+    .filter((part) => part !== "." && part !== "")
+    .join("/");
+
+/** By the topmost `_CoqProject` above any source. If it lists no files, all below it count. */
+export function projectOf(tree: Tree, isSource: (path: string) => boolean): CoqProject {
+  const paths = [...tree.keys()].sort();
+  const sources = paths.filter(isSource);
+  const [settings] = paths
+    .filter((one) => isProjectFile(one) && sources.some((path) => path.startsWith(folderOf(one))))
+    .sort((a, b) => a.length - b.length);
+  const folder = settings ? folderOf(settings) : commonFolder(sources);
+  const { bindings, options, listed } = parse((settings && textAt(tree, settings)) ?? "");
+  const files = sources
+    .filter((path) => path.startsWith(folder))
+    .map((path) => ({ path, file: path.slice(folder.length) }))
+    .filter(({ file }) => listed.length === 0 || listed.some((one) => isIn(one, file)));
+  const isBound = files.every(({ file }) => bindings.some((one) => file.startsWith(one.folder)));
+  const all = isBound ? bindings : [{ flag: "-R", folder: "", prefix: "" }, ...bindings];
+  return {
+    folder,
+    loadPath: all.flatMap((one) => [one.flag, one.folder.slice(0, -1) || ".", one.prefix]),
+    options,
+    libraries: files.map((one) => ({ ...one, name: nameOf(one.file, all) })),
+  };
+}
+
+const isIn = (entry: string, file: string): boolean =>
+  entry === "" || file === entry || file.startsWith(`${entry}/`);
+
+function commonFolder(paths: readonly string[]): string {
+  let folder = folderOf(paths[0] ?? "");
+  while (!paths.every((path) => path.startsWith(folder))) folder = folderOf(folder.slice(0, -1));
+  return folder;
+}
+
+/** A later binding overrides an earlier one. */
+function nameOf(file: string, bindings: readonly Binding[]): string {
+  const { folder = "", prefix = "" } = bindings.findLast((b) => file.startsWith(b.folder)) ?? {};
+  const parts = file.slice(folder.length, -".v".length).split("/");
+  return [prefix, ...parts].filter((part) => part !== "").join(".");
+}
+
+/** The format of `coq_makefile -f`. */
+function parse(text: string) {
+  const words = (text.match(/#.*|"[^"]*"?|[^\s"#]+/gu) ?? [])
+    .filter((word) => !word.startsWith("#"))
+    .map((word) => (word === "''" ? "" : word.replaceAll('"', "")));
+  const [bindings, options, listed]: [Binding[], string[], string[]] = [[], [], []];
+  for (let at = 0; at < words.length; at += 1) {
+    const [word = "", first = "", second = ""] = words.slice(at, at + 3);
+    if (word === "-Q" || word === "-R") {
+      const folder = normalized(first);
+      bindings.push({ flag: word, folder: folder && `${folder}/`, prefix: second });
+    } else if (word === "-arg") options.push(...(first.replaceAll("'", "").match(/\S+/gu) ?? []));
+    else if (!word.startsWith("-") && first !== "=") listed.push(normalized(word));
+    const takesTwo = word === "-Q" || word === "-R" || first === "=";
+    at += takesTwo ? 2 : Number(word.startsWith("-"));
+  }
+  return { bindings, options, listed };
+}
+
+// § The job that runs Coq, and its report. Proofs run only while files are compiled; the report comes
+// from a second process, which loads the results and is given nothing that an agent wrote.
+
+const falsehood = "Theorem canary : forall P : Prop, P.";
+const admitted = "QuorumCanary.Unproved.canary";
+
+/** After `Require Import Arith`, the prelude's functions on numbers have a second name. */
+const normalize = String.raw`s/\bPeanoNat\.Nat\./Nat./g; s/ +/ /g`;
+
+const words = (list: readonly string[]): string => list.map(shellWord).join(" ");
+
+/** @param defined the full names of the definitions. */
+function coqJob(project: CoqProject, theorems: readonly Theorem[], defined: readonly string[]) {
+  const { folder, loadPath, options, libraries } = project;
+  const own = `${"../".repeat(folder.split("/").length - 1)}${jobFolder}`;
+  const flags = `-q ${words([...loadPath, ...options])} -Q ${own} QuorumCanary`;
+  const script = `${tagFunction}
+cd ./${shellWord(folder)} || exit
+compile() { coqc ${flags} -noglob "$1" >${own}/log 2>&1; }
+coqc -print-version 2>&1 | tag version
+compile ${own}/Wrong.v || tag canary <${own}/log
+compile ${own}/Unproved.v
+mkdir ${own}/defined
+order=$(coqdep -sort ${words([...loadPath, ...libraries.map(({ file }) => file)])} 2>${own}/log) ||
+  { tag errors <${own}/log; order=; }
+for file in $order; do
+  compile "$file" && continue
+  { tail -n 60 ${own}/log; echo "$file does not compile."; } | tag errors
+  break
+done
+coqtop ${flags} <${own}/questions >/dev/null 2>&1
+cd ${own} || exit
+find . -name '*.out' -exec sed -i -E ${shellWord(normalize)} {} +
+grep -H '' ./*.out | tag report
+cd defined && find . -name '*.out' -exec sha256sum {} + | tag defined
+`;
+  const ask = (file: string, question: string) => `Redirect "${own}/${file}" ${question}.`;
+  const statements = (inSection: boolean) =>
+    theorems.flatMap((one, n) =>
+      one.inSection === inSection ? ask(`s${n}`, `Check @${one.name}`) : [],
+    );
+  const questions = [
+    ...["QuorumCanary.Unproved", ...libraries.map(({ name }) => name)].map((n) => `Require ${n}.`),
+    "Set Printing Width 1000000. Set Printing Depth 1000000.",
+    ask("canary", `Print Assumptions ${admitted}`),
+    ...theorems.map(({ name }, n) => ask(`a${n}`, `Print Assumptions ${name}`)),
+    // People read the first kind; the second is compared, so no notation may hide anything.
+    ...statements(true),
+    "Set Printing All.",
+    ...statements(false),
+    // The same text means something else once a name in it is captured.
+    ...defined.map((name) => ask(`defined/${name}`, `Print ${name}`)),
+  ];
+  return {
+    "run.sh": script,
+    questions: `${questions.join("\n")}\n`,
+    "Wrong.v": `${falsehood} Proof. exact (fun P => P). Qed.\n`,
+    "Unproved.v": `${falsehood} Admitted.\n`,
+  };
+}
+
+/** The output of `Print Assumptions`; null if it is something else. */
+function assumptionsIn(printed: readonly string[]): readonly string[] | null {
+  const lines = printed.filter((line) => /^\S/u.test(line) && !line.startsWith("Fetching opaque"));
+  if (lines.join() === "Closed under the global context") return [];
+  // Besides `name : type` there are sentences, such as `f is assumed to be guarded.`
+  const names = lines
+    .filter((line) => !/^(?:Axioms|Theory|Section Variables):$/u.test(line))
+    .map((line) => /^(\S+) :/u.exec(line)?.[1] ?? line.replace(/\.$/u, ""));
+  return names.length > 0 ? names : null;
+}
+
+function readCoq(output: string, theorems: readonly Theorem[]): Report {
+  const files = Map.groupBy(tagged(output, "report"), (line) => line.split(":", 1)[0]);
+  const printed = (file: string): readonly string[] =>
+    (files.get(`./${file}.out`) ?? []).map((line) => line.slice(line.indexOf(":") + 1));
+  const accepted = theorems.flatMap(({ name }, n): (readonly [string, Accepted])[] => {
+    const assumes = assumptionsIn(printed(`a${n}`));
+    const check = printed(`s${n}`).join(" ").replace(/\s+/gu, " ");
+    const at = check.indexOf(" : ");
+    return assumes && at >= 0 ? [[name, { assumes, meaning: check.slice(at + 3) }]] : [];
+  });
+  const version = /^\d\S*/u.exec(tagged(output, "version")[0] ?? "")?.[0];
+  const log = tagged(output, "errors").join("\n");
+  const canary = tagged(output, "canary").join(" ").replace(/\s+/gu, " ");
+  const doubt = (): string | null => {
+    if (!version) return "`coqc` is not in /usr/bin or /usr/local/bin. Install it: apt install coq";
+    if (canary === "") return "Coq accepted the canary, a wrong proof of a false statement";
+    if (!canary.includes("expected to have type")) return `Coq cannot check a proof: ${canary}`;
+    const isListed = assumptionsIn(printed("canary"))?.some((name) => admitted.endsWith(name));
+    return isListed || log !== "" ? null : "Coq did not report the canary's `Admitted`";
+  };
+  const tool = `Coq ${version ?? ""}`.trim();
+  const defined = tagged(output, "defined").map(
+    (line) => [line.slice(line.indexOf("/") + 1, -".out".length), line.slice(0, 64)] as const,
+  );
+  const found = { accepted: new Map(accepted), defined: new Map(defined) };
+  return { tool, doubt: doubt(), errors: log || null, log, ...found };
 }

@@ -1,7 +1,20 @@
 // The provers that a repository's settings name.
+import { textAt, type Tree } from "../../../core/tree.ts";
+import { shellWord } from "../../../languages/manifests.ts";
 import { coq } from "./coq.ts";
-import { custom } from "./custom.ts";
-import type { Prover, ProverSettings } from "./prover.ts";
+import {
+  jobFolder,
+  masked,
+  matching,
+  phrasesIn,
+  tagFunction,
+  tagged,
+  type Accepted,
+  type Lexis,
+  type Prover,
+  type ProverSettings,
+  type Report,
+} from "./prover.ts";
 
 type ProverTable = Readonly<Record<string, ProverSettings | null>>;
 
@@ -15,3 +28,125 @@ export const proversOf = (config: { readonly provers?: ProverTable | undefined }
 /** Whether a file holds statements and proofs of any of them. */
 export const holdsProofs = (provers: readonly Prover[], path: string): boolean =>
   provers.some((prover) => prover.isSource(path));
+
+// § A prover without a preset: marked lines enclose the proofs, and a command writes the report.
+
+const forbidden = ["assume", "admit", "sorry", "axiom", "postulate"];
+
+/** The lines of one proof, or those between two proofs with the marks. */
+interface Part {
+  /** Null outside proofs. */
+  readonly theorem: string | null;
+  readonly text: string;
+  /** Without comments and strings. */
+  readonly bare: string;
+}
+
+function partsOf(source: string, lexis: Lexis): readonly Part[] {
+  const { bare } = masked(source, lexis);
+  const parts: Part[] = [];
+  let [from, at] = [0, 0];
+  let theorem: string | null = null;
+  const cut = (to: number, next: string | null): void => {
+    parts.push({ theorem, text: source.slice(from, to), bare: bare.slice(from, to) });
+    [from, theorem] = [to, next];
+  };
+  for (const line of source.split("\n")) {
+    const name = /BEGIN PROOF ([\p{L}\p{N}_.']+)/u.exec(line)?.[1];
+    if (theorem !== null && line.includes("END PROOF")) cut(at, null);
+    at += line.length + 1;
+    if (theorem === null && name) cut(at, name);
+  }
+  // A proof without an end is frozen.
+  return [...parts, { theorem: null, text: source.slice(from), bare: bare.slice(from) }];
+}
+
+/** Comparing `bare` too finds a proof that opens a comment to hide the statement after it. */
+const frozenIn = (source: string, lexis: Lexis): string =>
+  JSON.stringify(partsOf(source, lexis).filter(({ theorem }) => theorem === null));
+
+function scriptOf({ command = "", report = "", canary = "" }: ProverSettings, files: string[]) {
+  const file = shellWord(`./${report}`);
+  const run = (tag: string, list: readonly string[]) =>
+    `check ${tag} ${list.map((path) => shellWord(`./${path}`)).join(" ")}`;
+  return `${tagFunction}
+check() {
+  name=$1; shift
+  rm -f ${file}; mkdir -p "$(dirname ${file})"
+  sh -c ${shellWord(`${command} "$@"`)} sh "$@" >${jobFolder}/log 2>&1 </dev/null
+  tail -n 60 ${jobFolder}/log | tag "$name-log"
+  if [ -f ${file} ]; then tag "$name" <${file}; fi
+}
+${run("canary", [canary])}
+${run("report", files)}
+`;
+}
+
+/** Lines are `proved NAME [AXIOM…]` or `failed NAME`. A failure overrides. */
+function entriesIn(lines: readonly string[]) {
+  const rows = lines.map((line) => line.trim().split(/\s+/u));
+  const failed = new Set(rows.flatMap(([word, name]) => (word === "failed" && name ? name : [])));
+  const accepted = new Map<string, Accepted>();
+  for (const [word, name, ...axioms] of rows) {
+    if (word !== "proved" || !name || failed.has(name)) continue;
+    accepted.set(name, {
+      assumes: [...(accepted.get(name)?.assumes ?? []), ...axioms],
+      meaning: "",
+    });
+  }
+  return { failed, accepted };
+}
+
+function read(tool: string, { canary, report }: ProverSettings, output: string): Report {
+  const control = entriesIn(tagged(output, "canary"));
+  const { accepted, failed } = entriesIn(tagged(output, "report"));
+  const log = tagged(output, "report-log").join("\n");
+  const printed = tagged(output, "canary-log").slice(-3).join(" ");
+  const silent = `${report} has no \`failed\` line for the canary ${canary}: ${printed}`;
+  const doubt = control.failed.size === 0 ? silent : null;
+  return {
+    tool,
+    doubt: control.accepted.size > 0 ? `the prover accepted the canary ${canary}` : doubt,
+    errors: accepted.size + failed.size === 0 ? `${log}\n${report} names no theorem.` : null,
+    log,
+    accepted,
+  };
+}
+
+export function custom(name: string, settings: ProverSettings): Prover {
+  const [isListed, isHelper] = [matching(settings.files ?? []), matching(settings.support ?? [])];
+  const isSupport = (path: string): boolean => path === settings.canary || isHelper(path);
+  const isSource = (path: string): boolean => isListed(path) && !isSupport(path);
+  const sourcesIn = (tree: Tree) => [...tree.keys()].filter(isSource).sort();
+  const comments = (settings.comments ?? ["//", "/* */"]).map((marks) => {
+    const [open = marks, close = "\n"] = marks.split(" ");
+    return [open, close] as const;
+  });
+  const lexis = { comments, isCoq: false };
+  const phrases = [...forbidden, ...(settings.forbid ?? [])];
+  return {
+    name,
+    settings,
+    rules:
+      `In files of the prover ${name}, change only the lines between \`BEGIN PROOF\` and ` +
+      `\`END PROOF\`; all else is frozen. Do not use: ${phrases.join(", ")}.`,
+    isSource,
+    isSupport,
+    theorems: (tree) =>
+      sourcesIn(tree).flatMap((path) =>
+        partsOf(textAt(tree, path) ?? "", lexis).flatMap(({ theorem, text: body }) =>
+          theorem === null ? [] : { name: theorem, path, statement: "", body, inSection: false },
+        ),
+      ),
+    unfrozen: (before, path, text) =>
+      frozenIn(textAt(before, path) ?? "", lexis) === frozenIn(text, lexis)
+        ? null
+        : "it changed outside BEGIN PROOF and END PROOF",
+    escapes: (text) =>
+      partsOf(text, lexis).flatMap(({ theorem, bare }) =>
+        phrasesIn(bare, phrases).map((one) => (theorem ? `${one} in ${theorem}` : one)),
+      ),
+    job: (tree) => ({ "run.sh": scriptOf(settings, sourcesIn(tree)) }),
+    read: (output) => read(name, settings, output),
+  };
+}

@@ -1,5 +1,7 @@
 // The verdict on a change, from a prover's reports on the base and on the change.
-import { isSameName, type Prover, type Report, type Theorem } from "./prover.ts";
+import { parseStoredPath, textAt, type Path, type Tree } from "../../../core/tree.ts";
+import { isSameName, reads, wordsIn, type Prover, type Report, type Theorem } from "./prover.ts";
+import { holdsProofs } from "./provers.ts";
 
 export interface Proved {
   readonly name: string;
@@ -103,4 +105,64 @@ function unproved(name: string, gaps: readonly string[], log: string): Refused {
     return { kind: "failed", because: `${name} is not proved`, log };
   const because = `${name} rests on unproved theorems or unlisted axioms: ${gaps.join(", ")}`;
   return { kind: "failed", because, flag: "proof-escape" };
+}
+
+// § What a change does to a prover's files that it may not do, as far as their text shows it.
+
+/** What a changed file changes besides proofs; null if nothing, or if it is not the prover's. */
+export function unfrozen(prover: Prover, before: Tree, after: Tree, path: Path): string | null {
+  if (!reads(prover, path)) return null;
+  if (prover.isSupport(path)) return "it steers the prover, so it is frozen";
+  if (!before.has(path)) return "the prover cannot get new files";
+  const text = textAt(after, path);
+  if (text === null || textAt(before, path) === null) return "it must stay a text file";
+  return prover.unfrozen(before, path, text);
+}
+
+/** The first forbidden word that a file has more often than before, in the same theorem. */
+export function newEscape(prover: Prover, before: Tree, after: Tree, path: Path): string | null {
+  if (!prover.isSource(path)) return null;
+  const known = [...prover.escapes(textAt(before, path) ?? "")];
+  for (const one of prover.escapes(textAt(after, path) ?? "")) {
+    if (!known.includes(one)) return `it uses ${one}`;
+    known.splice(known.indexOf(one), 1);
+  }
+  return null;
+}
+
+// § The theorems that a unit has to prove: those that its `files` name as `path#theorem`.
+
+export const goalRefs = (provers: readonly Prover[], refs: readonly string[]): readonly string[] =>
+  refs.filter((ref) => ref.includes("#") && holdsProofs(provers, ref.slice(0, ref.indexOf("#"))));
+
+export const theoremsNamed = (theorems: readonly Theorem[], ref: string): readonly Theorem[] =>
+  theorems.filter(
+    ({ path, name }) => ref.startsWith(`${path}#`) && isSameName(name, ref.slice(path.length + 1)),
+  );
+
+/** A sentence for each reference to a prover's file that names no theorem. */
+export function goalMistakes(provers: readonly Prover[], tree: Tree, refs: readonly string[]) {
+  const theorems = provers.flatMap((prover) => prover.theorems(tree));
+  return goalRefs(provers, refs)
+    .filter((ref) => theoremsNamed(theorems, ref).length === 0)
+    .map((ref) => `${ref} is no theorem whose proof can be written; \`files:\` names only those.`);
+}
+
+const [linesBefore, linesAfter] = [120, 60];
+
+/** The references with each theorem as the lines around it, because no grammar finds it. */
+export function withLines(provers: readonly Prover[], tree: Tree, refs: readonly string[]) {
+  const goals = goalRefs(provers, refs);
+  return refs.map((ref) => {
+    const path = goals.includes(ref) ? parseStoredPath(ref.slice(0, ref.indexOf("#"))) : null;
+    if (path === null) return ref;
+    const name = wordsIn(ref).at(-1) ?? "";
+    const lines = (textAt(tree, path) ?? "").split("\n");
+    // Where it is declared, one or two keywords precede it.
+    const at = [1, 2].map((n) => lines.findIndex((line) => wordsIn(line)[n] === name));
+    const line = at.find((one) => one >= 0);
+    if (line === undefined) return path;
+    const [from, to] = [Math.max(1, line - linesBefore), Math.min(lines.length, line + linesAfter)];
+    return `${path} ${from}-${to}`;
+  });
 }

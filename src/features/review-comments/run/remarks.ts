@@ -1,8 +1,8 @@
 // What reviewers ask of a pull request, as the journal and the run keep it.
-import type { Remark } from "../prompts.ts";
 import type { Won } from "../../../core/election/winner.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { ElectedPhase } from "../../../core/run/unit/state.ts";
+import type { Remark } from "../prompts.ts";
 
 /** What became of a round. Only `blocked` can still change. */
 export type Outcome = { readonly notes: Readonly<Record<string, string>> } & (

@@ -1,32 +1,33 @@
 // The setup agent: one conversation in which it tries recipes, until one passes the fixed check.
 // It is given no run, and so cannot be shown an issue.
-import { nonceOf } from "../../../core/prompts/nonce.ts";
-import { setupTask } from "../../../core/prompts/prompt.ts";
-import { spoiled, type Handed } from "../../../core/prompts/reply.ts";
-import { readProposed, setupQuestion, type Proposal } from "../prompts.ts";
-import { conversationTokens } from "../../../core/prompts/window.ts";
-import { clipped } from "../../../core/text/clip.ts";
 import type { Config } from "../../../core/config/config.ts";
-import { digest } from "../../../core/digest.ts";
-import { no, ok, type Result } from "../../../core/kernel.ts";
-import { publicRegistries } from "../../../languages/registries.ts";
-import type { Recipe } from "../../../core/recipe/recipe.ts";
-import type { RecipeFields } from "../../../core/recipe/schema.ts";
+import { digest, no, ok, type Result } from "../../../core/kernel.ts";
+import { setupTask } from "../../../core/prompts/prompt.ts";
+import { conversationTokens, nonceOf } from "../../../core/prompts/question.ts";
+import { spoiled, type Handed } from "../../../core/prompts/tools.ts";
+import type { Recipe, RecipeFields } from "../../../core/recipe/recipe.ts";
+import type { RunId } from "../../../core/run/names.ts";
 import type { Sum } from "../../../core/run/spend.ts";
+import { clipped } from "../../../core/text/clip.ts";
 import { setupWith } from "../../../core/verify/candidates.ts";
-import { installsOf } from "../../../core/verify/dependencies.ts";
-import { throughProxy } from "../../../core/verify/recipe-install.ts";
-import type { Sandbox, SandboxJob } from "../../../core/verify/sandbox-port.ts";
-import { setupSource, shortfallIn, worthOf } from "../model.ts";
-import { commandLimitMs } from "../../../core/verify/time-limits.ts";
+import { installsOf, throughProxy } from "../../../core/verify/dependencies.ts";
+import {
+  commandLimitMs,
+  type Sandbox,
+  type SandboxJob,
+} from "../../../core/verify/sandbox-port.ts";
 import type { Findings } from "../../../core/verify/trial.ts";
 import type { Call, Workplace } from "../../../engine/agents/agents.ts";
-import { converseIn, inShrinkingRoom, type Dialogue } from "../../../engine/agents/conversation.ts";
-import { openDraft } from "../../../engine/agents/draft.ts";
 import { malformed, type Checked } from "../../../engine/agents/assignment.ts";
-import type { Shell } from "../../../engine/agents/workspace.ts";
-import { OutsideError } from "../../../engine/ports.ts";
+import { converseIn, inShrinkingRoom, type Dialogue } from "../../../engine/agents/conversation.ts";
+import { openDraft, type Shell } from "../../../engine/agents/workspace.ts";
+import { loading, NotLoaded } from "../../../engine/journal/fold.ts";
+import { makeTurns } from "../../../engine/limits/queues.ts";
+import { OutsideError, type Journal, type KnownSetups } from "../../../engine/ports.ts";
 import { ran } from "../../../engine/verification/sandbox.ts";
+import { publicRegistries } from "../../../languages/tooling.ts";
+import { parseSetup, setupSource, shortfallIn, worthOf, type Setup } from "../model.ts";
+import { readProposed, setupQuestion, type Proposal } from "../prompts.ts";
 import {
   benchFor,
   checkRecipe,
@@ -34,8 +35,10 @@ import {
   inspectWith,
   recipeWith,
   withSampleOf,
+  type Bench,
+  type Found,
+  type Tried,
 } from "./check.ts";
-import type { Bench, Found, Tried } from "./check.ts";
 
 /** What the agent works with. */
 export interface SetupAgent extends Pick<Workplace, "saved" | "onStep" | "windowTokens"> {
@@ -299,4 +302,67 @@ function openShell({ agent, bench, assignment, memory }: Work): Shell {
     },
     release: async (name) => agent.sandbox.release?.(name),
   };
+}
+
+// § Where the results of setup agents are kept. By default that is the journal: each run records the
+// result that it used, so the newest runs of a repository carry it on.
+
+/** The runs of a repository that are read. Older ones cost time, and seldom know more. */
+const runsMax = 40;
+const rememberedMax = 20_000;
+
+export interface Setups {
+  of(repositoryId: number): KnownSetups;
+  /** Runs of one repository that start together wait for one agent. */
+  inTurn<T>(repositoryId: number, work: () => Promise<T>): Promise<T>;
+}
+
+/** @param own replaces the journal, for a command whose journal holds only one run. */
+export function openSetups(journal: Pick<Journal, "all" | "read">, own?: KnownSetups): Setups {
+  /** By run, once its base is tested. A result is here before its event is in the journal. */
+  const recorded = new Map<RunId, Setup | null>();
+  const newest = new Map<number, Setup>();
+  const turns = makeTurns();
+
+  function setupOf(run: RunId): Setup | null {
+    const setup = recorded.has(run) ? recorded.get(run) : readSetup(journal, run);
+    if (recorded.size >= rememberedMax) recorded.clear();
+    if (setup !== undefined) recorded.set(run, setup);
+    return setup ?? null;
+  }
+
+  const inJournal = (repositoryId: number): KnownSetups => ({
+    async read() {
+      const runs = journal.all({ repositoryId }).filter((id) => id.startsWith(`${repositoryId}/`));
+      const setups = await Promise.all(
+        runs.slice(0, runsMax).map((run) => loading(() => setupOf(run))),
+      );
+      return [newest.get(repositoryId), ...setups].filter((one) => !!one);
+    },
+    keep: (setup) => void newest.set(repositoryId, setup),
+  });
+  return {
+    of: (repositoryId) => own ?? inJournal(repositoryId),
+    inTurn: (repositoryId, work) => turns(String(repositoryId), work),
+  };
+}
+
+/** Null for a run that used none; undefined while its base is not tested. */
+function readSetup(journal: Pick<Journal, "read">, run: RunId): Setup | null | undefined {
+  try {
+    for (const events of journal.read(run)) {
+      for (const event of events) {
+        // Anybody with write access can have written it. Its child runs inherit the mark.
+        if (event.kind === "started" && event.imported) return null;
+        if (event.kind === "started" && event.parent) return parseSetup(event.inheritedSetup);
+        if (event.kind === "rehearsed") return parseSetup(event.setup);
+        if (event.kind === "checked") return null;
+      }
+    }
+    return undefined;
+  } catch (error) {
+    // A damaged journal must not keep other runs from starting.
+    if (error instanceof OutsideError && !(error instanceof NotLoaded)) return undefined;
+    throw error;
+  }
 }

@@ -1,11 +1,15 @@
 // How a brief divides the sections among its units, and what it may not leave out.
-import type { Brief } from "../../../core/brief/brief.ts";
-import { isChild, type Unit } from "../../../core/brief/plan.ts";
-import type { Requirement } from "../../../core/brief/requirement.ts";
+import { isChild, type Brief, type Requirement, type Unit } from "../../../core/brief/brief.ts";
 import { clipped } from "../../../core/text/clip.ts";
 import { refsIn } from "./outline.ts";
-import { charsIn, isNormative, sectionsFor, sectionsNamed } from "./section.ts";
-import type { SpecSection, Unassigned } from "./section.ts";
+import {
+  charsIn,
+  isNormative,
+  sectionsFor,
+  sectionsNamed,
+  type SpecSection,
+  type Unassigned,
+} from "./section.ts";
 
 /** The part of a specification that one brief is for. */
 export interface Scope {

@@ -1,20 +1,54 @@
 // What is run on the whole program: conformance tests, measurements and the README's examples.
-import type { Reading } from "../../measurements/model.ts";
-import { clipped } from "../../../core/text/clip.ts";
-import type { Observation, Patch } from "../../../core/election/election.ts";
-import type { Observing } from "../../../core/election/task.ts";
-import type { Edit } from "../../../core/patch/edit.ts";
-import { withHelpers } from "../run/election.ts";
-import { dutyOf, entryOf, runsScripts, scripted } from "../run/scope.ts";
+import type { Duty } from "../../../core/brief/brief.ts";
 import { harnessFor } from "../../../core/comparison/harness.ts";
+import type { Observation, Observing, Patch } from "../../../core/election/election.ts";
+import { digest } from "../../../core/kernel.ts";
+import type { Edit } from "../../../core/patch/edit.ts";
+import type { Section } from "../../../core/prompts/question.ts";
+import { spoiled } from "../../../core/prompts/tools.ts";
+import { flaggedField, linesText } from "../../../core/red-flags/flag.ts";
+import { shownTestCommand } from "../../../core/run/test-commands.ts";
+import { once } from "../../../core/test-output/reader.ts";
+import { clipped } from "../../../core/text/clip.ts";
 import type { Tree } from "../../../core/tree.ts";
-import { leftoversIn } from "../model/leftovers.ts";
-import { examplesIn, isStated, readmeIn } from "../model/readme.ts";
-import { noSandbox } from "../../../engine/verification/sandbox.ts";
 import type { Workplace } from "../../../engine/agents/agents.ts";
-import type { Context } from "../../../engine/agents/assignment.ts";
+import type { Checked, Context, UnitContext } from "../../../engine/agents/assignment.ts";
+import { failed } from "../../../engine/agents/patching.ts";
 import { runProbe } from "../../../engine/agents/probes.ts";
-import { failuresIn, leavesIn, tryTests } from "../../../engine/agents/suites.ts";
+import {
+  edited,
+  failuresIn,
+  failuresText,
+  leavesIn,
+  tryTests,
+} from "../../../engine/agents/suites.ts";
+import { noSandbox } from "../../../engine/verification/sandbox.ts";
+import { readText } from "../../../languages/manifests.ts";
+import { reaches, type Reading } from "../../measurements/model.ts";
+import { starterOf } from "../../new-project/model.ts";
+import { publicImport } from "../../new-project/prompts.ts";
+import {
+  declarationOf,
+  declarationsText,
+  examplesIn,
+  isRemovable,
+  isStated,
+  leftoversIn,
+  leftoverText,
+  publicSymbols,
+  readmeIn,
+  readmePath,
+  readmeRules,
+} from "../model/code.ts";
+import {
+  dutyOf,
+  entryOf,
+  measurements,
+  runsScripts,
+  scripted,
+  suitesWith,
+  withHelpers,
+} from "../run/units.ts";
 
 /**
  * Runs test files together, with their shared helpers. The first edit of a suite is to its test
@@ -91,7 +125,7 @@ export async function readmeProblems(place: Workplace): Promise<readonly string[
   return (await Promise.all(problems)).flat();
 }
 
-export const leftoversAt = ({ run, tree, base = tree, read }: Workplace & Pick<Context, "read">) =>
+const leftoversAt = ({ run, tree, base = tree, read }: Workplace & Pick<Context, "read">) =>
   read(tree, (sources) => leftoversIn(sources, base, entryOf(run)));
 
 /** Runs conformance tests on the run branch or, without any, surveys it. */
@@ -119,4 +153,174 @@ export async function observeBranch(
   );
   const readme = hasReadme ? await readmeProblems(place) : [];
   return { ...observation, survey: { readings, readme, leftovers: await leftoversAt(place) } };
+}
+
+// § What the solutions of a unit with a duty are shown, and have to show in their try.
+
+const onlyAppend = (path: string): string =>
+  `${path} is the specification. Leave its original text unchanged, and add yours at the end.`;
+
+export async function dutySections(context: UnitContext): Promise<readonly Section[]> {
+  const { run, unit, tree, read } = context;
+  const duty = dutyOf(run, unit);
+  if (duty?.kind === "readme") {
+    const setup = entryHarness(context)?.setupExample;
+    const { path } = readmeIn(tree);
+    const starter = run.plan.units[0]?.starter;
+    const manifest = starter && readText(tree, starterOf(starter).manifest);
+    return [
+      ["the package's manifest", clipped(manifest ?? "", 2000)],
+      ["the README's path in this repository", path === readmePath ? "" : path],
+      ["what must stay", run.spec?.paths.includes(path) ? onlyAppend(path) : ""],
+      [
+        "how examples are checked",
+        setup ? `${readmeRules} Use this import path: ${publicImport(run.plan, setup)}` : "",
+      ],
+      ["public interface", await read(tree, (sources) => declarationsText(entryOf(run), sources))],
+      ["test command", shownTestCommand(run)],
+    ];
+  }
+  if (duty?.kind === "threshold") {
+    const measured = measurements(run).find(({ id }) => id === duty.requirement);
+    return [["the script that measures it", measured?.script ?? ""]];
+  }
+  if (duty?.kind !== "fix" || !run.whole) return [];
+  const { upheld, suites } = run.whole.last;
+  const cases = upheld
+    .filter(({ name }) => duty.cases.includes(name))
+    .map(
+      ({ name, error, batch }) =>
+        `${name}\n${rowOf(name, suites[batch]?.diff ?? "")}\n${clipped(error, 400)}`,
+    );
+  return [["tests that must pass", clipped(cases.join("\n\n"), 14_000)]];
+}
+
+/** What the ballots on a README need not work out. */
+export const checkedSection = ({ run, unit }: UnitContext): Section => [
+  "already checked",
+  dutyOf(run, unit)?.kind === "readme" && runsScripts(run)
+    ? "In every version, the new examples ran: their import paths are right, and they gave the " +
+      "stated results. Commands, data and prose were not checked."
+    : "",
+];
+
+/** The line of a test file that shares most with a case's title, and the lines that it wraps to. */
+function rowOf(name: string, diff: string): string {
+  const words =
+    name
+      .split(" > ")
+      .at(-1)
+      ?.match(/[\w.]+/gu) ?? [];
+  const lines = diff.split("\n").map((line) => line.slice(1).trim());
+  const scores = lines.map((line) => words.filter((word) => line.includes(word)).join("").length);
+  const at = scores.indexOf(Math.max(...scores));
+  return clipped(
+    lines.slice(at, at + (/[\])}][,;]?$/u.test(lines[at] ?? "") ? 1 : 5)).join(" "),
+    500,
+  );
+}
+
+/** Continues the usual try of a solution. One that does not fulfil the duty does not count. */
+export async function tryDuty(usual: Checked, context: UnitContext): Promise<Checked> {
+  const { answer } = usual;
+  const duty = dutyOf(context.run, context.unit);
+  if (!duty || answer.kind !== "code") return usual;
+  const problem = (await unmet(duty, answer, context)) || (await failing(duty, answer, context));
+  if (problem) return failed({ ...spoiled("check", problem), draft: answer.diff }, problem);
+  const isExcused = answer.flags.includes("api-broken") && (await isInternal(answer, context));
+  const judged = isExcused ? onlyWarned(answer, "api-broken", context) : answer;
+  if (duty.kind !== "refactoring" || judged.flags.length === 0) return { ...usual, answer: judged };
+  // The program is right without it, so it is not worth a person's review.
+  const lines = judged.flags.map((id) => id + linesText(id, judged.flagged)).join("\n");
+  const cause = `a refactoring may raise no red flag: ${judged.flags.join(", ")}`;
+  return failed(
+    { ...spoiled("check", cause), draft: answer.diff },
+    `Avoid these red flags:\n${lines}`,
+  );
+}
+
+/** A refactoring and the tests that follow it, which are tried and elected as one. */
+export const joinPatches = (code: Patch, tests: Patch): Patch => ({
+  ...code,
+  key: digest(code.key + tests.key),
+  edits: [...code.edits, ...tests.edits],
+  diff: code.diff + tests.diff,
+  flags: [...new Set([...code.flags, ...tests.flags])],
+  warned: [...new Set([...code.warned, ...tests.warned])],
+  ...flaggedField(code.flagged, tests.flagged),
+});
+
+/** The patch with a flag that is shown and needs no approval, unless the settings name it. */
+export const onlyWarned = <P extends Patch>(patch: P, flag: string, { run }: UnitContext): P =>
+  run.started.config.redFlags[flag]
+    ? patch
+    : {
+        ...patch,
+        flags: patch.flags.filter((one) => one !== flag),
+        warned: [...patch.warned, ...patch.flags.filter((one) => one === flag)],
+      };
+
+/**
+ * Whether a patch changes only files that the run created, and keeps the public interface. A
+ * refactoring may spell its declarations anew, since the conformance tests call them.
+ */
+async function isInternal({ edits }: Patch, context: UnitContext) {
+  const { run, unit, tree, base = tree, read } = context;
+  if (edits.some(({ path }) => base.has(path))) return false;
+  const identify: typeof declarationOf =
+    unit.duty?.kind === "refactoring" ? ({ symbol }) => symbol.name : declarationOf;
+  const declared = (of: Tree) =>
+    read(of, (sources) => publicSymbols(entryOf(run), sources).map(identify));
+  const after = await declared(edited(tree, edits));
+  return (await declared(tree)).every((one) => after.includes(one));
+}
+
+async function unmet(duty: Duty, patch: Patch, context: UnitContext): Promise<string> {
+  if (duty.kind === "refactoring") {
+    const rule = "Keep every public export, and change no file that existed before this run.";
+    return (await isInternal(patch, context)) ? "" : rule;
+  }
+  const { edits } = patch;
+  const after = { ...context, tree: edited(context.tree, edits) };
+  if (duty.kind === "readme") {
+    const { run, tree, base = tree } = context;
+    const { path } = readmeIn(tree);
+    if (edits.some((edit) => edit.path !== path)) return `Change only ${path}.`;
+    const kept = run.spec?.paths.includes(path) ? readmeIn(base).text.trimEnd() : "";
+    if (!readmeIn(after.tree).text.startsWith(kept)) return onlyAppend(path);
+    return (await readmeProblems(after)).join("\n");
+  }
+  if (duty.kind === "cleanup") {
+    const left = (await leftoversAt(after)).filter(
+      (one) => isRemovable(one) && one.refs.some((ref) => duty.refs.includes(ref)),
+    );
+    return left.map((one) => `Still there. ${leftoverText(one)}`).join("\n");
+  }
+  const wanted =
+    duty.kind === "threshold" &&
+    measurements(context.run).find(({ id }) => id === duty.requirement);
+  if (!wanted) return "";
+  const { value, because } = await measureWith(wanted.script, after);
+  if (value === null) return because;
+  return reaches(value, wanted.measure) ? "" : `The threshold is still missed: measured ${value}`;
+}
+
+/** The conformance tests that the patch has to fix and does not, or that it breaks. */
+async function failing(duty: Duty, { edits }: Patch, context: UnitContext): Promise<string> {
+  const { run, unit } = context;
+  if (duty.kind === "readme" || !run.whole) return "";
+  // What the units before this one have fixed must stay fixed, although the round saw it fail.
+  const fixers = run.plan.units.filter(({ id }) => unit.needs.includes(id));
+  const own = [duty, ...fixers.map((one) => one.duty)].flatMap((one) =>
+    one?.kind === "fix" ? one.cases : [],
+  );
+  // A file in which nothing passes may hang, so only the unit that fixes it runs it.
+  const working = run.whole.last.suites.flatMap((one) => (one?.cases.length ? [one] : []));
+  const suites = [...new Set([...working, ...suitesWith(run, own)])];
+  const after = await runSuites(context, suites, edits);
+  const due = new Set([...own, ...suites.flatMap(({ cases }) => cases)].map(once));
+  for (const { name } of run.whole.last.upheld) if (!own.includes(name)) due.delete(once(name));
+  const failures = after.failed.filter(({ name }) => after.broken !== null || due.has(once(name)));
+  if (failures.length === 0) return "";
+  return `Conformance tests fail with your edits:\n${failuresText(failures.slice(0, 20))}`;
 }

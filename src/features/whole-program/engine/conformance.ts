@@ -1,29 +1,22 @@
 // The jobs of the conformance unit. Authors of tests and measurements never see the implementation:
 // not in their prompt, their look-ups or their feedback.
-import type { Section } from "../../../core/prompts/question.ts";
-import { fencedIn, spoiled } from "../../../core/prompts/reply.ts";
-import { readReview } from "../../../core/prompts/ballot.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { codePathsOf, type Unit } from "../../../core/brief/brief.ts";
+import { readBrief } from "../../../core/brief/read.ts";
 import { signatures } from "../../../core/context/excerpts.ts";
-import type { Patch } from "../../../core/election/election.ts";
+import { stemOf } from "../../../core/context/file.ts";
+import type { Patch, Task, TaskOf } from "../../../core/election/election.ts";
 import { isRefused } from "../../../core/election/rulings.ts";
-import type { Task, TaskOf } from "../../../core/election/task.ts";
 import { assert } from "../../../core/kernel.ts";
-import { timedOut } from "../../../languages/scripts.ts";
-import { supportAt } from "../../../languages/table.ts";
 import { editForm, readEdits } from "../../../core/patch/format.ts";
-import { isTestPath, namedLikeTests } from "../../../core/red-flags/paths.ts";
+import { readReview } from "../../../core/prompts/ballot.ts";
+import type { Section } from "../../../core/prompts/question.ts";
+import { fencedIn, spoiled } from "../../../core/prompts/tools.ts";
+import { isOffLimits, isTestPath, namedLikeTests } from "../../../core/red-flags/paths.ts";
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
-import { leadTests, withHelpers } from "../run/election.ts";
-import { batchName, entryOf, hasLeadAuthor, scripted, testBatches } from "../run/scope.ts";
-import { outlineText } from "../../specification/model/outline.ts";
-import { requirementsIn, sectionsText } from "../../specification/model/section.ts";
-import { textAt, type Tree } from "../../../core/tree.ts";
-import { caseFilesIn } from "../../../core/verify/narrow.ts";
-import { stemOf } from "../../../core/context/look.ts";
+import { clipped } from "../../../core/text/clip.ts";
+import { findPath, textAt, type Tree } from "../../../core/tree.ts";
+import { caseFilesIn } from "../../../core/verify/affected-tests.ts";
 import { listed } from "../../../core/verify/verdict.ts";
-import { interfaceText, sourcePaths, withoutSource } from "../model/code.ts";
-import { amendTask, ballotForm, ballotTask, leadTask, measureTask, writeTask } from "../prompts.ts";
 import {
   issueSections,
   malformed,
@@ -33,9 +26,33 @@ import {
 } from "../../../engine/agents/assignment.ts";
 import { failed, patching } from "../../../engine/agents/patching.ts";
 import { edited, failuresText } from "../../../engine/agents/suites.ts";
-import { entryHarness, measureWith, runSuites } from "./checks.ts";
-import { onlyWarned } from "./duty.ts";
-import { structureJob } from "./structure.ts";
+import { timedOut } from "../../../languages/scripts.ts";
+import { supportAt } from "../../../languages/table.ts";
+import { designSection } from "../../modules/run.ts";
+import { outlineText } from "../../specification/model/outline.ts";
+import { requirementsIn, sectionsText } from "../../specification/model/section.ts";
+import { interfaceText, sourcePaths, withoutSource } from "../model/code.ts";
+import {
+  amendTask,
+  ballotForm,
+  ballotTask,
+  leadTask,
+  measureTask,
+  refactoringLimits,
+  structureForm,
+  structureTask,
+  writeTask,
+} from "../prompts.ts";
+import {
+  batchName,
+  entryOf,
+  hasLeadAuthor,
+  leadTests,
+  scripted,
+  testBatches,
+  withHelpers,
+} from "../run/units.ts";
+import { entryHarness, measureWith, onlyWarned, runSuites } from "./checks.ts";
 
 /** Null for a measurement in a language without scripts. */
 export async function conformanceJob(task: Task, context: UnitContext): Promise<Job | null> {
@@ -302,4 +319,53 @@ function measureJob(
       return { answer: spoiled("check", problem), feedback: { problem, next } };
     },
   };
+}
+
+// § The job of the agent who reads the finished program as its future maintainer, and plans the
+// refactorings that its authors could not make because they worked apart.
+
+function structureJob(task: TaskOf<"brief">, context: UnitContext): Job {
+  const { run, tree, base = tree } = context;
+  const written = sourcePaths(tree)
+    .filter((path) => !base.has(path))
+    .map((path) => `${path} (${textAt(tree, path)?.split("\n").length} lines)`);
+  return {
+    task,
+    asked: {
+      task: structureTask,
+      form: structureForm,
+      sections: [
+        ...issueSections(run),
+        designSection(run),
+        ["the source files that they wrote", clipped(written.join("\n"), 12_000)],
+      ],
+    },
+    effort: 1,
+    check({ body }) {
+      const brief = readBrief(body, []);
+      if (!brief.ok) return malformed(brief.error);
+      const units = brief.value.kind === "change" ? brief.value.units : [];
+      const problem = mistakesIn(units, context).join("\n");
+      if (problem === "") return { answer: { kind: "brief", brief: brief.value } };
+      const next = "Send the corrected plan, whole.";
+      return { answer: spoiled("format", problem), feedback: { problem, next } };
+    },
+  };
+}
+
+function mistakesIn(units: readonly Unit[], { tree, base = tree }: UnitContext): readonly string[] {
+  const { unitsMax, filesMax } = refactoringLimits;
+  const own = units.flatMap((unit, i) => {
+    const paths = codePathsOf(unit).filter((path) => !isTestPath(path));
+    const isOld = (path: string): boolean => [findPath(base, path)].some((p) => p && base.has(p));
+    const foreign = paths.filter((path) => isOld(path) || isOffLimits(path));
+    const earlier = units.slice(0, i).map(({ id }) => id);
+    return [
+      paths.length === 0 && "it needs source files in `files:`",
+      paths.length > filesMax && `divide it into units of at most ${filesMax} source files`,
+      foreign.length > 0 && `leave ${foreign.join(", ")} alone, which these authors did not write`,
+      !unit.needs.every((id) => earlier.includes(id)) && "`after:` names only earlier units",
+    ].flatMap((mistake) => (mistake ? [`Unit ${i + 1}: ${mistake}.`] : []));
+  });
+  return units.length > unitsMax ? [`Plan at most ${unitsMax} units.`, ...own] : own;
 }

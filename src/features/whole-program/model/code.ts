@@ -1,11 +1,16 @@
 // A program's public interface, and text without the implementation behind it.
-import { seenAt, stemOf, type Place, type Seen, type Sources } from "../../../core/context/look.ts";
-import { docLine } from "../../../core/context/signature.ts";
+import { docLine } from "../../../core/context/excerpts.ts";
+import { seenAt, stemOf, type Place, type Seen, type Sources } from "../../../core/context/file.ts";
+import { using } from "../../../core/context/index.ts";
+import type { Leftover } from "../../../core/election/election.ts";
+import { parsedAt } from "../../../core/patch/edit.ts";
+import { formWithoutParameterNames } from "../../../core/patch/vote-key.ts";
+import { isTestPath, protectedPath } from "../../../core/red-flags/paths.ts";
+import { textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { folderOf } from "../../../languages/modules.ts";
 import { anyOf } from "../../../languages/red-flags.ts";
+import { childAt, visit, type SyntaxNode } from "../../../languages/syntax.ts";
 import { languageOf, patternsOf, supportAt } from "../../../languages/table.ts";
-import { isTestPath } from "../../../core/red-flags/paths.ts";
-import { textAt, type Path, type Tree } from "../../../core/tree.ts";
 
 const reexports = anyOf(patternsOf("reexports"), "gm");
 /** A line that offers all of another module. */
@@ -81,3 +86,141 @@ export function withoutSource(output: string, tree: Tree): string {
     .filter((line) => !quotable.some((one) => line.includes(one)))
     .join("\n");
 }
+
+// § Repeated helpers and dead code in what a run wrote, found by syntax and references alone.
+
+/** Shorter bodies are equal by chance. */
+const bodyCharsMin = 20;
+/** Names that a runtime uses. */
+const implicit = /^(?:main|init|default|_|__\w+__)$/u;
+
+/** Top-level declarations only: methods may be called through an interface. */
+export function leftoversIn(
+  sources: Sources,
+  base: Tree,
+  entry: readonly string[],
+): readonly Leftover[] {
+  const { tree } = sources;
+  const written = sourcePaths(tree)
+    .filter((path) => !protectedPath(path) && textAt(tree, path) !== textAt(base, path))
+    .flatMap((path) => seenAt(path, sources) ?? [])
+    .flatMap((seen) => {
+      const old = seenAt(seen.path, { ...sources, tree: base })?.skim.symbols ?? [];
+      return seen.skim.symbols
+        .filter(({ name }) => /^[\w$]+$/u.test(name) && !old.some((one) => one.name === name))
+        .map((symbol) => ({ seen, symbol }));
+    });
+  const offered = new Set(publicSymbols(entry, sources).map(refOf));
+  const internal = written.filter((one) => !offered.has(refOf(one)));
+  const repeated = [...Map.groupBy(written, (one) => keyOf(one, sources))]
+    .filter(([key, same]) => key !== null && same.length > 1)
+    .filter(([, same]) => same.some((one) => !offered.has(refOf(one))))
+    .map(([, same]): Leftover => ({ kind: "repeated", refs: same.map(refOf) }));
+  return [...repeated, ...internal.flatMap((one) => unused(one, sources))];
+}
+
+const refOf = ({ seen, symbol }: Place): string => `${seen.path}#${symbol.name}`;
+
+/** The canonical form of a function, without its own name and those of its parameters. */
+function keyOf({ seen, symbol }: Place, { tree, syntax }: Sources): string | null {
+  if (symbol.kind !== "function" && symbol.kind !== "variable") return null;
+  const parsed = parsedAt(tree, seen.path, syntax);
+  if (parsed === null) return null;
+  const functions: SyntaxNode[] = [];
+  visit(parsed.root, (node) => {
+    if (node.end <= symbol.start || node.start >= symbol.end) return false;
+    const body = node.start >= symbol.start ? childAt(node, "body") : undefined;
+    if (!body) return true;
+    if (body.end - body.start >= bodyCharsMin && node.end >= symbol.end - 1) functions.push(node);
+    return false;
+  });
+  if (functions.length === 0) return null;
+  const form = formWithoutParameterNames(functions, parsed);
+  return form.replaceAll(JSON.stringify(symbol.name), "self");
+}
+
+function unused(place: Place, sources: Sources): readonly Leftover[] {
+  const { seen, symbol } = place;
+  // A decorator may register what it decorates.
+  const isDecorated = /^[ \t]*@/mu.test(seen.text.slice(symbol.start, symbol.end));
+  if (implicit.test(symbol.name) || isDecorated || /\bdefault\b/u.test(symbol.signature)) return [];
+  const rest = seen.text.slice(0, symbol.start) + seen.text.slice(symbol.end);
+  if (rest.split(/[^\w$]+/u).includes(symbol.name)) return [];
+  const hasOwn = (path: Path): boolean =>
+    seenAt(path, sources)?.skim.symbols.some(
+      ({ name, kind }) => name === symbol.name && kind === "function",
+    ) === true && !symbol.exported;
+  const users = using(sources.index, symbol.name).filter(
+    (path) => path !== seen.path && !hasOwn(path),
+  );
+  if (users.some((path) => !sources.isTest(path))) return [];
+  return [{ kind: users.length > 0 ? "tested" : "unused", refs: [refOf(place)] }];
+}
+
+const meanings = {
+  repeated: "The same function",
+  unused: "Never used",
+  tested: "Used only by tests",
+} as const;
+
+export const leftoverText = ({ kind, refs }: Leftover): string =>
+  `${meanings[kind]}: ${refs.join(", ")}`;
+
+/** What only tests use stays, because removing a test needs a person. */
+export const isRemovable = ({ kind }: Leftover): boolean => kind !== "tested";
+
+// § The examples of a README: code blocks in which calls state their results.
+
+export const readmePath = "README.md";
+
+export const isReadme = (path: string): boolean => /^readme\.md$/iu.test(path);
+
+/** Under the spelling that the repository uses; the text is empty if there is none yet. */
+export function readmeIn(tree: Tree): { readonly path: string; readonly text: string } {
+  const path = [...tree.keys()].find(isReadme);
+  return { path: path ?? readmePath, text: (path && textAt(tree, path)) ?? "" };
+}
+
+interface Block {
+  readonly text: string;
+  readonly setup: string;
+  readonly calls: readonly { readonly call: string; readonly expected: string }[];
+}
+
+const notCode = /^(?:sh|bash|shell|console|text|json|toml|ya?ml|xml)$/u;
+const stated = /^(\S.*?);?\s*(?:\/\/|#) => (.+)$/gmu;
+
+/** Every fenced block but commands and data. A result follows its call, or is on the next line. */
+export function examplesIn(markdown: string): readonly Block[] {
+  return [...markdown.matchAll(/^( *)(`{3,}|~{3,})(\w*).*\n([^]*?)\n *\2 *$/gmu)]
+    .filter(([, , , tag = ""]) => !notCode.test(tag))
+    .map(([, indent = "", , , body = ""]) => {
+      const text = body.replace(new RegExp(`^${indent}`, "gmu"), "");
+      const calls = [...text.matchAll(stated)].map(([, call = "", expected = ""]) => ({
+        call,
+        expected,
+      }));
+      return { text, setup: text.replace(stated, ""), calls };
+    });
+}
+
+/** Equal but for layout and quotes. An error may be stated without its message. */
+export function isStated(result: string, expected: string): boolean {
+  const plain = (text: string): string =>
+    text.replace(
+      /(["'])((?:\\.|(?!\1)[^\\])*)\1(\s*:)?|\s/gu,
+      (_, quote?: string, inner?: string, colon?: string) => {
+        const value = (inner ?? "").replace(/\\(["'])/gu, "$1");
+        return colon ? `${value}:` : quote ? `"${value}"` : "";
+      },
+    );
+  const [got, said] = [plain(result), plain(expected)];
+  return got === said || (said.startsWith("throws") && got.startsWith(said));
+}
+
+export const readmeRules =
+  "Every code block is run by itself, unless it is marked sh, text or json; mark lists of " +
+  "signatures as text. A block has its imports and definitions first, then expressions, each on " +
+  'one unindented line with its full result as a literal in a comment: `f("a") // => ["a", 1]` ' +
+  'or `f("") // => throws NameOfError` (`# =>` where comments start so). Print nothing. The ' +
+  "results are checked. Where you send the whole file, fence it with four backticks.";

@@ -1,12 +1,20 @@
 // One round of verifying the whole program. Each batch of the specification advances by itself:
 // its tests are written and run, ballots judge the failures, and wrong cases are corrected.
-import type { Unit } from "../../../core/brief/plan.ts";
-import { collect } from "../../../core/election/samples.ts";
-import { observationOf, type AnswerOf, type Election } from "../../../core/election/election.ts";
-import type { Patch, Survey } from "../../../core/election/election.ts";
-import type { Finding } from "../../../core/election/findings.ts";
+import type { Unit } from "../../../core/brief/brief.ts";
+import {
+  blocked,
+  observationOf,
+  open,
+  type AnswerOf,
+  type Blocked,
+  type Election,
+  type Finding,
+  type Open,
+  type Patch,
+  type Survey,
+} from "../../../core/election/election.ts";
 import { isRefused, review } from "../../../core/election/rulings.ts";
-import { blocked, open, type Blocked, type Open } from "../../../core/election/task.ts";
+import { collect } from "../../../core/election/samples.ts";
 
 type Suite = AnswerOf<"tests">;
 

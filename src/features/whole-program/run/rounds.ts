@@ -1,10 +1,8 @@
 // What a finished round does to the plan. The conformance unit waits for the units that it adds,
 // runs again, and is elected only when none of its tests fails.
-import type { Unit } from "../../../core/brief/plan.ts";
-import { digest } from "../../../core/digest.ts";
+import type { Unit } from "../../../core/brief/brief.ts";
 import type { Won } from "../../../core/election/winner.ts";
-import { listed } from "../../../core/verify/verdict.ts";
-import type { Round } from "../model/round.ts";
+import { digest } from "../../../core/kernel.ts";
 import type { Run } from "../../../core/run/state.ts";
 import {
   openUnits,
@@ -14,8 +12,9 @@ import {
   withUnitRevised,
 } from "../../../core/run/unit/plan.ts";
 import { blockedPhase, electedPhase, type UnitPhase } from "../../../core/run/unit/state.ts";
-import { isFixed, roundOf } from "./election.ts";
-import { followUps } from "./units.ts";
+import { listed } from "../../../core/verify/verdict.ts";
+import type { Round } from "../model/round.ts";
+import { followUps, isFixed, roundOf } from "./units.ts";
 
 /** Rounds of added units before a person is asked. Each answer or retry allows one more. */
 const roundsMax = 3;

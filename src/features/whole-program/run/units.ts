@@ -1,21 +1,48 @@
 // The units that Quorum adds to a plan to verify and finish the whole program.
-import { emptyLists, lastNumber, type Unit } from "../../../core/brief/plan.ts";
-import { clipped } from "../../../core/text/clip.ts";
-import type { Leftover } from "../../../core/election/election.ts";
-import { languageOf } from "../../../languages/table.ts";
-import { isRemovable, leftoverText } from "../model/leftovers.ts";
-import { refactoringLimits } from "../prompts.ts";
-import { readmePath } from "../model/readme.ts";
-import type { JudgedCase, Round } from "../model/round.ts";
-import type { Run } from "../../../core/run/state.ts";
 import {
-  dutyOf,
-  entryOf,
-  isAboutReadme,
-  measurements,
-  testBatches,
-  verifiesWhole,
-} from "./scope.ts";
+  emptyLists,
+  lastNumber,
+  measureLine,
+  pathsOf,
+  type Duty,
+  type Requirement,
+  type Unit,
+} from "../../../core/brief/brief.ts";
+import { decideUnit, type Decided } from "../../../core/election/decide.ts";
+import {
+  blocked,
+  observationOf,
+  open,
+  type Election,
+  type Leftover,
+  type Patch,
+} from "../../../core/election/election.ts";
+import { panelOf } from "../../../core/election/samples.ts";
+import type { Won } from "../../../core/election/winner.ts";
+import type { Edit } from "../../../core/patch/edit.ts";
+import { isTestPath } from "../../../core/red-flags/paths.ts";
+import type { Run } from "../../../core/run/state.ts";
+import type { TransitionContext } from "../../../core/run/unit/state.ts";
+import { clipped } from "../../../core/text/clip.ts";
+import { languageOf, supportAt } from "../../../languages/table.ts";
+import { reaches } from "../../measurements/model.ts";
+import { documentsOf, topicOf } from "../../specification/model/outline.ts";
+import {
+  batchesOf,
+  isNormative,
+  sectionsNamed,
+  specLimits,
+  type SpecSection,
+} from "../../specification/model/section.ts";
+import { isReadme, isRemovable, leftoverText, readmePath } from "../model/code.ts";
+import {
+  authorOf,
+  branchVersion,
+  decideRound,
+  type JudgedCase,
+  type Round,
+} from "../model/round.ts";
+import { refactoringLimits } from "../prompts.ts";
 
 type Draft = Pick<Unit, "title" | "does"> & Partial<Unit>;
 
@@ -156,4 +183,168 @@ function cleanup(run: Run, all: readonly Leftover[]): Draft {
     // The one copy may belong in a file that has none of them.
     mechanical: filesOf(taken).length,
   };
+}
+
+// § Which runs verify their whole program, and what that covers.
+
+/** A top run that starts a project, or has a specification and tests that run in the sandbox. */
+export const verifiesWhole = (run: Run): boolean =>
+  !run.started.parent && (run.withoutCode ? !run.ciOnly : !!run.spec && !!run.findings);
+
+/** The files that users import; all planned source files where the brief names none. */
+export function entryOf({ plan }: Run): readonly string[] {
+  if (plan.entry?.length) return plan.entry;
+  const paths = plan.units.flatMap((unit) => (unit.duty ? [] : pathsOf({ ...unit, tests: [] })));
+  return [...new Set(paths)].filter((path) => languageOf(path) !== null);
+}
+
+/** Whether the program's language has a script harness. */
+export const runsScripts = (run: Run): boolean =>
+  entryOf(run).some((path) => supportAt(path)?.harness !== undefined);
+
+/** A unit of the brief that only writes the README is checked like the one that Quorum adds. */
+export function dutyOf(run: Run, unit: Unit | null | undefined): Duty | undefined {
+  if (!unit || unit.duty || !verifiesWhole(run)) return unit?.duty;
+  return !unit.child && isReadme(pathsOf(unit).join()) ? { kind: "readme" } : undefined;
+}
+
+/** The sections of each test author; one empty batch where the issue is all there is. */
+export function testBatches({ spec, started }: Run): readonly (readonly SpecSection[])[] {
+  const all = spec?.sections ?? [];
+  const left = new Set(sectionsNamed(all, spec?.unassigned?.flatMap((one) => one.sections) ?? []));
+  const tested = all.filter((one) => isNormative(one) && !left.has(one));
+  if (tested.length === 0) return [[]];
+  // Thorough tests are longer than their text, and have to fit into one reply.
+  const charsMax = specLimits(started.config).batch * 0.6;
+  const topics = started.testsByTopic ? documentsOf(tested, charsMax) : [tested];
+  return topics.flatMap((sections) => batchesOf(sections, charsMax));
+}
+
+/** Whether the first test author writes helpers for the others. */
+export const hasLeadAuthor = (run: Run): boolean =>
+  run.started.testsByTopic === true && testBatches(run).length > 1;
+
+/** Its topic and number. The number is last, since Go skips files that end in a platform's name. */
+export function batchName(run: Run, batch: number): string {
+  const sections = run.started.testsByTopic ? (testBatches(run)[batch] ?? []) : [];
+  return [...topicOf(sections, run.spec?.sections ?? []), batch + 1].join("_");
+}
+
+/** Requirements with a threshold that no command of the settings measures. */
+export const scripted = ({ requirements, started }: Run) =>
+  requirements.flatMap(({ measure, ...rest }) =>
+    measure && !Object.hasOwn(started.config.measures, measure.metric)
+      ? [{ ...rest, measure }]
+      : [],
+  );
+
+/** Whether it asks for a README. One that only refers to the README is about the code. */
+export const isAboutReadme = ({ read, says }: Requirement): boolean =>
+  read && /(?:^(?:the )?|\ba (?:\w+ )?)`?readme\b/iu.test(says);
+
+/** What the last round measured for each of those requirements. */
+export const measurements = (run: Run) =>
+  scripted(run).map(({ id, measure }, n) => {
+    const { value = null, because = "not measured yet" } = run.whole?.last.survey.readings[n] ?? {};
+    const text = `${measureLine(measure)}: ${value === null ? because : `measured ${value}`}`;
+    const script = run.whole?.last.scripts[n] ?? "";
+    return { id, measure, script, text, holds: value !== null && reaches(value, measure) };
+  });
+
+/** What the last round left open besides failing tests. A person has to accept each line. */
+export function unverified(run: Run): readonly string[] {
+  if (!run.whole) return [];
+  const { suites, survey } = run.whole.last;
+  const untested = testBatches(run).flatMap((batch, n) =>
+    suites[n] ? [] : batch.map(({ id }) => id),
+  );
+  return [
+    ...(untested.length > 0 ? [`no usable tests for sections ${untested.join(", ")}`] : []),
+    ...measurements(run).flatMap(({ id, text, holds }) => (holds ? [] : [`${id} ${text}`])),
+    ...survey.readme.map((problem) => `${readmePath}: ${problem}`),
+  ];
+}
+
+// § How the elections of units with a duty differ from the usual one.
+
+export const roundOf = (run: Run, election: Election) =>
+  decideRound(election, {
+    batches: testBatches(run).length,
+    measures: scripted(run).length,
+    ballots: panelOf(run.started.config.vote.ballots),
+    reviewsStructure: run.started.reviewsStructure === true,
+    hasLead: hasLeadAuthor(run),
+    last: run.whole?.last,
+  });
+
+/** The first batch's own test file, and the helpers that its author wrote for all batches. */
+export function leadTests({ plan, units, whole }: Run) {
+  const phase = units[plan.units.findIndex(({ duty }) => duty?.kind === "conformance")]?.phase;
+  const written = phase?.kind === "voting" ? authorOf(phase.election, 0).answers[0] : undefined;
+  const { edits = [] } = whole?.last.suites[0] ?? written ?? {};
+  const { own = [], helpers = [] } = Object.groupBy(edits, ({ path }) =>
+    path === edits[0]?.path ? "own" : "helpers",
+  );
+  return { own, helpers };
+}
+
+/** The edits of conformance tests, with the helpers that they import. */
+export function withHelpers(run: Run, suites: readonly Patch[]): readonly Edit[] {
+  const edits = suites.flatMap((suite) => suite.edits);
+  const { helpers } = leadTests(run);
+  const isMissing = ({ path }: Edit): boolean => edits.every((one) => one.path !== path);
+  return edits.length === 0 ? [] : [...edits, ...helpers.filter(isMissing)];
+}
+
+const recheck = branchVersion("recheck");
+
+/** Whether other units have already made the cases of a fix pass. */
+export function isFixed(duty: Duty, election: Election): boolean {
+  const passed = observationOf(election, recheck.key)?.suites.flatMap((one) => one.passed) ?? [];
+  return duty.kind === "fix" && duty.cases.every((name) => passed.includes(name));
+}
+
+/** The conformance test files that hold any of these failing cases. */
+export const suitesWith = ({ whole }: Run, cases: readonly string[]) =>
+  (whole?.last.suites ?? []).flatMap((suite, n) =>
+    suite && whole?.last.upheld.some(({ batch, name }) => batch === n && cases.includes(name))
+      ? [suite]
+      : [],
+  );
+
+/** No ballot can excuse a change of behaviour. The tests in its patch are verified with it. */
+function acceptRefactoring(won: Won): Decided {
+  const [changed] = won.changed;
+  if (changed) return blocked(`it changes the result of ${clipped(changed.input, 200)}`, won.diff);
+  if (won.flags.length > 0) return blocked(`it has the red flag ${won.flags[0]}`, won.diff);
+  const { code = [], tests = [] } = Object.groupBy(won.code, ({ path }) =>
+    isTestPath(path) ? "tests" : "code",
+  );
+  return { kind: "elected", won: { ...won, code, tests } };
+}
+
+/** The context of unit `i`, unchanged if it has no duty. */
+export function withDuty(run: Run, i: number, context: TransitionContext): TransitionContext {
+  const duty = dutyOf(run, context.unit);
+  if (!duty) return context;
+  const keepsBehaviour = ["cleanup", "refactoring", "threshold"].includes(duty.kind);
+  const rules = { ...context.rules, examples: [], ...(!keepsBehaviour && { scripts: 0 }) };
+  const decide = (election: Election): Decided => {
+    if (duty.kind === "conformance") {
+      const round = roundOf(run, election);
+      // A finished round changes the plan, which `advanced` does.
+      return round.kind === "round" ? open([]) : round;
+    }
+    const isRepeated = (run.units[i]?.attempt ?? 1) > 1;
+    if (duty.kind === "fix" && isRepeated && !observationOf(election, recheck.key)) {
+      return open([], [{ version: recheck, scripts: [], suites: suitesWith(run, duty.cases) }]);
+    }
+    const result = decideUnit(election, rules);
+    if (result.kind !== "elected") return result;
+    // Every solution that counts has shown in its try that it fulfils the duty.
+    const won = { ...result.won, read: duty.kind === "readme" && !runsScripts(run) };
+    return duty.kind === "refactoring" ? acceptRefactoring(won) : { ...result, won };
+  };
+  // A fix may need a brief that declares existing tests outdated.
+  return { ...context, rules, decide, rebriefs: context.rebriefs && duty.kind === "fix" };
 }

@@ -1,7 +1,7 @@
 // The page of outcomes: who makes it read a history, how often, and what it says when it cannot.
 import { expect, it } from "vitest";
-import type { CommitLogs } from "../../../../src/features/outcomes/engine.ts";
 import { OutsideError } from "../../../../src/engine/ports.ts";
+import type { CommitLogs } from "../../../../src/features/outcomes/engine.ts";
 import { add, stage } from "../stage.ts";
 
 it("reads a history only for those who may see it, and once in ten minutes", async () => {

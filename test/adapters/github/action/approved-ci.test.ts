@@ -1,7 +1,7 @@
 // Which events prove that the end of approved CI starts a job.
 import { expect, it } from "vitest";
+import { endsApprovedCi } from "../../../../src/adapters/github/action/job.ts";
 import { actionsApp } from "../../../../src/core/run/workflow-token.ts";
-import { endsApprovedCi } from "../../../../src/adapters/github/action/approved-ci.ts";
 
 const approved = {
   id: 1,

@@ -1,9 +1,9 @@
 // Jobs that follow each other, overlap, die and are cancelled.
 import { expect, it } from "vitest";
+import type { Reader } from "../../../flows/reader.ts";
 import { name } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
 import { jobStage, schedule, type JobStage } from "./stage.ts";
-import type { Reader } from "../../../flows/reader.ts";
 
 const kinds = async (s: Reader, issue: number) =>
   (await s.comments(issue)).map(({ body }) => /<!-- quorum:(\w+)/u.exec(body)?.[1]);

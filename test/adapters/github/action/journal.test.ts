@@ -2,16 +2,14 @@
 import { execFileSync } from "node:child_process";
 import { afterEach, expect, it } from "vitest";
 import { machineClock } from "../../../../src/adapters/clock.ts";
+import { connectJob } from "../../../../src/adapters/github/action/connect.ts";
+import { openRunFiles, readStored } from "../../../../src/adapters/github/action/journal-files.ts";
+import { journalRef, type Snapshot } from "../../../../src/adapters/github/action/journal-ref.ts";
+import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
+import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
 import { assert } from "../../../../src/core/kernel.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import { runId } from "../../../../src/core/run/names.ts";
-import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
-import { connectJob } from "../../../../src/adapters/github/action/connect.ts";
-import type { Snapshot } from "../../../../src/adapters/github/action/objects.ts";
-import { journalRef } from "../../../../src/adapters/github/action/journal-ref.ts";
-import { openRunFiles } from "../../../../src/adapters/github/action/journal-files.ts";
-import { readStored } from "../../../../src/adapters/github/action/state.ts";
-import { defaultLabels } from "../../../../src/adapters/github/webhook/outcome.ts";
 import { name, openForge, tearDown } from "../../../flows/stage.ts";
 
 afterEach(tearDown);

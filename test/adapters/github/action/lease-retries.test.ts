@@ -1,11 +1,11 @@
 // A job keeps trying to save during an outage, often enough for the time that a cancel leaves it.
 import { expect, it } from "vitest";
 import { schedule } from "../../../../lab/simulate/schedule.ts";
+import { commitOf } from "../../../../src/adapters/github/action/journal-ref.ts";
+import { openSession } from "../../../../src/adapters/github/action/lease.ts";
+import { jobTimes } from "../../../../src/adapters/github/action/retry.ts";
 import { ok } from "../../../../src/core/kernel.ts";
 import { OutsideError } from "../../../../src/engine/ports.ts";
-import { openSession } from "../../../../src/adapters/github/action/session.ts";
-import { jobTimes } from "../../../../src/adapters/github/action/times.ts";
-import { commitOf } from "../../../../src/adapters/github/action/objects.ts";
 
 it.each([10_000, 70_000, 110_000])("saves soon after an outage of %i ms", async (outageMs) => {
   const clock = schedule(0);

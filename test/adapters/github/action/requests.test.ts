@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import { schedule } from "../../../../lab/simulate/schedule.ts";
 import type { Item } from "../../../../src/adapters/github/action/feed.ts";
 import { openRequests } from "../../../../src/adapters/github/action/requests.ts";
-import { makeReplyLimit } from "../../../../src/adapters/github/trigger/reply-limit.ts";
-import { defaultLabels, ignored } from "../../../../src/adapters/github/webhook/outcome.ts";
+import { makeReplyLimit } from "../../../../src/adapters/github/trigger/reply.ts";
+import { defaultLabels, ignored } from "../../../../src/adapters/github/webhook/payload.ts";
 import { makeTurns } from "../../../../src/engine/limits/queues.ts";
 
 const now = 1_700_000_000_000;

@@ -1,6 +1,6 @@
 // What is kept for conditional requests, and what is not.
 import { expect, it } from "vitest";
-import { conditional } from "../../../../src/adapters/github/api/conditional.ts";
+import { conditional } from "../../../../src/adapters/github/api/request.ts";
 
 /** A server whose bodies never change. `confirmed` lists the paths that it answered with 304. */
 function serving(bodyOf: (path: string) => string, charactersMax?: number) {

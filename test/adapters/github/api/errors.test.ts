@@ -1,8 +1,8 @@
 // Every way in which GitHub can fail a request, and what Quorum makes of it.
 import nock from "nock";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { OutsideError } from "../../../../src/engine/ports.ts";
 import { anything } from "../../../../src/adapters/github/api/responses.ts";
+import { OutsideError } from "../../../../src/engine/ports.ts";
 import { bench, host, R, tokensFor } from "../world.ts";
 
 beforeEach(() => {

@@ -1,7 +1,7 @@
 // Where repositories are now: learnt from webhooks, never believed of an unreadable one.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { makePlaces, type Places } from "../../../../src/adapters/github/api/locations.ts";
+import { makePlaces, type Places } from "../../../../src/adapters/github/api/clients.ts";
 import { parsePayload, repositoryOf } from "../../../../src/adapters/github/webhook/payload.ts";
 import { repo } from "../world.ts";
 

@@ -1,7 +1,7 @@
 // The pace of writes and reads under a clock that the test moves.
 import { describe, expect, it } from "vitest";
-import { OutsideError, type Clock } from "../../../../src/engine/ports.ts";
 import { defaultPacing, makeRateLimit } from "../../../../src/adapters/github/api/rate-limit.ts";
+import { OutsideError, type Clock } from "../../../../src/engine/ports.ts";
 import { jumpingClock, standingClock } from "../world.ts";
 
 describe("the write rate limit", () => {

@@ -1,6 +1,6 @@
 // Identical reads share a request, but never one that began before them.
 import { expect, it } from "vitest";
-import { makeShare } from "../../../../src/adapters/github/api/sharing.ts";
+import { makeShare } from "../../../../src/adapters/github/api/request.ts";
 import { until } from "../../../until.ts";
 
 function reading() {

@@ -1,7 +1,7 @@
 // Comparing trees enters only wanted folders, and ends on a history that repeats large ones.
 import { expect, it } from "vitest";
-import { comparer } from "../../../../src/adapters/github/repository/commits.ts";
-import type { Pack } from "../../../../src/adapters/github/repository/pack.ts";
+import type { Pack } from "../../../../src/adapters/github/repository/git-protocol.ts";
+import { comparer } from "../../../../src/adapters/github/repository/history.ts";
 
 const id = (digit: string): string => digit.repeat(40);
 

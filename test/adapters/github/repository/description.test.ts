@@ -1,6 +1,6 @@
 // What stays of a person's edits when Quorum rewrites a pull request's title and description.
 import { expect, it } from "vitest";
-import { reworded, stamped } from "../../../../src/adapters/github/repository/description.ts";
+import { reworded, stamped } from "../../../../src/adapters/github/repository/pulls.ts";
 
 const first = { title: "Old", body: "Part of #1.\n\n- [ ] I agree\n\nCost: 1\n\nUndo" };
 const second = { title: "New", body: "Fixes #1.\n\n- [ ] I agree\n\nCost: 2\n\nUndo" };

@@ -1,10 +1,10 @@
 // What Quorum wrote under another bot account is still its own, and a person's never is.
 import { afterEach, expect, it } from "vitest";
-import { pathAt } from "../../../core/patch/trees.ts";
-import { makeRateLimit, defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
+import { machineClock as clock } from "../../../../src/adapters/clock.ts";
+import { defaultPacing, makeRateLimit } from "../../../../src/adapters/github/api/rate-limit.ts";
 import { makeApi, makeOctokit } from "../../../../src/adapters/github/api/request.ts";
 import { makeRepository } from "../../../../src/adapters/github/repository/repository.ts";
-import { machineClock as clock } from "../../../../src/adapters/clock.ts";
+import { pathAt } from "../../../core/patch/trees.ts";
 import { name, stage, tearDown, type Stage } from "../stage.ts";
 
 afterEach(tearDown);

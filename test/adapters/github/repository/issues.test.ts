@@ -1,7 +1,7 @@
 // Issues of our own, over the local GitHub: one for each marker, whatever became of the answer.
 import { afterEach, describe, expect, it } from "vitest";
-import { OutsideError } from "../../../../src/engine/ports.ts";
 import type { FaultPlan } from "../../../../lab/forge/forge.ts";
+import { OutsideError } from "../../../../src/engine/ports.ts";
 import { name, stage, tearDown, type Stage } from "../stage.ts";
 
 afterEach(tearDown);

@@ -1,10 +1,10 @@
 // Merging into a base branch, against single answers: at one head only.
 import nock from "nock";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { makeMerges } from "../../../../src/adapters/github/repository/merge.ts";
+import { makeGraph } from "../../../../src/adapters/github/repository/pull-record.ts";
 import { gate, type Pass } from "../../../../src/core/gate/gate.ts";
 import { unruled } from "../../../../src/engine/ports.ts";
-import { makeGraph } from "../../../../src/adapters/github/repository/graph.ts";
-import { makeMerges } from "../../../../src/adapters/github/repository/merge.ts";
 import { bench, host, R, repo, shaOf, tokensFor } from "../world.ts";
 import { pullFrom } from "./pull.ts";
 

@@ -1,10 +1,9 @@
 // Quorum's own checks, workflow runs and commits among those of GitHub Actions.
 import nock from "nock";
 import { afterEach, describe, expect, it, vi } from "vitest";
+import { makeChecks, readUpcoming } from "../../../../src/adapters/github/repository/checks.ts";
 import { sha } from "../../../../src/core/kernel.ts";
 import { actionsApp } from "../../../../src/core/run/workflow-token.ts";
-import { makeChecks } from "../../../../src/adapters/github/repository/checks.ts";
-import { readUpcoming } from "../../../../src/adapters/github/repository/upcoming.ts";
 import { name, tearDown } from "../../../flows/stage.ts";
 import { tokenRepository } from "../../../flows/token-stage.ts";
 import { appId, bench, host, R, shaOf, tokensFor } from "../world.ts";

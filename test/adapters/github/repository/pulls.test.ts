@@ -1,9 +1,8 @@
 // Pull requests against single answers: adopted, refused, described, closed.
 import nock from "nock";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { stamped } from "../../../../src/adapters/github/repository/description.ts";
-import { makeGraph } from "../../../../src/adapters/github/repository/graph.ts";
-import { makePulls } from "../../../../src/adapters/github/repository/pulls.ts";
+import { makeGraph } from "../../../../src/adapters/github/repository/pull-record.ts";
+import { makePulls, stamped } from "../../../../src/adapters/github/repository/pulls.ts";
 import { bench, host, R, repo, shaOf, tokensFor } from "../world.ts";
 import { pullFrom } from "./pull.ts";
 

@@ -1,10 +1,10 @@
 // Branches and commits against single answers: namespace, races, adoption.
 import nock from "nock";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { parsePath, type Change } from "../../../../src/core/tree.ts";
-import { OutsideError, type CommitDraft } from "../../../../src/engine/ports.ts";
 import { makeRefs } from "../../../../src/adapters/github/repository/refs.ts";
 import { ownBranch } from "../../../../src/core/run/names.ts";
+import { parsePath, type Change } from "../../../../src/core/tree.ts";
+import { OutsideError, type CommitDraft } from "../../../../src/engine/ports.ts";
 import { bench, host, R, shaOf, tokensFor } from "../world.ts";
 
 const [a, b, c, t, t2] = ["a", "b", "c", "1", "2"].map(shaOf);

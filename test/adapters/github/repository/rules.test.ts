@@ -1,9 +1,9 @@
 // Branch rules where GitHub does not tell all of them.
 import nock from "nock";
 import { afterEach, expect, it } from "vitest";
-import { noRules } from "../../../../src/core/gate/branch-rules.ts";
-import { makeGraph } from "../../../../src/adapters/github/repository/graph.ts";
+import { makeGraph } from "../../../../src/adapters/github/repository/pull-record.ts";
 import { makeRules } from "../../../../src/adapters/github/repository/rules.ts";
+import { noRules } from "../../../../src/core/gate/branch-rules.ts";
 import { bench, host, R, tokensFor } from "../world.ts";
 
 afterEach(() => nock.cleanAll());

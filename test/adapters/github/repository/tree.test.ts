@@ -10,16 +10,15 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { deflateSync } from "node:zlib";
 import { afterAll, describe, expect, it } from "vitest";
-import { sha } from "../../../../src/core/kernel.ts";
-import { appTreeLimits, treeLimits, type TreeLimits } from "../../../../src/engine/tree/limits.ts";
 import type { Api } from "../../../../src/adapters/github/api/request.ts";
-import { gitUrl } from "../../../../src/adapters/github/repository/git-protocol.ts";
-import { readPack } from "../../../../src/adapters/github/repository/pack.ts";
+import { gitUrl, readPack } from "../../../../src/adapters/github/repository/git-protocol.ts";
 import {
   keepRecentTrees,
+  makeTreeReader,
   type KeepTree,
-} from "../../../../src/adapters/github/repository/recent-trees.ts";
-import { makeTreeReader } from "../../../../src/adapters/github/repository/tree.ts";
+} from "../../../../src/adapters/github/repository/tree.ts";
+import { sha } from "../../../../src/core/kernel.ts";
+import { appTreeLimits, treeLimits, type TreeLimits } from "../../../../src/engine/tree/digest.ts";
 import { bench } from "../world.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "quorum-tree-"));

@@ -1,12 +1,16 @@
 // Journals that somebody with write access has edited before the App takes them over.
 import { expect, it } from "vitest";
-import { isolates } from "../../sandbox/opened.ts";
+import {
+  readStored,
+  stateFile,
+  type State,
+} from "../../../../src/adapters/github/action/journal-files.ts";
 import { sha } from "../../../../src/core/kernel.ts";
 import { dayOf } from "../../../../src/engine/stores.ts";
 import { openHistory } from "../../../../src/features/cost-estimate/engine.ts";
-import { readStored, stateFile, type State } from "../../../../src/adapters/github/action/state.ts";
 import { name, settings, type Scene } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
+import { isolates } from "../../sandbox/opened.ts";
 import { jobStage, schedule, type JobStage } from "../action/stage.ts";
 import { expectDone, installApp, talk } from "./stage.ts";
 

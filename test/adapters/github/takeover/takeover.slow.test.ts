@@ -1,8 +1,8 @@
 // Runs that jobs of the Action start and the App finishes, and both at work in one repository.
 import { expect, it } from "vitest";
 import { unit } from "../../../../lab/simulate/plans.ts";
-import { dayOf } from "../../../../src/engine/stores.ts";
 import { yieldToApp } from "../../../../src/adapters/github/action/notices.ts";
+import { dayOf } from "../../../../src/engine/stores.ts";
 import { planOf } from "../../../core/run/facts.ts";
 import { childPart, inner } from "../../../features/child-runs/parted.ts";
 import { name, settings } from "../../../flows/stage.ts";

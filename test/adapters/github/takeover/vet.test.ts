@@ -1,9 +1,9 @@
 // What the App makes of the events of a run in a repository's ref.
 import { expect, it } from "vitest";
+import { foldAll, permitted, vet } from "../../../../src/adapters/github/takeover/vet.ts";
+import { treeUsesAction } from "../../../../src/adapters/github/trigger/workflows.ts";
 import { renderWorkflow } from "../../../../src/cli/init/workflow.ts";
 import { replacementsFor } from "../../../../src/core/run/models.ts";
-import { foldAll, permitted, vet } from "../../../../src/adapters/github/takeover/vet.ts";
-import { treeUsesAction } from "../../../../src/adapters/github/trigger/workflow.ts";
 import { treeOf } from "../../../core/patch/trees.ts";
 import { names } from "../../../golden/golden.ts";
 import { recorded } from "./recorded.ts";

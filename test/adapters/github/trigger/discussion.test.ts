@@ -1,7 +1,7 @@
 // Which comments belong to an issue.
 import nock from "nock";
 import { afterEach, expect, it } from "vitest";
-import { discussionOf } from "../../../../src/adapters/github/trigger/discussion.ts";
+import { discussionOf } from "../../../../src/adapters/github/trigger/start.ts";
 import { bench, host, R, tokensFor } from "../world.ts";
 
 afterEach(() => nock.cleanAll());

@@ -1,11 +1,11 @@
 // From a label or a command to a run: who may, what stops it, and that it happens once.
 import { describe, expect, it } from "vitest";
+import { digest } from "../../../../src/adapters/github/trigger/start.ts";
 import type { Level } from "../../../../src/core/command/command.ts";
 import { OutsideError, type Repository } from "../../../../src/engine/ports.ts";
-import { digest } from "../../../../src/adapters/github/trigger/start.ts";
-import { started } from "../started.ts";
 import { commentBody, labelBody, treeOf } from "../memory.ts";
 import { reactor } from "../reactor.ts";
+import { started } from "../started.ts";
 import { repo } from "../world.ts";
 
 const stage = (level: Level | OutsideError = "write", more: Partial<Repository> = {}) =>

@@ -1,12 +1,11 @@
 // Which way CI reaches a run, read from workflow files, and the filter patterns in them.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { admits, ciRoute, matches } from "../../../../src/adapters/github/trigger/workflows.ts";
 import { renderWorkflow } from "../../../../src/cli/init/workflow.ts";
 import { parseConfig } from "../../../../src/core/config/parse.ts";
-import { admits, matches } from "../../../../src/adapters/github/trigger/branch-filter.ts";
-import { ciRoute } from "../../../../src/adapters/github/trigger/workflows.ts";
-import { treeOf } from "../memory.ts";
 import { processorMs } from "../../../processor.ts";
+import { treeOf } from "../memory.ts";
 
 const branches = { base: "main", line: "quorum/7-abcd", unit: "quorum/7-abcd.u1-some-unit" };
 

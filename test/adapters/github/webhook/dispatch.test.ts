@@ -1,11 +1,15 @@
 // The inbox is worked off: retries with growing waits, dead letters, and an orderly end.
 import { describe, expect, it } from "vitest";
-import { OutsideError } from "../../../../src/engine/ports.ts";
-import { againAt, makeDispatcher } from "../../../../src/adapters/github/webhook/dispatch.ts";
-import { makeReceiver, type Event } from "../../../../src/adapters/github/webhook/probot.ts";
 import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
-import { defaultLabels } from "../../../../src/adapters/github/webhook/outcome.ts";
+import {
+  againAt,
+  makeDispatcher,
+  makeReceiver,
+  type Event,
+} from "../../../../src/adapters/github/webhook/dispatch.ts";
+import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
 import { openInbox } from "../../../../src/adapters/sqlite/inbox.ts";
+import { OutsideError } from "../../../../src/engine/ports.ts";
 import { appId, host, jumpingClock, privateKey, silence, standingClock } from "../world.ts";
 
 const turn = () => new Promise((resolve) => setImmediate(resolve));

@@ -1,9 +1,13 @@
 // What webhooks mean, with all of GitHub's own examples.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { identify, parsePayload } from "../../../../src/adapters/github/webhook/payload.ts";
-import { defaultLabels, type Own } from "../../../../src/adapters/github/webhook/outcome.ts";
 import { readWebhook } from "../../../../src/adapters/github/webhook/parse.ts";
+import {
+  defaultLabels,
+  identify,
+  parsePayload,
+  type Own,
+} from "../../../../src/adapters/github/webhook/payload.ts";
 import { examples, titleOf } from "../examples.ts";
 
 const own: Own = { appId: 77, login: "quorum[bot]" };

@@ -1,8 +1,8 @@
 // Redelivery over several rounds: long logs, many failures, interruptions.
 import { describe, expect, it } from "vitest";
-import { OutsideError } from "../../../../src/engine/ports.ts";
 import type { Attempt } from "../../../../src/adapters/github/api/app.ts";
 import { makeRedeliver } from "../../../../src/adapters/github/webhook/redeliver.ts";
+import { OutsideError } from "../../../../src/engine/ports.ts";
 import { manualClock } from "../../models/manual-clock.ts";
 import { silence } from "../world.ts";
 

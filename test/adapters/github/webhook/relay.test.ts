@@ -1,10 +1,9 @@
 // Webhooks through a smee channel: the ingress decides, and a lost connection is made again.
 import { expect, it, onTestFinished } from "vitest";
+import { makeIngress, sign, webhookPath } from "../../../../src/adapters/github/ingress.ts";
+import { openRelay } from "../../../../src/adapters/github/webhook/relay.ts";
 import type { Incoming } from "../../../../src/engine/inbox.ts";
 import type { Clock } from "../../../../src/engine/ports.ts";
-import { makeIngress, webhookPath } from "../../../../src/adapters/github/ingress.ts";
-import { openRelay } from "../../../../src/adapters/github/webhook/relay.ts";
-import { sign } from "../../../../src/adapters/github/signature.ts";
 import { openServer } from "../../../../src/service/http-server.ts";
 import { openChannel } from "../../../cli/app-setup/channel.ts";
 import { until } from "../../../until.ts";

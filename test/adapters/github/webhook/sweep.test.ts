@@ -1,14 +1,23 @@
 // The sweep behind the webhooks: failed deliveries asked for again, lost labels rebuilt once.
 import nock from "nock";
 import { afterEach, describe, expect, it } from "vitest";
-import { githubEdge } from "../../../../src/adapters/github/edge.ts";
 import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
-import { defaultLabels } from "../../../../src/adapters/github/webhook/outcome.ts";
+import { githubEdge } from "../../../../src/adapters/github/edge.ts";
+import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
 import { openInbox } from "../../../../src/adapters/sqlite/inbox.ts";
-import { started } from "../started.ts";
 import { ann, issueBody } from "../memory.ts";
-import { appId, asking, fakeRuns, host, privateKey, R } from "../world.ts";
-import { silence, standingClock, tokensFor } from "../world.ts";
+import { started } from "../started.ts";
+import {
+  appId,
+  asking,
+  fakeRuns,
+  host,
+  privateKey,
+  R,
+  silence,
+  standingClock,
+  tokensFor,
+} from "../world.ts";
 
 afterEach(() => nock.cleanAll());
 

@@ -2,13 +2,24 @@
 import nock from "nock";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { machineClock } from "../../../../src/adapters/clock.ts";
-import { OutsideError } from "../../../../src/engine/ports.ts";
 import { openModel } from "../../../../src/adapters/models/model.ts";
 import type { Database } from "../../../../src/adapters/postgres/database.ts";
+import { OutsideError } from "../../../../src/engine/ports.ts";
 import { completion, draw, host, prompt, saying, settings } from "../../models/questions.ts";
 import { hasPostgres, needsPostgres, usePostgres } from "../stage.ts";
-import { answered, count, emptied, heldModel, heldSandbox, jobOf, jobWorker } from "./stage.ts";
-import { passed, stopped, treeOf, until } from "./stage.ts";
+import {
+  answered,
+  count,
+  emptied,
+  heldModel,
+  heldSandbox,
+  jobOf,
+  jobWorker,
+  passed,
+  stopped,
+  treeOf,
+  until,
+} from "./stage.ts";
 
 const postgres = usePostgres();
 const most = { inputTokens: 81, outputTokens: 100, microUsd: 900 };

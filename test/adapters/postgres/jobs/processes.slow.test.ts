@@ -6,12 +6,12 @@ import { openModelServer } from "../../../../lab/cluster/model.ts";
 import { freePort } from "../../../../lab/cluster/ports.ts";
 import { inScope } from "../../../../lab/cluster/scope.ts";
 import { demand } from "../../../../lab/month/program.ts";
-import type { Event } from "../../../../src/core/run/event.ts";
-import { defaultLabels } from "../../../../src/adapters/github/webhook/outcome.ts";
+import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
 import { shardOf } from "../../../../src/adapters/postgres/schema.ts";
+import type { Event } from "../../../../src/core/run/event.ts";
 import { started, tearDown } from "../../../cli/verbs/app.ts";
-import { isolates } from "../../sandbox/opened.ts";
 import { until } from "../../../until.ts";
+import { isolates } from "../../sandbox/opened.ts";
 import { connect, hasPostgres, needsPostgres, usePostgres } from "../stage.ts";
 import { emptied } from "./stage.ts";
 

@@ -1,14 +1,23 @@
 // Sandbox jobs through the queue, on a real server: what arrives, who takes it, and in which order.
 import { randomBytes } from "node:crypto";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { no } from "../../../../src/core/kernel.ts";
 import type { Database } from "../../../../src/adapters/postgres/database.ts";
-import { deleteUnusedBlobs } from "../../../../src/adapters/postgres/jobs/blobs.ts";
-import { openTreeCache, openTreeSender } from "../../../../src/adapters/postgres/jobs/trees.ts";
+import { deleteUnusedBlobs } from "../../../../src/adapters/postgres/jobs/queue.ts";
+import { openTreeCache, openTreeSender } from "../../../../src/adapters/postgres/jobs/sandbox.ts";
+import { no } from "../../../../src/core/kernel.ts";
 import { finished, isolates, opened } from "../../sandbox/opened.ts";
 import { hasPostgres, needsPostgres, usePostgres, worker } from "../stage.ts";
-import { count, emptied, heldSandbox, jobOf, jobWorker, passed, projectOf } from "./stage.ts";
-import { treeOf, until } from "./stage.ts";
+import {
+  count,
+  emptied,
+  heldSandbox,
+  jobOf,
+  jobWorker,
+  passed,
+  projectOf,
+  treeOf,
+  until,
+} from "./stage.ts";
 
 const postgres = usePostgres();
 /** Longer than any test: only notifications move the jobs. */

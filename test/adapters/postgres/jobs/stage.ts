@@ -1,14 +1,18 @@
 // Workers with job queues, over models and sandboxes whose work a test ends by hand.
-import { onTestFinished, vi, expect } from "vitest";
-import type { Draw, Prompt, Sample } from "../../../../src/core/prompts/prompt.ts";
-import { assert, ok, parseSha } from "../../../../src/core/kernel.ts";
-import { parseStoredPath, type Entry, type Tree } from "../../../../src/core/tree.ts";
-import type { JobSignal, Project, SandboxJob } from "../../../../src/core/verify/sandbox-port.ts";
-import type { SandboxOutcome } from "../../../../src/core/verify/sandbox-port.ts";
-import type { Model } from "../../../../src/engine/ports.ts";
+import { expect, onTestFinished, vi } from "vitest";
 import type { Database } from "../../../../src/adapters/postgres/database.ts";
 import { openJobs, type JobOptions } from "../../../../src/adapters/postgres/jobs/jobs.ts";
-import type { LocalSandbox } from "../../../../src/adapters/postgres/jobs/sandbox-performer.ts";
+import type { LocalSandbox } from "../../../../src/adapters/postgres/jobs/sandbox.ts";
+import { assert, ok, parseSha } from "../../../../src/core/kernel.ts";
+import type { Draw, Prompt, Sample } from "../../../../src/core/prompts/prompt.ts";
+import { parseStoredPath, type Entry, type Tree } from "../../../../src/core/tree.ts";
+import type {
+  JobSignal,
+  Project,
+  SandboxJob,
+  SandboxOutcome,
+} from "../../../../src/core/verify/sandbox-port.ts";
+import type { Model } from "../../../../src/engine/ports.ts";
 import { worker } from "../stage.ts";
 
 export const until = (check: () => unknown) =>

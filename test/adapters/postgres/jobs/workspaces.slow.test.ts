@@ -1,7 +1,7 @@
 // Workspaces through the queue: an owner without a sandbox, and two workers that have one each.
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import type { Sandbox } from "../../../../src/core/verify/sandbox-port.ts";
 import type { OpenSandbox } from "../../../../src/adapters/sandbox/sandbox.ts";
+import type { Sandbox } from "../../../../src/core/verify/sandbox-port.ts";
 import { agentIn, workspaceContract } from "../../../contract/workspace.ts";
 import { processesWith } from "../../sandbox/host.ts";
 import { file } from "../../sandbox/job.ts";

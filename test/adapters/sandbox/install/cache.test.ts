@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { readdirSync, symlinkSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { removePaths } from "../../../../src/adapters/sandbox/folders.ts";
 import {
   evict,
   hold,
@@ -10,9 +11,7 @@ import {
   readEntry,
   withDraft,
 } from "../../../../src/adapters/sandbox/install/cache.ts";
-import { removePaths } from "../../../../src/adapters/sandbox/disk.ts";
-import { cacheKey } from "../../../../src/adapters/sandbox/install/installer.ts";
-import { sharedWork } from "../../../../src/adapters/sandbox/install/shared-work.ts";
+import { cacheKey, sharedWork } from "../../../../src/adapters/sandbox/install/installer.ts";
 import { combined } from "../../../../src/adapters/sandbox/provision.ts";
 import { write } from "../../../cli/halves.ts";
 import { treeOf } from "../job.ts";

@@ -2,9 +2,9 @@
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { readInstallSettings } from "../../../../src/adapters/sandbox/install/registries.ts";
 import { assert } from "../../../../src/core/kernel.ts";
 import type { Project } from "../../../../src/core/verify/sandbox-port.ts";
-import { readInstallSettings } from "../../../../src/adapters/sandbox/install/settings.ts";
 import { write } from "../../../cli/halves.ts";
 import { until } from "../../../until.ts";
 import { job, projectWith, treeOf } from "../job.ts";

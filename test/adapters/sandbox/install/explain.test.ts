@@ -1,11 +1,11 @@
 // Which lines of a failed install or build are shown as its cause.
 import { expect, it } from "vitest";
-import { assert } from "../../../../src/core/kernel.ts";
 import {
   describeFailedBuilds,
   failureOf,
 } from "../../../../src/adapters/sandbox/install/explain.ts";
-import { readInstallSettings } from "../../../../src/adapters/sandbox/install/settings.ts";
+import { readInstallSettings } from "../../../../src/adapters/sandbox/install/registries.ts";
+import { assert } from "../../../../src/core/kernel.ts";
 
 const ended = (...lines: string[]) =>
   ({ kind: "finished", code: 1, output: lines.join("\n"), ms: 1 }) as const;

@@ -5,8 +5,7 @@ import { pipeline } from "node:stream";
 import { TLSSocket } from "node:tls";
 import { ProxyAgent, request } from "undici";
 import { expect, it, onTestFinished } from "vitest";
-import { newAuthority } from "../../../../src/adapters/sandbox/install/authority.ts";
-import { openProxy } from "../../../../src/adapters/sandbox/install/proxy-proxy.ts";
+import { newAuthority, openProxy } from "../../../../src/adapters/sandbox/install/proxy.ts";
 import type { Route } from "../../../../src/adapters/sandbox/install/registries.ts";
 import { listener, portOf, scratch, token } from "./registry.ts";
 

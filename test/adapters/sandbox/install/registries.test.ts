@@ -2,10 +2,10 @@
 import { describe, expect, it } from "vitest";
 import {
   parseRegistries,
+  readInstallSettings,
   resolve,
   routesFor,
 } from "../../../../src/adapters/sandbox/install/registries.ts";
-import { readInstallSettings } from "../../../../src/adapters/sandbox/install/settings.ts";
 
 const file = `
 - { url: "https://r.test/team", token: "\${TOKEN}", repositories: [Acme/*, ann/app] }

@@ -7,9 +7,9 @@ import type { Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
+import { removeFolder } from "../../../../src/adapters/sandbox/folders.ts";
+import { readInstallSettings } from "../../../../src/adapters/sandbox/install/registries.ts";
 import { assert } from "../../../../src/core/kernel.ts";
-import { removeFolder } from "../../../../src/adapters/sandbox/disk.ts";
-import { readInstallSettings } from "../../../../src/adapters/sandbox/install/settings.ts";
 import { committed, write } from "../../../cli/halves.ts";
 
 export const token = "registry-token-5d1c7e";

@@ -2,11 +2,12 @@
 import { describe, expect, it } from "vitest";
 import {
   readinessLines,
+  repeats,
+  rowOf,
   subjects,
   verdicts,
   type Finding,
 } from "../../../../src/core/report/terminal/doctor.ts";
-import { repeats, rowOf } from "../../../../src/core/report/terminal/repository.ts";
 
 type States = Readonly<Partial<Record<Finding["name"], Finding["state"]>>>;
 

@@ -4,8 +4,8 @@ import { gateCheck } from "../../../../src/core/report/gate.ts";
 import { unitPull } from "../../../../src/core/report/pull-request.ts";
 import { ending } from "../../../../src/core/report/terminal/ending.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
-import * as story from "../story.ts";
 import * as facts from "../../run/facts.ts";
+import * as story from "../story.ts";
 
 const at = story.start;
 const place = {

@@ -1,9 +1,9 @@
 // One line a fact: what somebody sees who watches a run in a terminal.
 import { expect, it } from "vitest";
-import { localLine, oneLine } from "../../../../src/core/report/terminal/live.ts";
 import { dollars, duration, utc } from "../../../../src/core/report/numbers.ts";
-import * as story from "../story.ts";
+import { localLine, oneLine } from "../../../../src/core/report/terminal/live.ts";
 import * as facts from "../../run/facts.ts";
+import * as story from "../story.ts";
 
 it("tells a run from the trigger to the final pull request", () => {
   const lines = story.finished.map((event, i) =>

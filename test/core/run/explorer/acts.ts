@@ -3,7 +3,6 @@ import type { Sha } from "../../../../src/core/kernel.ts";
 import type { Action } from "../../../../src/core/run/action.ts";
 import type { Event, EventOf } from "../../../../src/core/run/event.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
-import { voted } from "./votes.ts";
 import { held } from "./shared.ts";
 import {
   appended,
@@ -16,6 +15,7 @@ import {
   type Setting,
   type State,
 } from "./state.ts";
+import { voted } from "./votes.ts";
 
 type Of<K extends Action["kind"]> = Extract<Action, { readonly kind: K }>;
 

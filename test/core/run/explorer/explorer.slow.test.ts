@@ -1,9 +1,9 @@
 // No interleaving breaks a promise; with a protection taken away, the search finds one that does.
 import { describe, expect, it } from "vitest";
 import { sha } from "../../../../src/core/kernel.ts";
+import { briefed, fold, planOf, startedWith, unit } from "../facts.ts";
 import { explore } from "./explorer.ts";
 import type { Budget, Protection, Setting } from "./state.ts";
-import { briefed, fold, planOf, startedWith, unit } from "../facts.ts";
 
 const calm: Budget = { wrong: 0, crashes: 0, pushes: 0, retries: 0, losses: 0, doubles: 0 };
 /** Once each: a wrong answer, a crash, a person's push and retry, a webhook lost and doubled. */

@@ -5,7 +5,6 @@ import { perform } from "./acts.ts";
 import { Graph } from "./graph.ts";
 import { nameOf, nameOfWorld } from "./names.ts";
 import { due, held, type Held } from "./shared.ts";
-import { settled } from "./zombie.ts";
 import {
   appended,
   ended,
@@ -24,6 +23,7 @@ import {
   type Setting,
   type State,
 } from "./state.ts";
+import { settled } from "./zombie.ts";
 
 export function moves(state: State, setting: Setting): Move[] {
   const list: Move[] = [];

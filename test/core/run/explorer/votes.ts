@@ -1,12 +1,11 @@
 // A vote in the explorer. Each text behaves differently and ballots accept all, so that only the
 // count keeps a wrong one out. Observations and ballots change nothing outside: they come with it.
-import type { ActionOf } from "../../../../src/core/run/action.ts";
-import { keyOf } from "../../../../src/core/run/action-table.ts";
+import { keyOf, type ActionOf } from "../../../../src/core/run/action.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import { allDue } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
-import { held, numberOf, type Held } from "./shared.ts";
 import { answered, code, plus } from "../facts.ts";
+import { held, numberOf, type Held } from "./shared.ts";
 
 const known = new Map<string, Held>();
 

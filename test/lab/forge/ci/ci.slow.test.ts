@@ -1,5 +1,5 @@
 // The local CI on real commits: what it checks out, when it runs, and what it reports.
-import { readFileSync, readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
 import type { CiJob, CiResult } from "../../../../lab/forge/ci/ci.ts";

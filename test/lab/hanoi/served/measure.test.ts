@@ -4,8 +4,8 @@ import type { Kept, Measurement } from "../../../../lab/hanoi/served/kept.ts";
 import { measure } from "../../../../lab/hanoi/served/measure.ts";
 import { answerText } from "../../../../lab/hanoi/served/prompt.ts";
 import { reportOf } from "../../../../lab/hanoi/served/report.ts";
-import { reportText } from "../../../../lab/hanoi/served/text.ts";
 import { stepsUpTo } from "../../../../lab/hanoi/served/step.ts";
+import { reportText } from "../../../../lab/hanoi/served/text.ts";
 import type { Sample } from "../../../../src/core/prompts/prompt.ts";
 import { manualClock } from "../../../adapters/models/manual-clock.ts";
 

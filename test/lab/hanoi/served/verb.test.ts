@@ -12,8 +12,8 @@ import { answerText, questionText } from "../../../../lab/hanoi/served/prompt.ts
 import { stepsUpTo } from "../../../../lab/hanoi/served/step.ts";
 import { verb } from "../../../../lab/hanoi/verb.ts";
 import { openTerminal } from "../../../../src/cli/terminal.ts";
-import { open, quorum } from "../../../cli/quorum.ts";
 import { completion, saying } from "../../../adapters/models/questions.ts";
+import { open, quorum } from "../../../cli/quorum.ts";
 import { until } from "../../../until.ts";
 
 const asked = z.object({ seed: z.number(), messages: z.array(z.object({ content: z.string() })) });

@@ -1,13 +1,11 @@
 // What a run and its child runs know of each other: facts in the journals of both.
-import type { DesignNote } from "../modules/model/design.ts";
-import type { Question } from "../../core/brief/brief.ts";
-import type { Instant, Sha } from "../../core/kernel.ts";
-import type { Requirement } from "../../core/brief/requirement.ts";
-import type { RunId } from "../../core/run/names.ts";
-import type { BudgetLimit, Interrupted, Sum } from "../../core/run/spend.ts";
-import type { ManualCommit } from "../manual-commits/model.ts";
-import type { Specification } from "../specification/model/section.ts";
-import type { Coverage } from "../specification/model/citations.ts";
+import type { Question, Requirement } from "../../../core/brief/brief.ts";
+import type { Instant, Sha } from "../../../core/kernel.ts";
+import type { RunId } from "../../../core/run/names.ts";
+import type { BudgetLimit, Interrupted, Sum } from "../../../core/run/spend.ts";
+import type { ManualCommit } from "../../manual-commits/model.ts";
+import type { DesignNote } from "../../modules/model/interface.ts";
+import type { Coverage, Specification } from "../../specification/model/section.ts";
 
 /** What a child run was given by the run that started it, frozen like all of its inputs. */
 export interface Parent {
