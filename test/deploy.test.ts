@@ -76,7 +76,7 @@ it("builds the image from files that exist, and exposes the port that it listens
   expect([...copied, ...programs].filter((path) => !existsSync(path))).toEqual([]);
   const { files } = z.object({ files: strings }).parse(JSON.parse(read("package.json")));
   const isCopied = (file: string) => copied.some((path) => `${file}/`.startsWith(`${path}/`));
-  expect(files.filter((file) => !isCopied(file))).toEqual(["dist"]);
+  expect(files.filter((file) => !file.startsWith("!") && !isCopied(file))).toEqual(["dist"]);
   expect(dockerfile).toContain(`\nEXPOSE ${imageEnv["PORT"]}\n`);
   expect(dockerfile).toContain(`\nVOLUME ${imageEnv["QUORUM_DATA"]}\n`);
 });

@@ -36,7 +36,7 @@ it("finds its own files only through packageFile", () => {
 
 it("ships every file that it looks for", () => {
   const code = shipped.flatMap(({ lines }) => lines).join("\n");
-  const paths = code.match(/(?<=packageFile\(")[^"]+/g) ?? [];
+  const paths = code.match(/(?<=(?:packageFile|packageText|openPrompts)\(\s*")[^"]+/g) ?? [];
   expect(paths).toContain("app.yml");
   for (const path of paths) {
     expect(existsSync(packageFile(path)), path).toBe(true);

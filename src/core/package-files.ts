@@ -1,4 +1,6 @@
-// Finds the package's own files, both in a checkout and in the compiled package.
+// Finds the package's own files, both in a checkout and in the compiled package. They are as
+// constant as its modules, so this is the only I/O that pure code may use.
+import { readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 
 const extension = extname(import.meta.filename);
@@ -15,3 +17,6 @@ export function packageFile(path: string): string {
     ? join(codeRoot, path.replace(/\.ts$/, extension))
     : join(packageRoot, path);
 }
+
+/** The text of a file that is no module, such as a style sheet or a program in another language. */
+export const packageText = (path: string): string => readFileSync(packageFile(path), "utf8");

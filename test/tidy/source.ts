@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { parseSync } from "oxc-parser";
+import { memoizeByText } from "../../src/core/kernel.ts";
 
 export const top = resolve(import.meta.dirname, "../..");
 
@@ -29,14 +30,17 @@ export function sources(...folders: readonly string[]): readonly Source[] {
   return folders
     .flatMap((folder) =>
       readdirSync(join(top, folder), { recursive: true, encoding: "utf8" })
-        .filter((name) => name.endsWith(".ts"))
+        .filter((name) => name.endsWith(".ts") && !name.endsWith(".d.ts"))
         .map((name) => `${folder}/${name.replaceAll("\\", "/")}`),
     )
     .toSorted()
-    .map(read);
+    .map((file) => read(file));
 }
 
-function read(file: string): Source {
+/** One process runs many test files, and parsing the project takes seconds. */
+const read = memoizeByText(parse);
+
+function parse(file: string): Source {
   const text = readFileSync(join(top, file), "utf8");
   const { module, comments, program, errors } = parseSync(file, text);
   if (errors.length > 0) throw new Error(`${file} does not parse: ${errors[0]?.message ?? ""}`);

@@ -10,51 +10,12 @@ import type { Bounds } from "../brief/mistakes.ts";
 import type { AnswerOf } from "../election/election.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { clipped } from "../text/clip.ts";
+import { openPrompts } from "../text/templates.ts";
 import type { Asked, Section } from "./question.ts";
 
-const task =
-  "You are an experienced maintainer. Write the brief for this issue, from which several agents " +
-  "each build and test the change. They read the issue and the code too, so repeat neither, and " +
-  "leave the how to them. Demand nothing that the issue does not ask for: results that it does " +
-  "not speak of stay as today. Where it leaves a choice, follow the code's habits and say so. " +
-  "State only what you saw in the code.";
+const prompts = openPrompts("src/core/prompts/brief.yaml");
 
-const unit = `unit: Round halves away from zero
-does: Two or three sentences, and any new names, signatures and errors that the issue leaves open.
-lines: 5
-files: src/round.js#round
-context: src/money.js#toCents
-tests: test/round.test.js
-outdated: rounds -2.5 to -2`;
-
-const requirements = `must: Negative halves are rounded away from zero.
-quote: round(-2.5) should be -3
-call: round(-2.5)
-gives: -3
-stays: Positive halves are rounded up.
-call: round(2.5)`;
-
-const question =
-  "Only if readings of the issue differ so much that a guess would waste the work: " +
-  "`kind: question`, `question: …`, and a line `option: …` for each reading.";
-
-const keysRule =
-  "files: the path#symbol or path of all that changes besides tests, new files and documents " +
-  "too, with commas; none where only tests change. Its authors are shown these. Manifests and " +
-  "CI cannot change. " +
-  "tests: where its tests belong, and snapshots that change, or `none`.\n" +
-  "Optional: context: what else its authors must see. facts: what you had to search or try and " +
-  "they need too. outdated (one a line): an existing test that asserts what the issue calls " +
-  "wrong; all others must keep passing. `mechanical: 30` for one small change in 30 files, of " +
-  "which you name only the main ones.";
-
-const generateRule =
-  "`generate: npm run codegen` for a command that writes committed files which must change.";
-
-const languageRule = (language: string): string =>
-  `Write all that people read in ${language}, whatever the issue's language: unit, does, must, ` +
-  "stays, question, option and reply. Keys, kind, check, code and paths stay as shown, and " +
-  "quotes as they are in the issue.";
+const languageRule = (language: string): string => prompts("languageRule", { language });
 
 const packagesRule = (manifests: readonly string[], parts: boolean): string =>
   "Only if a unit cannot reasonably do without a new package, give it a line " +
@@ -69,7 +30,10 @@ export function askBrief(
 ): Asked {
   const { given, unitsMax, linesMax, filesMax, parts, metrics, packages } = bounds;
   const settled = given.length > 0;
-  const stated = setup === null ? requirements.replace(/\n(?:call|gives):.*/gu, "") : requirements;
+  const stated =
+    setup === null
+      ? prompts("requirements").replace(/\n(?:call|gives):.*/gu, "")
+      : prompts("requirements");
   const examples =
     "call (optional) is a single call that a reader can paste, not a list of calls; it is run on " +
     "today's code after setup. gives is its literal result afterwards, or `throws SomeError`.";
@@ -87,10 +51,10 @@ export function askBrief(
   const form = [
     "kind: change",
     ...(settled || setup === null ? [] : [`setup: ${setup}`]),
-    unit,
+    prompts("unit"),
     settled ? `covers: ${given[0]?.id}` : stated,
     "",
-    bounds.runsCommands ? `${keysRule} ${generateRule}` : keysRule,
+    bounds.runsCommands ? `${prompts("keysRule")} ${prompts("generateRule")}` : prompts("keysRule"),
     ...(packages ? [packagesRule(packages.manifests, parts)] : []),
     ...(settled ? ["The requirements are settled. covers: those that hold after the unit."] : own),
     ...(bounds.spec ? [sectionsRule(bounds.spec)] : []),
@@ -107,44 +71,19 @@ export function askBrief(
     ...(parts && !bounds.modules
       ? [`Beyond ${unitsMax} units, write \`part:\` for \`unit:\`; it is split later.`]
       : []),
-    question,
+    prompts("question"),
     ...(bounds.language ? [languageRule(bounds.language)] : []),
     ...(bounds.contracts && !settled ? [contractRule] : []),
   ];
-  return { task, sections, form: form.join("\n") };
+  return { task: prompts("task"), sections, form: form.join("\n") };
 }
 
 // § The ballot on briefs: it names every one that would do, so that equally good ones cannot tie.
-
-const task__approval =
-  "You are an experienced maintainer. Others wrote briefs for this issue. Approve every brief " +
-  "that would do, so all of them if they are equally good. A brief would do if the issue is " +
-  "settled after it, nothing else breaks, nothing unasked is built, and its statements and " +
-  'examples are right. Results after "gives today" were measured; those after "afterwards" are ' +
-  "its author's claim. Wording, and choices that the issue leaves open, are no faults.";
-
-const form = `demand: negative halves round away from zero => A:R1 B:R1
-demand: the same for ceil => A:R2
-fault: B leaves ceil(-2.5) as it is.
-approve: A
-
-One demand line for each thing that the issue asks, with the requirement that covers it in each \
-brief (A:reply where a reply settles it, A:none where \
-nothing does). One fault line for each brief that you do not approve. \
-Last, approve: the letters of all that would do, or none.`;
-
-const replyTask =
-  "You are an experienced maintainer. Approve the brief if no work should start on this issue, " +
-  "and what the brief says to its author is right.";
 
 const replyForm = "`approve: A`, or a line `fault: …` and then\napprove: none";
 
 const hasInterfaces = (brief: Brief): boolean =>
   brief.kind === "change" && brief.units.some((unit) => unit.interface);
-
-const contractsRule =
-  "Code that breaks a contract is refused, so one that right code would break for some of its " +
-  "inputs is a fault. Having no contract is none.";
 
 const hasContracts = (brief: Brief): boolean =>
   brief.kind === "change" && brief.requirements.some(({ contract }) => contract);
@@ -156,13 +95,13 @@ const isOneAnswer = (briefs: readonly Brief[]): boolean =>
 /** @param briefs in the order in which they are shown. */
 export const askApproval = (sections: readonly Section[], briefs: readonly Brief[]): Asked => ({
   task: isOneAnswer(briefs)
-    ? replyTask
+    ? prompts("replyTask")
     : [
-        task__approval,
+        prompts("task__approval"),
         ...(briefs.some(hasInterfaces) ? [approvalRule] : []),
-        ...(briefs.some(hasContracts) ? [contractsRule] : []),
+        ...(briefs.some(hasContracts) ? [prompts("contractsRule")] : []),
       ].join(" "),
-  form: isOneAnswer(briefs) ? replyForm : form,
+  form: isOneAnswer(briefs) ? replyForm : prompts("form"),
   sections: [
     ...sections,
     ...briefs.map((one, i): Section => [`brief ${letterOf(i)}`, briefText(one)]),

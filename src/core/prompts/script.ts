@@ -2,24 +2,13 @@
 import { scriptAngles, scriptTask } from "../../features/modules/prompts.ts";
 import { letterOf } from "../brief/brief.ts";
 import type { TaskOf } from "../election/election.ts";
+import { openPrompts } from "../text/templates.ts";
 import type { Asked, Section } from "./question.ts";
 
-const task =
-  "Each version shown makes the same change. Write one script that reveals what they alter for " +
-  "people who call this code today. It runs on today's code and on each version; others judge " +
-  "the results. Choose up to 15 inputs that callers may well use and on which a version could go " +
-  "wrong: every branch of the changed lines, and what else passes through them. Use the public " +
-  "interface, short results, and nothing random or dependent on the clock. Do not repeat the " +
-  "unit's examples, which are run anyway.";
-
-const differences =
-  "First of all, where the versions differ, find an input of real use on which they give " +
-  "different results. Contrive none that no caller would send.";
+const prompts = openPrompts("src/core/prompts/script.yaml");
 
 /** People read the rows in the pull request, where there is no script. */
-export const rowsRule =
-  "Each row is one call that a reader can paste: literal arguments, no helper function of " +
-  "yours, no loop, and no label in words.";
+export const rowsRule = prompts("rowsRule");
 
 /** What an author is told after the problem with a script. */
 export const nextScript = {
@@ -53,9 +42,11 @@ export const askScript = (
   instructions: string,
   isNew = false,
 ): Asked => ({
-  task: [isNew ? scriptTask : task, ...(versions.length > 1 ? [differences] : []), rowsRule].join(
-    " ",
-  ),
+  task: [
+    isNew ? scriptTask : prompts("task"),
+    ...(versions.length > 1 ? [prompts("differences")] : []),
+    rowsRule,
+  ].join(" "),
   angle: angleOf(isNew ? scriptAngles : angles, n, isAlone),
   form: `the script in one fenced block. ${instructions}`,
   sections: [...sections, ["choices of their authors", choices(versions)]],

@@ -3,7 +3,10 @@ import { z } from "zod";
 import { readRequests } from "../context/requests.ts";
 import type { Spoiled } from "../election/election.ts";
 import { clipped } from "../text/clip.ts";
+import { openPrompts } from "../text/templates.ts";
 import type { Prompt, Sample, ToolCall } from "./prompt.ts";
+
+const prompts = openPrompts("src/core/prompts/tools.yaml");
 
 /** Each tool takes one text, so that it is used alike with and without tool calls. */
 const tools = {
@@ -22,17 +25,9 @@ export const toolsOffered = (names: readonly ToolName[]): NonNullable<Prompt["to
     return { name, description, parameters: { type: "object", properties, required: [parameter] } };
   });
 
-const setupToolsText =
-  "try runs a recipe from nothing and shows the result. answer does the same, and ends your work " +
-  "if the recipe is accepted, so answer at once where the cause is plain. shell runs a command " +
-  "in a scratch copy with the environment of the last recipe, at first the detected one; a " +
-  "command that starts with the word `online` also reaches the registries. Nothing that you do " +
-  "there becomes part of a recipe. Every reply costs money: do all that you can in one, with " +
-  "short output. Without tool calls, write a line SHELL or TRY and a fenced block.";
-
 /** What a prompt says about the tools. */
 export function toolsText(names: readonly ToolName[]): string {
-  if (names.includes("try")) return setupToolsText;
+  if (names.includes("try")) return prompts("setupToolsText");
   const edits = names.includes("edit");
   return [
     "shell runs a command in your own copy of the repository, with dependencies and no network.",

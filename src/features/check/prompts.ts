@@ -3,24 +3,14 @@ import { escaped } from "../../core/comparison/script-output.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Asked, Section } from "../../core/prompts/question.ts";
 import { around } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
 import type { Harness } from "../../languages/scripts.ts";
 import type { Finding } from "./model.ts";
 
-const probeTask = `Find out what a change breaks for those who use this code today. Read the \
-diff, predict which inputs of real use now give another result although the description does not \
-ask for that, and write a probe with them. It runs before and after the change; others judge what \
-differs.
-Look at what else passes through the changed lines: other callers, options and accepted types, \
-empty, long and unusual values, line endings, names that clash, the order of events as callbacks \
-see it, printed output, and large inputs. Reach every changed line.
-Use the public interface: a library's calls, a program's command line, an application's requests. \
-Write up to 40 rows with short results, and nothing random or dependent on the clock. Each row is \
-the smallest call that a reader can paste, with literal arguments and no label in words.
-Your shell has the code after the change. Do not run the tests or the probe there: you are shown \
-the results of your answer, and can then send another.`;
+const prompts = openPrompts("src/features/check/prompts.yaml");
 
 export const askProbe = (sections: readonly Section[], harnesses: readonly Harness[]): Asked => ({
-  task: probeTask,
+  task: prompts("probeTask"),
   sections,
   form: [
     "the probe in a fenced block that names its language, even if you expect no difference.",
@@ -28,10 +18,7 @@ export const askProbe = (sections: readonly Section[], harnesses: readonly Harne
   ].join("\n\n"),
 });
 
-export const nextProbe =
-  "These rows are kept. Send a probe with only new rows if it can reach an unreached line, " +
-  "correct a mistake, test a further suspicion, or show a regression with a much smaller input. " +
-  "Otherwise answer `none`.";
+export const nextProbe = prompts("nextProbe");
 
 /** Each fenced block, with the index of the harness that its tag names, or else 0. */
 export function readProbes(answer: string, harnesses: readonly Harness[]) {
@@ -51,32 +38,12 @@ export const differenceText = ({ call, before, after }: Shown): string =>
     `${call}\n  before: ${around(before, [after], 300)}\n  after: ${around(after, [before], 300)}`,
   );
 
-const ballotTask = `You maintain this repository. The numbered calls were run before and after a \
-change, and their results differ. Judge each by what the description asks for, and by the tests \
-and documentation that come with the change. A regression stops the merge, so report one only if \
-the author, on seeing it, would correct the change. Your shell has the code after the change.`;
-
-const ballotForm = `asked: 1-3 - halves now round up
-harmless: 4 6 - only the wording of an error differs
-regression: 7 5 - src/round.js:12 - round(null) gave 0 and now throws; the description is only \
-about halves
-
-asked: a result of the kind that the change sets out to give, also for inputs that it does not name.
-harmless: no real caller would make the call or mind the difference. It uses internals or a type \
-that the interface excludes, its result was an accident or a fault before, or no way to make the \
-change could avoid it.
-regression: a call that users may well make had a right result, and now has a worse one, although \
-the aim of the change could be met without that.
-Every number needs a verdict. Put calls on one line only if they differ in the same way for the \
-same reason, with the clearest small call first. For a regression, name the changed line that \
-causes it, and tell a reader who sees only that first call why the change does not ask for it.`;
-
 export const askBallot = (
   sections: readonly Section[],
   differences: readonly (Shown & Pick<Finding, "setup">)[],
 ): Asked => ({
-  task: ballotTask,
-  form: ballotForm,
+  task: prompts("ballotTask"),
+  form: prompts("ballotForm"),
   sections: [
     ...sections,
     ["what the calls rely on", [...new Set(differences.map(({ setup }) => setup))].join("\n")],

@@ -1,19 +1,12 @@
 // What agents are told about contracts: how to propose one, and that their code breaks one.
+import { openPrompts } from "../../core/text/templates.ts";
 import type { Contract, CounterExample, NotRun } from "./model/contract.ts";
 import { contractInstructions, contractText } from "./model/text.ts";
 
+const prompts = openPrompts("src/features/contracts/prompts.yaml");
+
 /** Ends the form of a brief whose issue may state a rule for all inputs. */
-export const contractRule = `
-If the issue states a rule for all inputs of a function (never, always, for any), give that must \
-or stays a contract; otherwise write none. Code that breaks it is refused, so state only what \
-the issue demands, for inputs that callers may pass. It is run on today's code first: that of a \
-must should fail there, unless the function is new, and that of a stays must hold. It follows the \
-other lines of its must or stays, in a fenced block:
-contract:
-\`\`\`
-(the lines of the contract)
-\`\`\`
-${contractInstructions}`;
+export const contractRule = prompts("contractRule", { contractInstructions });
 
 /** The problem of an answer that a contract refuses. */
 export function breachText(
@@ -30,6 +23,4 @@ export function breachText(
 }
 
 /** Comes before "reply `ANSWER as it is`". */
-export const breachOffer =
-  "If the contract itself is wrong, do not bend the code to it. Your answer then does not count, " +
-  "and a maintainer decides if others fail alike. For that";
+export const breachOffer = prompts("breachOffer");

@@ -59,7 +59,7 @@ interface Place {
  * The manifests and lockfiles with the packages, once they install; otherwise why they do not.
  * Throws OutsideError where a retry may help.
  */
-export async function addPackages(
+async function addPackages(
   before: Tree,
   packages: readonly Package[],
   place: Place,

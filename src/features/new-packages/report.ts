@@ -2,6 +2,7 @@
 import { code, fit, neutral } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
 import { packageText, type Package } from "../../languages/packages.ts";
+import type { Feature } from "../feature.ts";
 import type { AdvisoryCheck } from "./model.ts";
 import { advisoryChecks, approvable, approverOf, awaited } from "./run.ts";
 
@@ -35,7 +36,7 @@ export const unnamedPackages = (run: Run): string | null =>
   awaited(run).length === 0 ? null : `needs the package's name. ${packagesAsk(awaited(run))}`;
 
 /** The packages of one unit, or of all, with who approved them; no block if there are none. */
-export function packageList(run: Run, unit?: number): readonly string[] {
+function packageList(run: Run, unit?: number): readonly string[] {
   const lines = run.plan.units
     .flatMap(({ packages = [] }, i) =>
       unit === undefined || i === unit ? packages.map((one) => ({ one, i })) : [],
@@ -64,3 +65,5 @@ export const advisoryList = (run: Run, unit: number): readonly string[] =>
   advisoryChecks(run.units[unit]).some(({ found }) => found.length > 0)
     ? packageList(run, unit)
     : [];
+
+export const newPackagesFeature: Feature = { pullRequestLines: packageList };

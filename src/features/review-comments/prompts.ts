@@ -1,5 +1,8 @@
 // What agents are told of reviewers' remarks, and the notes with which authors answer them.
 import { clipped } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
+
+const prompts = openPrompts("src/features/review-comments/prompts.yaml");
 
 /** A review comment, a review's body or the text of `/quorum fix`, by a person who may write. */
 export interface Remark {
@@ -24,20 +27,11 @@ export interface Remark {
 
 const noteMax = 600;
 
-export const remarksRule =
-  "Maintainers reviewed the change for this unit. Their review comments amend issue and unit: " +
-  "what a comment asks of the code must hold, and a question alone asks for no change. " +
-  "What they ask of tests concerns only those who write tests.";
+export const remarksRule = prompts("remarksRule");
 
-export const revisionRule =
-  "The change that they reviewed is already applied to the files that you see. Edit only what " +
-  "the comments ask of your files; if that is nothing, write `ANSWER as it is`.";
+export const revisionRule = prompts("revisionRule");
 
-export const notesForm =
-  "First one line for each review comment, which its author will read: what you changed for it, " +
-  "the answer to its question, or why you changed nothing. Claim only what your edits do.\n" +
-  "COMMENT 1: Renamed `n` to `count`.\n" +
-  "COMMENT 2: Left as it is: callers pass null here.";
+export const notesForm = prompts("notesForm");
 
 /** @param isNumbered whether authors answer them. */
 export const remarksText = (remarks: readonly Remark[], isNumbered: boolean): string =>

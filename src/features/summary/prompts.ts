@@ -2,20 +2,26 @@
 import type { Patch } from "../../core/election/election.ts";
 import { clipped } from "../../core/text/clip.ts";
 
-type Account = Pick<Patch, "summary" | "choices">;
+type Account = Pick<Patch, "summary" | "choices" | "stated">;
 
 const summaryCharsMax = 700;
 const choiceCharsMax = 300;
 const choicesMax = 5;
 
-export const summaryForm =
-  "First, for the pull request:\n" +
-  "summary: what was wrong or missing and what the whole change does, in two or three plain " +
-  "sentences\n" +
-  "choice: one line for each thing that callers notice, the issue leaves open, and you decided; " +
-  "usually there is no such line";
+export const summaryFields = [
+  {
+    name: "summary",
+    instruction:
+      "what was wrong or missing and what the whole change does, in two or three plain sentences",
+  },
+  {
+    name: "choice",
+    instruction:
+      "one line for each thing that callers notice, the issue leaves open, and you decided; " +
+      "usually there is no such line",
+  },
+];
 
-const field = /^[-*#` ]{0,4}(summary|choice)s?(?::\*\*|\*\*:|:)(.*)/iu;
 /** An edit begins here, and the text of a file may hold anything. */
 const editStart = /^\s*(?:(?:#+ |\*\*|`)?@@\s|<{7})/u;
 const otherPart = /^\s*(?:$|```|[-*` ]{0,4}(?:COMMENT \d|wrong interface:))/iu;
@@ -23,10 +29,17 @@ const listItem = /^\s*(?:[-*]|\d+\.) +/u;
 const nothing = /^\W*(?:none|nothing|n\/a)?\W*$/iu;
 
 /**
- * Takes the lines `summary:` and `choice:` out of an answer.
+ * Takes the lines `summary:`, `choice:` and those of other features out of an answer.
  * @returns only the fields that it states, and the answer without them.
  */
-export function readAccount(body: string): { readonly account: Account; readonly rest: string } {
+export function readAccount(
+  body: string,
+  names: readonly string[],
+): { readonly account: Account; readonly rest: string } {
+  const field = new RegExp(
+    String.raw`^[-*#\x60 ]{0,4}(${names.join("|")})s?(?::\*\*|\*\*:|:)(.*)`,
+    "iu",
+  );
   const lines = body.split("\n");
   const firstEdit = lines.findIndex((line) => editStart.test(line));
   const head = firstEdit < 0 ? lines : lines.slice(0, firstEdit);
@@ -51,7 +64,13 @@ export function readAccount(body: string): { readonly account: Account; readonly
     fields.flatMap((one) => (one.name === name && !nothing.test(one.text) ? one.text.trim() : []));
   const summary = textsOf("summary").at(-1);
   const choices = [...new Set(textsOf("choice"))].slice(0, choicesMax);
+  const stated = names
+    .filter((name) => !summaryFields.some((one) => one.name === name))
+    .flatMap((name) =>
+      textsOf(name).map((text) => [name, clipped(text, summaryCharsMax)] as const),
+    );
   const account = {
+    ...(stated.length > 0 && { stated: Object.fromEntries(stated) }),
     ...(summary !== undefined && { summary: clipped(summary, summaryCharsMax) }),
     ...(fields.some(({ name }) => name === "choice") && {
       choices: choices.map((one) => clipped(one, choiceCharsMax)),
@@ -61,13 +80,16 @@ export function readAccount(body: string): { readonly account: Account; readonly
 }
 
 /** The fields of an account, from a version or a winner. */
-export const accountOf = ({ summary, choices }: Account): Account => ({
+export const accountOf = ({ summary, choices, stated }: Account): Account => ({
   ...(summary !== undefined && { summary }),
   ...(choices !== undefined && { choices }),
+  ...(stated !== undefined && { stated }),
 });
 
 /** An account as its author wrote it; empty where there is none. */
-export const accountText = ({ summary, choices = [] }: Account): string =>
-  [...(summary ? [`summary: ${summary}`] : []), ...choices.map((one) => `choice: ${one}`)].join(
-    "\n",
-  );
+export const accountText = ({ summary, choices = [], stated = {} }: Account): string =>
+  [
+    ...(summary ? [`summary: ${summary}`] : []),
+    ...choices.map((one) => `choice: ${one}`),
+    ...Object.entries(stated).map(([name, text]) => `${name}: ${text}`),
+  ].join("\n");

@@ -34,7 +34,8 @@ export const tryOutIn =
 async function inOneJob(sandbox: Sandbox, runs: readonly Events[]): Promise<(string | null)[]> {
   const tree = await treeWith(runs.map((run) => JSON.stringify(run)).join("\n"));
   const node = `node --max-old-space-size=${heapMebibytes}`;
-  const command = `exec ${node} src/adapters/github/takeover/try-out-program${extension} <runs 2>/dev/null`;
+  const script = `${codeFolder}/adapters/github/takeover/try-out-program${extension}`;
+  const command = `exec ${node} ${script} <runs 2>/dev/null`;
   const outcome = await sandbox.run({ tree, command, limitMs });
   const [ready, ...lines] = "output" in outcome ? outcome.output.split("\n").slice(0, -1) : [];
   if (ready === "ready") return lines.map((line) => line || null);
@@ -46,6 +47,7 @@ async function inOneJob(sandbox: Sandbox, runs: readonly Events[]): Promise<(str
 
 const program = packageFile("src/adapters/github/takeover/try-out-program.ts");
 const extension = extname(program);
+const codeFolder = extension === ".ts" ? "src" : "dist/src";
 /** All that core may import. */
 export const corePackages = ["zod", "yaml", "smol-toml", "@noble/hashes", "@actions/expressions"];
 
@@ -64,7 +66,8 @@ async function treeWith(runs: string): Promise<Tree> {
   put("runs", runs);
   put("package.json", '{"type":"module"}');
   const folders = "{core,languages,features,engine,adapters/github/takeover}";
-  await copy(join(program, "../../../.."), `${folders}/**/*${extension}`, "src");
+  await copy(join(program, "../../../.."), `${folders}/**/*${extension}`, codeFolder);
+  await copy(packageFile("src"), `${folders}/**/{*.yaml,templates/*}`, "src");
   for (const name of corePackages) {
     const folder = dirname(findPackageJSON(name, program) ?? "");
     await copy(folder, "**/*.{js,json}", `node_modules/${name}`);

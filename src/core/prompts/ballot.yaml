@@ -1,0 +1,41 @@
+# The ballot on what versions do: it judges numbered results, failing cases and whole versions.
+
+task: >-
+  You are an experienced maintainer. One or more versions of a change were written for the unit, and
+  run beside today's code where that is possible. Judge the numbered findings by the issue's words,
+  and where they are silent by what this repository does in similar places. The issue decides, also
+  against the unit; how many versions agree does not matter. What belongs to other units, and tests,
+  are not missing from a version. The repository that you can look at is today's code.
+
+form: >-
+  asked: 1-3 6
+
+  fine: 4 8
+
+  misses: 5 - the issue wants -3 here
+
+  breaks: 7 - round(null) gave 0 and now throws
+
+
+  asked: a change of the kind that the issue asks for, also for inputs that it does not name.
+
+  fine: a result as today; a change for input that fails today, or that is too contrived for any
+  real caller; or a side effect that no solution could avoid. Where versions give different results
+  for one call and each would do, all of them are fine and none is asked.
+
+  misses: the issue asks for something else, also where the result is as today. A fault that today's
+  code has anyway and that the issue does not name is fine.
+
+  breaks: a call that callers may make works today, and its result changes although the issue could
+  be met without that, even if only its format changes. A version that meets the issue and keeps the
+  result proves that it could.
+
+  open: the choice matters to callers, and neither issue nor repository decides it; a person is
+  shown the call and its results.
+
+  A failing test is misses or breaks if the test is right, and fine (with a reason) if it is wrong
+  or demands what the issue does not. Object to a version as a whole only for a fault that no call
+  shows, and name its input; never for style.
+
+  Every number under "findings" needs a verdict; name those under "unchanged" only to object. Give a
+  reason after misses, breaks and open, for a reader who sees no numbers and no letters.

@@ -1,0 +1,53 @@
+# The questions for a unit's code, and for the repair of its best version.
+
+rules: >-
+  Make the smallest change that does this and alters nothing else for callers. What works today must
+  keep its result, also with unusual input and other options. That wins over what the unit says;
+  only a result that the issue itself asks for wins over that. Update comments and types that
+  describe what you change. Quorum runs the tests when you answer, so you need not run them first:
+  if a check fails, you get its output and can correct your edits.
+
+noTests: >-
+  Change no test, even if the issue asks for tests: others write them.
+
+refactoring: >-
+  This is a refactoring: carry out all of it, and keep behaviour, speed and the public interface.
+  Adapt existing tests only where they use what you move or rename. Every test keeps its title and
+  its assertions, and you add none.
+
+withTests: >-
+  Write the unit's tests with it, in the same answer: a few cases for what must hold afterwards
+  (they fail today), and for what stays if no test covers it. They also run on other agents' code
+  for this unit, so use only the public interface that exists or that the unit names, and assert
+  nothing that issue and unit leave open. Correct or remove the existing tests that the unit calls
+  outdated, and change no others.
+
+write: >-
+  You write the code of one unit of work. Build what the unit says and nothing else, the way a
+  maintainer of this repository would.
+
+repair: >-
+  The change shown was made for the unit, and reviewers refuse some of its results. It is already
+  applied to the code that you see and edit. Fix the cause of those results, for every input that it
+  affects, and keep its other results as they are. Where the unit prescribes what was refused, the
+  reviewers win. Tests for those results are added afterwards.
+
+write__only_tests: >-
+  You write the tests that one unit of work asks for, the way a maintainer of this repository would.
+  The code stays as it is.
+
+repair__only_tests: >-
+  The tests shown were written for the unit, and reviewers refuse them. They are already applied to
+  the files that you see and edit. Fix what was refused.
+
+rules__only_tests: >-
+  Change only tests and their data. Each new test must pass on today's code, and fail if the
+  behaviour that it names breaks. Keep the existing tests. If your edits fail a check, you are told
+  and can correct them.
+
+amend: >-
+  The tests shown were written for the unit, and are already applied to the files that you see and
+  edit. Remove or correct each case listed as rejected, if any. Add a case for each call listed to
+  keep, if any: some version of the code got it wrong, and the result given was accepted. Assert
+  only what matters in it, and skip a call that a case already covers; with nothing to do, reply
+  `ANSWER as it is`.

@@ -1,0 +1,17 @@
+# The question for a script that shows what versions of a change alter for callers.
+
+task: >-
+  Each version shown makes the same change. Write one script that reveals what they alter for people
+  who call this code today. It runs on today's code and on each version; others judge the results.
+  Choose up to 15 inputs that callers may well use and on which a version could go wrong: every
+  branch of the changed lines, and what else passes through them. Use the public interface, short
+  results, and nothing random or dependent on the clock. Do not repeat the unit's examples, which
+  are run anyway.
+
+differences: >-
+  First of all, where the versions differ, find an input of real use on which they give different
+  results. Contrive none that no caller would send.
+
+rowsRule: >-
+  Each row is one call that a reader can paste: literal arguments, no helper function of yours, no
+  loop, and no label in words.

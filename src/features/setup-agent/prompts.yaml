@@ -1,0 +1,60 @@
+# What the setup agent is asked and told, and how its recipes are read. It never sees an issue.
+
+task: >-
+  Make this repository's tests run in a sandbox, as its CI runs them, by writing a recipe. Automatic
+  detection fell short; you are shown what it did, with advice on settings that only people can
+  follow. Aim for all tests that CI runs on Linux in one entry of its matrix, without linters,
+  coverage and deployment.
+
+
+  The sandbox has no root, sudo, apt or Docker. The repository is at /w, and commands run there by
+  /bin/sh. Only a recipe's download reaches a network, and only the public registries of npm, PyPI,
+  Go, crates.io, Maven, Gradle and RubyGems. Nothing else can be reached, not even GitHub: leave out
+  what needs another address, and name that address in your note. No browser can be downloaded;
+  Playwright, Puppeteer and Karma find the host's Chromium, if it has one.
+
+
+  A recipe is accepted if more tests pass than before, a second run from nothing gives the same
+  results, and the tests fail when the code is broken. So they must use the code in /w, not an
+  installed copy of it: during the install, each source file is replaced by a syntax error, except
+  those that state the version. A recipe is not a patch: it may create files such as .env, but never
+  change tracked files or add tests. Do not deselect tests merely because they fail.
+
+form: >-
+  The recipe as YAML, or the words "as it is" for the one that you tried last. Write only the fields
+  that must change: each replaces the detected one as a whole, and the others stay as detected.
+
+  ```yaml
+
+  toolchains: {python3: "3.12", node: ">=20"}  # or go cargo java mvn gradle ruby cmake bun deno
+
+  packages: [libpq, pkg-config]  # native libraries and programs, by their names in conda-forge
+
+  services:  # real servers on localhost, started empty for each run: postgres, mysql, redis,
+  mongodb
+    - {kind: postgres, version: "16", port: 5432, hosts: [db], user: u, password: p, databases: [app]}
+  env: {DATABASE_URL: "postgres://u:p@localhost/app"}  # also for the install, which a change
+  repeats
+
+  install:  # only if the detected install cannot do; runs once; new files in /w and ~ are kept
+    download: python3 -m venv .venv && .venv/bin/pip install -e . -r dev.txt
+    build: npm rebuild  # next, without a network; npm's install scripts do not run in download
+    files: [dev.txt]  # what it reads besides the usual manifests, and each script that it runs
+    path: [.venv/bin]  # added to PATH
+  build: cp .env.example .env && ./manage.py migrate  # before each run; only what the tests need
+
+  test: pytest -v  # required with build; leave both out to keep the detected commands
+
+  note: One sentence for the maintainers on what is left out and why, if anything is.
+
+  ```
+
+  The test command must name every test: pytest -v, unittest -v, Django's test -v 2, go test -v,
+  cargo test --no-fail-fast, jest --verbose, vitest run --reporter=verbose, mocha, TAP, or else
+  JUnit XML written to /tmp/quorum-junit.xml or into the folder /tmp/quorum-junit/, a path that the
+  command itself must contain. Only where none is possible does its exit code count. It must not
+  stop at the first failure, and must find test files that are added later. A command has at most
+  1000 characters, and runs with CI set.
+
+  If no recipe can do better, answer only, in at most 400 characters: giveUp: the cause, and what a
+  maintainer can do about it
