@@ -37,7 +37,7 @@ async function bundleFrom(root: string, bundle: string, entries: string[]): Prom
   });
   const options = {
     dir: bundle,
-    // package-files.ts and web-tree-sitter find files from their own place, which must be src/core/.
+    // package-files.ts and web-tree-sitter find files from their own place: it must be src/core/.
     chunkFileNames: "src/core/[name]-[hash].js",
     codeSplitting: { groups: [{ name: "package-files", test: /core[\\/]package-files\.ts$/ }] },
   };

@@ -45,6 +45,9 @@ export function sha(text: string): Sha {
   return parsed;
 }
 
+/** A commit as people read it. */
+export const shortSha = (sha: string): string => sha.slice(0, 12);
+
 // § Remembers the results of pure functions that are asked the same thing very often.
 
 /** Each result is kept for as long as its argument. */

@@ -1,4 +1,4 @@
-// Prints the regular expressions of src as JSON: all literals, and those that pure code builds on load.
+// Prints the regular expressions of src as JSON: literals, and those that pure code builds on load.
 import { join } from "node:path";
 import { layerOf } from "../tidy/layers.ts";
 import { lineAt, sources, top } from "../tidy/source.ts";

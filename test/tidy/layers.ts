@@ -22,7 +22,6 @@ const featureParts: Readonly<Record<string, string | null>> = {
   prompts: null,
   run: "run",
   report: "report",
-  index: "report",
 };
 
 /** Packages that belong to one adapter; entries may wire them. */

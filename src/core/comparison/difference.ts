@@ -8,10 +8,9 @@ import {
   type Harness,
 } from "../../languages/scripts.ts";
 import { hasNoCallers } from "../context/places.ts";
-import { notReached, works } from "../election/election.ts";
 import { compareLines, linesOf } from "../patch/diff.ts";
 import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
-import { steadyPart, withoutIds, type Row } from "./script-output.ts";
+import { notReached, steadyPart, withoutIds, works, type Row } from "./script-output.ts";
 
 /** A script that prints labelled results, and what runs it. */
 export interface Probe {

@@ -110,3 +110,14 @@ export const escaped = (text: string): string =>
     const hex = (char.codePointAt(0) ?? 0).toString(16).padStart(4, "0");
     return hex.length > 4 ? `\\u{${hex}}` : `\\u${hex}`;
   });
+
+export const notReached = "(the script did not get this far)";
+export const unsteady = "(differs from run to run)";
+
+/** Matches the result of calling code that does not exist yet. */
+export const absent = /find module|module named|is not a function|^does not compile|^\(the script/u;
+
+/** Whether a result is a value, so that callers may rely on it. */
+export const works = (result: string): boolean =>
+  !/^(?:throws|panics|does not compile)/u.test(result) &&
+  ![unsteady, notReached, timedOut, crashed].includes(result);

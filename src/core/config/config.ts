@@ -352,8 +352,3 @@ export const retiredSettings = (config: Config): readonly string[] =>
     const [group = "", key = ""] = path.split(".");
     return key in Reflect.get(config, group);
   });
-
-// § The size that the material of a first prompt is measured by, whichever model is asked.
-
-export const openingTokens = (limits: { readonly contextTokensMax?: number | undefined }): number =>
-  limits.contextTokensMax ?? 24_000;

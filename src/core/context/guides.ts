@@ -2,9 +2,14 @@
 // Source: https://agents.md. A file applies to its folder and all below it, and the nearest wins.
 import { readText, upFrom } from "../../languages/manifests.ts";
 import { resolveLinks } from "../checkout/files.ts";
-import { openingTokens, type Config } from "../config/config.ts";
 import { blocksOf, sanitize } from "../text/sanitize.ts";
 import { selectPaths, type Tree } from "../tree.ts";
+import { openingTokens } from "./view.ts";
+
+interface GuideSettings {
+  readonly limits: { readonly contextTokensMax?: number | undefined };
+  readonly shortPrompts?: boolean | undefined;
+}
 
 interface Guide {
   readonly path: string;
@@ -22,7 +27,7 @@ const listedMax = 20;
  * Characters that the guides of one folder and of those above it may have together: half as much as
  * a conversation may hold, and on top of that, so that they take no room from the code.
  */
-export const guideCharsMax = ({ limits }: Pick<Config, "limits">): number =>
+export const guideCharsMax = ({ limits }: GuideSettings): number =>
   Math.min(charsMaxEver, Math.floor(openingTokens(limits) * 1.8));
 
 /**
@@ -57,7 +62,7 @@ export function guidesText(tree: Tree, paths: readonly string[], charsMax: numbe
 }
 
 /** What to tell people about guides that do not reach the agents whole. Escape it to show it. */
-export function guideNotes(tree: Tree, config: Config): readonly string[] {
+export function guideNotes(tree: Tree, config: GuideSettings): readonly string[] {
   const { files, chainOf } = findGuides(tree);
   const charsMax = guideCharsMax(config);
   const fitted = [...files.keys()].flatMap((folder) => fitChain(chainOf(folder), charsMax));

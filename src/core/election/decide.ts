@@ -254,7 +254,7 @@ function elected(
   const suite = suiteFor(election, winner, examined);
   if (suite !== null && suite.kind !== "tests") return suite;
   const { key, edits, diff, lines, flags, warned, docs, withheld } = winner.patch;
-  const { summary, choices } = winner.patch;
+  const { summary, choices, stated } = winner.patch;
   const behaviour = behaviourOf(winner, examined.ruled, allScripts(examined.scripts, rules));
   const models = (agreed: boolean): readonly number[] =>
     count.cast.flatMap(({ sample, candidate }) =>
@@ -273,6 +273,7 @@ function elected(
     ...(unreached && { unreached }),
     ...(summary !== undefined && { summary }),
     ...(choices && { choices }),
+    ...(stated && { stated }),
     key,
     code: edits,
     diff,

@@ -2,8 +2,8 @@
 // this record, whatever the order in which they arrived.
 import type { Reading } from "../../features/measurements/model.ts";
 import type { Readings } from "../../features/specification/model/section.ts";
-import { crashed, timedOut } from "../../languages/scripts.ts";
 import type { Brief, Question } from "../brief/brief.ts";
+import { notReached, unsteady } from "../comparison/script-output.ts";
 import { digest } from "../kernel.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { Generation } from "../patch/special-files.ts";
@@ -51,6 +51,8 @@ export interface Patch {
   readonly summary?: string;
   /** What its author decided where the issue leaves it open. */
   readonly choices?: readonly string[];
+  /** What its author wrote in the fields that other features ask for, by their names. */
+  readonly stated?: Readonly<Record<string, string>>;
   readonly diff: string;
   /** The diff of its edits of workflow files, which were refused. */
   readonly withheld?: string;
@@ -393,17 +395,6 @@ type Subject =
   | { readonly kind: "version" };
 
 export type ResultFinding = Extract<Finding, { readonly kind: "result" }>;
-
-export const notReached = "(the script did not get this far)";
-export const unsteady = "(differs from run to run)";
-
-/** Matches the result of calling code that does not exist yet. */
-export const absent = /find module|module named|is not a function|^does not compile|^\(the script/u;
-
-/** Whether a result is a value, so that callers may rely on it. */
-export const works = (result: string): boolean =>
-  !/^(?:throws|panics|does not compile)/u.test(result) &&
-  ![unsteady, notReached, timedOut, crashed].includes(result);
 
 type IdOf = (...parts: readonly string[]) => string;
 

@@ -2,6 +2,7 @@
 // finding is put to ballots once.
 import type { Example } from "../brief/brief.ts";
 import { isQuoted, issueText } from "../brief/issue.ts";
+import { unsteady } from "../comparison/script-output.ts";
 import { distinct, settledByBallot } from "./classes.ts";
 import {
   blocked,
@@ -10,7 +11,6 @@ import {
   observationOf,
   open,
   today,
-  unsteady,
   type Blocked,
   type Election,
   type Finding,

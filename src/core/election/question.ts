@@ -1,9 +1,10 @@
 // The question that decides: made of the one finding on which ballots or versions are divided.
 import type { Question } from "../brief/brief.ts";
 import { setupFor } from "../comparison/pasteable-calls.ts";
+import { notReached, unsteady } from "../comparison/script-output.ts";
 import { around, clipped } from "../text/clip.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
-import { notReached, unsteady, type ResultFinding } from "./election.ts";
+import type { ResultFinding } from "./election.ts";
 import { isRefused, type Ruled } from "./rulings.ts";
 
 /** A finding in one line, such as "`f(0)` gives 1: the issue asks for an error". */

@@ -1,14 +1,13 @@
 // The winner of a unit as it is kept: its edits, how it won, and what it changes for callers.
 import { setupFor } from "../comparison/pasteable-calls.ts";
+import { notReached, unsteady } from "../comparison/script-output.ts";
 import type { Edit } from "../patch/edit.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
 import {
   blocked,
   lint,
-  notReached,
   observationOf,
   open,
-  unsteady,
   type AnswerOf,
   type Blocked,
   type Docs,
@@ -57,7 +56,7 @@ export interface Behaviour {
   readonly open?: readonly OpenResult[];
 }
 
-export interface Won extends Behaviour, Pick<Patch, "summary" | "choices"> {
+export interface Won extends Behaviour, Pick<Patch, "summary" | "choices" | "stated"> {
   readonly key: string;
   readonly code: readonly Edit[];
   readonly diff: string;

@@ -6,7 +6,7 @@ import {
   verifiesWhole,
 } from "../../features/whole-program/run/units.ts";
 import { callKey, callsNewCode, isCode } from "../comparison/pasteable-calls.ts";
-import { absent } from "../election/election.ts";
+import { absent } from "../comparison/script-output.ts";
 import { isWrongGuess, type Departure } from "../election/examine.ts";
 import type { Behaviour, ChangedRow, Won } from "../election/winner.ts";
 import type { Run } from "../run/state.ts";

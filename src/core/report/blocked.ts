@@ -111,7 +111,8 @@ export function stuckOnCi(run: Run, i: number, cause: string) {
         "Or say what to change with `/quorum fix`.",
     };
   }
-  const isRed = /^attempt \d+ of \d+ failed: CI was red/u.test(cause);
+  const phase = run.units[i]?.phase;
+  const isRed = phase?.kind === "blocked" && phase.failedInCi;
   if (!isRed || !fixablePulls(run).some((pull) => pull === run.units[i]?.pull)) return null;
   return {
     words: `is blocked: ${readable(cause)}`,

@@ -74,7 +74,7 @@ function needsOf(run: Run): readonly Need[] {
       if (phase.question) return questions;
       return [{ key: phase.budget ? "budget" : "blocked", words: said }, ...questions];
     case "failed":
-      return phase.because.startsWith(replacedBy) ? [] : [{ key: "failed", words: said }];
+      return phase.isReplaced ? [] : [{ key: "failed", words: said }];
     case "done":
       // The answer is an edit of the status comment, of which nobody would hear.
       return run.noChange ? [{ key: "answered", words: headlineSentence(run, 600) }] : [];
@@ -92,9 +92,6 @@ function needsOf(run: Run): readonly Need[] {
       return [];
   }
 }
-
-/** How the cause begins when a person has ended a run by starting another. */
-export const replacedBy = "a new run was started in its place";
 
 function questionNeed(run: Run, open: OpenQuestion): Need {
   const { id, unit, issue, question } = open;
@@ -115,7 +112,7 @@ function unitNeeds(run: Run, i: number): readonly Need[] {
   const below = waitsBelow(run, i);
   if (below) {
     // A person stopped that child run, or it is about to hear of a retry.
-    const waits = below.filter(({ because }) => !/^in issue \d+: stopped by /u.test(because));
+    const waits = below.filter(({ isStopped }) => !isStopped);
     return waits.map(({ because, ask }) => need(`${because.slice(0, 40)} ${ask}`, because, ask));
   }
   if (!state || (state.phase.kind === "blocked" && state.phase.question)) return [];

@@ -1,6 +1,6 @@
 // Formats money, durations, times of day, commits, votes.
 import type { Won } from "../election/winner.ts";
-import type { Instant, Sha } from "../kernel.ts";
+import type { Instant } from "../kernel.ts";
 import { actualSpend, allInterrupted, type Spend } from "../run/spend.ts";
 import type { UnitState } from "../run/unit/state.ts";
 
@@ -29,9 +29,6 @@ export function utc(instant: Instant): string {
   const [h, m, s] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
   return `${two(h)}:${two(m)}:${two(s)} UTC`;
 }
-
-/** The first 12 digits of a commit. */
-export const short = (commit: Sha): string => commit.slice(0, 12);
 
 /** `3–1`: the winner's votes and the runner-up's. Conformance tests have no rivals. */
 export const score = (won: Pick<Won, "votes" | "runnerUp">): string =>

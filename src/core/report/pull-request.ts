@@ -4,29 +4,22 @@ import { contractsMarkdown } from "../../features/contracts/report.ts";
 import { documentationLines, templateAbove } from "../../features/conventions/report.ts";
 import { creditsOf, formedTitle } from "../../features/conventions/run.ts";
 import { costMarkdown } from "../../features/cost-estimate/report.ts";
-import { amendmentList } from "../../features/final-pull-request/report.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
-import { generatedFiles } from "../../features/generated-files/report.ts";
-import { manualList } from "../../features/manual-commits/report.ts";
-import { packageList } from "../../features/new-packages/report.ts";
-import { workflowOffer } from "../../features/new-project/report.ts";
 import { isPartial } from "../../features/plan-edits/run/edits.ts";
-import { proofsMarkdown } from "../../features/proofs/report.ts";
 import { isDecidedByProver } from "../../features/proofs/run.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { riskMarkdown } from "../../features/risk/report.ts";
 import { coverageMarkdown } from "../../features/specification/report.ts";
 import { summaryMarkdown } from "../../features/summary/report.ts";
+import { features } from "../../features/table.ts";
 import { wholeMarkdown } from "../../features/whole-program/report.ts";
 import type { Unit } from "../brief/brief.ts";
 import { conditionNames } from "../gate/gate.ts";
-import { assert } from "../kernel.ts";
-import { withheldCharsMax } from "../patch/special-files.ts";
+import { assert, shortSha } from "../kernel.ts";
 import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
 import { completes } from "../run/unit/merge-order.ts";
 import { requirementsOf, unitContext } from "../run/unit/plan.ts";
-import { ciWasRed } from "../run/unit/pull-request.ts";
 import { verdictOf } from "../run/unit/verdict.ts";
 import { shown as shownCommand } from "../verify/trial.ts";
 import { changesMarkdown, overviewOf } from "./behaviour-changes.ts";
@@ -34,7 +27,7 @@ import { decisionList, requirementLists, traceTable, unitLines } from "./brief.t
 import { evidenceLines, partLines } from "./evidence.ts";
 import { flagMeanings } from "./gate.ts";
 import { code, fenced, fit, folded, neutral, plain, sentence } from "./markdown.ts";
-import { many, score, short, usage, winnerOf } from "./numbers.ts";
+import { many, score, usage, winnerOf } from "./numbers.ts";
 import { staysOpen } from "./repository.ts";
 import { inputsDigest } from "./status-comment.ts";
 import { reviewTable } from "./unit-table.ts";
@@ -72,12 +65,7 @@ export function unitPull(run: Run, i: number): PullText {
   ];
   const parts = [
     opening,
-    ...amendmentList(run),
-    ...manualList(run, i),
-    ...packageList(run, i),
-    ...withheldPatches(run, i),
-    ...generatedFiles(run, i),
-    ...proofsMarkdown(run, run.single && run.review ? undefined : i),
+    ...featureLines(run, i),
     ...changesMarkdown(overviewOf(run, run.single ? undefined : i)),
     ...flagged(run, i),
     ...(unit.duty?.kind === "conformance" ? wholeMarkdown(run) : []),
@@ -107,6 +95,9 @@ export function unitPull(run: Run, i: number): PullText {
   const head = withSummary(top, summaryMarkdown(run, run.single ? undefined : i));
   return { title, body: run.single ? withCoverage(run, shown, head) : head + shown.join("\n\n") };
 }
+
+const featureLines = (run: Run, unit?: number): readonly string[] =>
+  features.flatMap((feature) => feature.pullRequestLines?.(run, unit) ?? []);
 
 /** What stands above the evidence. A filled-in template may hold the summary already. */
 function withSummary(template: string, summary: readonly string[]): string {
@@ -157,7 +148,7 @@ function testLines(run: Run, i: number): readonly string[] {
   if (phase?.kind !== "elected" && phase?.kind !== "merged") return [];
   const sha = phase.kind === "elected" ? phase.verifiedOnto : phase.proof && phase.head;
   if (sha === null) return [];
-  const where = `${phase.kind === "elected" ? "on top of" : "at"} ${short(sha)}`;
+  const where = `${phase.kind === "elected" ? "on top of" : "at"} ${shortSha(sha)}`;
   const { tests = 0, own = [], runs = 1, red = [] } = phase.proof ?? {};
   const outcome = red.length > 0 ? "ran with no new failure" : "passed";
   const passed = tests > 0 ? `${many(tests, "named test")} ${outcome}` : outcome;
@@ -269,13 +260,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
   const summary = draft ? [] : summaryMarkdown(run);
   const parts = [
     opening,
-    ...amendmentList(run),
-    ...manualList(run),
-    ...packageList(run),
-    ...withheldPatches(run),
-    ...generatedFiles(run),
-    ...workflowOffer(run),
-    ...proofsMarkdown(run),
+    ...featureLines(run),
     ...changesMarkdown(draft ? null : overviewOf(run)),
     ...wholeMarkdown(run),
     ...decisionList(run),
@@ -349,23 +334,6 @@ function voteLines(run: Run, i: number): readonly string[] {
   ];
 }
 
-// § The patch of a workflow file that a winning answer proposed, for a person to apply.
-
-const heading =
-  "**A workflow change for you to make.** Quorum never changes workflows, so this patch is not " +
-  "in the pull request. One agent proposed it, and nothing tested it. If you agree with it, " +
-  "apply it with `git apply` in a pull request of your own.";
-
-/** Of one unit, or of all; no block if there is none. */
-function withheldPatches(run: Run, unit?: number): readonly string[] {
-  const diffs = run.units.flatMap((state, i) =>
-    unit === undefined || i === unit ? (winnerOf(state)?.withheld ?? []) : [],
-  );
-  const blocks = [...new Set(diffs)].map((diff) => fenced(diff, withheldCharsMax, "diff"));
-  const more = (left: number) => `${left} more are in the units' pull requests.`;
-  return blocks.length === 0 ? [] : [heading, ...fit(blocks, withheldCharsMax + 500, more)];
-}
-
 // § The message of a unit's commit: what it does, which requirements it serves, and its trailers.
 
 const titleMax = 72;
@@ -400,11 +368,11 @@ export function commitMessage(run: Run, i: number): string {
 
 /** Why a commit follows the unit's first one; null if it is the first, or only has a new base. */
 function laterSubject(run: Run, i: number): string | null {
-  const { phase, pushedWon, evidence } = run.units[i] ?? {};
+  const { phase, pushedWon, evidence, ciEvidence } = run.units[i] ?? {};
   const won = phase?.kind === "elected" ? phase.won : null;
   if (!won || !pushedWon || won.diff === pushedWon.diff || isAmendment(run, i)) return null;
   if (openRounds(run, i).length > 0) return "Address review comments";
-  return evidence?.at(-1)?.startsWith(ciWasRed) ? "Fix the failing checks" : null;
+  return ciEvidence?.includes(evidence?.at(-1) ?? "") ? "Fix the failing checks" : null;
 }
 
 /** commitlint limits the length of lines. Indented, no line can be taken for a trailer. */

@@ -10,7 +10,7 @@ import { isChild } from "../brief/brief.ts";
 import { decideBrief } from "../election/briefs.ts";
 import type { Election, Open, Role } from "../election/election.ts";
 import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
-import { unreachable } from "../kernel.ts";
+import { shortSha, unreachable } from "../kernel.ts";
 import { dueIn } from "../run/next.ts";
 import { questionOf } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
@@ -21,7 +21,7 @@ import type { UnitPhase, UnitState } from "../run/unit/state.ts";
 import { resultOf } from "../run/unit/transitions.ts";
 import { verdictOf } from "../run/unit/verdict.ts";
 import { budgetAsk, chooseAsk, readable, stuckOnCi } from "./blocked.ts";
-import { many, short } from "./numbers.ts";
+import { many } from "./numbers.ts";
 import { approvalAsk } from "./repository.ts";
 
 interface Wait {
@@ -71,7 +71,7 @@ export function unitWait(run: Run, i: number): Wait {
     case "elected":
       return elected(run, i, state, phase);
     case "merged":
-      return wait("nothing", `is merged as ${short(phase.commit)}`);
+      return wait("nothing", `is merged as ${shortSha(phase.commit)}`);
     case "briefing": {
       const what = briefPending(run, phase.election);
       return wait("agents", `is waiting for ${what} for a new brief: ${phase.cause}`);
@@ -165,16 +165,19 @@ function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">)
   for (const { action } of dueIn(run, i)) {
     switch (action.kind) {
       case "verify":
-        return wait("sandbox", `is being verified on ${short(action.onto)}`);
+        return wait("sandbox", `is being verified on ${shortSha(action.onto)}`);
       case "measure":
-        return wait("sandbox", `is being measured on ${short(action.onto)}`);
+        return wait("sandbox", `is being measured on ${shortSha(action.onto)}`);
       case "pushFinal":
-        return wait("GitHub", `is being pushed onto ${short(action.head)}`);
+        return wait("GitHub", `is being pushed onto ${shortSha(action.head)}`);
       case "push":
-        return wait("GitHub", `is being pushed onto ${short(action.onto)}`);
+        return wait("GitHub", `is being pushed onto ${shortSha(action.onto)}`);
       case "open":
         return state.pull === null
-          ? wait("GitHub", `is waiting for its pull request to be opened at ${short(action.head)}`)
+          ? wait(
+              "GitHub",
+              `is waiting for its pull request to be opened at ${shortSha(action.head)}`,
+            )
           : wait(
               "GitHub",
               `is waiting for #${state.pull} to be updated for attempt ${state.attempt}`,
@@ -183,7 +186,7 @@ function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">)
         if (action.conclusion !== "success") break;
         return wait("GitHub", "is waiting for the gate's check to be posted");
       case "merge":
-        return wait("GitHub", `is being merged at ${short(action.pass.head)}`);
+        return wait("GitHub", `is being merged at ${shortSha(action.pass.head)}`);
     }
   }
   if (phase.push === null) return queued(run);
@@ -255,7 +258,7 @@ function onCondition(
     const names = run.started.config.checks.required.map((check) => check.name).join(", ");
     return wait(
       "CI",
-      `is waiting for CI${names ? ` ${names}` : ""} on ${short(head)}: ${open.detail}`,
+      `is waiting for CI${names ? ` ${names}` : ""} on ${shortSha(head)}: ${open.detail}`,
     );
   }
   if (open.kind === "approval") {

@@ -67,42 +67,6 @@ export interface Due {
   readonly due: Instant;
 }
 
-// § The rows of the action table for red CI and for review comments.
-
-const write = { access: "write", flush: true } as const;
-
-const mendingRows = {
-  /** Runs the failed jobs of one attempt of a workflow run again. */
-  rerunJobs: {
-    key: (a: ActionOf<"rerunJobs">) => `rerunJobs/run${a.id}/${a.attempt}`,
-    ...write,
-    by: "other-failures",
-    events: ["jobsRerun"],
-  },
-  /** Merges a base branch on which a check was fixed into the run branch. */
-  mergeBase: {
-    key: () => "merge/base",
-    lane: () => "merge",
-    ...write,
-    by: "other-failures",
-    events: ["lineMoved"],
-  },
-  /** Reads the reviews of a pull request, once their authors have paused. */
-  readRemarks: {
-    key: (a: ActionOf<"readRemarks">) => `readRemarks/pull${a.pull}`,
-    access: "read",
-    by: "remarks",
-    events: ["remarksRead"],
-  },
-  /** Tells a reviewer what came of one remark. */
-  answerRemark: {
-    key: (a: ActionOf<"answerRemark">) => `answerRemark/round${a.round}`,
-    ...write,
-    by: "remarks",
-    events: ["remarkAnswered"],
-  },
-} as const;
-
 // § How each action is identified, scheduled and performed, one row each.
 
 interface Row<K extends ActionKind> {
@@ -119,9 +83,9 @@ interface Row<K extends ActionKind> {
   readonly access: "compute" | "read" | "poll" | "write";
   /** The journal is flushed first, so that no effect outlives its cause in a crash. */
   readonly flush?: true;
-  /** The feature, or file in src/engine/actions, that has a function with the action's name. */
-  readonly by: string;
-  /** What that function may return. Errors and costs are recorded separately. */
+  /** Child runs may have to be loaded first. The action is then repeated at once. */
+  readonly readsChildRuns?: true;
+  /** What its function in src/engine/actions/perform.ts may return. Errors and costs come apart. */
   readonly events: readonly Event["kind"][];
 }
 
@@ -132,37 +96,32 @@ const table = {
   sample: {
     key: (a) => sampleKey(a, a.task),
     access: "compute",
-    by: "election",
     events: ["answered"],
   },
   /** Runs scripts and tests on one version of a unit's code. */
   observe: {
     key: (a) => observeKey(a, a.observing.version?.key ?? today),
     access: "compute",
-    by: "election",
     events: ["observed"],
   },
   /** Cuts the documents that the issue points to into sections, or refuses them. */
   loadSpec: {
     key: () => "loadSpec",
     access: "read",
-    by: "specification",
     events: ["specLoaded", "failed"],
   },
   /** Mines the history of the base branch, beside the run's work. */
-  learnRisk: { key: () => "learnRisk", access: "read", by: "risk", events: ["riskLearned"] },
+  learnRisk: { key: () => "learnRisk", access: "read", events: ["riskLearned"] },
   /** Checks, before any model call, that the test command names its tests on the base. */
   testBase: {
     key: () => "rehearse",
     access: "compute",
-    by: "verification",
     events: ["rehearsed"],
   },
   /** Compares the head of a pull request with its merge base. */
   checkPull: {
     key: () => "checkPull",
     access: "compute",
-    by: "check",
     events: ["rehearsed", "checked"],
   },
   /** Writes the files that a unit gets from Quorum: manifests with its approved packages. */
@@ -171,28 +130,24 @@ const table = {
     lane: () => "prepareFiles",
     access: "compute",
     flush: true,
-    by: "prepare",
     events: ["filesPrepared"],
   },
   /** Verifies the elected code and tests in the sandbox. */
   verify: {
     key: (a) => `verify/${a.unit}/${a.attempt}/${a.onto}`,
     access: "compute",
-    by: "verification",
     events: ["verified", "pushed", "merged", "displaced", "lineMoved"],
   },
   /** Runs the `measures` commands of the requirements that a unit completes. */
   measure: {
     key: (a) => `measure/${a.unit}/${a.attempt}/${a.onto}`,
     access: "compute",
-    by: "verification",
     events: ["measured"],
   },
   /** Runs them for all requirements on the finished run branch. */
   measureBranch: {
     key: (a) => `measureLine/${a.head}`,
     access: "compute",
-    by: "verification",
     events: ["lineMeasured", "lineMoved"],
   },
   /** Commits the elected change. One at a time: a second would be rebuilt after the first. */
@@ -201,7 +156,6 @@ const table = {
     lane: () => "push",
     access: "write",
     flush: true,
-    by: "pull-request",
     events: ["pushed", "merged", "displaced", "lineMoved"],
   },
   /** Opens the unit's pull request, or updates its description. */
@@ -209,14 +163,12 @@ const table = {
     key: (a) => `open/${a.unit}`,
     access: "write",
     flush: true,
-    by: "pull-request",
     events: ["opened", "displaced", "lineMoved"],
   },
   /** Reads the state, reviews and CI of the unit's pull request. */
   pollPull: {
     key: (a) => `look/${a.unit}/${a.head}`,
     access: "poll",
-    by: "pull-request",
     events: ["looked", "pushed", "merged", "mergeResumed", "displaced", "lineMoved", "reviewsSeen"],
   },
   /** Posts the gate's verdict as a check run. */
@@ -224,7 +176,6 @@ const table = {
     key: (a) => `postGate/${a.unit}/${a.head}/${a.conclusion}`,
     access: "write",
     flush: true,
-    by: "pull-request",
     events: ["gatePosted"],
   },
   /** One at a time: a second merge would go onto a head that it was not verified on. */
@@ -233,7 +184,6 @@ const table = {
     lane: () => "merge",
     access: "write",
     flush: true,
-    by: "merge",
     events: ["merged", "mergeDeferred", "mergeResumed", "pushed", "displaced", "lineMoved"],
   },
   /** Removes the unit's pull request from the merge queue. */
@@ -241,15 +191,40 @@ const table = {
     key: (a) => `dequeue/${a.unit}`,
     access: "write",
     flush: true,
-    by: "merge",
     events: ["mergeResumed"],
   },
-  ...mendingRows,
+  /** Runs the failed jobs of one attempt of a workflow run again. */
+  rerunJobs: {
+    key: (a: ActionOf<"rerunJobs">) => `rerunJobs/run${a.id}/${a.attempt}`,
+    access: "write",
+    flush: true,
+    events: ["jobsRerun"],
+  },
+  /** Merges a base branch on which a check was fixed into the run branch. */
+  mergeBase: {
+    key: () => "merge/base",
+    lane: () => "merge",
+    access: "write",
+    flush: true,
+    events: ["lineMoved"],
+  },
+  /** Reads the reviews of a pull request, once their authors have paused. */
+  readRemarks: {
+    key: (a: ActionOf<"readRemarks">) => `readRemarks/pull${a.pull}`,
+    access: "read",
+    events: ["remarksRead"],
+  },
+  /** Tells a reviewer what came of one remark. */
+  answerRemark: {
+    key: (a: ActionOf<"answerRemark">) => `answerRemark/round${a.round}`,
+    access: "write",
+    flush: true,
+    events: ["remarkAnswered"],
+  },
   /** Reads what people pushed to the unit's branch. */
   takeOver: {
     key: (a) => `takeOver/${a.unit}/${a.attempt}/${a.onto}`,
     access: "read",
-    by: "takeover",
     events: ["takenOver", "merged", "lineMoved"],
   },
   /** Creates the run branch, or reads the head of the base branch if units go there. */
@@ -257,14 +232,12 @@ const table = {
     key: () => "openLine",
     access: "write",
     flush: true,
-    by: "run",
     events: ["lineOpened"],
   },
   /** Reads CI on the run branch. */
   pollBranch: {
     key: () => "lookLine",
     access: "poll",
-    by: "run",
     events: ["lineLooked", "finalOpened", "lineMoved"],
   },
   /** Opens the pull request from the run branch to the base branch. */
@@ -272,7 +245,6 @@ const table = {
     key: (a) => `openFinal/${a.draft ? "draft" : "ready"}`,
     access: "write",
     flush: true,
-    by: "run",
     events: ["finalOpened", "lineMoved"],
   },
   /** Reads the final pull request; not during a push, whose commit it would take for a person's. */
@@ -280,14 +252,12 @@ const table = {
     key: () => "pollFinal",
     lane: () => "final",
     access: "poll",
-    by: "review-poll",
     events: ["finalLooked", "baseRenamed", "reviewsSeen"],
   },
   /** Verifies the final pull request, merged with a commit of its base. */
   verifyFinal: {
     key: (a) => `verifyFinal/${a.head}/${a.merge.base}`,
     access: "compute",
-    by: "review",
     events: ["finalVerified"],
   },
   /** Commits an update or an amendment to the final pull request. */
@@ -296,7 +266,6 @@ const table = {
     lane: () => "final",
     access: "write",
     flush: true,
-    by: "review",
     events: ["finalPushed", "updateRefused", "displaced", "lineMoved"],
   },
   /** Posts the gate on the final pull request, and describes its amendments. */
@@ -304,7 +273,6 @@ const table = {
     key: () => "gateFinal",
     access: "write",
     flush: true,
-    by: "review",
     events: ["finalGated"],
   },
   /** Reopens the final pull request after a retry. */
@@ -312,7 +280,6 @@ const table = {
     key: () => "reopenFinal",
     access: "write",
     flush: true,
-    by: "review",
     events: ["finalReopened"],
   },
   /** Closes the pull requests of a run whose issue was closed. */
@@ -320,7 +287,6 @@ const table = {
     key: () => "closePulls",
     access: "write",
     flush: true,
-    by: "leftovers",
     events: ["pullsClosed"],
   },
   /** Deletes the branches of a merged run. */
@@ -328,7 +294,6 @@ const table = {
     key: () => "deleteBranches",
     access: "write",
     flush: true,
-    by: "leftovers",
     events: ["branchesDeleted"],
   },
   /** Creates or updates the status comment, or a pull request's check run and comment. */
@@ -336,7 +301,6 @@ const table = {
     key: () => "publish",
     access: "write",
     flush: true,
-    by: "run",
     events: ["published"],
   },
   /** Opens the sub-issue of a child run. */
@@ -344,7 +308,7 @@ const table = {
     key: (a) => `openChild/${a.unit}/${a.attempt}`,
     access: "write",
     flush: true,
-    by: "children",
+    readsChildRuns: true,
     events: ["childNamed"],
   },
   /** Starts the child run from the run branch. */
@@ -353,7 +317,7 @@ const table = {
     lane: (a) => `child/${a.unit}`,
     access: "read",
     flush: true,
-    by: "children",
+    readsChildRuns: true,
     events: ["childStarted"],
   },
   /** Passes on raised budgets and commands, and reads the child run's state. */
@@ -361,7 +325,7 @@ const table = {
     key: (a) => `lookChild/${a.unit}/${a.attempt}`,
     access: "poll",
     flush: true,
-    by: "children",
+    readsChildRuns: true,
     events: ["childSeen"],
   },
   /** Stops, resumes or ends the child run. An order sent during `startChild` would be lost. */
@@ -370,7 +334,7 @@ const table = {
     lane: (a) => `child/${a.unit}`,
     access: "read",
     flush: true,
-    by: "children",
+    readsChildRuns: true,
     events: ["childTold"],
   },
   /** Closes the pull request of an abandoned child run, with the reason. */
@@ -378,7 +342,7 @@ const table = {
     key: (a) => `closeChild/${a.unit}/${a.attempt}`,
     access: "write",
     flush: true,
-    by: "children",
+    readsChildRuns: true,
     events: ["childClosed"],
   },
   /** Closes the unmerged work of a run whose journal has format 1. */
@@ -386,7 +350,7 @@ const table = {
     key: () => "upgrade",
     access: "write",
     flush: true,
-    by: "upgrade",
+    readsChildRuns: true,
     events: ["upgraded", "childSeen", "merged", "lineMoved"],
   },
 } as const satisfies { [K in ActionKind]: Row<K> & WritesFlush };

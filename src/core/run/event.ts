@@ -248,7 +248,13 @@ export type Event =
   | FilesPrepared
   /** The check of a pull request has ended; without a result if that is no longer wanted. */
   | { readonly kind: "checked"; readonly at: Instant; readonly result: CheckResult | null }
-  | { readonly kind: "failed"; readonly at: Instant; readonly because: string };
+  | {
+      readonly kind: "failed";
+      readonly at: Instant;
+      readonly because: string;
+      /** A person ended the run by starting another. */
+      readonly isReplaced?: true;
+    };
 
 export type EventOf<K extends Event["kind"]> = Extract<Event, { readonly kind: K }>;
 

@@ -62,11 +62,35 @@ function current(run: Run | null, event: Event): Run {
   }
   if (run.phase.kind === "failed" && !countsAfterFailure(event)) return run;
   const noted = settledBy("ci" in event ? withReruns(run, event) : run, event);
-  const unit = "unit" in event && typeof event.unit === "number" ? event.unit : null;
-  const moved = skipBlockedRefactorings(withRounds(step(noted, event)));
-  const stepped = withUnitsAhead(noted, moved, unit);
-  const after = withBriefTime(run, stepped, event.at);
+  const after = steps.reduce((state, apply) => apply(state, event, noted), noted);
   return after === run || after.at >= event.at ? after : { ...after, at: event.at };
+}
+
+/** What every event does, in this order. `before` is the run before the first step. */
+const steps: readonly ((run: Run, event: Event, before: Run) => Run)[] = [
+  (run, event) => step(run, withTypedCause(event)),
+  withRounds,
+  skipBlockedRefactorings,
+  (run, event, before) => withUnitsAhead(before, run, unitIn(event)),
+  (run, { at }, before) => withBriefTime(before, run, at),
+];
+
+const unitIn = (event: Event): number | null =>
+  "unit" in event && typeof event.unit === "number" ? event.unit : null;
+
+/**
+ * Earlier releases stored these causes only in words. The words below are theirs, and must stay
+ * when today's messages change.
+ */
+function withTypedCause(event: Event): Event {
+  if (event.kind === "failed" && event.because.startsWith("a new run was started in its place")) {
+    return { ...event, isReplaced: true };
+  }
+  if (event.kind !== "childSeen" || !event.view.needs) return event;
+  const waits = event.view.needs.waits.map((wait) =>
+    /^in issue \d+: stopped by /u.test(wait.because) ? { ...wait, isStopped: true as const } : wait,
+  );
+  return { ...event, view: { ...event.view, needs: { ...event.view.needs, waits } } };
 }
 
 /** A failed run still updates its status comment, ends its child runs and leaves the queue. */
@@ -128,11 +152,14 @@ function step(run: Run, event: Event): Run {
     case "checked":
       return recordResult(run, event.result);
     case "failed":
-      return revised({ ...run, phase: { kind: "failed", because: event.because } });
+      return failRun(run, event);
     default:
       return aboutUnit(run, event);
   }
 }
+
+const failRun = (run: Run, { because, isReplaced }: EventOf<"failed">): Run =>
+  revised({ ...run, phase: { kind: "failed", because, ...(isReplaced && { isReplaced }) } });
 
 function aboutUnit(run: Run, event: EventOf<AboutUnit>): Run {
   switch (event.kind) {

@@ -69,93 +69,86 @@ function downAfter(
 
 /** Forgets the failures of the actions that this event completes or makes obsolete. */
 export function settledBy(run: Run, event: Event): Run {
-  if (run.retries.size === 0) return run;
-  const isSettled = settles(event);
-  const retries = new Map([...run.retries].filter(([key]) => !isSettled(key)));
+  const isSettled = settles[event.kind] as Settles<Event["kind"]>;
+  if (run.retries.size === 0 || !isSettled) return run;
+  const retries = new Map([...run.retries].filter(([key]) => !isSettled(key, event)));
   return retries.size === run.retries.size ? run : { ...run, retries };
 }
 
-/** Which keys of actions an event settles. */
-function settles(event: Event): (key: string) => boolean {
-  switch (event.kind) {
-    case "answered":
-      return (key) => key === sampleKey(event, event.sample);
-    case "observed":
-      return (key) => key === observeKey(event, event.observation.of);
-    case "verified":
-      return (key) => key === keyOf({ ...event, kind: "verify" });
-    case "specLoaded":
-      return (key) => key === "loadSpec";
-    case "rehearsed":
-      return (key) => key === "rehearse";
-    case "checked":
-      return (key) => key === "checkPull";
-    case "measured":
-      return (key) => key === keyOf({ ...event, kind: "measure" });
-    case "lineMeasured":
-      return (key) => key === keyOf({ ...event, kind: "measureBranch" });
-    case "pushed":
-      return (key) => key.startsWith(`push/${event.unit}/`);
-    case "opened":
-      return (key) => key === `open/${event.unit}`;
-    case "looked":
-      return (key) => key.startsWith(`look/${event.unit}/`);
-    case "gatePosted":
-      return (key) => key.startsWith(`postGate/${event.unit}/`);
-    case "merged":
-    case "displaced":
-    case "takenOver":
-    case "filesPrepared":
-      return (key) => unitOfKey(key) === String(event.unit);
-    case "mergeDeferred":
-      return (key) => key.startsWith(`merge/${event.unit}/`);
-    case "mergeResumed":
-      return (key) => key === `dequeue/${event.unit}` || key.startsWith(`merge/${event.unit}/`);
-    case "remarksRead":
-      return (key) => key === keyOf({ ...event, kind: "readRemarks" });
-    case "remarkAnswered":
-      return (key) => key === keyOf({ ...event, kind: "answerRemark" });
-    case "jobsRerun":
-      return (key) => key.startsWith(`rerunJobs/run${event.id}/`);
-    case "lineOpened":
-      return (key) => key === "openLine";
-    case "lineLooked":
-      return (key) => key === "lookLine";
-    case "lineMoved":
-      return (key) => key.startsWith("merge/");
-    case "finalOpened":
-      return (key) => key.startsWith("openFinal/");
-    case "finalLooked":
-      return (key) => key === "pollFinal";
-    case "finalVerified":
-      return (key) => key.startsWith("verifyFinal/");
-    case "pullsClosed":
-      return (key) => key === "closePulls";
-    case "branchesDeleted":
-      return (key) => key === "deleteBranches";
-    case "finalPushed":
-    case "updateRefused":
-      return (key) => key === "pushFinal";
-    case "finalGated":
-      return (key) => key === "gateFinal";
-    case "finalReopened":
-      return (key) => key === "reopenFinal";
-    case "childNamed":
-      return (key) => key === keyOf({ ...event, kind: "openChild" });
-    case "childStarted":
-      return (key) => key.startsWith(`startChild/${event.unit}/`);
-    case "childSeen":
-      return (key) => key.startsWith(`lookChild/${event.unit}/`);
-    case "childTold":
-      return (key) => key.startsWith(`tellChild/${event.unit}/`);
-    case "childClosed":
-      return (key) => key === keyOf({ ...event, kind: "closeChild" });
-    case "published":
-      return (key) => key === "publish";
-    default:
-      return () => false;
-  }
-}
+const allOfUnit = (key: string, { unit }: { readonly unit: number }): boolean =>
+  unitOfKey(key) === String(unit);
+
+type Settles<K extends Event["kind"]> = ((key: string, event: EventOf<K>) => boolean) | null;
+
+/**
+ * For each kind of event, whether it settles the action with this key; null if it settles none.
+ * The compiler asks for the row of a new event, which would otherwise leave a failure standing.
+ */
+const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
+  answered: (key, event) => key === sampleKey(event, event.sample),
+  observed: (key, event) => key === observeKey(event, event.observation.of),
+  verified: (key, event) => key === keyOf({ ...event, kind: "verify" }),
+  specLoaded: (key) => key === "loadSpec",
+  rehearsed: (key) => key === "rehearse",
+  checked: (key) => key === "checkPull",
+  measured: (key, event) => key === keyOf({ ...event, kind: "measure" }),
+  lineMeasured: (key, event) => key === keyOf({ ...event, kind: "measureBranch" }),
+  pushed: (key, event) => key.startsWith(`push/${event.unit}/`),
+  opened: (key, event) => key === `open/${event.unit}`,
+  looked: (key, event) => key.startsWith(`look/${event.unit}/`),
+  gatePosted: (key, event) => key.startsWith(`postGate/${event.unit}/`),
+  merged: allOfUnit,
+  displaced: allOfUnit,
+  takenOver: allOfUnit,
+  filesPrepared: allOfUnit,
+  mergeDeferred: (key, event) => key.startsWith(`merge/${event.unit}/`),
+  mergeResumed: (key, event) =>
+    key === `dequeue/${event.unit}` || key.startsWith(`merge/${event.unit}/`),
+  remarksRead: (key, event) => key === keyOf({ ...event, kind: "readRemarks" }),
+  remarkAnswered: (key, event) => key === keyOf({ ...event, kind: "answerRemark" }),
+  jobsRerun: (key, event) => key.startsWith(`rerunJobs/run${event.id}/`),
+  lineOpened: (key) => key === "openLine",
+  lineLooked: (key) => key === "lookLine",
+  lineMoved: (key) => key.startsWith("merge/"),
+  finalOpened: (key) => key.startsWith("openFinal/"),
+  finalLooked: (key) => key === "pollFinal",
+  finalVerified: (key) => key.startsWith("verifyFinal/"),
+  pullsClosed: (key) => key === "closePulls",
+  branchesDeleted: (key) => key === "deleteBranches",
+  finalPushed: (key) => key === "pushFinal",
+  updateRefused: (key) => key === "pushFinal",
+  finalGated: (key) => key === "gateFinal",
+  finalReopened: (key) => key === "reopenFinal",
+  childNamed: (key, event) => key === keyOf({ ...event, kind: "openChild" }),
+  childStarted: (key, event) => key.startsWith(`startChild/${event.unit}/`),
+  childSeen: (key, event) => key.startsWith(`lookChild/${event.unit}/`),
+  childTold: (key, event) => key.startsWith(`tellChild/${event.unit}/`),
+  childClosed: (key, event) => key === keyOf({ ...event, kind: "closeChild" }),
+  published: (key) => key === "publish",
+  resumed: null,
+  modelsReplaced: null,
+  reserved: null,
+  called: null,
+  tested: null,
+  riskLearned: null,
+  chosen: null,
+  upgraded: null,
+  approved: null,
+  rejected: null,
+  planEdited: null,
+  contractEdited: null,
+  issueEdited: null,
+  stopped: null,
+  retried: null,
+  budgetRaised: null,
+  commandRefused: null,
+  baseRenamed: null,
+  reviewsSeen: null,
+  fixRequested: null,
+  faltered: null,
+  failed: null,
+  started: null,
+};
 
 /** The unit that an action's key names: `push/3/1/…`, `sample/3/1/code.0/7`. */
 export const unitOfKey = (key: string): string | undefined =>

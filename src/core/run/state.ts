@@ -53,6 +53,8 @@ export type Phase =
       readonly resume: LivePhase;
       /** The limit that blocks it, where that is the cause. */
       readonly budget?: BudgetLimit;
+      /** The run's `problem` is the cause, so the block ends with it. */
+      readonly isForProblem?: true;
     }
   | {
       readonly kind: "stopped";
@@ -60,10 +62,12 @@ export type Phase =
       readonly by: string;
       readonly cause: string;
       readonly resume: LivePhase;
+      /** The pull request whose closing stopped it. Reopening that one resumes the run. */
+      readonly closedPull?: number;
       /** Present if its issue was closed. */
       readonly closing?: Closing;
     }
-  | { readonly kind: "failed"; readonly because: string };
+  | { readonly kind: "failed"; readonly because: string; readonly isReplaced?: true };
 
 /** The pull requests of a run whose issue was closed. Both lists grow. */
 export interface Closing {

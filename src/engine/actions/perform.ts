@@ -1,25 +1,30 @@
 // Performs an action as its row in core/run/action.ts says. The loop records the returned events.
 import { assert, type Instant } from "../../core/kernel.ts";
-import {
-  actions,
-  type Action,
-  type ActionKind,
-  type ActionOf,
-  type ActionTable,
-} from "../../core/run/action.ts";
+import { actions, type Action, type ActionKind, type ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import { checkPull } from "../../features/check/engine/pull-request.ts";
-import * as children from "../../features/child-runs/engine.ts";
-import * as review from "../../features/final-pull-request/engine.ts";
-import * as reviewPoll from "../../features/final-pull-request/engine.ts";
+import {
+  closeChild,
+  openChild,
+  pollChild,
+  startChild,
+  tellChild,
+} from "../../features/child-runs/engine.ts";
+import {
+  gateFinal,
+  pollFinal,
+  pushFinal,
+  reopenFinal,
+  verifyFinal,
+} from "../../features/final-pull-request/engine.ts";
 import { openImages } from "../../features/linked-material/engine.ts";
-import * as takeover from "../../features/manual-commits/engine.ts";
-import * as prepare from "../../features/new-packages/engine.ts";
-import * as otherFailures from "../../features/red-ci/engine.ts";
-import * as remarks from "../../features/review-comments/engine.ts";
-import * as risk from "../../features/risk/engine.ts";
+import { takeOver } from "../../features/manual-commits/engine.ts";
+import { prepareFiles } from "../../features/new-packages/engine.ts";
+import { mergeBase, rerunJobs } from "../../features/red-ci/engine.ts";
+import { answerRemark, readRemarks } from "../../features/review-comments/engine.ts";
+import { learnRisk } from "../../features/risk/engine.ts";
 import { openSetups } from "../../features/setup-agent/engine/agent.ts";
-import * as specification from "../../features/specification/engine.ts";
+import { loadSpec } from "../../features/specification/engine.ts";
 import type { Agents } from "../agents/agents.ts";
 import type { Spending } from "../budget/model-call.ts";
 import { loading } from "../journal/fold.ts";
@@ -29,37 +34,52 @@ import type { Ports, Repository } from "../ports.ts";
 import { openTrees } from "../tree/trees.ts";
 import { openRunSandboxes, projectOf } from "../verification/sandbox.ts";
 import type { Outcome, Performer, Runs } from "./context.ts";
-import * as election from "./election.ts";
-import * as leftovers from "./leftovers.ts";
-import * as merge from "./pull-request.ts";
-import * as pullRequest from "./pull-request.ts";
-import * as ofRun from "./run.ts";
-import * as upgrade from "./upgrade.ts";
-import * as verification from "./verification.ts";
-
-/** The functions that the table expects of one file. */
-type Exports<File> = {
-  [K in ActionKind as ActionTable[K]["by"] extends File ? K : never]: Performer<K>;
-};
+import { observe, sample } from "./election.ts";
+import { closePulls, deleteBranches } from "./leftovers.ts";
+import { dequeue, merge, open, pollPull, postGate, push } from "./pull-request.ts";
+import { openBranch, openFinal, pollBranch, publish } from "./run.ts";
+import { upgrade } from "./upgrade.ts";
+import { measure, measureBranch, testBase, verify } from "./verification.ts";
 
 const performers: { [K in ActionKind]: Performer<K> } = {
-  ...({ checkPull } satisfies Exports<"check">),
-  ...(children satisfies Exports<"children">),
-  ...(election satisfies Exports<"election">),
-  ...(leftovers satisfies Exports<"leftovers">),
-  ...(merge satisfies Exports<"merge">),
-  ...(prepare satisfies Exports<"prepare">),
-  ...(pullRequest satisfies Exports<"pull-request">),
-  ...(remarks satisfies Exports<"remarks">),
-  ...(review satisfies Exports<"review">),
-  ...(reviewPoll satisfies Exports<"review-poll">),
-  ...(otherFailures satisfies Exports<"other-failures">),
-  ...(risk satisfies Exports<"risk">),
-  ...(ofRun satisfies Exports<"run">),
-  ...(specification satisfies Exports<"specification">),
-  ...(takeover satisfies Exports<"takeover">),
-  ...(upgrade satisfies Exports<"upgrade">),
-  ...(verification satisfies Exports<"verification">),
+  sample,
+  observe,
+  loadSpec,
+  learnRisk,
+  testBase,
+  checkPull,
+  prepareFiles,
+  verify,
+  measure,
+  measureBranch,
+  push,
+  open,
+  pollPull,
+  postGate,
+  merge,
+  dequeue,
+  rerunJobs,
+  mergeBase,
+  readRemarks,
+  answerRemark,
+  takeOver,
+  openBranch,
+  pollBranch,
+  openFinal,
+  pollFinal,
+  verifyFinal,
+  pushFinal,
+  gateFinal,
+  reopenFinal,
+  closePulls,
+  deleteBranches,
+  publish,
+  openChild,
+  startChild,
+  pollChild,
+  tellChild,
+  closeChild,
+  upgrade,
 };
 
 /** @returns the function that performs any action; it fails as a Performer does. */
@@ -92,8 +112,7 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
       },
     };
     const perform = () => performers[action.kind](action, context);
-    // These read child runs, which may not be in memory, and are safe to repeat at once.
-    return ["children", "upgrade"].includes(actions[action.kind].by) ? loading(perform) : perform();
+    return actions[action.kind].readsChildRuns ? loading(perform) : perform();
   };
   const { around } = ports;
   const open = () => openRepositorySlots(ports.repositoriesAtOnce ?? Infinity, ports.clock);

@@ -205,7 +205,7 @@ export async function postGate(
 // same push is never repeated, and its commit would be mistaken for somebody else's.
 
 /** The missing event, if `head` is exactly the unit's change on a known head of the target. */
-export async function unrecordedPush(
+async function unrecordedPush(
   unit: number,
   head: Sha | null,
   { run, github, trees, now }: TreeContext,

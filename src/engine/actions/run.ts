@@ -153,7 +153,7 @@ const gone = (branch: string): OutsideError =>
  * Throws OutsideError; a retry finds what was written by its marker.
  * @param status the id of the status comment. @returns the fields for the `published` event.
  */
-export async function notify({ run, github }: GitHubContext, status: number) {
+async function notify({ run, github }: GitHubContext, status: number) {
   const { number } = run.started.issue;
   const page = github.url ? `${github.url}/issues/${number}` : "";
   const notices = noticesOf(run, `${page}#issuecomment-${status}`);

@@ -75,6 +75,8 @@ const missedNote =
   " The change that failed passed the tests near it, but not the whole suite. It is not in the " +
   "code: write all of it again, with the failure fixed.";
 
+type LaterCheck = (checked: Checked, context: UnitContext) => Checked | Promise<Checked>;
+
 /** The job of an author of code; a repair starts from the version that it repairs. */
 export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitContext): Promise<Job> {
   const { unit, read } = context;
@@ -89,9 +91,17 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const writes = withTests || refactors ? "both" : "code";
   const patches = patching(context, writes, start, async (own, added) => {
     const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
-    const tried = await tryContracts(await tryCode(patch, task, context, tests));
-    const whole = await tryDuty(await tryProofs(tried, context), context);
-    return trySuite(await tryDocumentation(whole, context), tests, context);
+    // Each check passes on an answer that an earlier one has refused.
+    const checks: readonly LaterCheck[] = [
+      tryContracts,
+      tryProofs,
+      tryDuty,
+      tryDocumentation,
+      (checked) => trySuite(checked, tests, context),
+    ];
+    let checked = await tryCode(patch, task, context, tests);
+    for (const check of checks) checked = await check(checked, context);
+    return checked;
   });
   const chars = share(context, !isLarge(unit) ? 20_000 : searchesItself(context) ? 32_000 : 62_000);
   const refs = shownRefs(withNamedDocuments(unit, context.tree), context);

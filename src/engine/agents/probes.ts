@@ -12,8 +12,7 @@ import {
   type Probe,
 } from "../../core/comparison/difference.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
-import { readRows, type Row } from "../../core/comparison/script-output.ts";
-import { works } from "../../core/election/election.ts";
+import { readRows, works, type Row } from "../../core/comparison/script-output.ts";
 import type { Syntax } from "../../core/patch/edit.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Compared, Parser, ProbeJob } from "../../languages/scripts.ts";

@@ -165,7 +165,10 @@ function waitsOf(run: Run) {
   if (phase.kind === "approval") {
     return wait("the brief is ready", `Follow the instructions in #${started.issue.number}.`);
   }
-  if (phase.kind === "stopped") return wait(headline(run).doing, "Comment `/quorum retry`.");
+  if (phase.kind === "stopped") {
+    const waits = wait(headline(run).doing, "Comment `/quorum retry`.");
+    return phase.by === "" ? waits : waits.map((one) => ({ ...one, isStopped: true as const }));
+  }
   if (phase.kind === "blocked" && !phase.question && !phase.budget) {
     return wait(phase.cause, "Fix the cause, then comment `/quorum retry`.");
   }

@@ -1,11 +1,13 @@
 // The words about a final pull request in review: headline, requests, gate and description.
+import { shortSha } from "../../core/kernel.ts";
 import { problemRemedy } from "../../core/report/blocked.ts";
 import { code, flat, neutral, plain } from "../../core/report/markdown.ts";
-import { many, short } from "../../core/report/numbers.ts";
+import { many } from "../../core/report/numbers.ts";
 import { approvalAsk, unstartedNote } from "../../core/report/repository.ts";
 import type { Run } from "../../core/run/state.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
 import { creditsOf } from "../conventions/run.ts";
+import type { Feature } from "../feature.ts";
 import { hasProvers, hasUngatedUnit, lacksReport } from "../proofs/run.ts";
 import { finalExcuseAsks } from "../red-ci/report.ts";
 import { isAmendment } from "./run/begin.ts";
@@ -70,7 +72,7 @@ export function haltAsk(run: Run): string | null {
     const resume = phase.by === "" ? `Reopen ${pullOf(run)} or comment` : "Comment";
     return `${resume} \`/quorum retry\` to resume, or comment \`/quorum run\` to start a new run.`;
   }
-  if (phase.kind !== "blocked" || !problem || !phase.cause.startsWith(problem.because)) return null;
+  if (phase.kind !== "blocked" || !problem || !phase.isForProblem) return null;
   const fix = problemRemedy(run, problem.kind);
   return run.review
     ? `${fix}; Quorum then continues by itself. \`/quorum retry\` tries again as it is.`
@@ -133,7 +135,7 @@ function doubtOf(run: Run): string | null {
 
 function passed(run: Run): string {
   const { review, started, branchCi } = run;
-  const base = review?.base ? ` at ${short(review.base.common)}` : "";
+  const base = review?.base ? ` at ${shortSha(review.base.common)}` : "";
   return [
     `This commit has ${code(started.base.branch, 120)}${base}.`,
     ...(usesSandbox(run) && !review?.verified.doubt ? ["It passed in the sandbox."] : []),
@@ -143,10 +145,10 @@ function passed(run: Run): string {
 }
 
 /** A list of the amendments that were pushed; none without. */
-export function amendmentList(run: Run): readonly string[] {
+function amendmentList(run: Run): readonly string[] {
   const lines = run.units.flatMap(({ phase, skipped }, i) =>
     isAmendment(run, i) && phase.kind === "merged" && !skipped
-      ? [`- ${short(phase.commit)}: ${neutral(run.plan.units[i]?.title ?? "", 100)}`]
+      ? [`- ${shortSha(phase.commit)}: ${neutral(run.plan.units[i]?.title ?? "", 100)}`]
       : [],
   );
   return lines.length === 0
@@ -165,9 +167,9 @@ export function reviewLine(event: ReviewEvent, run: Run): string | null {
     case "finalLooked":
       return event.state === "open" ? null : `${pull} is ${event.state}`;
     case "finalVerified":
-      return `${pull} with ${short(event.base)}: verification ${event.verdict}`;
+      return `${pull} with ${shortSha(event.base)}: verification ${event.verdict}`;
     case "finalPushed":
-      return `${pull} is at ${short(event.head)}`;
+      return `${pull} is at ${shortSha(event.head)}`;
     case "updateRefused":
       return `${pull} was not updated: GitHub refused the changed workflow files`;
     case "finalGated":
@@ -243,3 +245,5 @@ function unverifiedPart(run: Run): string | null {
   if (run.branch.foreign.length > 0) return "Somebody else pushed to the run branch.";
   return hasUngatedUnit(run) ? "A unit was merged before the gate had passed it." : null;
 }
+
+export const finalPullRequestFeature: Feature = { pullRequestLines: amendmentList };

@@ -2,9 +2,10 @@
 import { code, fit, flat } from "../../core/report/markdown.ts";
 import { winnerOf } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
+import type { Feature } from "../feature.ts";
 
 /** Of one unit, or of all; no block if no generator changed anything. */
-export const generatedFiles = (run: Run, unit?: number): readonly string[] =>
+const generatedFiles = (run: Run, unit?: number): readonly string[] =>
   listFiles(run, unit, "**Generated files**", code);
 
 export const generatedText = (run: Run): readonly string[] =>
@@ -47,3 +48,5 @@ function listFiles(
   const shown = fit(lines, 3000, (left) => `- … and ${left} more`);
   return lines.length === 0 ? [] : [[title, ...shown].join("\n")];
 }
+
+export const generatedFilesFeature: Feature = { pullRequestLines: generatedFiles };

@@ -1,7 +1,8 @@
 // The commits that people pushed to units' branches, each with its author.
+import { shortSha } from "../../core/kernel.ts";
 import { fit, neutral } from "../../core/report/markdown.ts";
-import { short } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
+import type { Feature } from "../feature.ts";
 import { manualCommits } from "./run.ts";
 
 const title = "**Manual commits** (votes and behavior comparisons do not cover them)";
@@ -11,15 +12,17 @@ export function manualList(run: Run, only?: number): readonly string[] {
   const lines = run.units.flatMap((state, i) =>
     (i === (only ?? i) ? manualCommits(state) : []).map(({ sha, by, subject }) => {
       const id = neutral(run.plan.units[i]?.id ?? "", 12);
-      return `- ${short(sha)} by ${neutral(by, 60)} in ${id}: ${neutral(subject, 100)}`;
+      return `- ${shortSha(sha)} by ${neutral(by, 60)} in ${id}: ${neutral(subject, 100)}`;
     }),
   );
   // The pull request also has those of its units.
   const known = new Set(run.units.flatMap(manualCommits).map(({ sha }) => sha));
   for (const { sha, by, subject } of run.review?.base?.commits ?? []) {
     if (!known.has(sha))
-      lines.push(`- ${short(sha)} by ${neutral(by, 60)}: ${neutral(subject, 100)}`);
+      lines.push(`- ${shortSha(sha)} by ${neutral(by, 60)}: ${neutral(subject, 100)}`);
   }
   const shown = fit(lines, 1200, (left) => `- … and ${left} more`);
   return lines.length === 0 ? [] : [[title, ...shown].join("\n")];
 }
+
+export const manualCommitsFeature: Feature = { pullRequestLines: manualList };

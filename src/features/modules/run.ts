@@ -1,7 +1,7 @@
 // The interfaces that a unit provides and uses, and how a revised one enters the plan.
 import { codePathsOf, owns, type Plan, type Unit } from "../../core/brief/brief.ts";
 import { ancestorsOf } from "../../core/brief/unit-graph.ts";
-import { openingTokens } from "../../core/config/config.ts";
+import { openingTokens } from "../../core/context/view.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { ChildView, Parent } from "../child-runs/run/event.ts";

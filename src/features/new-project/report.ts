@@ -2,6 +2,7 @@
 import { fenced, flat, folded } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
 import { packageText } from "../../languages/packages.ts";
+import type { Feature } from "../feature.ts";
 import { starterOf } from "./model.ts";
 import { projectNames } from "./run.ts";
 
@@ -59,3 +60,7 @@ export function workflowOffer(run: Run): readonly string[] {
   if (text === null) return [];
   return [folded(`To add CI, commit this file as ${workflowPath}`, fenced(text, 1000, "yaml"))];
 }
+
+export const newProjectFeature: Feature = {
+  pullRequestLines: (run, unit) => (unit === undefined ? workflowOffer(run) : []),
+};

@@ -2,6 +2,7 @@
 import { code, fenced, fit, flat, neutral } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
+import type { Feature } from "../feature.ts";
 import type { Checked, Proved } from "./model/verdict.ts";
 import { checkedIn } from "./run.ts";
 
@@ -51,7 +52,7 @@ const lead = ({ tool, proved }: Checked, quote: Quote): string =>
     : `the proofs of ${many(proved.length, "theorem")}:`);
 
 /** The section of a pull request, for unit `i` or for all merged units; nothing without provers. */
-export function proofsMarkdown(run: Run, i?: number): readonly string[] {
+function proofsMarkdown(run: Run, i?: number): readonly string[] {
   const results = resultsOf(run, i);
   const parts = results.flatMap((result) => [
     lead(result, neutral),
@@ -81,3 +82,7 @@ export function proofsText(run: Run): readonly string[] {
   ]);
   return lines.length === 0 ? [] : [[...lines, scope].join("\n")];
 }
+
+export const proofsFeature: Feature = {
+  pullRequestLines: (run, unit) => proofsMarkdown(run, run.single && run.review ? undefined : unit),
+};

@@ -1,17 +1,18 @@
 // What the status comment says about red CI: the attempts that it caused, and flaky checks.
 import type { Excuse } from "../../core/gate/checks.ts";
+import { shortSha } from "../../core/kernel.ts";
 import { readable } from "../../core/report/blocked.ts";
 import { fit, neutral, sentence } from "../../core/report/markdown.ts";
-import { many, short } from "../../core/report/numbers.ts";
+import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { isAmendment } from "../final-pull-request/run/begin.ts";
 import { excuseOf } from "../final-pull-request/run/next.ts";
 
 /** Empty where CI has never failed. */
 export function ciNotes(run: Run): readonly string[] {
-  const attempts = run.units.flatMap(({ evidence }, i) => {
+  const attempts = run.units.flatMap(({ evidence, ciEvidence = [] }, i) => {
     const id = neutral(run.plan.units[i]?.id ?? "", 12);
-    const causes = evidence.filter((one) => /^CI (?:was|is) red/u.test(one));
+    const causes = evidence.filter((one) => ciEvidence.includes(one));
     const lead = isAmendment(run, i) ? "is a new attempt" : "needed another attempt";
     return causes.map((one) => `- ${id} ${lead}: ${sentence(readable(one), 300)}`);
   });
@@ -19,7 +20,7 @@ export function ciNotes(run: Run): readonly string[] {
     .filter(({ state }) => state === "passed")
     .map(({ checks, head }) => {
       const names = neutral([...new Set(checks)].join(", "), 200);
-      return `- Flaky: ${names} failed on ${short(head)} and passed when it was run again.`;
+      return `- Flaky: ${names} failed on ${shortSha(head)} and passed when it was run again.`;
     });
   const lines = [...new Set([...attempts, ...flaky])];
   if (lines.length === 0) return [];

@@ -1,6 +1,7 @@
 // The replies to reviewers, and what the status comment says about their remarks.
+import { shortSha } from "../../core/kernel.ts";
 import { code, neutral, sentence } from "../../core/report/markdown.ts";
-import { many, short } from "../../core/report/numbers.ts";
+import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Remark } from "./prompts.ts";
 import type { Outcome, RemarkEvent } from "./run/remarks.ts";
@@ -25,7 +26,7 @@ function facts({ thread, key }: Remark, outcome: Outcome): string {
       const listed = paths.slice(0, 5).map((path) => code(path, 120));
       const more = paths.length > 5 ? ` and ${many(paths.length - 5, "more file")}` : "";
       const left = thread && !paths.includes(thread.path) ? `, not ${code(thread.path, 120)}` : "";
-      return `The new commit ${short(head)} changes ${listed.join(", ")}${more}${left}.`;
+      return `The new commit ${shortSha(head)} changes ${listed.join(", ")}${more}${left}.`;
     }
     case "unchanged":
       return key in outcome.notes
@@ -52,7 +53,7 @@ export function remarkList({ remarks }: Run): readonly string[] {
 
 function stateOf(outcome: Outcome | undefined): string {
   if (!outcome) return "a new attempt is in progress";
-  return outcome.kind === "pushed" ? `new commit ${short(outcome.head)}` : "nothing was changed";
+  return outcome.kind === "pushed" ? `new commit ${shortSha(outcome.head)}` : "nothing was changed";
 }
 
 /** Why `/quorum fix` does not apply; null if it does. */

@@ -132,7 +132,7 @@ function batches(commits: readonly Landed[], filesMax: number) {
 }
 
 /** Null as soon as the signal is aborted, whether or not the job heeds it. */
-export function unlessAborted<T>(signal: AbortSignal, job: () => Promise<T>): Promise<T | null> {
+function unlessAborted<T>(signal: AbortSignal, job: () => Promise<T>): Promise<T | null> {
   if (signal.aborted) return Promise.resolve(null);
   return new Promise((resolve, reject) => {
     const giveUp = (): void => resolve(null);

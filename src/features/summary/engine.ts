@@ -1,7 +1,8 @@
 // Asks an author of code for a summary and its choices, and keeps them with the answer.
 import type { Job, UnitContext } from "../../engine/agents/assignment.ts";
 import { openRounds } from "../review-comments/run/remarks.ts";
-import { accountOf, accountText, readAccount, summaryForm } from "./prompts.ts";
+import { features } from "../table.ts";
+import { accountOf, accountText, readAccount } from "./prompts.ts";
 
 const revised =
   "The summary so far stays unless you write a new one, and so do the choices; " +
@@ -13,17 +14,26 @@ export function withSummary(job: Job, { run, index }: UnitContext): Job {
   const before = task.role === "repair" ? task.version : openRounds(run, index)[0]?.before?.won;
   const account = { ...accountOf(before ?? {}) };
   const known = accountText(account);
+  const fields = features.flatMap((feature) => feature.authorFields?.(run) ?? []);
+  const names = fields.map(({ name }) => name);
+  const form = [
+    "First, for the pull request:",
+    ...fields.map(({ name, instruction }) => `${name}: ${instruction}`),
+    ...(known === "" ? [] : [revised]),
+    asked.form,
+  ].join("\n");
   return {
     ...job,
     memory: { ...job.memory, account },
     asked: {
       ...asked,
-      form: [summaryForm, ...(known === "" ? [] : [revised]), asked.form].join("\n"),
+      form,
       sections: [...asked.sections, ["summary so far", known]],
     },
     async check(reply) {
-      const read = readAccount(reply.body);
-      Object.assign(account, read.account);
+      const read = readAccount(reply.body, names);
+      const stated = read.account.stated && { ...account.stated, ...read.account.stated };
+      Object.assign(account, read.account, stated && { stated });
       const checked = await job.check({ ...reply, body: read.rest });
       const { answer } = checked;
       return answer.kind === "code" ? { ...checked, answer: { ...answer, ...account } } : checked;

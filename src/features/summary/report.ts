@@ -4,7 +4,9 @@ import type { Won } from "../../core/election/winner.ts";
 import { fit, flat, sentence } from "../../core/report/markdown.ts";
 import { many, winnerOf } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
+import type { Feature } from "../feature.ts";
 import { isAmendment } from "../final-pull-request/run/begin.ts";
+import { summaryFields } from "./prompts.ts";
 
 /** Beyond so many units, only their titles can be read in half a minute. */
 const describedMax = 6;
@@ -46,3 +48,5 @@ export const summaryMarkdown = (run: Run, i?: number): readonly string[] =>
 /** The same for a terminal. */
 export const summaryText = (run: Run): readonly string[] =>
   listed(summariesOf(run).map((text) => flat(text, charsMax)));
+
+export const summaryFeature: Feature = { authorFields: () => summaryFields };

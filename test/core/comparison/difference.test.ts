@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { findDifferences } from "../../../src/core/comparison/difference.ts";
 import { shellHarness } from "../../../src/core/comparison/harness.ts";
-import { notReached } from "../../../src/core/election/election.ts";
+import { notReached } from "../../../src/core/comparison/script-output.ts";
 import { timedOut } from "../../../src/languages/scripts.ts";
 
 const run = (result: string, ms = 1) => [{ input: "f()", result, ms }];

@@ -1,8 +1,9 @@
 // What holds of every election of a unit, whatever agents answer and whenever it arrives.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { unsteady } from "../../../src/core/comparison/script-output.ts";
 import { decideUnit } from "../../../src/core/election/decide.ts";
-import { recorded, unsteady, verdicts } from "../../../src/core/election/election.ts";
+import { recorded, verdicts } from "../../../src/core/election/election.ts";
 import { spoiled } from "../run/facts.ts";
 import { play, rules, type World } from "./world.ts";
 

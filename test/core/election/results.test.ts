@@ -1,6 +1,7 @@
 // Which results put a version out, which are judged again, and what is kept with the winner.
 import { describe, expect, it } from "vitest";
-import { unsteady, type Mark, type Task } from "../../../src/core/election/election.ts";
+import { unsteady } from "../../../src/core/comparison/script-output.ts";
+import type { Mark, Task } from "../../../src/core/election/election.ts";
 import { code, tests } from "../run/facts.ts";
 import { play, winner, type World } from "./world.ts";
 

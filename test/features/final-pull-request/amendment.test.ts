@@ -22,10 +22,11 @@ it.each([
   [null, "CI was red on 1234: lint", "Add keyOf"],
 ])("after pushing %s, and %s, the commit says: %s", (diff, cause, subject) => {
   const run = told(inReview);
+  const ciEvidence = ["CI was red on 1234: lint"];
   const units = run.units.map((state) => {
     const won = winnerOf(state);
     return won
-      ? { ...state, evidence: [cause], pushedWon: { ...won, diff: diff ?? won.diff } }
+      ? { ...state, evidence: [cause], ciEvidence, pushedWon: { ...won, diff: diff ?? won.diff } }
       : state;
   });
   expect(commitMessage({ ...run, units }, 0).split("\n")[0]).toBe(subject);

@@ -4,6 +4,7 @@ import { readAccount } from "../../../src/features/summary/prompts.ts";
 import { ask, coding, patchOf, right, swap, workplace } from "../../engine/agents/workplace.ts";
 
 const account = { summary: "Halves went up. They now go away from zero.", choices: ["-0 stays"] };
+const names = ["summary", "choice"];
 const lines = `summary: ${account.summary}\nchoice: -0 stays\n`;
 
 it.each([
@@ -12,13 +13,19 @@ it.each([
   `Summary:\n\n${account.summary}\n\nChoices:\n- -0 stays\n\nThat is all.`,
   `summary: ${account.summary}\nCOMMENT 1: Done.\nchoice: -0 stays\nchoice: -0 stays`,
 ])("reads %j", (text) => {
-  expect(readAccount(text).account).toEqual(account);
+  expect(readAccount(text, names).account).toEqual(account);
+});
+
+it("keeps the field of another feature under its name", () => {
+  const read = readAccount(`${lines}Release: Halves round away.\n`, [...names, "release"]);
+  expect(read.account).toEqual({ ...account, stated: { release: "Halves round away." } });
+  expect(read.rest).toBe("");
 });
 
 it("leaves the edits as they are, even where a file has such a line", () => {
   const edits = "@@ a.yml new\n```\nsummary: of the file\nchoice: 1\n```";
-  expect(readAccount(`${lines}${edits}`)).toEqual({ account, rest: edits });
-  expect(readAccount(edits)).toEqual({ account: {}, rest: edits });
+  expect(readAccount(`${lines}${edits}`, names)).toEqual({ account, rest: edits });
+  expect(readAccount(edits, names)).toEqual({ account: {}, rest: edits });
 });
 
 it("keeps the account through a reply that only corrects an edit", async () => {

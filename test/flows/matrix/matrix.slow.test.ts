@@ -1,4 +1,4 @@
-// The fault matrix: every operation in src/adapters/github meets every fault, inside runs of the whole app.
+// The fault matrix: every GitHub operation meets every fault, inside runs of the whole app.
 // The runs must end as they do without faults. Only a final refusal may need a person on the way.
 import { afterEach, expect, it } from "vitest";
 import { z } from "zod";

@@ -1,4 +1,4 @@
-// The stories that the fault matrix plays. Together they reach every operation in src/adapters/github.
+// The stories that the fault matrix plays. Together they reach every GitHub operation.
 import { expect } from "vitest";
 import { unit } from "../../../lab/simulate/plans.ts";
 import type { Event } from "../../../src/core/run/event.ts";

@@ -9,7 +9,6 @@ import { guideNotes } from "../../../core/context/guides.ts";
 import type { RunRules } from "../../../core/gate/branch-rules.ts";
 import { otherSystems, type Checks } from "../../../core/gate/checks.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
-import { replacedBy } from "../../../core/report/notices.ts";
 import { runId, shortName, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
 import type { Actor, IssueSnapshot, Started } from "../../../core/run/started.ts";
 import type { Tree } from "../../../core/tree.ts";
@@ -110,8 +109,13 @@ async function attempt(
     );
     if (limit !== null) return no(limit);
     for (const old of runs.filter((one) => one.standing !== "over")) {
-      const because = `${replacedBy}, ${shortName(run)}`;
-      await context.runs.tell(old.id, { kind: "failed", at: context.clock.now(), because });
+      const because = `a new run was started in its place, ${shortName(run)}`;
+      await context.runs.tell(old.id, {
+        kind: "failed",
+        at: context.clock.now(),
+        because,
+        isReplaced: true,
+      });
     }
     return ok(
       await start(context, { ...wish, mode }, run, { ...base.value, rules }, snapshot.value),

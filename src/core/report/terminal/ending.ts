@@ -14,7 +14,7 @@ import { summaryText } from "../../../features/summary/report.ts";
 import { wholeText } from "../../../features/whole-program/report.ts";
 import type { Question } from "../../brief/brief.ts";
 import { needsPerson } from "../../gate/gate.ts";
-import { unreachable, type Sha } from "../../kernel.ts";
+import { shortSha, unreachable, type Sha } from "../../kernel.ts";
 import { runBranch, type RunId } from "../../run/names.ts";
 import { allQuestions, questionOf } from "../../run/question.ts";
 import type { Run } from "../../run/state.ts";
@@ -25,7 +25,7 @@ import { whyInapplicable } from "../command-replies.ts";
 import { flagMeanings } from "../gate.ts";
 import { headline, statusLine, waitsBelow } from "../headline.ts";
 import { exact, flat, visible } from "../markdown.ts";
-import { capital, interruptedCost, many, short, usage } from "../numbers.ts";
+import { capital, interruptedCost, many, usage } from "../numbers.ts";
 import { unitWait } from "../waits.ts";
 
 interface Place {
@@ -284,6 +284,6 @@ export function reviewsOf(
       manual ? head : (phase.won?.key ?? head),
       reasons,
     ]);
-    return [{ name, pull, head, range: `${short(onto)}..${short(head)}`, text, subject }];
+    return [{ name, pull, head, range: `${shortSha(onto)}..${shortSha(head)}`, text, subject }];
   });
 }

@@ -10,7 +10,7 @@ import type { RemarkEvent } from "../../../features/review-comments/run/remarks.
 import { isAboutRemarks } from "../../../features/review-comments/run/rounds.ts";
 import { isBranchVersion } from "../../../features/whole-program/model/round.ts";
 import { today, type Answer, type AnswerOf } from "../../election/election.ts";
-import { unreachable } from "../../kernel.ts";
+import { shortSha, unreachable } from "../../kernel.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
 import { isCommand } from "../../run/commands.ts";
 import type { CommandEvent, ElectionRef, Event, EventOf } from "../../run/event.ts";
@@ -20,7 +20,7 @@ import { resultText } from "../../verify/trial.ts";
 import { budgetText } from "../blocked.ts";
 import { headline } from "../headline.ts";
 import { flat } from "../markdown.ts";
-import { dollars, many, score, short } from "../numbers.ts";
+import { dollars, many, score } from "../numbers.ts";
 import { sampleNames } from "../waits.ts";
 
 const lineMax = 300;
@@ -42,7 +42,7 @@ export function oneLine(event: Event, run: Run): string | null {
 export function localLine(event: Event, run: Run): string | null {
   switch (event.kind) {
     case "pushed":
-      return `${idOf(run, event.unit)} committed as ${short(event.head)} in the local copy`;
+      return `${idOf(run, event.unit)} committed as ${shortSha(event.head)} in the local copy`;
     case "merged":
       return `${merged(event, run)} in the local copy`;
     case "resumed":
@@ -105,17 +105,17 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
     case "lineLooked":
       return ofBranch(event, run);
     case "pushed":
-      return `${idOf(run, event.unit)} pushed ${short(event.head)} onto ${short(event.onto)}`;
+      return `${idOf(run, event.unit)} pushed ${shortSha(event.head)} onto ${shortSha(event.onto)}`;
     case "displaced":
       return `${idOf(run, event.unit)} cannot continue (${event.because}): ${event.detail}`;
     case "takenOver":
-      return `${idOf(run, event.unit)} resumes from ${event.head ? short(event.head) : "scratch"}`;
+      return `${idOf(run, event.unit)} resumes from ${event.head ? shortSha(event.head) : "scratch"}`;
     case "opened":
       return `${idOf(run, event.unit)} pull request #${event.pull} opened`;
     case "looked":
       return pullPolled(event, run);
     case "gatePosted":
-      return `${idOf(run, event.unit)} gate on ${short(event.head)}: ${event.conclusion}`;
+      return `${idOf(run, event.unit)} gate on ${shortSha(event.head)}: ${event.conclusion}`;
     case "merged":
       return merged(event, run);
     case "mergeDeferred":
@@ -157,11 +157,11 @@ function ofBranch(
     case "baseRenamed":
       return `the base branch was renamed to ${event.to}`;
     case "lineOpened":
-      return `branch ${run.branch.name} is at ${short(event.head)}`;
+      return `branch ${run.branch.name} is at ${shortSha(event.head)}`;
     case "lineMoved":
       return branchMoved(event, run);
     case "lineLooked":
-      return `CI on the run branch at ${short(event.head)}: ${event.ci} (${event.because})`;
+      return `CI on the run branch at ${shortSha(event.head)}: ${event.ci} (${event.because})`;
   }
 }
 
@@ -193,7 +193,7 @@ function commanded(event: CommandEvent, run: Run): string | null {
 }
 
 const started = ({ run, issue, base }: EventOf<"started">): string =>
-  `run ${run}: “${issue.title}” on ${base.branch} at ${short(base.head)}`;
+  `run ${run}: “${issue.title}” on ${base.branch} at ${shortSha(base.head)}`;
 
 const prepared = ({ because, files }: EventOf<"filesPrepared">): string =>
   because ?? `has its packages; changed: ${files.map(({ path }) => path).join(", ") || "nothing"}`;
@@ -203,7 +203,7 @@ function ofChild(event: ChildEvent): string {
     case "childNamed":
       return `is delegated to a child run on issue #${event.issue}`;
     case "childStarted":
-      return `child run ${event.run} started at ${short(event.base)}`;
+      return `child run ${event.run} started at ${shortSha(event.base)}`;
     case "childSeen":
       return `child run ${event.view.standing}: ${event.view.because}`;
     case "childTold":
@@ -237,13 +237,13 @@ function actionFailed({ key, because, retryAfterMs }: EventOf<"faltered">, run: 
 
 function merged({ unit, commit }: EventOf<"merged">, run: Run): string {
   const progress = `${run.merged} of ${run.plan.units.length}`;
-  return `${idOf(run, unit)} merged as ${short(commit)} (${progress})`;
+  return `${idOf(run, unit)} merged as ${shortSha(commit)} (${progress})`;
 }
 
 const branchMoved = ({ head }: EventOf<"lineMoved">, { branch }: Run): string =>
   head === null
     ? `branch ${branch.name} is gone`
-    : `branch ${branch.name} was moved to ${short(head)} by somebody else`;
+    : `branch ${branch.name} was moved to ${shortSha(head)} by somebody else`;
 
 const idOf = (run: Run, i: number): string => run.plan.units[i]?.id ?? `unit ${i}`;
 
@@ -253,7 +253,7 @@ function measured(event: EventOf<"measured" | "lineMeasured">, run: Run): string
     return `${requirement} ${metric} ${value ?? because}`;
   });
   const where =
-    event.kind === "measured" ? idOf(run, event.unit) : `the run branch at ${short(event.head)}`;
+    event.kind === "measured" ? idOf(run, event.unit) : `the run branch at ${shortSha(event.head)}`;
   return `${where} measured: ${list.join(", ") || "nothing"}`;
 }
 
@@ -264,7 +264,7 @@ function pullPolled(event: EventOf<"looked">, run: Run): string {
   ];
   const reviews = people.length > 0 ? `; ${people.join(", ")}` : "";
   const ci = `${event.ci} (${event.because})`;
-  return `${idOf(run, event.unit)} CI on ${short(event.head)}: ${ci}${reviews}`;
+  return `${idOf(run, event.unit)} CI on ${shortSha(event.head)}: ${ci}${reviews}`;
 }
 
 // § Live lines for what arrives in an election, and for what the election came to by it.

@@ -10,10 +10,7 @@ import { mergedInto, type Run } from "../state.ts";
 import { completes } from "./merge-order.ts";
 import { released, revised, withUnit, withUnitRevised } from "./plan.ts";
 import { blockedPhase, type TransitionContext, type UnitState } from "./state.ts";
-import { nextAttempt } from "./transitions.ts";
-
-/** How the cause of an attempt after red CI begins. */
-export const ciWasRed = "CI was red on";
+import { evidenceMax, nextAttempt } from "./transitions.ts";
 
 /** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
 export function pushed(state: UnitState, event: EventOf<"pushed">): UnitState {
@@ -55,12 +52,13 @@ function polled(state: UnitState, event: EventOf<"looked">, context: TransitionC
     const tails = event.failed.map(
       (c) => `${c.name}: ${c.conclusion ?? ""} ${c.summary.slice(-600)}`,
     );
-    const cause = `${ciWasRed} ${event.head.slice(0, 12)}: ${tails.join(" · ")}`;
+    const cause = `CI was red on ${event.head.slice(0, 12)}: ${tails.join(" · ")}`;
     const replaceable = isChild(context.unit) && !hasManual(state);
     if (replaceable) return red(state, cause);
     const { ciLog: _earlier, ...rest } = state;
     const ciLog = logsOf(event.failed);
-    return nextAttempt({ ...rest, ...(ciLog !== "" && { ciLog }) }, context, cause);
+    const ciEvidence = [...(state.ciEvidence ?? []), cause].slice(-evidenceMax);
+    return nextAttempt({ ...rest, ciEvidence, ...(ciLog !== "" && { ciLog }) }, context, cause);
   }
   const { at, head, because, changesRequestedBy, approvedBy } = event;
   const isRerun = phase.status?.ci === "green" && event.ci === "pending";

@@ -25,6 +25,8 @@ export interface UnitState {
   readonly ahead?: Ahead;
   /** Why earlier attempts failed, newest last, at most three; goes into the prompts. */
   readonly evidence: readonly string[];
+  /** Those entries of `evidence` that are failures of CI. */
+  readonly ciEvidence?: readonly string[];
   /** What ballots refused in its earlier elections, newest last; goes into the prompts. */
   readonly faults?: readonly string[];
   /** The last winner that failed only in the whole suite, and the attempt that is shown it. */
@@ -130,6 +132,8 @@ export type UnitPhase =
       readonly question: Question | null;
       /** The diff of the best answer. */
       readonly draft: string | null;
+      /** Its attempts are used up, and the last one failed in CI. */
+      readonly failedInCi?: true;
       /** Its own budget blocks it: the limit, and the election to continue. */
       readonly paused?: { readonly budget: BudgetLimit; readonly phase: UnitPhase };
       /** The election that asks the question, without the ballots that an answer outdates. */

@@ -25,7 +25,7 @@ import type { BudgetLimit, Sum } from "../spend.ts";
 import { blockedPhase, electedPhase, type TransitionContext, type UnitState } from "./state.ts";
 
 const inconclusiveMax = 4;
-const evidenceMax = 3;
+export const evidenceMax = 3;
 const faultsMax = 12;
 
 /** A unit that waits for all that it needs. */
@@ -74,11 +74,9 @@ export function nextAttempt(
   }
   const cause = `attempt ${state.attempt} of ${state.attemptsMax} failed: ${evidence}`;
   const draft = state.phase.kind === "elected" ? (state.phase.won?.diff ?? null) : null;
-  return rebriefing(
-    { ...known, phase: { kind: "blocked", cause, question: null, draft } },
-    cause,
-    context,
-  );
+  const inCi = state.ciEvidence?.includes(evidence) && ({ failedInCi: true } as const);
+  const phase = { ...blockedPhase(cause), draft, ...inCi };
+  return rebriefing({ ...known, phase }, cause, context);
 }
 
 /** The cause goes into one new brief; without one, the unit continues in the phase that it has. */

@@ -1,10 +1,9 @@
 // Checks a change: runs it beside its base, and says what is different for callers.
 import { addedLines, type Hunk } from "../../../core/comparison/difference.ts";
 import { callKey } from "../../../core/comparison/pasteable-calls.ts";
-import { readRows } from "../../../core/comparison/script-output.ts";
+import { readRows, works } from "../../../core/comparison/script-output.ts";
 import { switchesOf } from "../../../core/config/config.ts";
 import { hasNoCallers } from "../../../core/context/places.ts";
-import { works } from "../../../core/election/election.ts";
 import { voteKey } from "../../../core/patch/vote-key.ts";
 import { flagChange } from "../../../core/red-flags/judge.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";

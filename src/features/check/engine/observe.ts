@@ -1,7 +1,7 @@
 // Runs the probes of a check, and keeps the differences that concern today's callers.
 import { findHunks, type Difference, type Probe } from "../../../core/comparison/difference.ts";
 import { callsNewCode, wholeSetupFor } from "../../../core/comparison/pasteable-calls.ts";
-import { works } from "../../../core/election/election.ts";
+import { works } from "../../../core/comparison/script-output.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import { clipped } from "../../../core/text/clip.ts";
 import { withChanges, type Change, type Tree } from "../../../core/tree.ts";

@@ -115,7 +115,11 @@ export interface PartRow {
 interface Needs {
   readonly questions: readonly OpenQuestion[];
   /** Other waits: an unescaped cause, and what to do in Markdown. */
-  readonly waits: readonly { readonly because: string; readonly ask: string }[];
+  readonly waits: readonly {
+    readonly because: string;
+    readonly ask: string;
+    readonly isStopped?: true;
+  }[];
   /** Whether `/quorum retry` would resume anything. */
   readonly retry: boolean;
 }

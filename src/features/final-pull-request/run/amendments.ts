@@ -46,13 +46,15 @@ export function amended(before: Run, feedback: Feedback): Run {
   const attempts = feedback.byPerson ? 0 : (run.amendments?.attempts ?? 0);
   const left = run.started.config.limits.attemptsMax - attempts;
   if (left <= 0) {
-    const cause = problem?.because ?? feedback.title;
-    return blocked(run, `${cause}; no attempt is left to fix this (\`limits.attemptsMax\`)`);
+    const what = problem?.because ?? feedback.title;
+    const cause = `${what}; no attempt is left to fix this (\`limits.attemptsMax\`)`;
+    return problem ? blockForProblem(run, cause) : blocked(run, cause);
   }
   const unit = unitFor(run, feedback);
   const state = {
     ...unitAtStart(unit, left),
     evidence: evidence ? [evidence] : [],
+    ...(evidence && problem?.kind === "ci" && { ciEvidence: [evidence] }),
     ...(ciLog && { ciLog }),
     ...(conflicts && { conflicts }),
   };
@@ -122,14 +124,21 @@ function withProblem(run: Run, problem: Omit<Problem, "head">): Run {
 
 /** Blocks the run with a problem that agents cannot fix. */
 export const halted = (run: Run, problem: Omit<Problem, "head">): Run =>
-  blocked(withProblem(run, problem), problem.because);
+  blockForProblem(withProblem(run, problem), problem.because);
+
+function blockForProblem(before: Run, cause: string): Run {
+  const run = blocked(before, cause);
+  return run.phase.kind === "blocked"
+    ? { ...run, phase: { ...run.phase, isForProblem: true } }
+    : run;
+}
 
 /** The problem is gone: a block for it ends, and so does the amendment for it. */
 export function relieved(run: Run, because: string): Run {
   const { problem, ...rest } = run;
   if (!problem) return run;
   const { phase } = run;
-  const isHeld = phase.kind === "blocked" && phase.cause.startsWith(problem.because);
+  const isHeld = phase.kind === "blocked" && phase.isForProblem;
   return withdrawn(revised({ ...rest, phase: isHeld ? phase.resume : phase }), because);
 }
 

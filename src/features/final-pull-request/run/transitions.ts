@@ -57,8 +57,6 @@ export function aboutReview(run: Run, event: ReviewEvent): Run {
 const withReview = (run: Run, change: Partial<Review>): Run =>
   run.review ? { ...run, review: { ...run.review, ...change } } : run;
 
-const closedCause = (pull: number): string => `#${pull} was closed without a merge`;
-
 function looked(run: Run, { at, pull, state, from, found }: EventOf<"finalLooked">): Run {
   if (state === "merged") return finalMerged(run, pull);
   const { phase, review } = run;
@@ -70,10 +68,11 @@ function looked(run: Run, { at, pull, state, from, found }: EventOf<"finalLooked
     if (run.watch?.isClosed || phase.kind === "done" || phase.kind === "failed") return closed;
     if (phase.kind === "stopped") return revised(closed);
     const resume = phase.kind === "blocked" ? phase.resume : phase;
-    const stopped = { kind: "stopped", by: "", cause: closedCause(pull), resume } as const;
+    const cause = `#${pull} was closed without a merge`;
+    const stopped = { kind: "stopped", by: "", cause, closedPull: pull, resume } as const;
     return revised({ ...closed, phase: stopped });
   }
-  const isReopened = phase.kind === "stopped" && phase.cause === closedCause(pull);
+  const isReopened = phase.kind === "stopped" && phase.closedPull === pull;
   const open = isReopened
     ? continued(revised({ ...run, phase: phase.resume, watch: { at, since: at } }))
     : { ...run, watch };

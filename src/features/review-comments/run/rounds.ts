@@ -150,7 +150,7 @@ const joins =
 /** What a person asks for also ends a wait for a person. */
 function unblocked(run: Run): Run {
   const { phase, problem, active, units } = run;
-  if (phase.kind === "blocked" && problem && phase.cause.startsWith(problem.because)) {
+  if (phase.kind === "blocked" && problem && phase.isForProblem) {
     return { ...run, phase: phase.resume };
   }
   const isStuck = (i: number) => isAmendment(run, i) && units[i]?.phase.kind === "blocked";

@@ -1,6 +1,5 @@
 // A run's specification: sections whose text is frozen in the journal, like that of the issue.
-import { openingTokens } from "../../../core/config/config.ts";
-import { sharesOf } from "../../../core/context/view.ts";
+import { openingTokens, sharesOf } from "../../../core/context/view.ts";
 import type { Instant } from "../../../core/kernel.ts";
 import { clipped } from "../../../core/text/clip.ts";
 

@@ -1,0 +1,20 @@
+// What a feature adds to every run through `table.ts`, with no other change to core or engine.
+import type { Run } from "../core/run/state.ts";
+
+/** A line `name: text` with which the author of a unit's code begins its answer. */
+interface AuthorField {
+  /** Lower-case letters. The winning answer keeps the text as `stated[name]`. */
+  readonly name: string;
+  /** What the author is told to write there. */
+  readonly instruction: string;
+}
+
+export interface Feature {
+  readonly authorFields?: (run: Run) => readonly AuthorField[];
+  /**
+   * Paragraphs of Markdown that follow the opening of a pull request. Text from people or models
+   * must pass through `neutral`, `sentence` or `code` of core/report/markdown.ts.
+   * @param unit its index in the plan; absent for the final pull request, which has all units.
+   */
+  readonly pullRequestLines?: (run: Run, unit?: number) => readonly string[];
+}

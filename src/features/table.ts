@@ -1,0 +1,21 @@
+// The features that add to prompts and pull requests, in the order in which their lines appear.
+import type { Feature } from "./feature.ts";
+import { finalPullRequestFeature } from "./final-pull-request/report.ts";
+import { generatedFilesFeature } from "./generated-files/report.ts";
+import { manualCommitsFeature } from "./manual-commits/report.ts";
+import { newPackagesFeature } from "./new-packages/report.ts";
+import { newProjectFeature } from "./new-project/report.ts";
+import { proofsFeature } from "./proofs/report.ts";
+import { summaryFeature } from "./summary/report.ts";
+import { workflowPatchesFeature } from "./workflow-patches/report.ts";
+
+export const features: readonly Feature[] = [
+  summaryFeature,
+  finalPullRequestFeature,
+  manualCommitsFeature,
+  newPackagesFeature,
+  workflowPatchesFeature,
+  generatedFilesFeature,
+  newProjectFeature,
+  proofsFeature,
+];
