@@ -10,7 +10,7 @@ import {
 } from "./election.ts";
 import { collect, majorityOf, panelOf, poll } from "./samples.ts";
 
-type Briefed = Open | Blocked | { readonly kind: "elected"; readonly brief: Brief };
+type BriefOutcome = Open | Blocked | { readonly kind: "elected"; readonly brief: Brief };
 
 const rounds = 2;
 
@@ -22,7 +22,7 @@ const rounds = 2;
 export function decideBrief(
   election: Election,
   vote: { readonly proposals: number; readonly ballots: number | null },
-): Briefed {
+): BriefOutcome {
   const panel = panelOf(vote.ballots);
   const majority = majorityOf(panel);
   let faults: readonly string[] = [];
@@ -36,7 +36,7 @@ export function decideBrief(
       ballots: round === 0 ? vote.ballots : panel,
       suffices: (ballot) => ballot.briefs.some(({ approved }) => approved),
       settles(cast) {
-        const most = Math.max(...scores(briefs, cast).map(({ approvals }) => approvals));
+        const most = Math.max(...scoreBriefs(briefs, cast).map(({ approvals }) => approvals));
         return most >= majority || most + panel - cast.length < majority;
       },
     });
@@ -45,7 +45,7 @@ export function decideBrief(
     if (ballots.answers.length < needed) {
       return blocked(`too few usable ballots on the briefs: ${ballots.cause}`);
     }
-    const [winner] = scores(briefs, ballots.answers)
+    const [winner] = scoreBriefs(briefs, ballots.answers)
       .filter(({ approvals }) => approvals >= needed)
       .toSorted((a, b) => b.covered - a.covered);
     if (winner) return { kind: "elected", brief: winner.brief };
@@ -71,7 +71,7 @@ export function faultsOfRefusedBriefs({ samples }: Election): readonly string[] 
   );
 }
 
-const scores = (briefs: readonly Brief[], ballots: readonly AnswerOf<"approval">[]) =>
+const scoreBriefs = (briefs: readonly Brief[], ballots: readonly AnswerOf<"approval">[]) =>
   briefs.map((brief, i) => ({
     brief,
     approvals: ballots.filter((ballot) => ballot.briefs[i]?.approved).length,

@@ -16,8 +16,9 @@ export interface Candidate {
 }
 
 /**
- * What puts a version out: a right test that fails, or what misses the issue. Missed results of
- * agents' scripts are edge cases, and do not, while it gives twice as many that are asked for.
+ * The findings that put a version out: a correct test that fails, or a result that misses the
+ * issue. Misses in agents' scripts count as edge cases and are forgiven, as long as the version
+ * gives twice as many results that the issue asks for.
  */
 export function disqualifying(own: readonly Ruled[]): readonly Ruled[] {
   const times = (verdict: Ruled["verdict"]) =>
@@ -37,8 +38,8 @@ export const resultsIn = (findings: readonly Ruled[]): readonly (ResultFinding &
   findings.filter((one) => one.kind === "result");
 
 /**
- * Rows on which accepted results differ, unless the ballots call each of them as good as the
- * others, or one prevails: there, at most one can be right.
+ * The rows that divide the vote: their accepted results differ, and at most one can be right. A row
+ * does not divide if the ballots call its results equally good, or if one of them prevails.
  */
 export function dividingRows(
   findings: readonly Ruled[],

@@ -55,7 +55,9 @@ interface Vote {
   readonly candidate: Candidate | undefined;
 }
 
-/** The one repair of an election: the key of the version, and what became of it. */
+/**
+ * The one repair of an election: the key of the repaired version, and the result if it is usable.
+ */
 interface Repair {
   readonly of: string;
   readonly patch: Patch | null;
@@ -96,7 +98,7 @@ export function decideUnit(
     const candidates = candidatesOf(patches, ruled);
     const votes = votesOf(samples, candidates, repair);
     watch?.({ candidates, votes, ruled });
-    const now = standingOf(votes, rules);
+    const now = tallyVotes(votes, rules);
     const best = bestOf(candidates.filter((c) => now.kind !== "elected" || c.class === now.class));
     if (best && best.refused.length > 0 && repair === null) {
       const { patch: version, refused } = best;
@@ -109,15 +111,16 @@ export function decideUnit(
     const viable = best?.class == null ? undefined : best;
     const divided = viable?.findings.find(({ verdict }) => verdict === "open");
     const ask = (cause: string, one: Ruled) =>
-      asking(cause, one, candidates, { best, scripts: allScripts(scripts, rules) });
+      askAboutFinding(cause, one, candidates, { best, scripts: allScripts(scripts, rules) });
     if (divided) return ask("the ballots are divided", divided);
     if (viable && now.kind === "elected") {
-      return elected(election, viable, { ...now, cast: votes, candidates }, examined, rules);
+      return electCandidate(election, viable, { ...now, cast: votes, candidates }, examined, rules);
     }
-    // A version that works gives those who learn from the first batch their own three chances.
+    // Once a version works, the failures of the first batch are not counted, so that later authors,
+    // who are told of them, get three chances of their own.
     const common = commonCause(viable ? votes.slice(rules.rule.unanimous) : votes);
     if (now.kind !== "open" || common.times >= failuresMax) {
-      return undecided(votes, candidates, examined, ask);
+      return blockUndecided(votes, candidates, examined, ask);
     }
     // Later authors learn of refused results, and of failed cases only in new code.
     const refused = ruled.filter(
@@ -144,7 +147,7 @@ export function faultsIn(election: Election, rules: Rules): readonly string[] {
 }
 
 /** The election waits for a person's answer about a finding. */
-function asking(
+function askAboutFinding(
   cause: string,
   finding: Ruled,
   candidates: readonly Candidate[],
@@ -186,7 +189,7 @@ function votesOf(
   return votes.map((vote) => (vote === out ? { ...vote, candidate: repaired } : vote));
 }
 
-function standingOf(votes: readonly Vote[], { rule, originOf }: Rules): Standing {
+function tallyVotes(votes: readonly Vote[], { rule, originOf }: Rules): Standing {
   const tally = votes.reduce((sum, { sample, candidate }) => {
     const { stratum, weight } = originOf(sample);
     const flag = sample.answer.kind === "spoiled" ? sample.answer.flag : failedCheck;
@@ -199,7 +202,9 @@ function standingOf(votes: readonly Vote[], { rule, originOf }: Rules): Standing
   return standing(tally, rule);
 }
 
-/** Why most of the samples that do not count failed. */
+/**
+ * The most frequent reason for which samples were spoiled or put out, and how often it occurred.
+ */
 function commonCause(votes: readonly Vote[]): { readonly cause: string; readonly times: number } {
   const causes = votes.flatMap(({ sample: { answer }, candidate }) => {
     if (answer.kind === "spoiled") return [{ key: answer.cause, cause: answer.cause }];
@@ -214,7 +219,7 @@ function commonCause(votes: readonly Vote[]): { readonly cause: string; readonly
   return { cause: most[0]?.cause ?? "", times: most.length };
 }
 
-function undecided(
+function blockUndecided(
   votes: readonly Vote[],
   candidates: readonly Candidate[],
   { ruled }: Examined,
@@ -238,15 +243,15 @@ function undecided(
   );
 }
 
-interface Count extends Pick<Won, "votes" | "runnerUp"> {
+interface FinalCount extends Pick<Won, "votes" | "runnerUp"> {
   readonly cast: readonly Vote[];
   readonly candidates: readonly Candidate[];
 }
 
-function elected(
+function electCandidate(
   election: Election,
   winner: Candidate,
-  count: Count,
+  count: FinalCount,
   examined: Examined,
   rules: Rules,
 ): Decided {
@@ -300,8 +305,8 @@ function elected(
   return { kind: "elected", won: { ...won, ...asTests, ...(generation && { generation }) } };
 }
 
-// § Tells that an election is still open without deciding it again, which most of reading a journal
-// would otherwise be.
+// A shortcut that tells that an election is still open. Without it, reading a journal would spend
+// most of its time deciding elections again.
 
 /** A part of what each election waits for. */
 const awaited = new WeakMap<Election, Open>();

@@ -1,5 +1,6 @@
-// The record of one election: samples and observations. What it has come to is a pure function of
-// this record, whatever the order in which they arrived.
+// The record of one election (samples and observations), the tasks that it can wait for, and the
+// findings that ballots judge. Its outcome is a pure function of the record, whatever the order of
+// arrival.
 import type { Reading } from "../../features/measurements/model.ts";
 import type { Readings } from "../../features/specification/model/section.ts";
 import type { Brief, Question } from "../brief/brief.ts";
@@ -272,7 +273,7 @@ export function recorded(election: Election, entry: Sampled | Observation): Elec
 /** The warning on a patch that the linter has new complaints about. */
 export const lint = "lint";
 
-// § What an open election waits for, with everything that doing it needs from the election.
+// What an open election waits for. A task carries all that its agent needs from the election.
 
 /** A finding that most ballots refuse, with a ballot's reason. */
 export type Refusal = Finding & { readonly why: string };
@@ -283,6 +284,7 @@ export interface Lessons {
   readonly scripts: readonly string[];
 }
 
+/** What an agent is asked to do in one role. */
 export type Assignment =
   /** `ids`: sections of the specification. */
   | { readonly role: "reading"; readonly ids: readonly string[] }
@@ -307,7 +309,7 @@ export type Assignment =
   | {
       readonly role: "amend";
       readonly suite: AnswerOf<"tests">;
-      /** The amended tests must pass on it; their author does not see it. */
+      /** The corrected tests must pass on it; their author does not see it. */
       readonly winner: Patch;
       /** Cases to take out or correct. */
       readonly wrong: readonly Refusal[];
@@ -336,13 +338,13 @@ export interface Open {
   readonly observing: readonly Observing[];
 }
 
-/** An election that ended without a winner. */
 /** The call that a question is about, and the result behind each of its options. */
 export interface Among {
   readonly row: string;
   readonly results: readonly string[];
 }
 
+/** An election that ended without a winner. */
 export interface Blocked {
   readonly kind: "blocked";
   /** One sentence without a full stop; may quote models and tests. */
@@ -370,7 +372,7 @@ export const blocked = (
   question: Question | null = null,
 ): Blocked => ({ kind: "blocked", cause, question, draft });
 
-// § What ballots judge: the results of each version beside today's, failing cases, whole versions.
+// What ballots judge: each version's results beside today's, failing cases, and whole versions.
 
 export type Finding = {
   /** Made of its content, so that a verdict also holds for later versions with the same result. */
@@ -406,8 +408,8 @@ interface Memo {
 }
 
 /**
- * An election is decided from its start at each event, so reading a journal would find the same
- * again and again. Kept with the election's observation of today's code.
+ * An election is decided from its start at each event, so reading a journal would compute the same
+ * findings again and again. The key is the election's observation of today's code.
  */
 const memos = new WeakMap<object, Memo>();
 
@@ -427,7 +429,7 @@ export function findingsOf(
   later: readonly string[] = [],
 ): readonly Finding[] {
   const base = observationOf(election, today);
-  if (!base) return find(election, versions, read, later, digestOf);
+  if (!base) return computeFindings(election, versions, read, later, digestOf);
   const memo = memos.get(base) ?? { ids: new Map<string, string>(), found: [] };
   memos.set(base, memo);
   const given = [
@@ -439,7 +441,7 @@ export function findingsOf(
     (one) => one.given.length === given.length && one.given.every((part, i) => part === given[i]),
   );
   if (known) return known.findings;
-  const findings = find(election, versions, read, later, (...parts) => {
+  const findings = computeFindings(election, versions, read, later, (...parts) => {
     const text = JSON.stringify(parts);
     const id = memo.ids.get(text) ?? digestOf(...parts);
     memo.ids.set(text, id);
@@ -449,7 +451,7 @@ export function findingsOf(
   return findings;
 }
 
-function find(
+function computeFindings(
   election: Election,
   versions: readonly Patch[],
   read: boolean,
@@ -492,7 +494,7 @@ function resultsOf(election: Election, versions: readonly Patch[], idOf: IdOf): 
       (cells.get(place) ?? { result: notReached }).result;
     const was = at(before) ?? unsteady;
     const row = idOf(input, was);
-    // What is unsteady does not count, unless the version is what makes a result unsteady.
+    // A result that differs between runs is ignored, unless it is steady on today's code.
     const fails = /^(?:throws|panics|does not compile)/u.test(was);
     const varying = fails || [unsteady, notReached].includes(was) ? null : unsteady;
     const now = (cells: ReadonlyMap<string, Cell>) => at(cells) ?? varying;

@@ -1,5 +1,5 @@
-// From texts to judged behaviour: scripts are written once, every text is observed once, and every
-// finding is put to ballots once.
+// From solutions to judged behaviour: scripts are written once, every version is observed once, and
+// every finding is put to ballots once.
 import type { Example } from "../brief/brief.ts";
 import { isQuoted, issueText } from "../brief/issue.ts";
 import { unsteady } from "../comparison/script-output.ts";
@@ -63,6 +63,9 @@ export const unexamined: Examined = {
   rounds: 0,
 };
 
+/** The ruling on a finding that was put to no ballot. */
+const unopposed: Ruling = { verdict: "fine", objections: 0, why: "", unread: true };
+
 /** The samples of the unit's test authors. */
 export const suitesOf = (election: Election, { testAuthors }: Panels): Collected<"tests"> =>
   collect(election, "tests", { role: "tests" }, 0, testAuthors);
@@ -79,7 +82,7 @@ function broughtSuites(
 }
 
 /** What is left to run: everything on a new version, and later solutions' suites on a known one. */
-function unobserved(
+function pendingObservations(
   election: Election,
   versions: readonly Patch[],
   { scripts, suites }: Pick<Examined, "scripts" | "suites">,
@@ -136,7 +139,7 @@ export function examine(
   }
   const scripts = written.answers.map(({ text }) => text);
   const observing = panels.observes
-    ? unobserved(election, versions, { scripts, suites }, panels)
+    ? pendingObservations(election, versions, { scripts, suites }, panels)
     : [];
   if (observing.length > 0) return open([], observing);
 
@@ -149,28 +152,28 @@ export function examine(
     fresh.some((other) => other.kind === "result" && other.row === one.row);
   const findings = all.filter((one) => fresh.includes(one) || rivalled(one));
   let { rulings, rounds } = before;
-  // A later text is read where an earlier one was refused for what no script shows.
+  // Once a ballot has objected to something that no script shows, later versions are read as well.
   const unseen = before.ruled.some(({ kind, objections }) => kind === "version" && objections > 0);
   if (findings.some(({ required }) => required || unseen)) {
     const shown = versionsToRead(versions, findings);
-    const assignment = { role: "review", versions: shown, suites, scripts, findings } as const;
+    const task = { role: "review", versions: shown, suites, scripts, findings } as const;
     const panel = isContested(all, before, panels) ? panelOf(panels.ballots) : panels.ballots;
     const refusals = [...new Set(before.ruled.filter(isRefused).map(({ why }) => why))];
-    const result = review(election, { ...assignment, refusals }, rounds, panel);
+    const result = review(election, { ...task, refusals }, rounds, panel);
     if (result.kind !== "ruled") return result;
     [rulings, rounds] = [new Map([...rulings, ...result.rulings]), rounds + 1];
   }
   const judged = all.map((one) => ({
     ...one,
-    ...(asChosen(one, election) ?? rulings.get(one.id) ?? unopposed),
+    ...(chosenRulingOf(one, election) ?? rulings.get(one.id) ?? unopposed),
   }));
-  const compared = panels.isNew ? judged.map((one) => besideRivals(one, judged)) : judged;
+  const compared = panels.isNew ? judged.map((one) => equateAcceptedRivals(one, judged)) : judged;
   const ruled = panels.settlesByBallot ? settledByBallot(compared) : compared;
   return { kind: "examined", suites, scripts, ruled, rulings, rounds };
 }
 
 /** The ruling on a result in a row that a person has decided. */
-function asChosen(one: Finding, { chosen }: Election): Ruling | null {
+function chosenRulingOf(one: Finding, { chosen }: Election): Ruling | null {
   if (one.kind !== "result" || chosen?.[one.row] === undefined) return null;
   if (one.result !== chosen[one.row])
     return { verdict: "misses", objections: 1, why: `a maintainer chose ${chosen[one.row]}` };
@@ -186,16 +189,14 @@ function versionsToRead(versions: readonly Patch[], findings: readonly Finding[]
 }
 
 /** New code differs in what nothing prescribes: results that are both accepted are equally good. */
-function besideRivals(one: Ruled, all: readonly Ruled[]): Ruled {
+function equateAcceptedRivals(one: Ruled, all: readonly Ruled[]): Ruled {
   if (one.kind !== "result" || one.verdict !== "asked") return one;
   const row = all.filter((other) => other.kind === "result" && other.row === one.row);
   const accepted = row.filter(({ verdict }) => verdict === "asked" || verdict === "fine");
   return accepted.length > 1 ? { ...one, verdict: "fine" } : one;
 }
 
-const unopposed: Ruling = { verdict: "fine", objections: 0, why: "", unread: true };
-
-// § Results that differ from what the brief's examples expect, and whether the brief only guessed.
+// Results that differ from what the brief's examples expect, and whether the brief only guessed.
 
 /** An example of the brief for which a version gives another result. */
 export interface Departure {

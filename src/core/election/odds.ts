@@ -1,4 +1,5 @@
-// The odds of one step: how often split-margin elects the right class, and for how many votes.
+// The odds of the stop rule: how often it elects the right class and for how many votes, and what
+// the votes of each model should weigh.
 import { assert } from "../kernel.ts";
 import { weightUnit, type Margins } from "./stop-rule.ts";
 
@@ -99,7 +100,7 @@ function walk(start: number, lead: number, lnRatio: number, drift: number) {
   return { up, down, steps };
 }
 
-// § What a model's votes are worth: its share of right ones from labelled history, and their weight.
+// What a model's votes are worth: its share of right ones in labelled history, and their weight.
 
 /** A model's votes on steps whose right answer is known by now. */
 export interface Labelled {

@@ -1,4 +1,4 @@
-// What the ballots of a review come to, finding by finding.
+// What the ballots of a panel come to, finding by finding.
 import {
   blocked,
   open,
@@ -32,7 +32,7 @@ export type Ruled = Finding & Ruling;
 export const isRefused = ({ verdict }: Pick<Mark, "verdict">): boolean =>
   verdict === "misses" || verdict === "breaks";
 
-const objects = (mark: Mark): boolean => isRefused(mark) || mark.verdict === "open";
+const isObjection = (mark: Mark): boolean => isRefused(mark) || mark.verdict === "open";
 
 /**
  * One round of ballots. @returns the rulings by the ids of the findings, once they stand.
@@ -40,15 +40,15 @@ const objects = (mark: Mark): boolean => isRefused(mark) || mark.verdict === "op
  */
 export function review(
   election: Election,
-  assignment: Extract<Assignment, { readonly role: "review" }>,
+  task: Extract<Assignment, { readonly role: "review" }>,
   round: number,
   panel: number | null,
 ): Open | Blocked | { readonly kind: "ruled"; readonly rulings: ReadonlyMap<string, Ruling> } {
-  const { findings, versions } = assignment;
+  const { findings, versions } = task;
   const majority = majorityOf(panelOf(panel));
-  const ballots = poll(election, assignment, round, {
+  const ballots = poll(election, task, round, {
     ballots: panel,
-    suffices: (ballot) => !findings.some((one) => marksOn(one, [ballot]).some(objects)),
+    suffices: (ballot) => !findings.some((one) => marksOn(one, [ballot]).some(isObjection)),
     settles: (cast) =>
       findings.every((finding) => {
         const marks = marksOn(finding, cast);
@@ -56,7 +56,7 @@ export function review(
         // Where versions differ, `asked` divides the vote and `fine` does not: it takes a majority.
         const divides = finding.kind === "result" && finding.versions.length < versions.length;
         const plain = verdict !== "open" && !(verdict === "asked" && divides);
-        return plain || times(marks, verdict) >= majority;
+        return plain || countVerdict(marks, verdict) >= majority;
       }),
   });
   const { needed } = ballots;
@@ -74,11 +74,11 @@ function marksOn({ id, required }: Finding, ballots: readonly AnswerOf<"review">
   return ballots.map(({ marks }) => marks.find(({ finding }) => finding === id) ?? silence);
 }
 
-const times = (marks: readonly Mark[], verdict: Mark["verdict"]): number =>
+const countVerdict = (marks: readonly Mark[], verdict: Mark["verdict"]): number =>
   marks.filter((mark) => mark.verdict === verdict).length;
 
 function rulingOf(marks: readonly Mark[], needed: number): Ruling {
-  const against = marks.filter(objects);
+  const against = marks.filter(isObjection);
   const ruling = (verdict: Mark["verdict"], reasons: readonly Mark[]): Ruling => ({
     verdict,
     objections: against.length,
@@ -86,10 +86,13 @@ function rulingOf(marks: readonly Mark[], needed: number): Ruling {
   });
   const refusing = marks.filter(isRefused);
   if (refusing.length >= needed) {
-    return ruling(times(marks, "misses") > times(marks, "breaks") ? "misses" : "breaks", refusing);
+    return ruling(
+      countVerdict(marks, "misses") > countVerdict(marks, "breaks") ? "misses" : "breaks",
+      refusing,
+    );
   }
   if (marks.length - against.length < needed) return ruling("open", against);
-  if (times(marks, "fine") < needed) return ruling("asked", [...against, ...marks]);
+  if (countVerdict(marks, "fine") < needed) return ruling("asked", [...against, ...marks]);
   const isSideEffect = marks.some((mark) => mark.isSideEffect);
   return { ...ruling("fine", [...against, ...marks]), ...(isSideEffect && { isSideEffect }) };
 }

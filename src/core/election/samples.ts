@@ -1,4 +1,5 @@
-// Drawing samples in number order until enough of them count, and giving up on what repeats.
+// Drawing samples in number order until enough of them count, polling a panel, and giving up when
+// failures repeat or agents blame the test environment.
 import {
   blocked,
   sampleAt,
@@ -30,7 +31,7 @@ const isKind = <K extends Answer["kind"]>(answer: Answer, kind: K): answer is An
 export function collect<K extends Answer["kind"]>(
   election: Election,
   kind: K,
-  assignment: Assignment,
+  roleTask: Assignment,
   round: number,
   wanted: number,
 ): Collected<K> {
@@ -39,7 +40,7 @@ export function collect<K extends Answer["kind"]>(
   let cause = "";
   let failures = 0;
   for (let n = 0; n < wanted + failures && (n < wanted || failures < failuresMax); n += 1) {
-    const task = { ...assignment, round, n };
+    const task = { ...roleTask, round, n };
     const answer = sampleAt(election, task)?.answer;
     if (answer === undefined) tasks.push(task);
     else if (isKind(answer, kind)) answers.push(answer);
@@ -70,12 +71,11 @@ interface Polling<K extends "approval" | "review"> {
  */
 export function poll<K extends "approval" | "review">(
   election: Election,
-  assignment: Assignment & { readonly role: K },
+  roleTask: Assignment & { readonly role: K },
   round: number,
   polling: Polling<K>,
 ): Collected<K> & { readonly needed: number } {
-  const first = (wanted: number) =>
-    collect<K>(election, assignment.role, assignment, round, wanted);
+  const first = (wanted: number) => collect<K>(election, roleTask.role, roleTask, round, wanted);
   if (polling.ballots === null) {
     const got = first(1);
     if (got.answers.every((one) => polling.suffices(one))) return { ...got, needed: 1 };
@@ -89,16 +89,15 @@ export function poll<K extends "approval" | "review">(
   }
 }
 
-// § Agents who say that the test command or the environment is wrong, so that no work can succeed.
-
-/** The agents' words, and the settings that a person can change. */
+/** The cause of a block, from the agents' complaints and the settings that a person can change. */
 export const environmentCause = (words: readonly string[]): string =>
   "agents say that the test command or the environment is wrong: " +
   `${words.map((one) => `“${one}”`).join("; ")}. If so, change \`test:\` or \`setup:\` in ` +
   ".github/quorum.yml (or --test), and start a new run";
 
 /**
- * Ends an election once two authors say so, unless another has shown that the tests can pass.
+ * Ends an election once two authors call the test command or the environment wrong, unless
+ * another has shown that the tests can pass.
  * @param samples of code, in whole batches, because an author who gives up answers first.
  */
 export function wrongEnvironment(samples: readonly Sampled[]): Blocked | null {

@@ -1,5 +1,122 @@
-// The stop rule, split-margin: what a tally has come to, and the fewest votes that could end it.
+// The tally of an election, and the stop rule (split-margin): what a tally has come to, and the
+// fewest votes that could end it.
 import { assert, type Brand } from "../kernel.ts";
+
+// The tally: votes per class. It depends on which votes were cast, never on their order.
+
+/** Names an equivalence class of answers, or the proposal that a ballot chose. */
+export type ClassId = Brand<string, "ClassId">;
+
+export type Ballot =
+  | { readonly kind: "valid"; readonly class: ClassId }
+  /** `flags`: ids of the red flags raised, at least one. */
+  | {
+      readonly kind: "spoiled";
+      readonly flags: readonly string[];
+      /** The class that it voted for and that failed its check. */
+      readonly class?: ClassId;
+    };
+
+/** Strata are bits of one integer, numbered from 0. */
+const strataMax = 31;
+
+/** Weights are whole multiples of 1/1024: their sums are exact in any order. */
+export const weightUnit = 1 / 1024;
+
+interface Count {
+  readonly class: ClassId;
+  /** At least 1. */
+  readonly votes: number;
+  /** The sum of its votes' weights: what the margins compare; `votes` is for people. */
+  readonly weight: number;
+  /** Bit i is set when stratum i voted for the class. */
+  readonly strata: number;
+  /** Lowest sample number among its votes. */
+  readonly first: number;
+}
+
+export interface Tally {
+  /** Ascending by `first`. */
+  readonly counts: readonly Count[];
+  /** The sum of all classes' votes. */
+  readonly valid: number;
+  /** Struck ones included. */
+  readonly spoiled: number;
+  /** Votes of classes that failed their check: well-formed answers that are wrong. */
+  readonly struck: number;
+  /** The same by class, ascending by its name. */
+  readonly failed: readonly Struck[];
+}
+
+interface Struck {
+  readonly class: ClassId;
+  /** At least 1. */
+  readonly votes: number;
+}
+
+export const emptyTally: Tally = { counts: [], valid: 0, spoiled: 0, struck: 0, failed: [] };
+
+/** The flag of a vote whose class failed its check. */
+export const failedCheck = "check";
+
+/**
+ * Casts one vote. The caller casts each sample number once: a tally does not remember numbers.
+ * @param n the sample's number.
+ * @param stratum 0 … 30, the stratum that the sample was drawn from.
+ * @param weight above 0 and at most 1, a multiple of 1/1024: ln(p/q) of the model that was asked,
+ * relative to that of the best one. The lead in weight is then the log-likelihood ratio.
+ */
+export function cast(
+  tally: Tally,
+  n: number,
+  stratum: number,
+  vote: Ballot,
+  weight: number = 1,
+): Tally {
+  const { counts, valid, spoiled, struck, failed } = tally;
+  if (vote.kind === "spoiled") {
+    if (!vote.flags.includes(failedCheck)) return { ...tally, spoiled: spoiled + 1 };
+    const known = vote.class === undefined ? failed : withFailed(failed, vote.class, 1);
+    return { ...tally, spoiled: spoiled + 1, struck: struck + 1, failed: known };
+  }
+  assert(stratum >= 0 && stratum < strataMax, `stratum ${stratum} is outside 0 … 30`);
+  const exact = weight > 0 && weight <= 1 && Number.isInteger(weight / weightUnit);
+  assert(exact, `a vote's weight of ${weight}`);
+  const one = { class: vote.class, votes: 1, weight, strata: 1 << stratum, first: n };
+  const after = addToCounts(counts, one);
+  return { counts: after, valid: valid + 1, spoiled, struck, failed };
+}
+
+function withFailed(failed: readonly Struck[], name: ClassId, votes: number): readonly Struck[] {
+  const before = failed.find((one) => one.class === name)?.votes ?? 0;
+  const others = failed.filter((one) => one.class !== name);
+  const all = [...others, { class: name, votes: before + votes }];
+  return all.sort((a, b) => (a.class < b.class ? -1 : 1));
+}
+
+function addToCounts(counts: readonly Count[], one: Count): Count[] {
+  const place = counts.findIndex((count) => count.class === one.class);
+  const known = counts[place];
+  const mine: Count = known
+    ? {
+        class: one.class,
+        votes: known.votes + 1,
+        weight: known.weight + one.weight,
+        strata: known.strata | one.strata,
+        first: Math.min(known.first, one.first),
+      }
+    : one;
+  const next = counts.slice();
+  if (known) next[place] = mine;
+  else next.push(mine);
+  return mine.first === known?.first ? next : next.sort((a, b) => a.first - b.first);
+}
+
+/** Classes with most weight first, then lowest sample number. */
+const rankClasses = ({ counts }: Tally): readonly Count[] =>
+  counts.toSorted((a, b) => b.weight - a.weight || a.first - b.first);
+
+// The stop rule.
 
 /** Both integers, lead ≥ unanimous ≥ 1. Equal, they are the paper's first-to-ahead-by-k. */
 export interface Margins {
@@ -48,7 +165,7 @@ export type Standing =
     };
 
 /**
- * What the ballots cast so far have come to (split-margin with deficit dispatch). `short` is a
+ * What the votes cast so far have come to (split-margin with deficit dispatch). `short` is a
  * lower bound on the distance to every end, elected or not. Keeping exactly `short` samples in
  * flight therefore never starts one that counting in sample-number order would not have used:
  * launched = arrived + short ≤ the sequential stopping time, whatever the latencies, and nothing is
@@ -74,16 +191,16 @@ export function standing(tally: Tally, rule: StopRule): Standing {
   const { scatterMax = 0, weighted = false } = rule;
   const agreeing = scatterMax > 1 && mostVotes(counts) > 1;
   const unlike = scatterMax > 1 && !agreeing ? scatterMax - valid : Infinity;
-  const discards = untilDiscarded(tally, rule);
+  const discards = samplesUntilDiscarded(tally, rule);
   if (need <= room && unlike > 0 && discards > 0) {
     // Nobody can dissent from the first vote: an empty tally is hurt by spoiled samples only, and
     // by a light vote that takes the last place to spare.
     const unhurt = top === 0 && need < (weighted ? room : samplesLeft) ? 1 : 0;
-    const short = shortest(need, room, top - second, unhurt, rule);
+    const short = fewestSamplesToEnd(need, room, top - second, unhurt, rule);
     return { kind: "open", short: Math.min(short, unlike, discards) };
   }
-  const because = discards <= 0 ? "discards" : endedBy(valid, samplesLeft, unlike, rule);
-  return { kind: "no agreement", classes: ranked(tally), because };
+  const because = discards <= 0 ? "discards" : whyEnded(valid, samplesLeft, unlike, rule);
+  return { kind: "no agreement", classes: rankClasses(tally), because };
 }
 
 /** The most votes that a class has, but for the one that is named. */
@@ -91,7 +208,10 @@ const mostVotes = (counts: readonly Count[], but?: ClassId): number =>
   counts.reduce((most, c) => (c.class === but ? most : Math.max(most, c.votes)), 0);
 
 /** Fewest further samples after which most are discarded, were they all; 0: they are. */
-function untilDiscarded({ valid, spoiled, struck }: Tally, { discardsFrom = 0 }: StopRule): number {
+function samplesUntilDiscarded(
+  { valid, spoiled, struck }: Tally,
+  { discardsFrom = 0 }: StopRule,
+): number {
   if (discardsFrom === 0) return Infinity;
   const drawn = valid + spoiled;
   const kept = drawn - (spoiled - struck);
@@ -99,7 +219,7 @@ function untilDiscarded({ valid, spoiled, struck }: Tally, { discardsFrom = 0 }:
   return Math.max(0, most);
 }
 
-function endedBy(valid: number, samplesLeft: number, unlike: number, rule: StopRule) {
+function whyEnded(valid: number, samplesLeft: number, unlike: number, rule: StopRule) {
   if (valid >= rule.capVotes) return "cap";
   if (samplesLeft <= 0) return "samples";
   return unlike <= 0 ? "scattered" : "futile";
@@ -123,10 +243,10 @@ function votesLacking(count: Count, rival: number, dissent: boolean, rule: StopR
   const { weight, strata } = count;
   const unanimous = rival === 0 && !dissent;
   const margin = unanimous ? rule.unanimous - weight : rule.lead - (weight - rival);
-  return rule.strataMin <= 1 ? margin : Math.max(margin, rule.strataMin - ones(strata));
+  return rule.strataMin <= 1 ? margin : Math.max(margin, rule.strataMin - countBits(strata));
 }
 
-function ones(set: number): number {
+function countBits(set: number): number {
   let left = set;
   let many = 0;
   for (; left !== 0; many += 1) left &= left - 1;
@@ -139,7 +259,7 @@ function ones(set: number): number {
  * place from the room and widens what is needed, up to the whole lead at a tie.
  * @param unhurt samples at the start that cannot widen the gap.
  */
-function shortest(
+function fewestSamplesToEnd(
   need: number,
   room: number,
   ahead: number,
@@ -152,117 +272,3 @@ function shortest(
   }
   return need;
 }
-
-// § Votes per class. The tally depends on which ballots were cast, never on the order they came in.
-
-/** Names an equivalence class of answers, or the proposal that a ballot chose. */
-export type ClassId = Brand<string, "ClassId">;
-
-export type Ballot =
-  | { readonly kind: "valid"; readonly class: ClassId }
-  /** `flags`: ids of the red flags raised, at least one. */
-  | {
-      readonly kind: "spoiled";
-      readonly flags: readonly string[];
-      /** The class that it voted for and that failed its check. */
-      readonly class?: ClassId;
-    };
-
-/** Strata are bits of one integer, numbered from 0. */
-const strataMax = 31;
-
-/** Weights are whole multiples of 1/1024: their sums are exact in any order. */
-export const weightUnit = 1 / 1024;
-
-interface Count {
-  readonly class: ClassId;
-  /** At least 1. */
-  readonly votes: number;
-  /** The sum of its votes' weights: what the margins compare; `votes` is for people. */
-  readonly weight: number;
-  /** Bit i is set when stratum i voted for the class. */
-  readonly strata: number;
-  /** Lowest sample number among its votes. */
-  readonly first: number;
-}
-
-export interface Tally {
-  /** Ascending by `first`. */
-  readonly counts: readonly Count[];
-  /** Valid ballots: the sum of all votes. */
-  readonly valid: number;
-  /** Struck ones included. */
-  readonly spoiled: number;
-  /** Votes of classes that failed their check: well-formed answers that are wrong. */
-  readonly struck: number;
-  /** The same by class, ascending by its name. */
-  readonly failed: readonly Struck[];
-}
-
-interface Struck {
-  readonly class: ClassId;
-  /** At least 1. */
-  readonly votes: number;
-}
-
-export const emptyTally: Tally = { counts: [], valid: 0, spoiled: 0, struck: 0, failed: [] };
-
-/** The flag of a ballot whose class failed its check. */
-export const failedCheck = "check";
-
-/**
- * Casts one ballot. The caller casts each sample number once: a tally does not remember numbers.
- * @param n the sample's number.
- * @param stratum 0 … 30, the stratum that the sample was drawn from.
- * @param weight above 0 and at most 1, a multiple of 1/1024: ln(p/q) of the model that was asked,
- * relative to that of the best one. The lead in weight is then the log-likelihood ratio.
- */
-export function cast(
-  tally: Tally,
-  n: number,
-  stratum: number,
-  ballot: Ballot,
-  weight: number = 1,
-): Tally {
-  const { counts, valid, spoiled, struck, failed } = tally;
-  if (ballot.kind === "spoiled") {
-    if (!ballot.flags.includes(failedCheck)) return { ...tally, spoiled: spoiled + 1 };
-    const known = ballot.class === undefined ? failed : withFailed(failed, ballot.class, 1);
-    return { ...tally, spoiled: spoiled + 1, struck: struck + 1, failed: known };
-  }
-  assert(stratum >= 0 && stratum < strataMax, `stratum ${stratum} is outside 0 … 30`);
-  const exact = weight > 0 && weight <= 1 && Number.isInteger(weight / weightUnit);
-  assert(exact, `a vote's weight of ${weight}`);
-  const one = { class: ballot.class, votes: 1, weight, strata: 1 << stratum, first: n };
-  const after = counted(counts, one);
-  return { counts: after, valid: valid + 1, spoiled, struck, failed };
-}
-
-function withFailed(failed: readonly Struck[], name: ClassId, votes: number): readonly Struck[] {
-  const before = failed.find((one) => one.class === name)?.votes ?? 0;
-  const others = failed.filter((one) => one.class !== name);
-  const all = [...others, { class: name, votes: before + votes }];
-  return all.sort((a, b) => (a.class < b.class ? -1 : 1));
-}
-
-function counted(counts: readonly Count[], one: Count): Count[] {
-  const place = counts.findIndex((count) => count.class === one.class);
-  const known = counts[place];
-  const mine: Count = known
-    ? {
-        class: one.class,
-        votes: known.votes + 1,
-        weight: known.weight + one.weight,
-        strata: known.strata | one.strata,
-        first: Math.min(known.first, one.first),
-      }
-    : one;
-  const next = counts.slice();
-  if (known) next[place] = mine;
-  else next.push(mine);
-  return mine.first === known?.first ? next : next.sort((a, b) => a.first - b.first);
-}
-
-/** Classes with most weight first, then lowest sample number. */
-const ranked = ({ counts }: Tally): readonly Count[] =>
-  counts.toSorted((a, b) => b.weight - a.weight || a.first - b.first);

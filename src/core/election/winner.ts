@@ -1,4 +1,5 @@
-// The winner of a unit as it is kept: its edits, how it won, and what it changes for callers.
+// The winner of a unit as it is kept: its edits, how it won, what it changes for callers, and the
+// tests that are merged with it.
 import { setupFor } from "../comparison/pasteable-calls.ts";
 import { notReached, unsteady } from "../comparison/script-output.ts";
 import type { Edit } from "../patch/edit.ts";
@@ -84,7 +85,9 @@ export interface Won extends Behaviour, Pick<Patch, "summary" | "choices" | "sta
   readonly departures?: readonly Departure[];
   /** As in `Observation`. */
   readonly unreached?: readonly string[];
-  /** No test fails without it, or, where it has no tests, no script shows it: read, not run. */
+  /**
+   * It was only read by ballots: no test fails without it or, lacking tests, no script shows it.
+   */
   readonly read: boolean;
   /** Flags that ask for a person at the gate, and those that are only shown. */
   readonly flags: readonly string[];
@@ -146,12 +149,13 @@ function kindOf(one: Ruled): ChangedRow["kind"] {
   return one.verdict === "asked" ? "asked" : "also";
 }
 
-// § The tests that are merged with a winner: one author's, so that they read as one piece, without
-// wrong cases and with the inputs that some version got wrong.
-
 const keptMax = 6;
 
-/** @returns null where the unit has no tests. */
+/**
+ * The tests that are merged with a winner; null where the unit has none. They are one author's, so
+ * that they read as one piece, corrected to drop wrong cases and to add the inputs that some
+ * version got wrong.
+ */
 export function suiteFor(
   election: Election,
   winner: Candidate,
@@ -187,9 +191,9 @@ export function suiteFor(
     .slice(0, keptMax)
     .map(({ input, result }) => ({ input, result }));
   if (wrong.length === 0 && keep.length === 0) return suite;
-  const assignment = { role: "amend", suite, winner: winner.patch, wrong, keep, scripts } as const;
-  const amended = collect(election, "tests", assignment, 0, 1);
-  if (amended.tasks.length > 0) return open(amended.tasks);
-  const cause = `wrong test cases could not be taken out: ${amended.cause}`;
-  return amended.answers[0] ?? (wrong.length === 0 ? suite : blocked(cause, winner.patch.diff));
+  const task = { role: "amend", suite, winner: winner.patch, wrong, keep, scripts } as const;
+  const corrected = collect(election, "tests", task, 0, 1);
+  if (corrected.tasks.length > 0) return open(corrected.tasks);
+  const cause = `wrong test cases could not be taken out: ${corrected.cause}`;
+  return corrected.answers[0] ?? (wrong.length === 0 ? suite : blocked(cause, winner.patch.diff));
 }

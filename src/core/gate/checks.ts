@@ -1,4 +1,4 @@
-// What CI said about one exact commit, as the gate reads it.
+// What CI said about one exact commit, as the gate reads it, and which CI systems to expect.
 import type { Instant, Sha } from "../kernel.ts";
 
 export interface Check {
@@ -71,14 +71,18 @@ export function readCi(
   running: readonly string[] = [],
 ): CiVerdict {
   const seen =
-    required.length === 0 ? checks : checks.filter((c) => required.some((r) => fits(c, r)));
+    required.length === 0
+      ? checks
+      : checks.filter((c) => required.some((r) => matchesRequired(c, r)));
   // A job is also skipped when one that it needs fails, and that one may not be required.
   const skipping = seen.flatMap((c) => (c.conclusion === "skipped" ? (c.suite ?? []) : []));
   const failed = checks
     .filter(hasFailed)
     .filter((c) => seen.includes(c) || skipping.some((suite) => suite === c.suite));
   if (failed.length > 0) return { kind: "red", failed };
-  const missing = required.filter((r) => !checks.some((c) => fits(c, r))).map((r) => r.name);
+  const missing = required
+    .filter((r) => !checks.some((c) => matchesRequired(c, r)))
+    .map((r) => r.name);
   const open = seen.filter((c) => c.status !== "completed").map((c) => c.name);
   const awaited = [...missing, ...open];
   if (missing.length > 0) {
@@ -111,11 +115,12 @@ export function ciSummary(ci: CiVerdict): string {
   return groups.join("; ");
 }
 
-function fits(check: Check, required: RequiredCheck): boolean {
+function matchesRequired(check: Check, required: RequiredCheck): boolean {
   return check.name === required.name && (required.app === null || check.app === required.app);
 }
 
-// § Where GitHub cannot say whether more checks will come, green takes two equal readings.
+// Readings over time. Where GitHub cannot say whether more checks will come, green takes two equal
+// readings.
 
 /** One reading of CI on one commit. */
 export interface CiReading {
@@ -194,7 +199,7 @@ export const awaitsStart = ({ unapproved, excused, rerun }: CiReading): boolean 
 export const awaitsCi = (reading: CiReading): boolean =>
   reading.ci === "pending" && reading.confirmAt === undefined && !awaitsStart(reading);
 
-// § CI systems other than GitHub Actions, told from the checks that they post and from their files.
+// CI systems other than GitHub Actions, told from the checks that they post and from their files.
 
 /** `reports` matches an app's slug, or the context of a commit status. */
 const systems = [
@@ -229,7 +234,7 @@ function systemOf({ app, name }: Check): string | null {
   return notCi.test(source) ? null : (source.split(/[/:]/)[0] ?? "").trim().slice(0, 60);
 }
 
-/** Any other system may only lint. */
+/** Only a known system is trusted to run the tests; an unknown one might merely lint. */
 export const isKnownSystem = (name: string): boolean => systems.some((one) => one.name === name);
 
 export const isCi = (check: Check): boolean => systemOf(check) !== null;

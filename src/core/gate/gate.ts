@@ -1,5 +1,5 @@
 // The merge gate: decides whether a head may be merged. Nothing else creates a Pass.
-import type { Brand, Sha } from "../kernel.ts";
+import { shortSha, type Brand, type Sha } from "../kernel.ts";
 import type { Unapproved } from "./checks.ts";
 
 /** Everything that the decision rests on, for one unit. */
@@ -44,9 +44,23 @@ export interface GateInput {
     readonly holds: boolean | null;
     readonly reading: string;
   }[];
-  /** What only a person can see of them; a line each. */
+  /** What only a person can confirm of those requirements; a line each. */
   readonly toAccept: readonly string[];
 }
+
+/** Permits merging one pull request at one exact head onto one exact target head. */
+export type Pass = Brand<
+  {
+    readonly pull: number;
+    readonly head: Sha;
+    readonly target: string;
+    /** The head of the target branch that the verified tree was built on. */
+    readonly onto: Sha;
+    readonly title: string;
+    readonly credits?: string;
+  },
+  "Pass"
+>;
 
 export type Verdict =
   | { readonly kind: "open"; readonly pass: Pass; readonly conditions: readonly Condition[] }
@@ -115,14 +129,14 @@ const reasonOf = (c: Condition): string => `${conditionNames[c.kind]}: ${c.detai
 
 function conditionsOf(input: GateInput): Condition[] {
   const list: Condition[] = [
-    current(input),
-    input.sandboxed && !input.proofs?.replaceTests ? verified(input) : null,
-    input.proofs ? proofs(input, input.proofs.tools) : null,
-    input.ciDemanded ? ci(input) : null,
-    reviews(input),
-    input.flags.length > 0 || input.approvalsMin ? approval(input) : null,
-    input.measures.length > 0 ? measures(input) : null,
-    input.toAccept.length > 0 ? acceptance(input) : null,
+    currentCondition(input),
+    input.sandboxed && !input.proofs?.replaceTests ? verifiedCondition(input) : null,
+    input.proofs ? proofsCondition(input, input.proofs.tools) : null,
+    input.ciDemanded ? ciCondition(input) : null,
+    reviewsCondition(input),
+    input.flags.length > 0 || input.approvalsMin ? approvalCondition(input) : null,
+    input.measures.length > 0 ? measuresCondition(input) : null,
+    input.toAccept.length > 0 ? acceptanceCondition(input) : null,
   ].filter((c) => c !== null);
   if (!input.sandboxed && !input.ciDemanded) {
     const detail = "neither a sandbox nor CI verifies this head";
@@ -131,15 +145,15 @@ function conditionsOf(input: GateInput): Condition[] {
   return list;
 }
 
-function current(input: GateInput): Condition {
+function currentCondition(input: GateInput): Condition {
   const kind = "current";
   if (input.head === null) return { kind, state: "waits", detail: "not pushed yet" };
   return input.builtOnto === input.targetHead
-    ? { kind, state: "holds", detail: (input.builtOnto ?? "").slice(0, 12) }
+    ? { kind, state: "holds", detail: shortSha(input.builtOnto ?? "") }
     : { kind, state: "waits", detail: "the target has moved; the unit is rebuilt there" };
 }
 
-function verified(input: GateInput): Condition {
+function verifiedCondition(input: GateInput): Condition {
   const kind = "verified";
   const evidence = input.checks ?? "named tests";
   return input.verifiedOnto !== null && input.verifiedOnto === input.builtOnto
@@ -151,15 +165,15 @@ function verified(input: GateInput): Condition {
     : { kind, state: "waits", detail: "not yet on this tree" };
 }
 
-function proofs(input: GateInput, tools: readonly string[]): Condition {
+function proofsCondition(input: GateInput, tools: readonly string[]): Condition {
   const kind = "proofs";
   if (!input.sandboxed) return { kind, state: "fails", detail: "no sandbox runs the prover" };
-  return tools.length > 0 && verified(input).state === "holds"
+  return tools.length > 0 && verifiedCondition(input).state === "holds"
     ? { kind, state: "holds", detail: `${tools.join(", ")} accepted this exact tree` }
     : { kind, state: "waits", detail: "none yet on this tree" };
 }
 
-function ci(input: GateInput): Condition {
+function ciCondition(input: GateInput): Condition {
   const kind = "ci";
   const { status } = input;
   if (status?.head !== input.head) return { kind, state: "waits", detail: "not checked yet" };
@@ -170,7 +184,7 @@ function ci(input: GateInput): Condition {
   return { kind, state: "waits", detail: status.because, ...(unapproved && { unapproved }) };
 }
 
-function reviews(input: GateInput): Condition {
+function reviewsCondition(input: GateInput): Condition {
   const kind = "reviews";
   const { status } = input;
   if (status?.head !== input.head)
@@ -184,11 +198,11 @@ function reviews(input: GateInput): Condition {
     : { kind, state: "waits", detail: `requested by ${requestedBy.join(", ")}`, requestedBy };
 }
 
-function approval(input: GateInput): Condition {
+function approvalCondition(input: GateInput): Condition {
   const kind = "approval";
   const { approvalsMin = 0 } = input;
   const why = [...input.flags, ...(approvalsMin > 0 ? ["merge.approvals"] : [])].join(", ");
-  const approved = approvers(input);
+  const approved = approversOfHead(input);
   const needed =
     approvalsMin > 1 ? `${approvalsMin} approving reviews are` : "an approving review is";
   return approved.length >= Math.max(1, approvalsMin)
@@ -196,11 +210,11 @@ function approval(input: GateInput): Condition {
     : { kind, state: "waits", detail: `${needed} needed: ${why}` };
 }
 
-const approvers = ({ status, head }: GateInput): readonly string[] =>
+const approversOfHead = ({ status, head }: GateInput): readonly string[] =>
   status?.head === head ? (status?.approvedBy ?? []) : [];
 
 /** A missed threshold holds the unit until a person approves it. */
-function measures(input: GateInput): Condition {
+function measuresCondition(input: GateInput): Condition {
   const kind = "measures";
   const list = input.measures;
   const describe = (some: GateInput["measures"]): string =>
@@ -209,7 +223,7 @@ function measures(input: GateInput): Condition {
   if (open.length > 0) return { kind, known: false, state: "waits", detail: describe(open) };
   const missed = list.filter(({ holds }) => holds === false);
   if (missed.length === 0) return { kind, known: true, state: "holds", detail: describe(list) };
-  const approved = approvers(input);
+  const approved = approversOfHead(input);
   return approved.length > 0
     ? {
         kind,
@@ -220,25 +234,11 @@ function measures(input: GateInput): Condition {
     : { kind, known: true, state: "waits", detail: `a threshold is missed: ${describe(missed)}` };
 }
 
-function acceptance(input: GateInput): Condition {
+function acceptanceCondition(input: GateInput): Condition {
   const kind = "acceptance";
   const lines = input.toAccept.join("; ");
-  const approved = approvers(input);
+  const approved = approversOfHead(input);
   return approved.length > 0
     ? { kind, state: "holds", detail: `${approved.join(", ")} approved: ${lines}` }
     : { kind, state: "waits", detail: `an approving review has to say that it holds: ${lines}` };
 }
-
-/** Permits merging one pull request at one exact head onto one exact target head. */
-export type Pass = Brand<
-  {
-    readonly pull: number;
-    readonly head: Sha;
-    readonly target: string;
-    /** The head of the target branch that the verified tree was built on. */
-    readonly onto: Sha;
-    readonly title: string;
-    readonly credits?: string;
-  },
-  "Pass"
->;

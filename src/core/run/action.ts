@@ -1,4 +1,5 @@
-// The actions of a run and their arguments. Performing an action twice is harmless.
+// The actions of a run: their arguments, and a table of how each is identified and scheduled.
+// Performing an action twice is harmless.
 import type { Merge } from "../../features/final-pull-request/run/state.ts";
 import { today, type Observing, type Seat, type Task } from "../election/election.ts";
 import type { Pass } from "../gate/gate.ts";
@@ -60,16 +61,15 @@ export type GateConclusion = "success" | "failure" | "action_required" | "cancel
 /** An action and the instant from which it is due. */
 export type Timed = readonly [Action, Instant];
 
-/** The same with its key, after retry delays are applied. */
+/** An action with its key, and the instant from which it is due once retry delays are applied. */
 export interface Due {
   readonly action: Action;
   readonly key: string;
   readonly due: Instant;
 }
 
-// § How each action is identified, scheduled and performed, one row each.
-
-interface Row<K extends ActionKind> {
+/** How one kind of action is identified, scheduled and performed. */
+interface ActionRow<K extends ActionKind> {
   /** Identifies the action within its run. Journals store keys, so they must not change. */
   readonly key: (action: ActionOf<K>) => string;
   /** Actions of one lane never run at the same time. Defaults to the key. */
@@ -85,10 +85,11 @@ interface Row<K extends ActionKind> {
   readonly flush?: true;
   /** Child runs may have to be loaded first. The action is then repeated at once. */
   readonly readsChildRuns?: true;
-  /** What its function in src/engine/actions/perform.ts may return. Errors and costs come apart. */
+  /** The events that performing it may return. Errors and costs are recorded separately. */
   readonly events: readonly Event["kind"][];
 }
 
+/** Makes the compiler demand `flush` in the row of every action that writes. */
 type WritesFlush = { access: "compute" | "read" | "poll" } | { flush: true };
 
 const table = {
@@ -195,7 +196,7 @@ const table = {
   },
   /** Runs the failed jobs of one attempt of a workflow run again. */
   rerunJobs: {
-    key: (a: ActionOf<"rerunJobs">) => `rerunJobs/run${a.id}/${a.attempt}`,
+    key: (a) => `rerunJobs/run${a.id}/${a.attempt}`,
     access: "write",
     flush: true,
     events: ["jobsRerun"],
@@ -210,18 +211,18 @@ const table = {
   },
   /** Reads the reviews of a pull request, once their authors have paused. */
   readRemarks: {
-    key: (a: ActionOf<"readRemarks">) => `readRemarks/pull${a.pull}`,
+    key: (a) => `readRemarks/pull${a.pull}`,
     access: "read",
     events: ["remarksRead"],
   },
   /** Tells a reviewer what came of one remark. */
   answerRemark: {
-    key: (a: ActionOf<"answerRemark">) => `answerRemark/round${a.round}`,
+    key: (a) => `answerRemark/round${a.round}`,
     access: "write",
     flush: true,
     events: ["remarkAnswered"],
   },
-  /** Reads what people pushed to the unit's branch. */
+  /** Reads the manual commits on the unit's branch. */
   takeOver: {
     key: (a) => `takeOver/${a.unit}/${a.attempt}/${a.onto}`,
     access: "read",
@@ -353,12 +354,12 @@ const table = {
     readsChildRuns: true,
     events: ["upgraded", "childSeen", "merged", "lineMoved"],
   },
-} as const satisfies { [K in ActionKind]: Row<K> & WritesFlush };
+} as const satisfies { [K in ActionKind]: ActionRow<K> & WritesFlush };
 
 /** The rows as literal types, against which the engine's functions are checked. */
 export type ActionTable = typeof table;
 
-export const actions: { readonly [K in ActionKind]: Row<K> } = table;
+export const actions: { readonly [K in ActionKind]: ActionRow<K> } = table;
 
 export const keyOf = <K extends ActionKind>(action: ActionOf<K>): string =>
   actions[action.kind].key(action);

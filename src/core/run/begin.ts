@@ -46,7 +46,7 @@ export function begin(started: Started): Run {
     active: [],
     merged: 0,
     branch: {
-      name: branchName(started),
+      name: started.config.merge.into === "base" ? started.base.branch : runBranch(started.run),
       openedAt: 0,
       head: null,
       heads: [],
@@ -67,17 +67,13 @@ export function begin(started: Started): Run {
     redChecks: [],
     at: started.at,
   };
-  const blocked = started.check
+  const refusal = started.check
     ? started.check.refusal
-    : (unverifiable(started) ?? issueRefusal(started.issue));
-  return blocked ? { ...empty, phase: { kind: "failed", because: blocked } } : empty;
+    : (whyUnverifiable(started) ?? issueRefusal(started.issue));
+  return refusal ? { ...empty, phase: { kind: "failed", because: refusal } } : empty;
 }
 
-function branchName(started: Started): string {
-  return started.config.merge.into === "base" ? started.base.branch : runBranch(started.run);
-}
-
-const notAllowed =
+const unverifiedPushNotAllowed =
   "no sandbox would verify code before it is pushed, and CI would be the first to run it. Set " +
   "`test:` in .github/quorum.yml where a sandbox runs; or the operator, once CI holds no secret " +
   "that such code could reach, sets QUORUM_PUSH_UNVERIFIED=1";
@@ -86,19 +82,22 @@ const noProverSandbox =
   "`provers:` is set, and there is no sandbox to run a prover in. CI cannot replace its report, " +
   "so the gate would never pass. `quorum doctor` says what the sandbox needs";
 
-/** What would verify is frozen with the run: no retry could change it, a new run can. */
-function unverifiable(started: Started): string | null {
+/**
+ * Why nothing could verify the run's changes, or null. The means of verification are frozen with
+ * the run, so a retry cannot help and the run fails.
+ */
+function whyUnverifiable(started: Started): string | null {
   if (started.repository === null) return null;
   if (sandboxes(started)) return null;
   if (hasProvers(started)) return noProverSandbox;
   if (hasCiOnUnits(started)) {
-    return started.pushUnverified === false ? notAllowed + whereToSet(started) : null;
+    return started.pushUnverified === false ? unverifiedPushNotAllowed + whereToSet(started) : null;
   }
   const alsoNeeded = started.pushUnverified === false ? ciNotAllowed + whereToSet(started) : "";
-  return noVerifier(started) + alsoNeeded;
+  return noVerifierText(started) + alsoNeeded;
 }
 
-function noVerifier({ ciRoute }: Started): string {
+function noVerifierText({ ciRoute }: Started): string {
   return ciRoute === "line"
     ? "no check starts on pull requests into Quorum's branches, and no sandbox with a test " +
         "command verifies units. Set `test:` in .github/quorum.yml where a sandbox runs, or let " +

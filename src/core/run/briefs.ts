@@ -24,7 +24,7 @@ export function briefingAgain(run: Run, note?: string): Run {
   return { ...run, briefing: { attempt: attempt + 1, election: emptyElection, notes: told } };
 }
 
-/** Moves on where the run's election of a brief has come to something. */
+/** Acts on the outcome of the election of the run's brief, once it has one. */
 export function briefed(run: Run): Run {
   if (run.phase.kind !== "briefing") return run;
   const result = decideBrief(run.briefing.election, run.started.config.vote);
@@ -35,7 +35,7 @@ export function briefed(run: Run): Run {
   const after = revised({ ...run, spend: { ...run.spend, elections, noAgreement } });
   const split = run.planning?.split;
   if (split && brief.kind !== "question") {
-    return afterSplit(after, split.unit, brief.kind === "change" ? brief.units : []);
+    return applySplit(after, split.unit, brief.kind === "change" ? brief.units : []);
   }
   switch (brief.kind) {
     case "change": {
@@ -44,7 +44,7 @@ export function briefed(run: Run): Run {
         mayStartProject(run) && !brief.units[0]?.starter ? run.withoutCode : run.answersOnly;
       const tested = cause === undefined ? after : untestable(after, cause);
       if (tested.phase.kind === "failed") return tested;
-      return adopted({ ...tested, ...(spec && { spec }) }, brief);
+      return adoptBrief({ ...tested, ...(spec && { spec }) }, brief);
     }
     case "answer":
     case "holds":
@@ -53,7 +53,7 @@ export function briefed(run: Run): Run {
     case "question":
     case "blocked": {
       const complaint = complaintOf(brief);
-      const cause = brief.kind === "blocked" ? brief.cause : undecided;
+      const cause = brief.kind === "blocked" ? brief.cause : undecidedCause;
       const phase = {
         kind: "blocked",
         cause,
@@ -65,19 +65,19 @@ export function briefed(run: Run): Run {
   }
 }
 
-/** What takes the place of the question, for a brief that calls the environment wrong. */
+/** A brief that calls the test environment wrong blocks with that cause, and asks no question. */
 const complaintOf = (brief: Brief | Blocked | null) =>
   brief?.kind === "question" && brief.blamesEnvironment
     ? { cause: environmentCause([brief.question.text]), question: null }
     : null;
 
-const undecided = "the issue leaves a decision open";
+const undecidedCause = "the issue leaves a decision open";
 
-function adopted(
+function adoptBrief(
   run: Run,
   { units, requirements, entry, design }: Extract<Brief, { kind: "change" }>,
 ): Run {
-  // The notes of a rejected brief go with it, unless merged code follows them.
+  // The design notes of a rejected brief are dropped, unless merged code already follows them.
   const { design: _rejected, ...bare } = run.plan;
   const plan = { ...addDesign(run.merged > 0 ? run.plan : bare, design), ...(entry && { entry }) };
   const after = withUnits({ ...run, plan }, units, requirements);
@@ -101,14 +101,14 @@ export function settled(run: Run): Run {
   return { ...run, single, branch: { ...run.branch, name }, forecast: forecastOf(run) };
 }
 
-/** The run without a plan on which no work has begun. */
+/** Drops the plan, unless work on it has begun. */
 export const withoutBrief = (run: Run): Run =>
   run.branch.head === null
     ? { ...withUnits({ ...run, plan: { units: [] } }, [], []), forecast: null, single: false }
     : run;
 
 /** The plan waits for approval again, with the elected units in the place of unit `i`. */
-function afterSplit(run: Run, i: number, inner: readonly Unit[]): Run {
+function applySplit(run: Run, i: number, inner: readonly Unit[]): Run {
   const id = run.plan.units[i]?.id ?? "";
   const units = inner.length > 1 ? divided(run.plan.units, i, inner) : run.plan.units;
   const ids = units.slice(i, i + inner.length).map((one) => one.id);
@@ -120,7 +120,10 @@ function afterSplit(run: Run, i: number, inner: readonly Unit[]): Run {
   return { ...settled(replaced(after, null)), phase: { kind: "approval" } };
 }
 
-/** Merged units and their requirements stay; the brief's are numbered behind all that had begun. */
+/**
+ * Replaces the unmerged units. Merged ones and their requirements stay, and the new ones are
+ * numbered after all that had begun.
+ */
 function withUnits(run: Run, units: readonly Unit[], proposed: Run["requirements"]): Run {
   const isMerged = (state: UnitState | undefined): boolean => state?.phase.kind === "merged";
   const merged = run.plan.units.filter((_, i) => isMerged(run.units[i]));
@@ -161,7 +164,7 @@ export function rebriefed(run: Run, i: number, sample: Sampled): Run {
       : otherwise;
     return withUnitRevised(run, i, (s) => ({ ...s, phase: next }));
   }
-  // A branch that exists is named by the unit's title.
+  // The unit's branch is named after its title, so the title stays once the branch exists.
   const title = state.branch === null ? undefined : run.plan.units[i]?.title;
   const isApproved = (name: string) => run.plan.units[i]?.outdated.includes(name);
   const units = brief.units.map((unit, j): Unit => ({

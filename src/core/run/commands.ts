@@ -1,4 +1,4 @@
-// Applies commands to a run, each comment at most once.
+// Applies commands to a run, each comment at most once, and resumes what a budget had blocked.
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { answerForwarded } from "../../features/child-runs/run/commands.ts";
 import { contractEdited } from "../../features/contracts/run/edits.ts";
@@ -29,13 +29,13 @@ export const handledBefore = (run: Run, { key }: CommandEvent): HandledCommand |
 /** The run after the command; unchanged if the command was handled before or does not apply. */
 export function commanded(run: Run, event: CommandEvent): Run {
   if (handledBefore(run, event)) return run;
-  const after = applied(run, event);
+  const after = applyCommand(run, event);
   const refusal = event.kind === "commandRefused" ? event.reply : null;
   if (event.key === undefined || (after === run && refusal === null)) return after;
   return { ...after, commands: [...(run.commands ?? []), { key: event.key, refusal }] };
 }
 
-function applied(run: Run, event: CommandEvent): Run {
+function applyCommand(run: Run, event: CommandEvent): Run {
   if (isOrder(event)) return ordered(run, event);
   if (event.kind === "planEdited" || event.kind === "contractEdited") {
     const edited =
@@ -47,19 +47,19 @@ function applied(run: Run, event: CommandEvent): Run {
     const isOwn = event.issue === undefined || event.issue === run.started.issue.number;
     return isOwn ? chosen(run, event) : answerForwarded(run, event);
   }
-  return event.kind === "budgetRaised" ? budgetRaised(run, event) : run;
+  return event.kind === "budgetRaised" ? raiseBudgetLimit(run, event) : run;
 }
 
-// § Raising a budget: what it blocked continues with every sample kept. Limits only grow, so the
-// same event twice, or an older one late, changes nothing.
-
-/** The run with a higher limit. A stopped run stays stopped, and other blocks stay as well. */
-function budgetRaised(run: Run, { limit, amount }: EventOf<"budgetRaised">): Run {
+/**
+ * Raises a limit; what it blocked continues with every sample kept. A stopped run stays stopped,
+ * and other blocks stay as well. Limits only grow, so a repeated or late event changes nothing.
+ */
+function raiseBudgetLimit(run: Run, { limit, amount }: EventOf<"budgetRaised">): Run {
   const before = budgetOf(run)[limit];
   if (isOver(run) || before === null || amount <= before) return run;
   let after = revised({ ...run, raises: [...(run.raises ?? []), { limit, amount }] });
   for (const i of run.active) {
-    after = withUnit(shared(after, i, limit, amount - before), i, (state) => {
+    after = withUnit(shareIncreaseWithChild(after, i, limit, amount - before), i, (state) => {
       const paused = state.phase.kind === "blocked" ? state.phase.paused : undefined;
       return paused?.budget === limit ? { ...state, phase: paused.phase } : state;
     });
@@ -79,7 +79,10 @@ export function unblocked(run: Run, limit: BudgetLimit): Run {
   return continued({ ...run, retries, phase: phase.resume });
 }
 
-/** Older journals name no limit: there it is a sample that was refused, and not by a model. */
+/**
+ * Older journals name no limit. There, a budget shows as a sample that failed with the cause of the
+ * block, and through no fault of a model.
+ */
 function isBlockedBy({ phase, retries }: Run, limit: BudgetLimit): boolean {
   if (phase.kind !== "blocked") return false;
   if (phase.budget) return phase.budget === limit;
@@ -90,10 +93,10 @@ function isBlockedBy({ phase, retries }: Run, limit: BudgetLimit): boolean {
 }
 
 /**
- * The next poll of a child run, due now, passes on what it needs. In older journals it gets half of
- * the increase.
+ * Makes a poll of the child run due at once, which passes on the budget that it needs. In older
+ * journals the child gets half of the increase.
  */
-function shared(run: Run, i: number, limit: BudgetLimit, increase: number): Run {
+function shareIncreaseWithChild(run: Run, i: number, limit: BudgetLimit, increase: number): Run {
   const state = run.units[i];
   if (state?.phase.kind !== "child" || state.child === null) return run;
   const share = state.child.concurrent ? 0 : increase;

@@ -14,13 +14,13 @@ import { headApproved } from "./unit/approval.ts";
 import { closed, openUnits, revised, withUnit } from "./unit/plan.ts";
 import { retried } from "./unit/transitions.ts";
 
+const orders = ["approved", "rejected", "stopped", "retried"] as const;
+
 /** What people tell a run. */
 export type Order = (typeof orders)[number];
 
-/** The cause of a stop that has no other. */
+/** The cause that is recorded when a stop names none. */
 export const stoppedByCommand = "a person stopped it";
-
-const orders = ["approved", "rejected", "stopped", "retried"] as const;
 
 export const isOrder = (event: Event): event is EventOf<Order> =>
   orders.some((kind) => kind === event.kind);
@@ -49,12 +49,14 @@ export function ordered(run: Run, event: EventOf<Order>): Run {
       const stopped = { kind: "stopped", by: event.by.login, cause, resume } as const;
       return revised(rewatched({ ...run, phase: { ...stopped, ...closes } }, event.at));
     }
-    case "retried":
-      return retryForwarded(reviewRetried(retriedRun(run), event.at), event);
+    case "retried": {
+      const resumed = resumeAfterRetry(run);
+      return retryForwarded(reviewRetried(resumed, event.at), event);
+    }
   }
 }
 
-function retriedRun(before: Run): Run {
+function resumeAfterRetry(before: Run): Run {
   const run = before.planning ? withPlanning(before, { takesRetry: false }) : before;
   const { phase } = run;
   const resumed: Phase =
@@ -64,7 +66,7 @@ function retriedRun(before: Run): Run {
   const final = run.branchCi?.unapproved ? ungated(run) : run.final;
   let after: Run = revised({ ...run, ...fresh, final, phase: resumed });
   for (const i of run.active) {
-    after = withUnit(after, i, (s, f) => retried(s, f));
+    after = withUnit(after, i, retried);
   }
   return continued(after);
 }

@@ -76,7 +76,7 @@ export type Event =
   | Started
   /** A process resumed the run; the outcomes of its unfinished writes are unknown. */
   | { readonly kind: "resumed"; readonly at: Instant }
-  /** A run of format 1 has closed its unmerged work; all later events are of today's format. */
+  /** A run of format 1 has closed its unmerged work; all later events are of format 2. */
   | { readonly kind: "upgraded"; readonly at: Instant }
   /** None of the run's models is configured any more, so it goes on with these. */
   | { readonly kind: "modelsReplaced"; readonly at: Instant; readonly names: readonly string[] }
@@ -196,7 +196,7 @@ export type Event =
       readonly head: Sha;
       readonly failed?: readonly Check[];
     })
-  /** What people see was brought up to this revision of the run. */
+  /** The status that people see was updated to this revision of the run. */
   | {
       readonly kind: "published";
       readonly at: Instant;
@@ -258,8 +258,7 @@ export type Event =
 
 export type EventOf<K extends Event["kind"]> = Extract<Event, { readonly kind: K }>;
 
-// § Facts about what was run in the sandbox for a unit: observations, verifications, measures.
-
+/** What was run in the sandbox for a unit: observations, verifications and measurements. */
 type SandboxEvent =
   /** The whole test suite was started once more. */
   | { readonly kind: "tested"; readonly at: Instant }
@@ -280,7 +279,7 @@ type SandboxEvent =
       readonly red?: readonly string[];
       /** With `passed`, where the whole suite is too long to run. */
       readonly part?: PartRun;
-      /** With `failed`: only the whole suite shows the failure, so no try could have. */
+      /** With `failed`: only the whole suite shows the failure, so its authors never saw it. */
       readonly missed?: true;
       /** With `passed`, where contracts bind the unit. */
       readonly contracts?: ContractsChecked;
@@ -315,13 +314,12 @@ type SandboxEvent =
       readonly observation: Observation;
     };
 
-// § The events of a merge that GitHub defers.
-
 interface OfUnit {
   readonly at: Instant;
   readonly unit: number;
 }
 
+/** The events of a merge that GitHub defers. */
 export type DeferralEvent =
   | (OfUnit & Deferral & { readonly kind: "mergeDeferred"; readonly head: Sha })
   /** The branch's rules are satisfied now, or the pull request has left the merge queue. */

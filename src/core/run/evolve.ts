@@ -53,9 +53,9 @@ import { verified } from "./unit/transitions.ts";
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.
  * Costs O(log units) for votes.
  */
-export const evolve = (run: Run | null, event: Stored): Run => readStored(run, event, current);
+export const evolve = (run: Run | null, event: Stored): Run => readStored(run, event, applyEvent);
 
-function current(run: Run | null, event: Event): Run {
+function applyEvent(run: Run | null, event: Event): Run {
   if (run === null) {
     assert(event.kind === "started", `a run begins with started, not ${event.kind}`);
     return begin(event);
@@ -68,7 +68,7 @@ function current(run: Run | null, event: Event): Run {
 
 /** What every event does, in this order. `before` is the run before the first step. */
 const steps: readonly ((run: Run, event: Event, before: Run) => Run)[] = [
-  (run, event) => step(run, withTypedCause(event)),
+  (run, event) => routeEvent(run, withTypedCause(event)),
   withRounds,
   skipBlockedRefactorings,
   (run, event, before) => withUnitsAhead(before, run, unitIn(event)),
@@ -97,7 +97,7 @@ function withTypedCause(event: Event): Event {
 const countsAfterFailure = (event: Event): boolean =>
   ["published", "faltered", "mergeResumed"].includes(event.kind) || isAboutChild(event);
 
-function step(run: Run, event: Event): Run {
+function routeEvent(run: Run, event: Event): Run {
   if (isAboutChild(event)) return aboutChild(withChildContracts(run, event), event);
   if (isAboutReview(event)) return aboutReview(run, event);
   if (isAboutRemarks(event)) return aboutRemarks(run, event);
@@ -154,14 +154,29 @@ function step(run: Run, event: Event): Run {
     case "failed":
       return failRun(run, event);
     default:
-      return aboutUnit(run, event);
+      return applyUnitEvent(run, event);
   }
 }
 
 const failRun = (run: Run, { because, isReplaced }: EventOf<"failed">): Run =>
   revised({ ...run, phase: { kind: "failed", because, ...(isReplaced && { isReplaced }) } });
 
-function aboutUnit(run: Run, event: EventOf<AboutUnit>): Run {
+type UnitEventKind =
+  | "verified"
+  | "measured"
+  | "pushed"
+  | "displaced"
+  | "takenOver"
+  | "opened"
+  | "looked"
+  | "merged"
+  | "gatePosted"
+  | "filesPrepared"
+  | "jobsRerun"
+  | "mergeDeferred"
+  | "mergeResumed";
+
+function applyUnitEvent(run: Run, event: EventOf<UnitEventKind>): Run {
   switch (event.kind) {
     case "verified":
       return withUnitRevised(run, event.unit, (s, c) => verified(s, event, c));
@@ -192,18 +207,3 @@ function aboutUnit(run: Run, event: EventOf<AboutUnit>): Run {
       return unreachable(event);
   }
 }
-
-type AboutUnit =
-  | "verified"
-  | "measured"
-  | "pushed"
-  | "displaced"
-  | "takenOver"
-  | "opened"
-  | "looked"
-  | "merged"
-  | "gatePosted"
-  | "filesPrepared"
-  | "jobsRerun"
-  | "mergeDeferred"
-  | "mergeResumed";

@@ -23,7 +23,8 @@ export function leftoverActions(run: Run): Timed[] {
 function mustClosePulls(run: Run): boolean {
   const { phase, active, units } = run;
   if (phase.kind !== "stopped" || !phase.closing) return false;
-  // A merge closes the issue too. What the stop itself causes comes first.
+  // A merge closes the issue too, so that is ruled out first. Leaving the merge queue and stopping
+  // child runs also come before the closing.
   const isQueued = active.some((i) => units[i]?.pull && mustDequeue(run, i, units[i]));
   if (mayBeMerged(run) || isQueued || childOrders(run).length > 0) return false;
   const { seen } = phase.closing;

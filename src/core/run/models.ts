@@ -18,7 +18,7 @@ const settingOf: Record<Task["role"], keyof NonNullable<Config["roles"]>> = {
   review: "review",
 };
 
-/** Its index among the run's models; null where they all take turns. */
+/** The index of the model that the settings choose for a role; null where all models share it. */
 export function modelForRole({ config, models }: Started, role: Task["role"]): number | null {
   const index = models.findIndex(({ name }) => name === config.roles?.[settingOf[role]]);
   return index < 0 ? null : index;

@@ -1,5 +1,5 @@
-// The names that a run is known by, inside and outside; every outside name is made from its key.
-import { assert, type Brand, type Sha } from "../kernel.ts";
+// The id of a run, and the names of branches, markers and checks that are made from it.
+import { assert, shortSha, type Brand, type Sha } from "../kernel.ts";
 import { redactShapes } from "../text/redact.ts";
 
 /** `<repository id>/<issue>-<four characters of the trigger's digest>`. */
@@ -70,7 +70,7 @@ export const checkName = "quorum/check";
 
 /** The external id of the gate's check run on one head. */
 export const gateCheckId = (id: RunId, unit: string, head: Sha): string =>
-  `${id}:${unit}:${head.slice(0, 12)}`;
+  `${id}:${unit}:${shortSha(head)}`;
 
 export const isOwnBranch = (branch: string): boolean =>
   /^quorum\/\d{1,10}-[a-z0-9]{4,12}(\.[a-z0-9-]{1,120})?$/.test(branch);

@@ -68,7 +68,9 @@ function runActions(run: Run): Timed[] {
   return list;
 }
 
-/** The early draft that carries CI where units' pull requests start none, and the final one. */
+/**
+ * The early draft pull request, which gets CI where those of units start none, and the final one.
+ */
 function branchActions(run: Run, head: Sha): Timed[] {
   const { phase, started, final, branchCi } = run;
   const carriesCi = ciRouteOf(run) === "line";
@@ -90,7 +92,7 @@ function branchActions(run: Run, head: Sha): Timed[] {
   return [[{ kind: "openFinal", draft: false, head }, 0]];
 }
 
-/** What keeps the run from moving by itself, in the order a person should read it. */
+/** The units that wait for a person, in the order of the plan. */
 export function blockedUnits(
   run: Run,
 ): readonly { readonly unit: number; readonly cause: string }[] {

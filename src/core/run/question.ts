@@ -84,7 +84,7 @@ export function chosen(run: Run, { by, text, unit, keepsSolutions }: EventOf<"ch
   const units = run.plan.units.map((one, i) =>
     i === unit ? { ...one, requirements: [...one.requirements, id] } : one,
   );
-  // Words of the person's own may ask for what no solution and no call has tried.
+  // Solutions are kept only for a listed option: free text may ask for what none of them has tried.
   const option = keepsSolutions ? question.options.indexOf(answer) : -1;
   return withUnitRevised({ ...after, requirements, plan: { units } }, unit, (state, context) =>
     decided(state, option, context),

@@ -20,10 +20,13 @@ export function actionFailed(run: Run, event: EventOf<"faltered">): Run {
   const model = (known?.model ?? 0) + (event.model === undefined ? 0 : 1);
   const retries = new Map(run.retries);
   const { at: when, because, outcome, retryAfterMs, budget } = event;
-  const modelsDown = event.lasting ? downAfter(run, event.model) : null;
+  const modelsDown = event.lasting ? modelsDownAfter(run, event.model) : null;
   // Where another model answers in its place, the question is asked again at once.
   const lasting =
-    event.lasting && event.unit === undefined && modelsDown === null && !mustInsist(run, times);
+    event.lasting &&
+    event.unit === undefined &&
+    modelsDown === null &&
+    !mustRetryAnyway(run, times);
   const retry = { times, model, at: when, because, outcome, retryAfterMs, lasting };
   retries.set(event.key, { ...retry, ...(budget && { budget }) });
   const unknownMerge = event.key.startsWith("merge/") && outcome === "unknown";
@@ -49,16 +52,19 @@ export function leavesNoModel(
   { model, lasting }: { readonly model: number | null; readonly lasting: boolean },
 ): boolean {
   if (model === null) return false;
-  if (lasting) return downAfter(run, model) === null;
+  if (lasting) return modelsDownAfter(run, model) === null;
   return (run.retries.get(key)?.times ?? 0) + 1 >= retriesMax;
 }
 
-/** No command reaches a check that has ended, so one stray refusal would lose its result. */
-const mustInsist = (run: Run, times: number): boolean =>
+/**
+ * Nobody can send `/quorum retry` to a check that has ended, so it retries even lasting failures a
+ * few times. Otherwise one stray refusal by GitHub would lose its result.
+ */
+const mustRetryAnyway = (run: Run, times: number): boolean =>
   run.started.check !== undefined && isOver(run) && times <= 5;
 
 /** The models that are out from now on; null when none would be left, or it is no model's fault. */
-function downAfter(
+function modelsDownAfter(
   { modelsDown, started }: Run,
   model: number | undefined,
 ): readonly number[] | null {
@@ -75,7 +81,7 @@ export function settledBy(run: Run, event: Event): Run {
   return retries.size === run.retries.size ? run : { ...run, retries };
 }
 
-const allOfUnit = (key: string, { unit }: { readonly unit: number }): boolean =>
+const isActionOfUnit = (key: string, { unit }: { readonly unit: number }): boolean =>
   unitOfKey(key) === String(unit);
 
 type Settles<K extends Event["kind"]> = ((key: string, event: EventOf<K>) => boolean) | null;
@@ -97,10 +103,10 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   opened: (key, event) => key === `open/${event.unit}`,
   looked: (key, event) => key.startsWith(`look/${event.unit}/`),
   gatePosted: (key, event) => key.startsWith(`postGate/${event.unit}/`),
-  merged: allOfUnit,
-  displaced: allOfUnit,
-  takenOver: allOfUnit,
-  filesPrepared: allOfUnit,
+  merged: isActionOfUnit,
+  displaced: isActionOfUnit,
+  takenOver: isActionOfUnit,
+  filesPrepared: isActionOfUnit,
   mergeDeferred: (key, event) => key.startsWith(`merge/${event.unit}/`),
   mergeResumed: (key, event) =>
     key === `dequeue/${event.unit}` || key.startsWith(`merge/${event.unit}/`),
@@ -155,10 +161,9 @@ export const unitOfKey = (key: string): string | undefined =>
   /^[a-zA-Z]+\/(\d+)(?:[./]|$)/.exec(key)?.[1];
 
 const retryFirstMs = 1000;
-
 const retryMaxMs = 300_000;
 
-/** Retries and restarts hold an action back: pure arithmetic, no sleeping loop. */
+/** The instant before which an action must wait, because of a failure or a restart. */
 export function heldUntil(run: Run, action: Action, key: string): Instant {
   const { quietMs } = run.started.pace;
   const writes = actions[action.kind].access === "write";
@@ -169,8 +174,9 @@ export function heldUntil(run: Run, action: Action, key: string): Instant {
 }
 
 /**
- * Doubling waits from 1 s to 5 min; at least what was asked for, and the quiet time when
- * unknown. Infinity where only somebody else can help: then a call or a retry asks again.
+ * When a failed action is tried again. The wait doubles from 1 s to 5 min, and is at least what the
+ * server asked for, and the quiet time if the outcome is unknown. Infinity for a lasting failure,
+ * which waits until the run is woken.
  */
 export function retryAt(retry: Retry, quietMs: number): Instant {
   if (retry.lasting) return Infinity;

@@ -4,6 +4,7 @@ import { ready, rewatched } from "../../features/final-pull-request/run/begin.ts
 import { pushedByPerson } from "../../features/final-pull-request/run/transitions.ts";
 import { missedOnBranch } from "../../features/measurements/run/run-branch.ts";
 import { awaitsCi, awaitsStart, readingOf } from "../gate/checks.ts";
+import { shortSha } from "../kernel.ts";
 import { blocked, ungated } from "./control.ts";
 import type { EventOf } from "./event.ts";
 import { withSilentCi } from "./schedule.ts";
@@ -31,7 +32,7 @@ export function branchMoved(run: Run, { at, head, own }: EventOf<"lineMoved">): 
   if (head !== null && (run.review || run.amendments)) return pushedByPerson(run, head, at);
   if (head === null) {
     const lost = { ...run, branch: { ...run.branch, lost: true } };
-    return blocked(withoutPulls(lost), `the branch ${run.branch.name} is gone; ${remedy(run)}`);
+    return blocked(withoutPulls(lost), `the branch ${run.branch.name} is gone; ${remedyText(run)}`);
   }
   if (head === run.branch.head) return run;
   // A fast-forward whose response was lost, or that another action saw first.
@@ -44,12 +45,15 @@ export function branchMoved(run: Run, { at, head, own }: EventOf<"lineMoved">): 
     : mergedUnit(run, { unit, head, commit: head, line: head });
 }
 
-const remedy = ({ started, single }: Run): string =>
+const remedyText = ({ started, single }: Run): string =>
   single || started.config.merge.into === "base"
     ? "create it again, then `/quorum retry`"
     : "`/quorum retry` creates it again";
 
-/** With its base, a pull request is closed: it is looked for and reopened once the base is back. */
+/**
+ * GitHub closes a pull request whose base is deleted. Forgetting its number makes the unit look for
+ * it and reopen it once the base is back.
+ */
 const withoutPulls = (run: Run): Run =>
   run.active.reduce((after, i) => withUnit(after, i, (s) => ({ ...s, pull: null })), run);
 
@@ -63,7 +67,7 @@ export function branchPolled(run: Run, event: EventOf<"lineLooked">): Run {
   const isOutdated = Boolean(before?.unapproved) !== Boolean(event.unapproved);
   const final = isOutdated ? ungated(run) : run.final;
   const seen = { ...withSilentCi(run, event), branchCi, final };
-  const place = `the run branch at ${head.slice(0, 12)}`;
+  const place = `the run branch at ${shortSha(head)}`;
   if (run.started.follows && (head !== run.branch.head || run.phase.kind === "units")) return run;
   if (ci === "red" && mayAmend(run)) return ciFailed(seen, because, event.failed ?? []);
   if (ci === "red") return blocked(seen, `CI is red on ${place}: ${because}`);
@@ -82,7 +86,7 @@ export function branchMeasured(run: Run, { head, found }: EventOf<"lineMeasured"
   const after = revised({ ...run, branchMeasured: { head, found, passedBy: null } });
   const missed = missedOnBranch(after);
   if (missed.length === 0 || run.phase.kind !== "closing") return after;
-  const place = `the run branch at ${head.slice(0, 12)}`;
+  const place = `the run branch at ${shortSha(head)}`;
   return blocked(after, `a threshold is missed on ${place}: ${missed.join("; ")}`);
 }
 

@@ -34,7 +34,7 @@ export function called(run: Run, event: EventOf<"called">): Run {
     }),
   };
   const paid = { ...run, spend };
-  // The status says that the setup agent works.
+  // The status comment has to show that the setup agent has begun.
   if (isSettingUp(paid) && !isSettingUp(run)) return revised(paid);
   return unit === null ? paid : withUnit(paid, unit, (s) => charged(s, { microUsd, tokens }));
 }
@@ -54,11 +54,11 @@ export function answered(before: Run, event: EventOf<"answered">): Run {
     return briefed({ ...run, briefing: { ...run.briefing, election } });
   }
   if (run.units[unit]?.attempt !== attempt) return run;
-  // The brief of a conformance unit is the review of the program's structure.
+  // In a conformance unit, the role `brief` judges the program's structure and is no new brief.
   const isReview = run.plan.units[unit]?.duty?.kind === "conformance";
-  const enter = (role === "brief" && !isReview) || role === "approval" ? rebriefed : entered;
+  const enter = (role === "brief" && !isReview) || role === "approval" ? rebriefed : countEntry;
   const noted = withUnit(run, unit, (state) => withBreaches(state, breachesOf(answer)));
-  return evenIfPaused(noted, unit, (open) => enter(open, unit, sample));
+  return enterEvenIfPaused(noted, unit, (open) => enter(open, unit, sample));
 }
 
 /** People are told once of each model that takes no images, and of each image that is gone. */
@@ -74,11 +74,11 @@ export function withUnseenImages(run: Run, more: UnseenImages | undefined): Run 
 /** An observation enters the election of its unit's attempt. */
 export const observed = (run: Run, { unit, attempt, observation }: EventOf<"observed">): Run =>
   run.units[unit]?.attempt === attempt
-    ? evenIfPaused(run, unit, (open) => entered(open, unit, observation))
+    ? enterEvenIfPaused(run, unit, (open) => countEntry(open, unit, observation))
     : run;
 
 /** What finishes after a unit's budget blocked it is paid for, so it still enters the election. */
-function evenIfPaused(run: Run, unit: number, enter: (run: Run) => Run): Run {
+function enterEvenIfPaused(run: Run, unit: number, enter: (run: Run) => Run): Run {
   const phase = run.units[unit]?.phase;
   if (phase?.kind !== "blocked" || !phase.paused) return enter(run);
   const { cause, paused } = phase;
@@ -86,8 +86,8 @@ function evenIfPaused(run: Run, unit: number, enter: (run: Run) => Run): Run {
   return withUnit(after, unit, (state) => halted(state, cause, paused.budget));
 }
 
-/** People are told when an election ends, not of each sample. */
-function entered(run: Run, unit: number, entry: Parameters<typeof counted>[1]): Run {
+/** Counts a sample or an observation. The status is updated only when the election ends. */
+function countEntry(run: Run, unit: number, entry: Parameters<typeof counted>[1]): Run {
   const tallied = withUnit(run, unit, (state, context) => counted(state, entry, context));
   const after = tallied === run ? run : advanced(tallied, unit);
   if (after !== tallied) return after;

@@ -1,4 +1,4 @@
-// When CI and a pull request are read again without a webhook: less often the longer it takes.
+// When CI is polled without a webhook, and when the status comment is edited.
 import { shown } from "../../features/plan-edits/run/wishes.ts";
 import { awaitsCi, type CiReading } from "../gate/checks.ts";
 import type { Instant } from "../kernel.ts";
@@ -28,7 +28,7 @@ export function nextPollAt(
 export const withSilentCi = (run: Run, { silent }: CiReading): Run =>
   silent ? { ...run, silentCi: [...new Set([...(run.silentCi ?? []), ...silent])] } : run;
 
-// § When the status comment is edited. An edit for each step would use up the installation's writes.
+// The status comment. An edit for each step would use up the installation's writes.
 
 /** Mere progress is shown this many times less often than what concerns a person. */
 const progressFactor = 6;

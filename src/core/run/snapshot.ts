@@ -1,5 +1,6 @@
-// What is known of an open run while it is not in memory. It is derived from the run alone, so a
-// snapshot that is missing or outdated is made again from the journal.
+// What is known of an open run while it is not in memory: when it is due, and which events on
+// GitHub concern it. A snapshot is derived from the run alone, so one that is missing or outdated
+// is made again from the journal.
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { costInReview, type CostRecord } from "../../features/cost-estimate/run/past-runs.ts";
 import { watchedPull } from "../../features/final-pull-request/run/begin.ts";
@@ -41,7 +42,7 @@ export interface RunSnapshot {
   readonly isImported: boolean;
   readonly completingPull: number | null;
   readonly cost: CostRecord | null;
-  readonly gated: Gated | null;
+  readonly gated: GatedRefs | null;
   readonly subjects: Subjects;
 }
 
@@ -66,7 +67,10 @@ export const takeSnapshot = memoizeWeakly((run: Run): RunSnapshot => {
   };
 });
 
-/** A bug must fail only its own run, which the engine does once it has loaded that. */
+/**
+ * A bug must fail only its own run. If this throws, the run is reported as due, so that the engine
+ * loads it, meets the bug and fails it.
+ */
 function prospectsOf(run: Run): Pick<RunSnapshot, "dueAt" | "computes" | "gated" | "subjects"> {
   try {
     const timed = allDue(run).filter(({ due }) => due < Infinity);
@@ -78,7 +82,7 @@ function prospectsOf(run: Run): Pick<RunSnapshot, "dueAt" | "computes" | "gated"
       dueAt,
       computes: first.some(({ action }) => actions[action.kind].access === "compute"),
       subjects: subjectsOf(run),
-      gated: gatedBy(run),
+      gated: gatedRefsOf(run),
     };
   } catch {
     const subjects = { heads: [], branches: [], pulls: [] };
@@ -96,7 +100,7 @@ export function parseSnapshot(json: string | null | undefined): RunSnapshot | nu
   }
 }
 
-// § Tells a run that has work to do from one that only waits for people or CI.
+// Telling a run that has work to do from one that only waits for people or CI.
 
 /**
  * Whether an action is on a timer that is not worth waiting for: a poll that finds nothing new
@@ -139,7 +143,7 @@ export function headsAwaitingCi(run: Run): readonly Sha[] {
   });
 }
 
-// § Which parts of a run an event on GitHub concerns: those whose decision it could change.
+// Which parts of a run an event on GitHub concerns: those whose decision it could change.
 
 /** Something happened to a commit, a branch or a pull request. It is a hint, never evidence. */
 export interface News {
@@ -150,7 +154,9 @@ export interface News {
   readonly ci?: { readonly state: "started" | "passed" | "failed"; readonly check?: string };
 }
 
-/** The units that it is about, and the run itself for its branch and final pull request. */
+/**
+ * The units that the news is about, and the run if it is about its branch or final pull request.
+ */
 export function placesOf(run: Run, { head, branch, pull, ci }: News): readonly Place[] {
   const units = run.active.filter((i) => {
     const state = run.units[i];
@@ -222,7 +228,7 @@ function lastReading(run: Run, place: Place) {
 }
 
 /** Where a run's gate is or will be, besides on any branch that has the run's name. */
-interface Gated {
+interface GatedRefs {
   readonly heads: readonly string[];
   readonly branches: readonly string[];
   /** The commit of the base that a new run branch shows. */
@@ -230,7 +236,7 @@ interface Gated {
 }
 
 /** Null for a run that posts no gate any more. */
-function gatedBy(run: Run): Gated | null {
+function gatedRefsOf(run: Run): GatedRefs | null {
   const { started, units, active, branch } = run;
   if (isOver(run) || started.repository === null) return null;
   const own = branch.name === runBranch(started.run) ? branch.head : null;
@@ -243,7 +249,11 @@ function gatedBy(run: Run): Gated | null {
 
 /** Whether the run's gate is, or will be, the one on this commit or on this branch of its own. */
 export function judges(
-  { id, repository, gated }: { id: RunId; repository: RepositoryRef | null; gated: Gated | null },
+  {
+    id,
+    repository,
+    gated,
+  }: { id: RunId; repository: RepositoryRef | null; gated: GatedRefs | null },
   head: string,
   branch: string | null,
 ): boolean {

@@ -24,7 +24,7 @@ export interface IssueSnapshot {
   readonly comments?: readonly { readonly by: string; readonly body: string }[];
 }
 
-/** Who set something off, by numeric id, as permitted at that moment. */
+/** The person who triggered something, with the permission that they had at that moment. */
 export interface Actor {
   readonly id: number;
   readonly login: string;
@@ -51,11 +51,11 @@ export interface CheckedPull {
   readonly head: Sha;
   /** Null if it comes from a fork. */
   readonly branch: string | null;
-  /** A command asked for it, which also holds for later commits. */
+  /** A command asked for the check, so later commits are checked too. */
   readonly isCommanded?: true;
   /** Why the commit may not be checked. The run only says so. */
   readonly refusal?: string;
-  /** Those that found something in an earlier commit. */
+  /** The probes that found something in an earlier commit. */
   readonly probes?: readonly WrittenProbe[];
 }
 
@@ -83,7 +83,10 @@ export interface Started {
   readonly mode: "plan" | "auto";
   /** A new comment tells the person who started the run when it needs somebody. */
   readonly notifies?: true;
-  /** Also when its pull request is ready. An older run may have been so for weeks. */
+  /**
+   * That person is also told when the pull request is ready. Older runs stay silent, because theirs
+   * may have been ready for weeks.
+   */
   readonly announcesReady?: true;
   /** A winner is never replaced for its size. Older runs split it once, under a new brief. */
   readonly keepsLarge?: true;

@@ -71,7 +71,7 @@ export type Phase =
 
 /** The pull requests of a run whose issue was closed. Both lists grow. */
 export interface Closing {
-  /** Null before the first look. */
+  /** Those that were examined; null until that has happened once. */
   readonly seen: readonly number[] | null;
   /** Those that were closed without a merge. */
   readonly closed: readonly number[];
@@ -161,7 +161,7 @@ export interface Run {
   readonly ciOnly?: string;
   /** Present if the base has no code: why nothing can be tested without a starter. */
   readonly withoutCode?: string;
-  /** Why no change can be verified, in a run that goes on only to answer a question. */
+  /** Why no change can be verified, in a run that continues only to answer a question. */
   readonly answersOnly?: string;
   /** `since`: when this head was polled first. */
   readonly branchCi:
@@ -208,7 +208,7 @@ export interface Run {
   /** No merge before this instant: the outcome of an earlier one is not known yet. */
   readonly mergesHeldUntil: Instant;
   readonly resumedAt: Instant | null;
-  /** Grows when something happened that people should see. */
+  /** Grows when something happened that people should see, so that the status is published. */
   readonly revision: number;
   readonly published: {
     readonly revision: number;
@@ -234,7 +234,7 @@ export const isSettingUp = ({ started, baseTests, spend }: Run): boolean =>
 /** A failed action, remembered until it succeeds. */
 export interface Retry {
   readonly times: number;
-  /** How many of those times it was a model's doing. */
+  /** How many of those failures were caused by a model. */
   readonly model: number;
   readonly at: Instant;
   readonly because: string;
@@ -245,20 +245,28 @@ export interface Retry {
   readonly budget?: BudgetLimit;
 }
 
-// § The branch that units are merged into, and the heads that it is known to have had.
+/** What the `measures` commands gave on the finished run branch. */
+interface BranchMeasurement {
+  readonly head: Sha;
+  readonly found: readonly Reading[];
+  /** Who waived the missed thresholds; null if nobody did. */
+  readonly passedBy: string | null;
+}
+
+// The run branch: units are merged into it, and the run remembers the heads that it has had.
 
 const headsMax = 64;
 
-/** The integration branch, or the base branch when units merge straight into it. */
+/** Quorum's own branch for the run, or the base branch when units merge straight into it. */
 interface RunBranch {
   readonly name: string;
   /** When it was opened or created again; 0 before. */
   readonly openedAt: Instant;
   readonly head: Sha | null;
-  /** Known heads, newest first, at most 64: a read that shows an older one lags. */
+  /** Known heads, newest first, at most 64. A read that shows an older one is out of date. */
   readonly heads: readonly Sha[];
   readonly lost: boolean;
-  /** Heads that somebody else moved it to, but for merges of units: at most 64. */
+  /** Heads that somebody else moved it to, other than by merging a unit; at most 64. */
   readonly foreign: readonly Sha[];
 }
 
@@ -270,7 +278,7 @@ export const movedTo = (branch: RunBranch, head: Sha): RunBranch => ({
   lost: false,
 });
 
-/** The run branch where somebody else has moved it to. */
+/** The run branch with a new head that somebody else pushed. */
 export const movedBy = (branch: RunBranch, head: Sha): RunBranch => ({
   ...movedTo(branch, head),
   foreign: [head, ...branch.foreign].slice(0, headsMax),
@@ -285,15 +293,7 @@ export function mergedInto(branch: RunBranch, commit: Sha, head: Sha): RunBranch
   return head === commit ? movedTo(own, head) : movedBy(own, head);
 }
 
-/** What the `measures` commands gave on the finished run branch. */
-interface BranchMeasurement {
-  readonly head: Sha;
-  readonly found: readonly Reading[];
-  /** Who waived the missed thresholds; null if nobody did. */
-  readonly passedBy: string | null;
-}
-
-// § What the reader of format 1 keeps beside the run until the run is upgraded.
+// What the reader of format 1 keeps beside the run until the run is upgraded.
 
 /** The samples of one choice between proposals. */
 export type Choice = Readonly<Record<ChoicePoll["kind"], readonly Vote[]>>;

@@ -9,7 +9,10 @@ export const actionsApp = {
   login: "github-actions[bot]",
 } as const;
 
-/** For a repository on GitHub. A run asks `started.workflowToken`: local ones have 0, too. */
+/**
+ * Only for a repository on GitHub. Local runs have the installation 0 too, so code about a run
+ * reads `started.workflowToken`.
+ */
 export const usesWorkflowToken = ({ installation }: RepositoryRef): boolean => installation === 0;
 
 /** What the trigger found out for a run that starts with a workflow's token. */

@@ -1,5 +1,5 @@
-// The events of journal format 1 that today's format lacks or shapes differently, as far as they
-// are read. All other events are the same in both formats.
+// The events that only journal format 1 has, or shapes differently, and their conversion to today's
+// shapes. All other events are the same in both formats.
 import type { Parent } from "../../../features/child-runs/run/event.ts";
 import type { Measure, Plan, Requirement } from "../../brief/brief.ts";
 import { defaultConfig } from "../../config/config.ts";
@@ -111,7 +111,7 @@ export const isCurrent = (event: Stored): event is Event =>
     ? event.format !== undefined
     : event.kind !== "sampled" && event.kind !== "surveyed" && event.kind !== "probed";
 
-// § Settings, requirements and plans of format 1 in today's shapes.
+// Settings, requirements and plans of format 1 in today's shapes.
 
 /** Format 1 had no such settings. Upgraded journals were recorded under these values. */
 export const upgradedPanels = { proposals: 2, ballots: 3, testAuthors: 2, scripts: 2 } as const;

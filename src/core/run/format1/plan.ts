@@ -1,5 +1,5 @@
-// The requirements and the plan that a run of format 1 elected. Later events name units by their
-// index, so parts and units are split exactly as they were then.
+// The elections of a run of format 1, counted again, and the requirements and plan that they chose.
+// Later events name units by index, so parts and units are split exactly as they were then.
 import { pathsOf, type Plan } from "../../brief/brief.ts";
 import { ancestorsOf, orderOf, splitInPlace } from "../../brief/unit-graph.ts";
 import {
@@ -25,6 +25,9 @@ import {
   type Vote,
 } from "./event.ts";
 
+/** A run whose journal is of format 1 so far. */
+export type OldRun = Run & { readonly format1: Format1 };
+
 /** Counts proposals or ballots of the run's own choice; those of an earlier one change nothing. */
 export function planning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]): Run {
   const { of, round, retry, choice } = run.format1;
@@ -42,7 +45,7 @@ export function planning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]):
   if (of === "requirements") {
     return { ...next({ of: "plan", retry: 0 }), requirements: parseRequirements(result.text) };
   }
-  const plan = grown(run, parsePlan(result.text));
+  const plan = growPlan(run, parsePlan(result.text));
   if (nextPart(plan) !== undefined) return next({ plan, round: round + 1 });
   const waits = run.started.mode === "plan" || run.started.config.approval === "always";
   const after = planned(next({ plan, round: 0 }), planOf(plan));
@@ -53,9 +56,9 @@ const nextPart = (plan: OldPlan): number | undefined =>
   orderOf(planOf(plan))?.find((i) => plan.units[i]?.part !== undefined && !plan.units[i].child);
 
 /** A part that lies too deep, or whose units find no room, is left to a child run. */
-function grown({ started, format1 }: OldRun, elected: OldPlan): OldPlan {
+function growPlan({ started, format1 }: OldRun, elected: OldPlan): OldPlan {
   const part = format1.round === 0 ? undefined : nextPart(format1.plan);
-  const plan = part === undefined ? elected : split(format1.plan, part, elected);
+  const plan = part === undefined ? elected : splitPart(format1.plan, part, elected);
   const { unitsMax, runDepthMax, planDepthMax = 0 } = started.config.limits;
   if (started.repository === null || (started.parent?.depth ?? 0) >= runDepthMax) return plan;
   const full = part !== undefined && plan.units.length > unitsMax;
@@ -68,7 +71,7 @@ function grown({ started, format1 }: OldRun, elected: OldPlan): OldPlan {
 }
 
 /** The inner units in the place of part `i`, and all numbered again. */
-function split({ units }: OldPlan, i: number, inner: OldPlan): OldPlan {
+function splitPart({ units }: OldPlan, i: number, inner: OldPlan): OldPlan {
   const part = units[i];
   if (!part) return { units };
   const inside = (id: string): string => `${part.id}.${id}`;
@@ -108,10 +111,7 @@ export function replanned(run: Run, i: number, text: string): Plan | null {
   return shared ? null : plan;
 }
 
-// § Format 1 records votes but no results: they are counted again by the run's stop rule.
-
-/** A run whose journal is of format 1 so far. */
-export type OldRun = Run & { readonly format1: Format1 };
+// Format 1 records votes but no results, so they are counted again by the run's stop rule.
 
 /** Votes in the order of their numbers; a number counts once. */
 export const joined = (known: readonly Vote[], more: readonly Vote[]): readonly Vote[] =>
@@ -131,12 +131,12 @@ export function standings(
     .filter(({ n }, i) => n === i)
     .map(({ n, model = modelOf(started, n), class: name }) => {
       const { stratum, weight } = originOf(started, { n, model });
-      tally = cast(tally, n, stratum, parseBallot(name, failed), weight);
+      tally = cast(tally, n, stratum, parseVote(name, failed), weight);
       return standing(tally, rule);
     });
 }
 
-function parseBallot(name: string | undefined, failed: readonly (string | null)[]): Ballot {
+function parseVote(name: string | undefined, failed: readonly (string | null)[]): Ballot {
   if (name === undefined) return { kind: "spoiled", flags: ["spoiled"] };
   const of = { class: name as ClassId };
   return failed.includes(name)
@@ -148,18 +148,23 @@ function parseBallot(name: string | undefined, failed: readonly (string | null)[
 export const endOf = (all: readonly Standing[]): Standing | undefined =>
   all.find(({ kind }) => kind !== "open");
 
-type Chosen =
+type ChoiceOutcome =
   | { readonly kind: "open"; readonly choice: Choice }
   | { readonly kind: "elected"; readonly text: string }
   | { readonly kind: "blocked"; readonly cause: string };
 
 /** What a choice comes to with more proposals or ballots. */
-export function choose(run: Run, known: Choice, poll: ChoicePoll, votes: readonly Vote[]): Chosen {
+export function choose(
+  run: Run,
+  known: Choice,
+  poll: ChoicePoll,
+  votes: readonly Vote[],
+): ChoiceOutcome {
   const due = isComplete(run, known.propose) ? "choose" : "propose";
   const choice = poll.kind === due ? { ...known, [due]: joined(known[due], votes) } : known;
   if (!isComplete(run, choice.propose)) return { kind: "open", choice };
   const valid = choice.propose.flatMap((vote) => vote.class ?? []);
-  const elected = (name: string | undefined): Chosen => {
+  const elected = (name: string | undefined): ChoiceOutcome => {
     const text = choice.propose.find((one) => one.class === name && "text" in one)?.text;
     const cause = "the ballots found none of the proposals right";
     return text === undefined ? { kind: "blocked", cause } : { kind: "elected", text };

@@ -1,4 +1,4 @@
-// Folds a journal of format 1 into today's run, until the event `upgraded`.
+// Folds a journal of format 1 into today's run until the event `upgraded`, and upgrades the run.
 import { issueRefusal } from "../../brief/issue.ts";
 import { defaultConfig, withCaps, type Config } from "../../config/config.ts";
 import type { Timed } from "../action.ts";
@@ -27,15 +27,15 @@ type Fold = (run: Run | null, event: Event) => Run;
 /** The run after an event of either format. Throws where the event fits neither. */
 export function readStored(run: Run | null, event: Stored, fold: Fold): Run {
   if (run?.format1) {
-    const after = step({ ...run, format1: run.format1 }, event, fold);
+    const after = applyOldEvent({ ...run, format1: run.format1 }, event, fold);
     return { ...after, at: Math.max(run.at, event.at) };
   }
   if (isCurrent(event)) return fold(run, event);
-  if (event.kind === "started") return run ?? begun(event);
+  if (event.kind === "started") return run ?? beginOldRun(event);
   throw new Error(`the event ${event.kind} belongs to a run of format 1`);
 }
 
-function begun(old: OldStarted): Run {
+function beginOldRun(old: OldStarted): Run {
   const format1: Format1 = {
     of: old.parent ? "plan" : "requirements",
     round: 0,
@@ -55,7 +55,7 @@ function begun(old: OldStarted): Run {
   return openUnits({ ...planned(run, planOf(old.plan)), phase: { kind: "units" } });
 }
 
-function step(run: OldRun, event: Stored, fold: Fold): Run {
+function applyOldEvent(run: OldRun, event: Stored, fold: Fold): Run {
   if (event.kind === "started") return run;
   // Revisions were counted differently: the run takes the published one, and a restart adds one.
   if (event.kind === "published") return { ...fold(run, event), revision: event.revision };
@@ -64,13 +64,13 @@ function step(run: OldRun, event: Stored, fold: Fold): Run {
   const reading = (more: Partial<Format1>) => ({ ...run, format1: { ...run.format1, ...more } });
   switch (event.kind) {
     case "sampled":
-      return sampled(run, event);
+      return recordOldSamples(run, event);
     case "surveyed":
-      return settled(run, (key) => key.startsWith("survey/"));
+      return clearRetries(run, (key) => key.startsWith("survey/"));
     case "probed":
-      return settled(run, (key) => key.startsWith(`probe/${event.unit}/`));
+      return clearRetries(run, (key) => key.startsWith(`probe/${event.unit}/`));
     case "verified": {
-      const after = settled(run, (key) => key.startsWith(`verify/${event.unit}/`));
+      const after = clearRetries(run, (key) => key.startsWith(`verify/${event.unit}/`));
       const ofClass = "class" in event && event.class !== null;
       return ofClass ? checked(after, event) : fold(elected(after, event), event);
     }
@@ -79,7 +79,7 @@ function step(run: OldRun, event: Stored, fold: Fold): Run {
     case "displaced":
       return fold(elected(run, event), event);
     case "merged":
-      return fold(mergeable(run, event.unit), event);
+      return fold(makeMergeable(run, event.unit), event);
     case "rejected": {
       const retry = run.format1.retry + (run.phase.kind === "approval" ? 1 : 0);
       return fold(reading({ retry }), event);
@@ -96,18 +96,18 @@ function step(run: OldRun, event: Stored, fold: Fold): Run {
 }
 
 /** A merge is a fact, whatever the unit was doing. */
-function mergeable(run: Run, unit: number): Run {
+function makeMergeable(run: Run, unit: number): Run {
   const kind = run.units[unit]?.phase.kind;
   if (kind === "elected" || kind === "merged") return run;
   return withUnit(run, unit, (state) => ({ ...state, phase: electedPhase(null) }));
 }
 
-const settled = (run: OldRun, isSettled: (key: string) => boolean): OldRun => ({
+const clearRetries = (run: OldRun, isSettled: (key: string) => boolean): OldRun => ({
   ...run,
   retries: new Map([...run.retries].filter(([key]) => !isSettled(key))),
 });
 
-function sampled(before: OldRun, event: OldSampled): Run {
+function recordOldSamples(before: OldRun, event: OldSampled): Run {
   const { poll, votes, microUsd, tokens } = event;
   const spoiled = { ...before.spend.spoiled };
   for (const flag of votes.flatMap((vote) => vote.spoiled?.[0] ?? [])) {
@@ -122,7 +122,7 @@ function sampled(before: OldRun, event: OldSampled): Run {
     calls: before.spend.calls + Math.max(1, votes.length),
   };
   const prefix = poll.kind === "step" ? `sample/${poll.unit}.` : "sample/";
-  const run = settled(
+  const run = clearRetries(
     { ...before, spend },
     (key) => key.startsWith(prefix) && votes.some(({ n }) => key.endsWith(`/${n}`)),
   );
@@ -133,7 +133,7 @@ function sampled(before: OldRun, event: OldSampled): Run {
   return planning(run, poll, votes);
 }
 
-// § How an unfinished run of format 1 continues: merged units stay, and a new brief covers the rest.
+// The upgrade of an unfinished run: merged units stay, and a new brief covers the rest.
 
 /**
  * What a run of format 1 does instead of its usual actions. One that waits for a retry is left as
@@ -175,7 +175,10 @@ export function upgraded(before: Run): Run {
   return briefingAgain(after, titles.length > 0 ? note : undefined);
 }
 
-/** A journal does not say which values were set, so one that equals its old default was not. */
+/**
+ * A journal does not say which settings were set, so a value that equals its old default is taken
+ * as unset and gets today's default.
+ */
 function withNewDefaults(config: Config): Config {
   const chosen = <T>(value: T, oldDefault: T) => (value === oldDefault ? undefined : value);
   // Every old journal holds the retired keys, which would be reported as set.

@@ -24,15 +24,15 @@ function progressOf({ format1, units }: OldRun, unit: number, attempt: number): 
   return { ...noVotes, attempt, step: 0, closed: false, replan: emptyChoice, doubted };
 }
 
-function placed(run: OldRun, unit: number, known: Progress, phase: UnitPhase): Run {
+function placeUnit(run: OldRun, unit: number, known: Progress, phase: UnitPhase): Run {
   const active = [...run.format1.progress].filter(([i]) => run.active.includes(i));
   const format1 = { ...run.format1, progress: new Map(active).set(unit, known) };
   return withUnit({ ...run, format1 }, unit, (s) => ({ ...s, attempt: known.attempt, phase }));
 }
 
-const working = ({ branch: line, started }: Run): UnitPhase => ({
+const votingPhaseOf = ({ branch, started }: Run): UnitPhase => ({
   kind: "voting",
-  onto: line.head ?? started.base.head,
+  onto: branch.head ?? started.base.head,
   election: emptyElection,
 });
 
@@ -42,21 +42,21 @@ export function elected(run: OldRun, { unit, attempt }: Omit<StepRef, "step">): 
   if (!known || known.closed) return run;
   const verifiedOnto = known.checks.findLast((one) => one.verdict === "passed")?.onto ?? null;
   const closed = { ...known, ...noVotes, closed: true };
-  return placed(run, unit, closed, { ...electedPhase(null), verifiedOnto });
+  return placeUnit(run, unit, closed, { ...electedPhase(null), verifiedOnto });
 }
 
 /** Votes on a step, or ballots of its runoff. */
 export function voted(run: OldRun, poll: StepPoll, votes: readonly Vote[]): Run {
   if (poll.part === "probe") return run;
   const list = poll.part === "ballot" ? "runoff" : "votes";
-  return stepped(run, poll, (known) => ({ ...known, [list]: joined(known[list], votes) }));
+  return updateStep(run, poll, (known) => ({ ...known, [list]: joined(known[list], votes) }));
 }
 
 /** The check of one class of a step. */
 export const checked = (run: OldRun, event: OldVerified): Run =>
-  stepped(run, event, (known) => ({ ...known, checks: [...known.checks, event] }));
+  updateStep(run, event, (known) => ({ ...known, checks: [...known.checks, event] }));
 
-function stepped(run: OldRun, ref: StepRef, change: (known: Progress) => Progress): Run {
+function updateStep(run: OldRun, ref: StepRef, change: (known: Progress) => Progress): Run {
   const { unit, attempt, step } = ref;
   const [before, state] = [progressOf(run, unit, attempt), run.units[unit]];
   if (!before || !state || before.closed || step < before.step) return run;
@@ -74,9 +74,9 @@ function stepped(run: OldRun, ref: StepRef, change: (known: Progress) => Progres
     inconclusive: "verification stayed inconclusive",
   }[outcome];
   const phase = typeof blocked === "string" && blockedPhase(`step ${step + 1}: ${blocked}`);
-  const after = placed(run, unit, { ...known, doubted }, phase || working(run));
+  const after = placeUnit(run, unit, { ...known, doubted }, phase || votingPhaseOf(run));
   const done = outcome === "elected" && step + 1 === run.format1.plan.units[unit]?.steps.length;
-  return done && run.started.repository === null ? finished(after, unit) : after;
+  return done && run.started.repository === null ? finishVotedUnit(after, unit) : after;
 }
 
 function outcomeOf(run: OldRun, known: Progress) {
@@ -120,7 +120,7 @@ function countOf(run: OldRun, { votes, runoff }: Progress, failed: readonly (str
 }
 
 /** A run without a repository only voted: an elected unit counts as merged. */
-function finished(run: Run, unit: number): Run {
+function finishVotedUnit(run: Run, unit: number): Run {
   const { head } = run.started.base;
   const phase = electedPhase(null);
   const voted = withUnit(run, unit, (s) => merged({ ...s, phase }, { head, commit: head }));
@@ -135,13 +135,15 @@ export function replanning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]
   const { index: unit } = poll.unit;
   const result = choose(run, known.replan, poll, votes);
   if (result.kind === "open") {
-    return placed(run, unit, { ...known, replan: result.choice }, working(run));
+    return placeUnit(run, unit, { ...known, replan: result.choice }, votingPhaseOf(run));
   }
   const plan = result.kind === "elected" ? replanned(run, unit, result.text) : null;
   // A unit that was only too large continues without a new plan.
   const goesOn = !plan && known.votes.some(({ large }) => large !== undefined);
-  const phase = goesOn ? working(run) : blockedPhase("it failed, and no new plan was agreed on");
-  const ended = placed(run, unit, { ...known, replan: null, closed: plan !== null }, phase);
+  const phase = goesOn
+    ? votingPhaseOf(run)
+    : blockedPhase("it failed, and no new plan was agreed on");
+  const ended = placeUnit(run, unit, { ...known, replan: null, closed: plan !== null }, phase);
   const after = withUnit(ended, unit, (s) => ({ ...s, rebriefed: true }));
   if (!plan) return after;
   return openUnits(withUnit(planned(after, plan, after.units), unit, restarted));

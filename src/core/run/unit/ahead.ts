@@ -1,5 +1,5 @@
-// Units that are solved while one that they need waits for a review. Only the election runs ahead:
-// such a unit is verified and pushed once all that it needs is merged, like any other.
+// Units that wait for others: those solved ahead while a unit that they need awaits a review, and
+// those whose merge GitHub has deferred.
 import { combineEdits } from "../../../features/generated-files/model.ts";
 import { isChild, type Unit } from "../../brief/brief.ts";
 import { ancestorsOf } from "../../brief/unit-graph.ts";
@@ -12,6 +12,9 @@ import type { Run } from "../state.ts";
 import { revised, starting, withUnit, withUnitRevised } from "./plan.ts";
 import type { Ahead, UnitState } from "./state.ts";
 import { inputOf, verdictOf } from "./verdict.ts";
+
+// Working ahead. Only the election runs ahead: such a unit is verified and pushed once all that it
+// needs is merged, like any other.
 
 /** The unmerged unit that a unit which began ahead waits for; null for any other unit. */
 function awaitedBy(run: Run, i: number): number | null {
@@ -43,12 +46,12 @@ const needsOf = ({ plan: { units } }: Run, i: number): readonly number[] =>
  */
 export function withUnitsAhead(before: Run, run: Run, unit: number | null): Run {
   if (!run.started.worksAhead || run === before) return run;
-  const after = run.merged > before.merged ? unparked(before, run) : run;
-  return unit === null || run.phase.kind !== "units" ? after : begunOn(after, unit);
+  const after = run.merged > before.merged ? unparkUnits(before, run) : run;
+  return unit === null || run.phase.kind !== "units" ? after : beginUnitsOn(after, unit);
 }
 
-/** An election that was opened while its unit was parked begins on the commit with all it needs. */
-function unparked(before: Run, run: Run): Run {
+/** An election that was opened while its unit was parked starts afresh on the run branch's head. */
+function unparkUnits(before: Run, run: Run): Run {
   const onto = run.branch.head;
   const free = run.active.filter((i) => isParked(before, i) && !isParked(run, i));
   const moved = (state: UnitState): UnitState =>
@@ -58,8 +61,8 @@ function unparked(before: Run, run: Run): Run {
   return free.reduce((after, i) => withUnit(after, i, moved), run);
 }
 
-/** Begins the waiting units for which the work of unit `j` holds all that they need. */
-function begunOn(run: Run, j: number): Run {
+/** Begins the waiting units whose needs are all contained in the code of unit `j`. */
+function beginUnitsOn(run: Run, j: number): Run {
   const waiting = (run.dependents[j] ?? []).filter(
     (i) => run.units[i]?.phase.kind === "waiting" && mayBegin(run.plan.units[i]),
   );
@@ -97,7 +100,7 @@ function baseAfter(run: Run, j: number): Omit<Ahead, "attempt"> | null {
 }
 
 function awaitsReview(run: Run, j: number, state: UnitState): boolean {
-  // One that other merges have passed is rebuilt only after its review.
+  // A unit that is behind the run branch is rebuilt only after its review, so `current` is ignored.
   const open = verdictOf(run, j).conditions.filter(
     (one) => one.state !== "holds" && one.kind !== "current",
   );
@@ -110,7 +113,7 @@ function awaitsReview(run: Run, j: number, state: UnitState): boolean {
   );
 }
 
-// § Merges that GitHub did not do at once: they wait for the branch's rules or in its merge queue.
+// Deferred merges, which wait for the branch's rules or in its merge queue.
 
 export function deferralChanged(run: Run, event: DeferralEvent): Run {
   return withUnitRevised(run, event.unit, (state) => {

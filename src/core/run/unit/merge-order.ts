@@ -1,5 +1,5 @@
-// Which unit may be pushed, rebuilt or merged. Only one is on its way at a time: a merge makes
-// every other pull request stale, so its CI run and its writes would have been in vain.
+// The merge order of units, and what follows for their pull requests. Only one unit is on its way
+// at a time: a merge makes every other pull request stale, which wastes its CI run and its writes.
 import { closingUnits } from "../../../features/whole-program/run/units.ts";
 import { gate, type GateInput } from "../../gate/gate.ts";
 import { isOwnBranch } from "../names.ts";
@@ -8,12 +8,12 @@ import { deferralOf, isParked } from "./ahead.ts";
 import { conclusionOf, inputOf, verdictOf } from "./verdict.ts";
 
 /** The unit that may merge or be rebuilt. */
-export const turnOf = (run: Run): number | null => orderOf(run).turn;
+export const turnOf = (run: Run): number | null => mergeOrderOf(run).next;
 
 /** The unit that new pushes wait for; null if every pushed unit waits for a person. */
 export function aheadOf(run: Run): number | null {
-  const { turn, checking } = orderOf(run);
-  return turn ?? checking;
+  const { next, checking } = mergeOrderOf(run);
+  return next ?? checking;
 }
 
 /** Units are pushed in plan order, a verified one first, up to `openPullsMax` at a time. */
@@ -29,10 +29,10 @@ export function mayOpen(run: Run, i: number): boolean {
 }
 
 /**
- * The first that was opened has the turn, a current one before one that must be rebuilt.
- * @returns also a current unit that waits for CI, while which no other is rebuilt.
+ * `next` is the earliest pull request whose gate is open, a current one before one that must be
+ * rebuilt. `checking` is a current unit that waits for CI; no other is rebuilt meanwhile.
  */
-function orderOf(run: Run): { turn: number | null; checking: number | null } {
+function mergeOrderOf(run: Run): { next: number | null; checking: number | null } {
   let stale: number | null = null;
   let checking: number | null = null;
   for (const j of inOpeningOrder(run)) {
@@ -40,17 +40,17 @@ function orderOf(run: Run): { turn: number | null; checking: number | null } {
     if (state?.phase.kind !== "elected" || !state.phase.push) continue;
     const { onto } = state.phase.push;
     const current = onto === run.branch.head;
-    // What is asked of a stale one beyond its tests is asked again, of the tree it is rebuilt into.
+    // A stale unit is measured and accepted after it is rebuilt, so neither holds it back here.
     const later = current ? {} : { measures: [], toAccept: [] };
     const isExcused = state.phase.status?.excused !== undefined;
     const input = withoutWaitOfCi(inputOf(run, j), current, isExcused);
     const verdict = gate({ ...input, targetHead: onto, verifiedOnto: onto, ...later });
     const isOpen = verdict.kind === "open";
-    if ((isOpen && current) || deferralOf(state)?.queued) return { turn: j, checking };
+    if ((isOpen && current) || deferralOf(state)?.queued) return { next: j, checking };
     if (isOpen) stale ??= j;
     else if (current && conclusionOf(verdict) === null) checking ??= j;
   }
-  return { turn: checking === null ? stale : null, checking };
+  return { next: checking === null ? stale : null, checking };
 }
 
 /**
@@ -69,7 +69,7 @@ function inOpeningOrder(run: Run): readonly number[] {
   return run.active.toSorted((a, b) => pullOf(a) - pullOf(b));
 }
 
-// § Which pull requests are drafts. GitHub asks code owners to review every one that is not.
+// Which pull requests are drafts. GitHub asks code owners to review every one that is not.
 
 /** Pull requests into Quorum's own branches are not for people, unless CI would skip a draft. */
 export const draftsInto = ({ started }: Run, base: string): boolean =>
@@ -78,7 +78,7 @@ export const draftsInto = ({ started }: Run, base: string): boolean =>
 export const isDraft = (run: Run, i: number): boolean =>
   draftsInto(run, run.branch.name) && conclusionOf(verdictOf(run, i)) !== "action_required";
 
-// § With `merge.into: base` there is no final pull request, so the last unit's closes the issue.
+// With `merge.into: base` there is no final pull request, so the last unit's closes the issue.
 
 /** Whether the unit's merge ends the run. Runs without `baseChoice` never say `Fixes` there. */
 export const completes = (run: Run, i: number): boolean =>

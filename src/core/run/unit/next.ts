@@ -1,4 +1,4 @@
-// The actions that are due for one unit, and the order in which units are pushed and merged.
+// The actions that are due for one unit, and the buttons that its gate offers.
 import { childActions } from "../../../features/child-runs/run/parent.ts";
 import { hasUncheckedContract } from "../../../features/contracts/run/record.ts";
 import { isAmendment } from "../../../features/final-pull-request/run/begin.ts";
@@ -146,8 +146,6 @@ function electedActions(
   const from = Math.min(usual, recheckAt(run, state));
   return [...list, [{ kind: "pollPull", unit: i, head: push.head }, from]];
 }
-
-// § When a unit's gate offers Approve, and when it changes to offer Retry.
 
 /** Whether the gate waits for an approval. A request for changes is its author's to withdraw. */
 export const awaitsApproval = (run: Run, i: number): boolean =>

@@ -12,7 +12,7 @@ import { originOf } from "../sample-origin.ts";
 import type { CiRoute, Started } from "../started.ts";
 import type { Run } from "../state.ts";
 import type { TransitionContext, UnitState } from "./state.ts";
-import { begun as begun__unit, unitAtStart } from "./transitions.ts";
+import { begun, unitAtStart } from "./transitions.ts";
 
 /** The run with a plan. @param known states of its first units; the others wait. */
 export function planned(run: Run, plan: Plan, known: readonly UnitState[] = []): Run {
@@ -30,7 +30,7 @@ export function planned(run: Run, plan: Plan, known: readonly UnitState[] = []):
   return { ...run, plan, dependents: dependentsOf(plan), serving, units: states };
 }
 
-/** Starts every unit that needs nothing (more), once the run branch stands. */
+/** Starts every waiting unit whose needs are merged, once the run branch exists. */
 export function openUnits(run: Run): Run {
   if (run.phase.kind !== "units") return run;
   const target = run.branch.head;
@@ -47,27 +47,26 @@ export function openUnits(run: Run): Run {
 export function starting(run: Run, i: number, target: Sha): Run {
   const state = run.units[i];
   if (!state) return run;
-  const begun = begun__unit(state, unitContext(run, i), target);
-  const units = run.units.with(i, begun);
+  const units = run.units.with(i, begun(state, unitContext(run, i), target));
   const active = [...run.active, i].sort((a, b) => a - b);
   return { ...run, units, active };
 }
 
-/** Applies a transition to one unit and bumps the revision when it changed anything. */
+/** Applies a transition to one unit, and marks the status as stale if that changed anything. */
 export function withUnitRevised(
   run: Run,
   i: number,
-  move: (s: UnitState, f: TransitionContext) => UnitState,
+  move: (state: UnitState, context: TransitionContext) => UnitState,
 ): Run {
   const after = withUnit(run, i, move);
   return after === run ? run : revised(after);
 }
 
-/** Applies a transition to one unit without raising the revision. */
+/** Applies a transition to one unit without making an update of the status due. */
 export function withUnit(
   run: Run,
   i: number,
-  move: (s: UnitState, f: TransitionContext) => UnitState,
+  move: (state: UnitState, context: TransitionContext) => UnitState,
 ): Run {
   const state = run.units[i];
   if (!state) return run;
@@ -124,7 +123,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
   });
 }
 
-/** Whether a run that starts so verifies anything in a sandbox. */
+/** Whether the run, as it was started, verifies anything in a sandbox. */
 export const sandboxes = ({ sandboxed, config, repository, detectsTests }: Started): boolean =>
   sandboxed && (config.test !== null || detectsTests === true) && repository !== null;
 

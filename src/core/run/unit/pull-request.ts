@@ -4,6 +4,7 @@ import { awaitingTakeover, hasManual } from "../../../features/manual-commits/ru
 import { logsOf } from "../../../features/red-ci/model.ts";
 import { isChild } from "../../brief/brief.ts";
 import { awaitsCi, awaitsStart, readingOf } from "../../gate/checks.ts";
+import { shortSha } from "../../kernel.ts";
 import type { EventOf } from "../event.ts";
 import { withSilentCi } from "../schedule.ts";
 import { mergedInto, type Run } from "../state.ts";
@@ -19,12 +20,12 @@ export function pushed(state: UnitState, event: EventOf<"pushed">): UnitState {
     return { ...state, branch };
   const push = { head: event.head, onto: event.onto, at: event.at };
   const phase = { ...state.phase, push, status: null };
-  // Journals from before `takenOver` push without one.
+  // Older journals have a push without a `takenOver` before it, so the request is cleared here.
   const { takeover: _skipped, ...rest } = state;
   return { ...rest, ...(phase.won && { pushedWon: phase.won }), branch, phase };
 }
 
-/** The branch, the pull request or the place of the elected text is not as we left it. */
+/** The unit's branch or pull request is not as Quorum left it, or its edits no longer apply. */
 export function displaced(
   state: UnitState,
   event: EventOf<"displaced">,
@@ -45,14 +46,18 @@ export function displaced(
 /**
  * A poll of the pull request: green or pending CI is noted; red CI on our head opens a new attempt.
  */
-function polled(state: UnitState, event: EventOf<"looked">, context: TransitionContext): UnitState {
+function applyPoll(
+  state: UnitState,
+  event: EventOf<"looked">,
+  context: TransitionContext,
+): UnitState {
   const { phase } = state;
   if (phase.kind !== "elected" || phase.push?.head !== event.head) return state;
   if (event.ci === "red") {
     const tails = event.failed.map(
       (c) => `${c.name}: ${c.conclusion ?? ""} ${c.summary.slice(-600)}`,
     );
-    const cause = `CI was red on ${event.head.slice(0, 12)}: ${tails.join(" · ")}`;
+    const cause = `CI was red on ${shortSha(event.head)}: ${tails.join(" · ")}`;
     const replaceable = isChild(context.unit) && !hasManual(state);
     if (replaceable) return red(state, cause);
     const { ciLog: _earlier, ...rest } = state;
@@ -64,7 +69,7 @@ function polled(state: UnitState, event: EventOf<"looked">, context: TransitionC
   const isRerun = phase.status?.ci === "green" && event.ci === "pending";
   const since = isRerun || (phase.status && awaitsStart(phase.status)) ? at : phase.status?.since;
   if (awaitsCi(event) && at - (since ?? phase.push.at) > context.ciMs) {
-    const cause = `CI did not report on ${head.slice(0, 12)} in time: ${because}`;
+    const cause = `CI did not report on ${shortSha(head)} in time: ${because}`;
     return { ...state, phase: blockedPhase(cause) };
   }
   const status = { at, head, ...readingOf(event), changesRequestedBy, approvedBy };
@@ -97,7 +102,7 @@ export function pullPolled(run: Run, event: EventOf<"looked">): Run {
     before?.phase.kind === "elected" &&
     before.phase.status?.ci === event.ci &&
     before.phase.status.because === event.because;
-  const after = withUnit(seen, event.unit, (s, c) => polled(s, event, c));
+  const after = withUnit(seen, event.unit, (s, c) => applyPoll(s, event, c));
   const stays = after.units[event.unit]?.phase.kind === before?.phase.kind;
   return after === seen || (same && stays) ? after : revised(after);
 }
@@ -113,14 +118,14 @@ export function gatePosted(run: Run, { unit: i, head, conclusion }: EventOf<"gat
     run.started.follows && status
       ? { ...readingOf(status), at: status.at, since: status.at, head }
       : run.branchCi;
-  return finished({ ...after, branchCi }, i, { head, commit: head });
+  return finishUnit({ ...after, branchCi }, i, { head, commit: head });
 }
 
 /** A poll that began before a newer merge reports an older head, which is ignored. */
 export function mergedUnit(run: Run, event: Omit<EventOf<"merged">, "kind" | "at">): Run {
   if (run.units[event.unit]?.phase.kind !== "elected") return run;
   const branch = mergedInto(run.branch, event.commit, event.line);
-  const after = finished({ ...run, branch }, event.unit, event);
+  const after = finishUnit({ ...run, branch }, event.unit, event);
   // Its merge closes the issue, which may have stopped the run first.
   if (completes(run, event.unit)) return { ...after, phase: { kind: "done" } };
   if (!run.single) return after;
@@ -129,7 +134,7 @@ export function mergedUnit(run: Run, event: Omit<EventOf<"merged">, "kind" | "at
   return { ...after, final, phase: { kind: "done" } };
 }
 
-function finished(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" | "commit">): Run {
+function finishUnit(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" | "commit">): Run {
   const pull = run.single ? (run.units[i]?.pull ?? null) : null;
   const final = pull === null ? run.final : { pull, draft: false };
   const after = withUnitRevised({ ...run, final }, i, (s) => merged(s, merge));

@@ -29,7 +29,7 @@ export interface UnitState {
   readonly ciEvidence?: readonly string[];
   /** What ballots refused in its earlier elections, newest last; goes into the prompts. */
   readonly faults?: readonly string[];
-  /** The last winner that failed only in the whole suite, and the attempt that is shown it. */
+  /** The last winner that failed only in the whole suite, and the attempt whose authors see it. */
   readonly missed?: { readonly diff: string; readonly attempt: number };
   /** Absent until a contract has refused an answer, or held for a winner. */
   readonly contracts?: ContractRecord;
@@ -161,7 +161,7 @@ export const blockedPhase = (cause: string): Extract<UnitPhase, { readonly kind:
   draft: null,
 });
 
-/** What a verification that passed has shown. */
+/** The test evidence of a verification that passed. */
 export interface Proof {
   /** Named tests that ran. */
   readonly tests: number;

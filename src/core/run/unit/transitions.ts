@@ -1,5 +1,5 @@
 // The transitions of a unit until it is verified.
-import { gaveUp, retried as retried__child } from "../../../features/child-runs/run/unit.ts";
+import { gaveUp, retried as retryChildUnit } from "../../../features/child-runs/run/unit.ts";
 import { withChecked } from "../../../features/contracts/run/record.ts";
 import { awaitingTakeover, hasManual, rereading } from "../../../features/manual-commits/run.ts";
 import { isChild, type Unit } from "../../brief/brief.ts";
@@ -19,7 +19,7 @@ import {
   type Sampled,
 } from "../../election/election.ts";
 import type { Won } from "../../election/winner.ts";
-import type { Instant, Sha } from "../../kernel.ts";
+import { shortSha, type Instant, type Sha } from "../../kernel.ts";
 import type { EventOf } from "../event.ts";
 import type { BudgetLimit, Sum } from "../spend.ts";
 import { blockedPhase, electedPhase, type TransitionContext, type UnitState } from "./state.ts";
@@ -27,6 +27,8 @@ import { blockedPhase, electedPhase, type TransitionContext, type UnitState } fr
 const inconclusiveMax = 4;
 export const evidenceMax = 3;
 const faultsMax = 12;
+
+export const noSpend: Sum = { microUsd: 0, tokens: 0 };
 
 /** A unit that waits for all that it needs. */
 export const unitAtStart = (unit: Unit, attemptsMax: number): UnitState => ({
@@ -47,15 +49,15 @@ export const unitAtStart = (unit: Unit, attemptsMax: number): UnitState => ({
 
 /** What a unit needs is merged: its election is opened, or a child run is to be started. */
 export const begun = (state: UnitState, context: TransitionContext, onto: Sha): UnitState =>
-  isChild(context.unit) ? { ...state, phase: { kind: "child" } } : voting(state, onto);
+  isChild(context.unit) ? { ...state, phase: { kind: "child" } } : openVoting(state, onto);
 
-const voting = (state: UnitState, onto: Sha): UnitState => ({
+const openVoting = (state: UnitState, onto: Sha): UnitState => ({
   ...state,
   phase: { kind: "voting", onto, election: emptyElection },
   inconclusive: null,
 });
 
-const remembering = (state: UnitState, cause: string): UnitState => ({
+const withEvidence = (state: UnitState, cause: string): UnitState => ({
   ...state,
   evidence: [...state.evidence, cause].slice(-evidenceMax),
 });
@@ -66,21 +68,21 @@ export function nextAttempt(
   context: TransitionContext,
   evidence: string,
 ): UnitState {
-  const known = remembering(state, evidence);
+  const known = withEvidence(state, evidence);
   if (hasManual(state)) return awaitingTakeover(known, evidence);
   if (isChild(context.unit)) return gaveUp(known, evidence);
   if (state.attempt < state.attemptsMax && context.target !== null) {
-    return voting({ ...known, attempt: state.attempt + 1 }, context.target);
+    return openVoting({ ...known, attempt: state.attempt + 1 }, context.target);
   }
   const cause = `attempt ${state.attempt} of ${state.attemptsMax} failed: ${evidence}`;
   const draft = state.phase.kind === "elected" ? (state.phase.won?.diff ?? null) : null;
   const inCi = state.ciEvidence?.includes(evidence) && ({ failedInCi: true } as const);
   const phase = { ...blockedPhase(cause), draft, ...inCi };
-  return rebriefing({ ...known, phase }, cause, context);
+  return startRebrief({ ...known, phase }, cause, context);
 }
 
-/** The cause goes into one new brief; without one, the unit continues in the phase that it has. */
-function rebriefing(
+/** Opens the election of a new brief, once for each unit. Otherwise the unit stays in its phase. */
+function startRebrief(
   state: UnitState,
   cause: string,
   { rebriefs, target }: TransitionContext,
@@ -95,14 +97,14 @@ export const impossible = (
   state: UnitState,
   cause: string,
   context: TransitionContext,
-): UnitState => rebriefing({ ...state, phase: blockedPhase(cause) }, cause, context);
+): UnitState => startRebrief({ ...state, phase: blockedPhase(cause) }, cause, context);
 
 const results = new WeakMap<Election, Decided>();
 
 /** What a unit's election has come to; worked out once, though every model call asks. */
 export function resultOf(election: Election, { rules, decide }: TransitionContext): Decided {
   const result = results.get(election) ?? decide?.(election) ?? decideUnit(election, rules);
-  // All units begin with the same empty record, under rules of their own.
+  // `emptyElection` is shared by all units, whose rules differ, so its result is not cached.
   if (election !== emptyElection) results.set(election, result);
   return result;
 }
@@ -140,30 +142,33 @@ export function counted(
       const known = withFaults(state, election, context);
       const blocked: UnitState = { ...known, phase: { ...asked, ...(!context.decide && kept) } };
       if (result.blamesEnvironment) return blocked;
-      return question ? blocked : rebriefing(remembering(blocked, cause), cause, context);
+      return question ? blocked : startRebrief(withEvidence(blocked, cause), cause, context);
     }
     case "elected":
-      return elected(withFaults(state, election, context), result.won, context);
+      return acceptWinner(withFaults(state, election, context), result.won, context);
   }
 }
 
-/** A size that the settings forbid waits for a review, which a single unit gets anyway. */
-function elected(state: UnitState, won: Won, context: TransitionContext): UnitState {
+/**
+ * A winner above the size limit needs a review, or in older runs a new brief. The only unit of a
+ * run is reviewed anyway, so there its size is a mere warning.
+ */
+function acceptWinner(state: UnitState, won: Won, context: TransitionContext): UnitState {
   const after = { ...state, phase: electedPhase(won) };
   if (!won.flags.includes("large")) return after;
   if (!context.single) {
     if (context.keepsLarge) return after;
-    return rebriefing(after, `it changes ${won.lines} lines, too many for one unit`, context);
+    return startRebrief(after, `it changes ${won.lines} lines, too many for one unit`, context);
   }
   const flags = won.flags.filter((flag) => flag !== "large");
   return { ...state, phase: electedPhase({ ...won, flags, warned: [...won.warned, "large"] }) };
 }
 
-/** The first of two more attempts: under a new brief, or after a person's answer or retry. */
+/** Grants two more attempts and starts the first: after a new brief, an answer or a retry. */
 export function restarted(state: UnitState, context: TransitionContext): UnitState {
   if (context.target === null) return state;
   const attempts = { attempt: state.attempt + 1, attemptsMax: state.attempt + 2 };
-  return voting({ ...state, ...attempts }, context.target);
+  return openVoting({ ...state, ...attempts }, context.target);
 }
 
 /** A verification of the elected code and tests came in. */
@@ -175,10 +180,10 @@ export function verified(
   const { phase } = state;
   if (event.attempt !== state.attempt || phase.kind !== "elected") return state;
   const { verdict, because, onto, tests, own, red, part, provers } = event;
-  if (verdict === "inconclusive") return inconclusive(state, event.at, because);
+  if (verdict === "inconclusive") return countInconclusive(state, event.at, because);
   if (verdict === "failed") {
-    const known = event.missed && phase.won ? returned(state, phase.won) : state;
-    return nextAttempt(known, context, `verification on ${onto.slice(0, 12)}: ${because}`);
+    const known = event.missed && phase.won ? withMissedFailure(state, phase.won) : state;
+    return nextAttempt(known, context, `verification on ${shortSha(onto)}: ${because}`);
   }
   // A slow verification on an older head must not replace the one on the current head.
   if (phase.verifiedOnto === context.target && onto !== context.target) return state;
@@ -195,14 +200,18 @@ export function verified(
   return { ...checked, inconclusive: null, phase: { ...phase, verifiedOnto: onto, proof } };
 }
 
-/** Its authors never saw this failure, so the first one of its kind costs no attempt. */
-const returned = (state: UnitState, { diff }: Won): UnitState => ({
+/**
+ * The winner failed a test that runs only in the whole suite, so its authors could not have seen
+ * the failure. The next authors are shown its diff, and the first time the unit gets an extra
+ * attempt.
+ */
+const withMissedFailure = (state: UnitState, { diff }: Won): UnitState => ({
   ...state,
   attemptsMax: state.attemptsMax + (state.missed ? 0 : 1),
   missed: { diff, attempt: state.attempt + 1 },
 });
 
-function inconclusive(state: UnitState, at: Instant, because: string): UnitState {
+function countInconclusive(state: UnitState, at: Instant, because: string): UnitState {
   const times = (state.inconclusive?.times ?? 0) + 1;
   if (times < inconclusiveMax) return { ...state, inconclusive: { times, at } };
   const cause = `verification stayed inconclusive after ${times} tries: ${because}`;
@@ -213,7 +222,7 @@ function inconclusive(state: UnitState, at: Instant, because: string): UnitState
 export function retried(before: UnitState, context: TransitionContext): UnitState {
   if (before.phase.kind !== "blocked") return before;
   const state = rereading(before);
-  if (isChild(context.unit)) return retried__child(state);
+  if (isChild(context.unit)) return retryChildUnit(state);
   const { paused } = before.phase;
   const funded = { ...state, spend: noSpend };
   return paused ? { ...funded, phase: paused.phase } : restarted(funded, context);
@@ -237,9 +246,7 @@ export function decided(before: UnitState, option: number, context: TransitionCo
   return kept.onto === state.phase.onto ? { ...state, phase } : state;
 }
 
-export const noSpend: Sum = { microUsd: 0, tokens: 0 };
-
-/** Samples for the unit were paid for, whatever they are good for; free ones change nothing. */
+/** Adds what a model call cost to the unit's spending, whether or not its answer counts. */
 export function charged(state: UnitState, { microUsd, tokens }: Sum): UnitState {
   if (microUsd === 0 && tokens === 0) return state;
   const { spend } = state;

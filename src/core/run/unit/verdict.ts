@@ -1,4 +1,4 @@
-// What the gate says of a unit as the run stands, and the check that tells of it.
+// What the gate says of a unit as the run stands, and when its evidence is too weak to merge on.
 import { childFlags } from "../../../features/child-runs/run/parent.ts";
 import { creditsOf, formedTitle } from "../../../features/conventions/run.ts";
 import { measuredOf, toAccept } from "../../../features/measurements/run/unit.ts";
@@ -67,7 +67,9 @@ function checksOf({ findings }: Run): Pick<GateInput, "checks"> {
 export const unmeasured = (run: Run, i: number, onto: Sha): boolean =>
   measuredOf(run, i, onto).some(({ holds }) => holds === null);
 
-/** Null while the gate only waits for what comes by itself. */
+/**
+ * The conclusion of the gate's check run; null while it waits for something that needs no person.
+ */
 export function conclusionOf(verdict: Verdict): GateConclusion | null {
   if (verdict.kind === "open") return "success";
   if (verdict.kind === "shut") return "failure";
@@ -85,7 +87,7 @@ export const ciHasReported = (run: Run): boolean =>
 export const runsWorkflows = (run: Run): boolean =>
   ciRouteOf(run) === "units" || (run.single && ciRouteOf(run) === "line");
 
-// § Where the sandbox's evidence is too weak to merge on, a person must approve.
+// Where the sandbox's evidence is too weak to merge on, a person must approve.
 
 /** Whether CI runs the whole of a long suite before a change reaches the base branch. */
 export function ciRunsTheRest(run: Run): boolean {
@@ -103,7 +105,9 @@ function weaknessOfRun(run: Run): string | null {
   return test?.part && !ciRunsTheRest(run) ? "only some tests ran, and no CI runs the rest" : null;
 }
 
-/** The same for one unit. The units of a child run have passed a gate of their own. */
+/**
+ * Why this unit needs a review, or null. The units of a child run have passed a gate of their own.
+ */
 export function weaknessOfUnit(run: Run, i: number): string | null {
   const [unit, state, test] = [run.plan.units[i], run.units[i], run.findings?.test];
   if (state?.phase.kind !== "elected" && state?.phase.kind !== "merged") return null;
