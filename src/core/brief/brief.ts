@@ -1,4 +1,5 @@
-// What agents propose for an issue: a change in units, or a reason why no work starts.
+// A brief is what agents propose for an issue: requirements and the units that fulfil them, or a
+// reason why no work starts.
 import type { Contract } from "../../features/contracts/model/contract.ts";
 import type { DesignNote } from "../../features/modules/model/interface.ts";
 import type { Unassigned } from "../../features/specification/model/section.ts";
@@ -55,7 +56,8 @@ export function answerTo({ options }: Question, said: string): string | null {
   return options.find((_, i) => letterOf(i) === letter) ?? null;
 }
 
-// § One sentence of a brief, with the words of the issue that it rests on and how it is accepted.
+// Requirements: each is one sentence, with the words of the issue that it rests on and the way in
+// which it is accepted.
 
 export const comparisons = ["<=", "<", ">=", ">", "="] as const;
 
@@ -102,9 +104,9 @@ export interface Requirement {
 /** `p99_ms <= 200`. */
 export const measureLine = ({ metric, op, value }: Measure): string => `${metric} ${op} ${value}`;
 
-// § The units of a run: changes that are each elected, verified and reviewed alone.
+// Units: changes that are each elected, verified and reviewed alone.
 
-/** What a unit has to achieve that Quorum adds to verify and finish the whole program. */
+/** The purpose of a unit that Quorum itself adds, to verify and finish the whole program. */
 export type Duty =
   | { readonly kind: "conformance" | "readme" | "refactoring" }
   /** Names of the conformance tests that must pass. */
@@ -179,7 +181,7 @@ export const pathsOf = ({ files, tests }: Unit): readonly string[] => [
   ...new Set([...files, ...tests].map((ref) => ref.replace(/#.*$| \d+-\d+$/u, ""))),
 ];
 
-/** The same without its tests. */
+/** The paths that a unit is expected to write, without its tests. */
 export const codePathsOf = (unit: Unit): readonly string[] => pathsOf({ ...unit, tests: [] });
 
 /** How many files a unit may change. The number for a mechanical change is only an estimate. */
@@ -188,7 +190,7 @@ export const filesMaxOf = ({ mechanical = 0 }: Unit, usualMax: number): number =
 
 const docFilesMax = 3;
 
-/** How many of a change's files are beyond that limit: documentation that comes with code. */
+/** How many of a change's files do not count against that limit: a few documents beside code. */
 export const exemptFiles = (files: number, documents: number): number =>
   documents === files ? 0 : Math.min(docFilesMax, documents);
 

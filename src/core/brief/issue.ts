@@ -1,9 +1,11 @@
-// The issue as agents see it: all that people see of it, and nothing left out without a note.
+// The issue, briefs, units and requirements as agents read them. Agents see all that people see of
+// an issue, and nothing is left out without a note.
 import { contractText } from "../../features/contracts/model/text.ts";
 import { designText } from "../../features/modules/model/interface.ts";
 import { packageText } from "../../languages/packages.ts";
 import { around } from "../text/clip.ts";
 import { sanitizePlain, visibleBlocks, type Block } from "../text/sanitize.ts";
+import { openPrompts } from "../text/templates.ts";
 import {
   isChild,
   letterOf,
@@ -14,6 +16,8 @@ import {
   type Unit,
 } from "./brief.ts";
 import { isDeclared } from "./unit-graph.ts";
+
+const prompts = openPrompts("src/core/brief/issue.yaml");
 
 /** About 9,000 tokens of English. */
 const issueCharsMax = 32_000;
@@ -34,17 +38,21 @@ export function issueText(issue: IssueWords): string {
   const comments = (issue.comments ?? []).flatMap(({ by, body }) => {
     const blocks = visibleBlocks(body);
     const isEmpty = blocks.every(({ text }) => text.trim() === "");
-    return isEmpty ? [] : [prose(`\nComment by ${oneLine(by)}:`)].concat(blocks);
+    return isEmpty ? [] : [proseBlock(`\nComment by ${oneLine(by)}:`)].concat(blocks);
   });
-  const blocks = [prose(`${oneLine(issue.title)}\n`), ...visibleBlocks(issue.body), ...comments];
-  return shortened(blocks, issueCharsMax);
+  const blocks = [
+    proseBlock(`${oneLine(issue.title)}\n`),
+    ...visibleBlocks(issue.body),
+    ...comments,
+  ];
+  return shortenBlocks(blocks, issueCharsMax);
 }
 
 /** Whether two versions ask the same: ticked boxes and white space outside code do not count. */
 export const isSameIssue = (a: IssueWords, b: IssueWords): boolean => gistOf(a) === gistOf(b);
 
 function gistOf({ title, body }: IssueWords): string {
-  const blocks = [prose(oneLine(title)), ...visibleBlocks(body)].map(({ kind, text }) =>
+  const blocks = [proseBlock(oneLine(title)), ...visibleBlocks(body)].map(({ kind, text }) =>
     kind === "fenced" || kind === "indented"
       ? text
           .split("\n")
@@ -59,7 +67,7 @@ function gistOf({ title, body }: IssueWords): string {
   return blocks.filter((text) => text !== "").join(" ");
 }
 
-const prose = (text: string): Block => ({ kind: "prose", text });
+const proseBlock = (text: string): Block => ({ kind: "prose", text });
 const oneLine = (text: string): string => sanitizePlain(text).replaceAll("\n", " ");
 
 export const specificationHint =
@@ -83,12 +91,12 @@ export function issueRefusal(issue: IssueWords): string | null {
  * @param text as agents saw it; it is not sanitised again.
  */
 export function isQuoted(quote: string, text: string): boolean {
-  const parts = comparable(quote)
+  const parts = normalizeForQuotes(quote)
     .split(/\[\.{3}\]|\.{3,}/)
     .map((part) => part.replace(/^[ .,;:。、]+|(?<![ .,;:。、])[ .,;:。、]+$/g, ""))
     .filter((part) => part !== "");
   if (!parts.some((part) => /[\p{L}\p{N}].*[\p{L}\p{N}]/u.test(part))) return false;
-  const whole = comparable(text);
+  const whole = normalizeForQuotes(text);
   let from = 0;
   return parts.every((part) => {
     let at = whole.indexOf(part, from);
@@ -108,7 +116,7 @@ const idleSpace = new RegExp(`(?<!${spaced}) | (?!${spaced})`, "gu");
 const splitsWord = (text: string, at: number): boolean =>
   at > 0 && twoLetters.test(text.slice(at - 1, at + 1));
 
-const comparable = (text: string): string =>
+const normalizeForQuotes = (text: string): string =>
   text
     .normalize("NFKC")
     .toLowerCase()
@@ -125,7 +133,7 @@ const questionTitle = /[?？؟]\s*$|^\W*(?:question|how|why|what|where|which)\b/
 export const asksQuestion = ({ title }: { readonly title: string }): boolean =>
   questionTitle.test(title);
 
-// § Makes a text fit by leaving out the middle of its longest code blocks and logs, never prose.
+// Making an issue fit, by leaving out the middle of its longest code blocks and logs, never prose.
 
 /** With less than this of a block, neither its start nor its end says anything. */
 const keptCharsMin = 600;
@@ -141,13 +149,13 @@ const logs = new RegExp(String.raw`^((?:${logLine}\n){9,}${logLine})`, "m");
  * @returns the blocks joined by newlines: whole when they fit, otherwise with as much of each code
  * block and log as fits, and longer than `charsMax` when even the least does not.
  */
-function shortened(blocks: readonly Block[], charsMax: number): string {
+function shortenBlocks(blocks: readonly Block[], charsMax: number): string {
   const whole = blocks.map(({ text }) => text).join("\n");
   if (whole.length <= charsMax) return whole;
   const divided = blocks.map(piecesOf);
   const keeping = (chars: number): string =>
     divided
-      .map((pieces) => pieces.map((one, i) => (i % 2 === 0 ? one : ends(one, chars))).join(""))
+      .map((pieces) => pieces.map((one, i) => (i % 2 === 0 ? one : keepEnds(one, chars))).join(""))
       .join("\n");
   let [low, high] = [keptCharsMin, charsMax];
   while (low < high) {
@@ -165,7 +173,7 @@ function piecesOf({ kind, text }: Block): readonly string[] {
 }
 
 /** The start and the end, in whole lines unless they are very long. */
-function ends(text: string, chars: number): string {
+function keepEnds(text: string, chars: number): string {
   if (text.length <= chars) return text;
   const half = Math.floor(chars / 2);
   const head = text.slice(0, half).replace(/\n.{0,200}$|[\uD800-\uDBFF]$/, "");
@@ -175,7 +183,7 @@ function ends(text: string, chars: number): string {
   return short.length < text.length ? short : text;
 }
 
-// § Briefs, units and requirements as agents read them.
+// Briefs, units and requirements as agents read them.
 
 /** One requirement a line, each with its example and what that gives today. */
 export function requirementsText(requirements: readonly Requirement[]): string {
@@ -195,23 +203,20 @@ export function requirementsText(requirements: readonly Requirement[]): string {
 function contractLines({ contract, contractNote = "" }: Requirement): string {
   if (!contract) return "";
   const text = contractText(contract).replace(/^/gmu, "    ");
-  return `\n  Its contract, which Quorum runs on generated inputs:\n${text}\n  ${contractNote}`;
+  return `\n  ${prompts("contract")}\n${text}\n  ${contractNote}`;
 }
 
 /** What a unit builds, and the existing tests that change with it. */
 export function unitText(unit: Unit): string {
   const { title, does, outdated, packages = [], generate, mechanical } = unit;
-  const tests = outdated.map(
-    (name) => `Outdated test, to be rewritten with the new tests: ${name}`,
-  );
-  const added = packages.map((one) => `New package, added by Quorum: ${packageText(one)}`);
+  const tests = outdated.map((name) => prompts("outdatedTest", { name }));
+  const added = packages.map((one) => prompts("newPackage", { name: packageText(one) }));
   const kinds = [
-    unit.onlyTests && "Only tests change. They must pass on today's code, and fail if it breaks.",
-    generate &&
-      `Quorum runs this after each answer, and adds the files that it writes: ${generate}`,
+    unit.onlyTests && prompts("onlyTests"),
+    generate && prompts("generator", { command: generate }),
     unit.duty?.kind === "refactoring"
-      ? "Adapt the imports and tests in other files too."
-      : mechanical && `A mechanical change of about ${mechanical} files.`,
+      ? prompts("refactoring")
+      : mechanical && prompts("mechanical", { files: mechanical }),
   ].filter((line) => typeof line === "string");
   return [`${title}. ${does}`, ...kinds, ...added, ...tests].join("\n");
 }
@@ -220,18 +225,14 @@ export function unitText(unit: Unit): string {
 export function briefText(brief: Brief): string {
   switch (brief.kind) {
     case "answer":
-      return `No change is asked for. Reply to the author:\n${brief.reply}`;
+      return prompts("answerBrief", { reply: brief.reply });
     case "holds":
-      return `What the issue asks for holds already. Reply to the author:\n${brief.reply}`;
+      return prompts("holdsBrief", { reply: brief.reply });
     case "question": {
-      if (brief.blamesEnvironment) {
-        const claim = "No work starts, because the test command or the environment is wrong";
-        return `${claim}. This brief would do if that is true:\n${brief.question.text}`;
-      }
+      const { text } = brief.question;
+      if (brief.blamesEnvironment) return prompts("environmentBrief", { complaint: text });
       const options = brief.question.options.map((one, i) => `(${letterOf(i)}) ${one}`);
-      return ["No work starts before a person answers:", brief.question.text, ...options].join(
-        "\n",
-      );
+      return [prompts("questionBrief", { question: text }), ...options].join("\n");
     }
     case "change": {
       const units = brief.units.map((unit) => {

@@ -13,6 +13,7 @@ import {
 import type { Package } from "../../languages/packages.ts";
 import { parseStoredPath } from "../tree.ts";
 import {
+  codePathsOf,
   exemptFiles,
   filesMaxOf,
   isChild,
@@ -32,7 +33,7 @@ export interface Bounds {
   /** Absent without a specification. */
   readonly spec?: Scope;
   readonly unitsMax: number;
-  /** What people read is written in it. */
+  /** The language in which texts for people are written. */
   readonly language?: string | undefined;
   /** A person asked for several units. */
   readonly splits?: boolean;
@@ -93,7 +94,7 @@ const commandCharsMax = 300;
 function unitMistakes(unit: Unit, earlier: readonly Unit[], bounds: Bounds): readonly string[] {
   const { parts, mayWrite, isTest, isDocumentation = () => false } = bounds;
   const filesMax = filesMaxOf(unit, bounds.filesMax);
-  const paths = pathsOf({ ...unit, tests: [] }).filter((path) => !isTest(path));
+  const paths = codePathsOf(unit).filter((path) => !isTest(path));
   const files = paths.length - exemptFiles(paths.length, paths.filter(isDocumentation).length);
   const rules: readonly (readonly [broken: boolean, mistake: string])[] = [
     [unit.title === "" || unit.does === "", "it needs a title and `does:`"],

@@ -1,4 +1,5 @@
-// The DAG of a plan: who needs whom, directly or through others.
+// How the units of a plan relate: who needs whom, which files they share, which requirements they
+// serve, and how one is replaced by several.
 import {
   isChild,
   lastNumber,
@@ -60,7 +61,7 @@ export function dependentsOf(plan: Plan): readonly (readonly number[])[] {
   return dependents;
 }
 
-// § The files and folders that a unit or a part names as its own.
+// The files and folders that a unit or a part names as its own.
 
 export const overlap = (a: readonly string[], b: readonly string[]): boolean =>
   a.some((path) => owns(b, path)) || b.some((path) => owns(a, path));
@@ -75,9 +76,10 @@ export const areIndependent = (a: Unit, b: Unit): boolean =>
 /** `src/a/` and `src/a/**` name the folder `src/a`. */
 export const claimOf = (ref: string): string => ref.replace(/\/\*{0,2}$/u, "");
 
-// § Which units serve a requirement that asks for more than tests: the last of them answers for it.
-
-/** Indices of units by requirement; only requirements with a measure or a person's look. */
+/**
+ * The indices of the units that serve each requirement with a measure or a reading by a person. The
+ * last of those units answers for the requirement.
+ */
 export type Serving = ReadonlyMap<string, readonly number[]>;
 
 export function servingOf(plan: Plan, requirements: readonly Requirement[]): Serving {
@@ -90,11 +92,9 @@ export function servingOf(plan: Plan, requirements: readonly Requirement[]): Ser
   );
 }
 
-// § Replaces an active unit with several, keeping its dependencies.
-
 /**
- * The first of the new units takes the old one's index and id, the others go to the end of the
- * plan, and whoever needed the old one needs them all.
+ * Replaces an active unit with several. The first of them takes the old one's index and id, the
+ * others go to the end of the plan, and whoever needed the old one needs them all.
  * @param inner at least one unit; each needs only earlier ones of this list.
  */
 export function splitInPlace(plan: Plan, i: number, inner: readonly Unit[]): Plan {

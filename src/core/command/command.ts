@@ -1,4 +1,5 @@
-// What a command is: its syntax, required permission, help text and effect.
+// What a command is (its syntax, required permission, help text and effect), and the readers of
+// arguments that comments and the command line share.
 import { tokensMax, usdMax } from "../config/config.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import type { CommandEvent, Sent } from "../run/event.ts";
@@ -40,8 +41,6 @@ export interface Command {
   /** @param args the text after the verb, trimmed; at most 500 characters unless multiline. */
   effect(args: string, sent: Sent): Effect | Misused;
 }
-
-// § Validates the arguments that comments and the command line share.
 
 /** An answer goes into every later prompt; a longer one is refused, never cut. */
 const answerCharsMax = 4000;

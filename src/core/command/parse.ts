@@ -1,5 +1,5 @@
-// Reads the commands out of a comment. Each is a whole line of its author's own; a guess at what
-// was meant is only ever a hint.
+// Reads the commands out of a comment. Each is a whole line in its author's own words, and a guess
+// at what was meant is only ever a hint. Also tells which comments ask for nothing.
 import { isTypo, nearest } from "../text/nearest.ts";
 import type { Command } from "./command.ts";
 import { commandOf, commands } from "./table.ts";
@@ -49,7 +49,7 @@ export const startsRunIn = (comment: string, app?: string): boolean =>
 export const hasOrders = (text: string, app?: string): boolean =>
   parseCommands(text, app).some((one) => one.kind !== "unknown" && one.command.verb !== "fix");
 
-/** For finding out what a command would do. */
+/** A stand-in sender, with which a command's effect can be worked out without carrying it out. */
 const nobody = { at: 0, by: { id: 0, login: "" } };
 
 function parseLine(line: string, app: string): Parsed | null {
@@ -58,14 +58,14 @@ function parseLine(line: string, app: string): Parsed | null {
   const isMention = ["quorum", app.toLowerCase()].some((name) =>
     [`@${name}`, `@${name}[bot]`].includes(call),
   );
-  if (call !== "/quorum" && !isMention) return mistypedCall(line);
+  if (call !== "/quorum" && !isMention) return parseMistypedCall(line);
   const [written, args] = firstWord(rest.replace(/^please[ \t]+/i, "") || "help");
   const verb = written.toLowerCase().replace(/[.,:;!?…]{1,5}$/, "");
   const command = commandOf(verb);
   if (command !== null) return withArguments(command, { written, args, isMention });
   if (!isMention)
     return { kind: "unknown", word: written.slice(0, 40), near: nearest(verb, verbs) };
-  // People also just talk to an account.
+  // People also mention the app just to talk, so only a near miss of a verb gets a hint.
   const near = isShort(args) ? verbs.find((one) => verb.length > 3 && isTypo(verb, one)) : null;
   return near ? { kind: "unknown", word: written, near } : null;
 }
@@ -79,21 +79,24 @@ function firstWord(text: string): readonly [word: string, rest: string] {
 
 const isShort = (args: string): boolean => args.split(/[ \t]+/, 3).length < 3;
 
-interface Written {
+interface WrittenCommand {
   /** The verb with its punctuation. */
   readonly written: string;
   readonly args: string;
   readonly isMention: boolean;
 }
 
-function withArguments(command: Command, { written, args, isMention }: Written): Parsed | null {
+function withArguments(
+  command: Command,
+  { written, args, isMention }: WrittenCommand,
+): Parsed | null {
   const given = command.multiline ? args : args.replace(/\p{Cc}/gu, " ").slice(0, argsMax);
   const bare = withoutCourtesy(given);
   const fits = (one: string): boolean => command.effect(one, nobody).kind !== "misused";
   const readings = bare === "" ? [bare, given] : [given, bare, bare.toLowerCase()];
   // A long answer may start on the next line.
   const fitting = readings.find(fits) ?? (command.multiline && given === "" ? given : null);
-  const isSentence = !written.endsWith(":") && explains(command.verb, given);
+  const isSentence = !written.endsWith(":") && explainsCommand(command.verb, given);
   if (fitting === null) {
     const isProse = isSentence || (isMention && !isShort(bare));
     return isProse ? null : { kind: "command", command, args: given };
@@ -111,7 +114,7 @@ function withArguments(command: Command, { written, args, isMention }: Written):
 }
 
 /** Such as `/qourum stop`, `/quorum-stop` and `/ quorum stop`, but no path. */
-function mistypedCall(line: string): Parsed | null {
+function parseMistypedCall(line: string): Parsed | null {
   const start = line.slice(0, 60).toLowerCase();
   const [, word = "", name = "quorum", verb = ""] =
     /^([/\\] ?([a-z]{5,7}))[ \t]+([a-z]+)(?![^ \t.!])/.exec(start) ?? [];
@@ -122,7 +125,7 @@ function mistypedCall(line: string): Parsed | null {
   return commandOf(near) === null ? null : { kind: "unknown", word: joined, near };
 }
 
-// § The lines that a comment's author wrote as their own words, as opposed to quotes, code, hidden
+// The lines that a comment's author wrote as their own words, as opposed to quotes, code, hidden
 // text and the mail below a reply by email. Linear in the comment's length.
 
 interface Line {
@@ -132,21 +135,24 @@ interface Line {
   readonly isOwn: boolean;
 }
 
-interface Open {
+interface OpenMarkup {
   /** The backticks or tildes that opened a code block. */
   fence: string | null;
   isComment: boolean;
-  /** How many of the elements that quote or hide. */
+  /** How many HTML elements that quote or hide text are open. */
   elements: number;
 }
 
-/** Where Markdown is unclear, a line is not the author's own. A signature or a mail ends them. */
+/**
+ * Where the Markdown is unclear, a line does not count as the author's own. The lines end at a
+ * signature or an unquoted mail.
+ */
 function linesOf(comment: string): readonly Line[] {
   const texts = comment
     .replace(/\p{Cf}/gu, "")
     .replace(/\p{Zs}/gu, " ")
     .split(/\r\n?|[\n\u2028\u2029]/u);
-  const open: Open = { fence: null, isComment: false, elements: 0 };
+  const open: OpenMarkup = { fence: null, isComment: false, elements: 0 };
   const lines: Line[] = [];
   for (const [at, text] of texts.entries()) {
     const isPlain = open.fence === null && !open.isComment && open.elements === 0;
@@ -155,12 +161,12 @@ function linesOf(comment: string): readonly Line[] {
     if (mail === "quoted") continue;
     const isQuote = /^ {0,3}>/.test(text);
     lines.push({ text, isOwn: isPlain && !isQuote && !/^(?: {4}| {0,3}\t)/.test(text) });
-    if (!isPlain || !isQuote) advance(open, text);
+    if (!isPlain || !isQuote) trackMarkup(open, text);
   }
   return lines;
 }
 
-function advance(open: Open, text: string): void {
+function trackMarkup(open: OpenMarkup, text: string): void {
   if (open.fence !== null) {
     const marks = /^ {0,3}(`+|~+)$/.exec(text.trimEnd())?.[1];
     if (marks?.startsWith(open.fence)) open.fence = null;
@@ -202,7 +208,7 @@ function mailAt(texts: readonly string[], at: number): "quoted" | "unquoted" | n
   return first?.trimStart().startsWith(">") ? "quoted" : "unquoted";
 }
 
-// § How people word a command: with courtesies, or only to explain it.
+// How people word a command: with courtesies, or only to explain it.
 
 const courtesy = /^(?:now|please|pls|thanks|thx|thank|you)?[\p{P}\p{S}\p{M}]*$/iu;
 
@@ -220,12 +226,12 @@ const predicate = new RegExp(
 );
 
 /** Whether the command is the subject of the words after it, as in "/quorum stop stops the run". */
-const explains = (verb: string, args: string): boolean =>
+const explainsCommand = (verb: string, args: string): boolean =>
   predicate.test(args) || args.toLowerCase().startsWith(`${verb}s `);
 
-// § Tells a comment that only thanks or agrees from one that may ask for something.
+// Telling a comment that only thanks or agrees from one that may ask for something.
 
-const polite = new Set(
+const politeWords = new Set(
   (
     "thanks thank you thx ty lgtm looks look good to me great nice perfect cool awesome " +
     "work job ok okay fine done fixed resolved agreed makes sense got it i see much very a lot " +
@@ -237,12 +243,12 @@ const polite = new Set(
 export function isCourtesy(text: string): boolean {
   const own = text.replace(/^ {0,3}>.*$/gmu, "").replace(/:(?:\+1|tada|heart|rocket|smile):/gu, "");
   const words = own.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
-  return !/[?`👎]/u.test(own) && words.every((word) => polite.has(word));
+  return !/[?`👎]/u.test(own) && words.every((word) => politeWords.has(word));
 }
 
 const holds = "no|not yet|not like this|wait|hold on|hm+";
 const pointers = "(?:see |left )?(?:my |some |a few )?(?:inline )?(?:comments|nits)(?: below)?";
-const bare = new RegExp(`^(?:${holds}|${pointers})[.!]*$`, "iu");
+const bareSummary = new RegExp(`^(?:${holds}|${pointers})[.!]*$`, "iu");
 
 /** Whether a review's summary only holds the pull request back, or points to its comments. */
-export const isBareSummary = (text: string): boolean => bare.test(text.trim());
+export const isBareSummary = (text: string): boolean => bareSummary.test(text.trim());

@@ -9,12 +9,12 @@ export const quoted = (word: string): string =>
 /** @param verb the command to explain; null or an unknown one lists them all. */
 export function helpReply(verb: string | null): string {
   const one = verb === null ? null : commandOf(verb);
-  if (one !== null) return `${line(one)}\n\nIt needs at least ${one.needs} access.`;
+  if (one !== null) return `${helpLine(one)}\n\nIt needs at least ${one.needs} access.`;
   const lead = verb === null ? "" : `There is no command ${quoted(verb)}. `;
   return [
     `${lead}Write each command on a line of its own, on the issue or on a pull request of its run:`,
     "",
-    ...commands.map((each) => `- ${line(each)}`),
+    ...commands.map((each) => `- ${helpLine(each)}`),
   ].join("\n");
 }
 
@@ -42,4 +42,4 @@ export function notPermittedReply(command: Command): string {
   );
 }
 
-const line = (command: Command): string => `\`/quorum ${command.usage}\`: ${command.help}`;
+const helpLine = (command: Command): string => `\`/quorum ${command.usage}\`: ${command.help}`;

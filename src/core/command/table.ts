@@ -12,7 +12,14 @@ import {
   type Misused,
 } from "./command.ts";
 
-// § The commands that edit a plan, and the ids of units as people type them.
+const tell = (event: CommandEvent): Effect => ({ kind: "tell", event });
+
+const misused = (problem: string): Misused => ({ kind: "misused", problem });
+
+const noArguments = (args: string, effect: Effect): Effect | Misused =>
+  args === "" ? effect : misused("it takes no arguments");
+
+// The commands that edit a plan.
 
 const leadingId = /^(?:[\s,;&+>→`*]|->|\b(?:and|with|then)\b)*(?:units? ?|u)?(\d{1,4})(?![\w-])/iu;
 
@@ -35,7 +42,7 @@ const notForPulls: Misused = {
     "by itself, and `/quorum why` shows what they wait for.",
 };
 
-const listing = (
+const unitListCommand = (
   verb: PlanEdit["verb"],
   least: number,
   example: string,
@@ -49,14 +56,14 @@ const listing = (
     const { units, rest } = idsIn(args);
     if (verb === "merge" && units.length < 2) return notForPulls;
     return new Set(units).size >= least && rest === ""
-      ? { kind: "tell", event: { kind: "planEdited", ...sent, verb, units } }
-      : { kind: "misused", problem: `it takes only ids of units, as in \`${verb} ${example}\`` };
+      ? tell({ kind: "planEdited", ...sent, verb, units })
+      : misused(`it takes only ids of units, as in \`${verb} ${example}\``);
   },
 });
 
 const planCommands: readonly Command[] = [
-  listing("drop", 1, "u2", "Takes units and their requirements out of the plan."),
-  listing("merge", 2, "u1 u2", "Makes one unit of several in the plan."),
+  unitListCommand("drop", 1, "u2", "Takes units and their requirements out of the plan."),
+  unitListCommand("merge", 2, "u1 u2", "Makes one unit of several in the plan."),
   {
     verb: "split",
     usage: "split <unit> [how]",
@@ -65,25 +72,22 @@ const planCommands: readonly Command[] = [
     multiline: true,
     effect(args, sent) {
       const { units, rest: how } = idsIn(args, 1);
-      if (units.length === 0) {
-        return { kind: "misused", problem: "it needs the id of a unit, as in `split u2`" };
-      }
+      if (units.length === 0) return misused("it needs the id of a unit, as in `split u2`");
       const problem = how && answerProblem(how);
-      if (problem) return { kind: "misused", problem };
-      const event = { kind: "planEdited", ...sent, verb: "split", units, how } as const;
-      return { kind: "tell", event };
+      if (problem) return misused(problem);
+      return tell({ kind: "planEdited", ...sent, verb: "split", units, how });
     },
   },
-  listing("reorder", 2, "u2 u1", "Builds these units of the plan one after the other."),
+  unitListCommand("reorder", 2, "u2 u1", "Builds these units of the plan one after the other."),
 ];
 
-// § The command that sets or removes the contract of a requirement.
+// The command that sets or removes the contract of a requirement.
 
-const form =
+const contractFormProblem =
   "it needs the id of a requirement, as in `contract R1`, and then the contract on the lines " +
   "below, or the word `remove`";
 
-const example = `For example:
+const contractExample = `For example:
 
 \`\`\`text
  /quorum contract R1
@@ -103,21 +107,21 @@ const contractCommand: Command = {
     const [head, number] = /^[`*]{0,2}r?(\d{1,4})(?![\w-])[`*]{0,2}[:,]?/iu.exec(args) ?? [];
     const text = args.slice(head?.length).replace(/^[ \t]*\n|^ +/u, "");
     if (head === undefined || text.trim() === "")
-      return { kind: "misused", problem: form, instead: example };
+      return { kind: "misused", problem: contractFormProblem, instead: contractExample };
     const edit = { kind: "contractEdited", ...sent, requirement: `R${Number(number)}` } as const;
     if (/^`?(?:remove|delete|none)`?[.!]?(?:\n|$)/iu.test(text.trim())) {
-      return { kind: "tell", event: { ...edit, contract: null } };
+      return tell({ ...edit, contract: null });
     }
     // Words around a code block are for people.
     const [, block] = text.split(/^ {0,3}```[\w ]*$/mu);
     const read = writtenContract(block?.replace(/^\n/u, "") ?? text);
     return read.ok
-      ? { kind: "tell", event: { ...edit, contract: read.value } }
-      : { kind: "misused", problem: prose(asClause(read.error), 600), instead: example };
+      ? tell({ ...edit, contract: read.value })
+      : { kind: "misused", problem: prose(asClause(read.error), 600), instead: contractExample };
   },
 };
 
-// § Every command. Parsing, permissions, `/quorum help` and the documentation use this table.
+// All commands, in the order of the help.
 
 export const commands: readonly Command[] = [
   {
@@ -256,13 +260,6 @@ export const commands: readonly Command[] = [
         : misused("the argument must be the name of one command"),
   },
 ];
-
-const tell = (event: CommandEvent): Effect => ({ kind: "tell", event });
-
-const misused = (problem: string): Misused => ({ kind: "misused", problem });
-
-const noArguments = (args: string, effect: Effect): Effect | Misused =>
-  args === "" ? effect : misused("it takes no arguments");
 
 /** @returns the command of exactly this verb, or null. */
 export const commandOf = (verb: string): Command | null =>

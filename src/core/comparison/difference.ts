@@ -1,4 +1,5 @@
-// Which rows of a probe differ between two versions of the code, once noise is left out.
+// Which rows of a probe differ between two versions of the code, once noise is left out, and the
+// hunks of a change that may cause a difference.
 import { z } from "zod";
 import {
   rowsMax,
@@ -38,7 +39,7 @@ interface SteadyRow {
 
 /** Shorter times say more about the machine than about the code. */
 export const slowMsMin = 200;
-/** No row is ended sooner. One that was ended may have no time. */
+/** No call is stopped as hanging sooner than this. A stopped one may have no recorded time. */
 const hangMsMin = 1000;
 
 export function steadyRows(first: readonly Row[], second: readonly Row[]): readonly SteadyRow[] {
@@ -85,7 +86,7 @@ export const isRestored = (rows: readonly Row[], { label, before, slowMs }: Diff
       input === label && [result, withoutIds(result)].includes(before) && ms < (slowMs ?? Infinity),
   );
 
-// § The separate edits of a change. Undoing one at a time shows which of them causes a difference.
+// The separate edits of a change. Undoing one at a time shows which of them causes a difference.
 
 export interface Hunk {
   readonly path: Path;
@@ -151,7 +152,7 @@ export const lineRanges = (lines: readonly number[]): string =>
     })
     .join("");
 
-// § Reads what varying the tests' calls has found. These are only suspects until a probe shows them.
+// What varying the tests' calls has found. These are only suspects until a probe shows them.
 
 const countShape = z.object({ calls: z.int().min(0) });
 const suspectShape = z.object({

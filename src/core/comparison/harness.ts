@@ -1,9 +1,13 @@
-// Chooses how scripts run, by the language of the source files that they are about.
+// Chooses how scripts run, by the language of the source files that they are about, with bash as
+// the fallback.
 import { shellWord } from "../../languages/manifests.ts";
 import type { Harness } from "../../languages/scripts.ts";
 import { helperNode, withFiles } from "../../languages/supervisor.ts";
 import { supportAt } from "../../languages/table.ts";
+import { openPrompts } from "../text/templates.ts";
 import { resolvePath, textAt, type Path, type Tree } from "../tree.ts";
+
+const prompts = openPrompts("src/core/comparison/harness.yaml");
 
 /** The harness of the first path whose language has one, or null. A path need not exist yet. */
 export function harnessFor(tree: Tree, paths: readonly string[]): Harness | null {
@@ -25,19 +29,12 @@ export function harnessOrShellFor(tree: Tree, paths: readonly string[]): Harness
   return harnessFor(tree, paths) ?? (resolved.some(needsShell) ? shellHarness : null);
 }
 
-// § Scripts in bash, for command lines, servers, and languages without a harness of their own.
+// Scripts in bash, for command lines, servers, and languages without a harness of their own.
 
 export const shellHarness: Harness = {
   language: "shell",
   setupExample: "make -s",
-  instructions: [
-    "The script is bash, run in the repository's root after its build. Compile outside of rows.",
-    "show 'bin/tool -n 2 in.txt'  # one row: output, exit code, files written below $PWD",
-    "serve 8000 'bin/server'; show 'curl localhost:8000/a'  # waits for the port; status and body",
-    "One row for each call, an expression that statements may precede:",
-    `show_java "$(java_classpath)" 'import a.B;' 'B.f("x")' 'B b = new B(); b.g()'`,
-    `show_c '-Iinc src/a.c -lm' '#include "a.h"' 'f(1)' 'char s[9]; g(s); s'  # or show_cpp`,
-  ].join("\n"),
+  instructions: prompts("instructions"),
   job: (tree, script) => ({
     tree: withFiles(tree, { ".quorum-script.sh": `${script}\n` }),
     command: `${helperNode} .quorum-programs/shell/supervisor.cjs`,

@@ -5,12 +5,12 @@ const strings = /"""[^]*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[^]|[
 const stringOrComment = new RegExp(`${strings}|(?<!\\S)(?:// |# ).*`, "gu");
 
 /** The text at the same length, with nothing in its strings and comments that looks like code. */
-const masked = (text: string): string =>
+const maskStrings = (text: string): string =>
   text.replace(stringOrComment, (found) => (/^[/#]/u.test(found) ? " " : '"').repeat(found.length));
 
 /** The names that code uses, without members such as the `b` of `a.b`. */
 function namesIn(text: string): readonly string[] {
-  return masked(text).match(/(?<![\w$]|[^.]\.)[A-Za-z_$][\w$]*/gu) ?? [];
+  return maskStrings(text).match(/(?<![\w$]|[^.]\.)[A-Za-z_$][\w$]*/gu) ?? [];
 }
 
 const keywords = new Set(
@@ -22,7 +22,7 @@ const keywords = new Set(
 
 /** Whether a row's label is code, and not words about it such as `two spaces (trimmed)`. */
 export function isCode(label: string): boolean {
-  let outer = masked(label.replace(/ #\d+$/u, ""));
+  let outer = maskStrings(label.replace(/ #\d+$/u, ""));
   if (!/[([{.]/u.test(outer)) return false;
   for (let before = ""; before !== outer;) {
     before = outer;
@@ -45,9 +45,11 @@ function statementsOf(script: string): readonly Statement[] {
     /^(?:func|fn) main\(\) \{\n([ \t]*)([^]*?)\n\}/mu,
     (_, indent: string, body: string) => body.replaceAll(`\n${indent}`, "\n"),
   );
-  const starts = [...masked(flat).matchAll(/^(?![\s)\]}]|end\b)/gmu)].map(({ index }) => index);
+  const starts = [...maskStrings(flat).matchAll(/^(?![\s)\]}]|end\b)/gmu)].map(
+    ({ index }) => index,
+  );
   return starts.map((start, i) => {
-    const code = masked(flat.slice(start, starts[i + 1])).trimEnd();
+    const code = maskStrings(flat.slice(start, starts[i + 1])).trimEnd();
     return { text: flat.slice(start, start + code.length), names: namesDefinedBy(code) };
   });
 }
@@ -156,5 +158,5 @@ export function callsNewCode(call: string, today: string, diff: string): boolean
   if (name === undefined || !today.startsWith("throws")) return false;
   const isNamedIn = (code: string): boolean => code.split(/[^\w$]+/u).includes(name);
   const added = diff.split("\n").filter((line) => line.startsWith("+"));
-  return isNamedIn(masked(call)) && added.some(isNamedIn);
+  return isNamedIn(maskStrings(call)) && added.some(isNamedIn);
 }

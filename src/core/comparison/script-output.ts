@@ -38,7 +38,8 @@ export function readRows(output: string): { rows: readonly Row[]; ended: boolean
       ended = true;
     } else if (kind === "input") {
       if (open !== null) results.set(open, crashed);
-      open = results.size < rowsMax ? unique(text.trim().replace(/\n\s*/gu, " "), results) : null;
+      open =
+        results.size < rowsMax ? uniqueInput(text.trim().replace(/\n\s*/gu, " "), results) : null;
       if (open !== null) results.set(open, timedOut);
       if (open?.startsWith(text.trim()) === false) calls.set(open, { call: text.trim() });
     } else if (kind === "ms") {
@@ -69,7 +70,7 @@ function parseString(json: string): string | null {
   }
 }
 
-function unique(input: string, taken: ReadonlyMap<string, string>): string {
+function uniqueInput(input: string, taken: ReadonlyMap<string, string>): string {
   for (let count = 1; ; count += 1) {
     const name = shorten(count === 1 ? input : `${input} #${count}`, inputLengthMax);
     if (!taken.has(name)) return name;
@@ -100,11 +101,9 @@ export function steadyPart(first: string, second: string): string | null {
 
 export const withoutIds = (text: string): string => text.replace(/0x[\da-f]{4,}|\d{9,}/giu, "…");
 
-// § Results as agents read them: a character that cannot be seen is written as its escape.
-
 const unseen = /(?![ \t\n])[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]/gu;
 
-/** Spaces, tabs and line feeds stay. */
+/** Writes each character that cannot be seen as its escape. Spaces, tabs and line feeds stay. */
 export const escaped = (text: string): string =>
   text.replace(unseen, (char) => {
     const hex = (char.codePointAt(0) ?? 0).toString(16).padStart(4, "0");

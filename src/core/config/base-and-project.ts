@@ -1,4 +1,5 @@
-// What an issue chooses by a line (`Base: release/1.x`) or a label (`base:release/1.x`).
+// The base branch and the monorepo project that an issue chooses, by a line (`Base: release/1.x`)
+// or a label (`base:release/1.x`).
 import { inFolder, isInFolder } from "../../languages/manifests.ts";
 import { isDocument } from "../context/places.ts";
 import { no, ok, type Result } from "../kernel.ts";
@@ -28,7 +29,7 @@ export interface BaseChoice {
   readonly ignored?: string;
 }
 
-interface Chooser {
+interface ChoosingIssue {
   readonly body: string;
   readonly labels?: readonly string[];
 }
@@ -47,7 +48,7 @@ const nothing = /^(?:no response|none|n\/a|-*)$/iu;
 /** Null if the issue chooses nothing. `error` holds two choices that contradict each other. */
 export function choiceIn(
   subject: Subject,
-  { body, labels = [] }: Chooser,
+  { body, labels = [] }: ChoosingIssue,
   chooses: Filter = () => true,
 ): Result<Choice | null, readonly [Choice, Choice]> {
   const labelled = labels.flatMap((label): Choice[] => {
@@ -66,16 +67,16 @@ export function choiceIn(
 }
 
 /** The values of the lines that may choose a base branch, or be about something else. */
-export const doubtfulBases = ({ body }: Chooser): readonly string[] =>
+export const doubtfulBases = ({ body }: ChoosingIssue): readonly string[] =>
   valuesIn("base", body).flatMap(({ value, isClear }) => (isClear ? [] : value));
 
-interface Written {
+interface WrittenValue {
   readonly value: string;
   /** The line has the long key, and a name instead of a sentence. */
   readonly isClear: boolean;
 }
 
-function valuesIn(subject: Subject, body: string): readonly Written[] {
+function valuesIn(subject: Subject, body: string): readonly WrittenValue[] {
   const { short, long } = keys[subject];
   const pattern = new RegExp(
     String.raw`^(#{1,6} |[-*+] )?[*_]{0,3}(?:(${long})|${short})[*_]{0,3} ?(:?)[*_]{0,3}(.*)$`,
@@ -93,7 +94,7 @@ function valuesIn(subject: Subject, body: string): readonly Written[] {
   });
 }
 
-/** The lines that the author says: code and HTML become one empty line, as does a quote. */
+/** The lines in the author's own words. Code, HTML and a quote each become one empty line. */
 const proseLines = (body: string): readonly string[] =>
   visibleBlocks(body).flatMap(({ kind, text }) => {
     const lines = text.split("\n").map((line) => line.replace(/\s+/gu, " ").trim());
@@ -105,7 +106,7 @@ const proseLines = (body: string): readonly string[] =>
   });
 
 /** The first word, unless it only begins a sentence. */
-function valueOf(text: string, isLong: boolean): readonly Written[] {
+function valueOf(text: string, isLong: boolean): readonly WrittenValue[] {
   const bare = (word: string): string =>
     word.replace(/^[*_`"']+|[*_`"'.,;]+$/gu, "").replaceAll("\\_", "_");
   const [word = "", next] = text.slice(0, 300).split(" ");
@@ -125,7 +126,7 @@ export function resembles(name: string, branch: string): boolean {
   );
 }
 
-// § The project of a monorepo that a run works on, and the settings that follow from it.
+// The project of a monorepo that a run works on, and the settings that follow from it.
 
 type ProjectSettings = NonNullable<Config["projects"]>[string];
 
@@ -134,7 +135,7 @@ export interface ChosenProject extends ProjectSettings {
   readonly by: Choice["by"] | "paths";
 }
 
-type Issue = Chooser & { readonly title: string };
+type Issue = ChoosingIssue & { readonly title: string };
 
 export type ProjectRefusal =
   | { readonly kind: "contradiction"; readonly choices: readonly [Choice, Choice] }
@@ -150,7 +151,9 @@ export function chooseProject(
   if (Object.keys(config.projects ?? {}).length === 0) return ok(null);
   const choice = choiceIn("project", issue);
   if (!choice.ok) return no({ kind: "contradiction", choices: choice.error });
-  return choice.value ? projectNamed(config, tree, choice.value) : ok(byPaths(config, tree, issue));
+  return choice.value
+    ? projectNamed(config, tree, choice.value)
+    : ok(projectByPaths(config, tree, issue));
 }
 
 export function projectNamed(
@@ -167,7 +170,7 @@ export function projectNamed(
 }
 
 /** The one project that holds existing paths which the issue names. */
-function byPaths({ projects = {} }: Config, tree: Tree, issue: Issue): ChosenProject | null {
+function projectByPaths({ projects = {} }: Config, tree: Tree, issue: Issue): ChosenProject | null {
   const existing = new Set(
     [...tree.keys()].flatMap((path) => [path, ...[...path.matchAll(/\//gu)].map(upTo(path))]),
   );

@@ -7,7 +7,7 @@ import { severities, type Switch, type Switches } from "../red-flags/flag.ts";
 import { redFlags } from "../red-flags/table.ts";
 import { parsePath } from "../tree.ts";
 
-// § Settings about agents: which model does which work, and in which language they write.
+// Which model does which work, and in which language agents write.
 
 const model = z.string().min(1).max(100).optional();
 
@@ -18,21 +18,22 @@ const language = z
   .max(40)
   .regex(/^[^\s<>`"][^\n<>`"]*$/u, "not the name of a language, such as German");
 
-// § The names that a base branch may have, in the settings and in an issue.
+// The names that a base branch may have, in the settings and in an issue.
 
 type BaseBranch = Brand<string, "BaseBranch">;
 
-const allowed = /^[\p{L}\p{N}_][\p{L}\p{N}_.+@/-]{0,199}$/u;
+const branchCharacters = /^[\p{L}\p{N}_][\p{L}\p{N}_.+@/-]{0,199}$/u;
 /** Source: git-check-ref-format(1). */
-const refused = /\.\.|\/[/.]|[/.]$|\.lock(?:\/|$)|^(?:refs\/|HEAD$)/u;
+const forbiddenInBranch = /\.\.|\/[/.]|[/.]$|\.lock(?:\/|$)|^(?:refs\/|HEAD$)/u;
 
 /** Null for Quorum's own branches, and for names that are unsafe in a URL or a command. */
 export function parseBaseBranch(text: string): BaseBranch | null {
-  const isValid = allowed.test(text) && !refused.test(text) && !/^quorum\//iu.test(text);
+  const isValid =
+    branchCharacters.test(text) && !forbiddenInBranch.test(text) && !/^quorum\//iu.test(text);
   return isValid ? (text as BaseBranch) : null;
 }
 
-// § The `redFlags` setting: which severities a repository may give to each red flag.
+// The `redFlags` setting: which severities a repository may give to each red flag.
 
 const strictness: Readonly<Record<Switch, number>> = {
   off: 0,
@@ -47,7 +48,7 @@ export const retiredFlags: readonly string[] = ["scope", "signature", "untraced"
 
 const setting = z.enum(["off", ...severities]).optional();
 
-/** `redFlags` of the settings: known ids only; what it may not be is said by tooLenient(). */
+/** Accepts only known ids. Whether a severity is allowed is checked by `leniencyMistakes`. */
 const switches = z.strictObject(
   Object.fromEntries(
     [...redFlags.map(({ id }) => id), ...retiredFlags].map((id) => [id, setting] as const),
@@ -66,13 +67,13 @@ export function tooLenient(of: Switches): readonly string[] {
   });
 }
 
-// § A repository's settings, `.github/quorum.yml` on the base branch: small, strict, with limits.
+// The other groups of settings, and then the whole file.
 
 const count = (min: number, max: number, standard: number) =>
   z.number().int().min(min).max(max).default(standard);
-/** Null: no limit of its own. */
 export const usdMax = 10_000;
 export const tokensMax = 1e12;
+/** Null: no limit of its own. */
 const usd = z.number().min(0).max(usdMax).nullable().default(null);
 const tokens = z.number().int().min(1).max(tokensMax).nullable().default(null);
 
@@ -81,14 +82,14 @@ const styleCommand = z
   .union([z.literal(false), command], { error: "must be a command, or false" })
   .nullable()
   .default(null)
-  // As commands these would do nothing, or fail.
+  // Words that mean "off" would do nothing as commands, or fail, so they count as false.
   .transform((value) => (/^(?:false|off|no)$/iu.test(String(value)) ? false : value));
 
 const measures = z
   .record(z.string().regex(/^[A-Za-z][\w.-]{0,79}$/, "not the name of a metric"), command)
   .refine((map) => Object.keys(map).length <= 20, "more than 20 measures");
 
-const required = z.union(
+const requiredCheck = z.union(
   [
     z
       .string()
@@ -101,7 +102,7 @@ const required = z.union(
 );
 
 /** The gate does not see Quorum's own checks, so it would wait in vain. */
-const requiredOfCi = required.refine(
+const requiredOfCi = requiredCheck.refine(
   ({ name }) => name !== "quorum/check",
   "`quorum/check` is not CI: require it in a branch rule instead",
 );

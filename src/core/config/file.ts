@@ -1,4 +1,5 @@
-// Finds and decodes a repository's settings file. A file that exists is never ignored.
+// Finds and decodes a repository's settings file. A file that exists is never ignored, and one in
+// the wrong place is pointed out.
 import { no, ok, type Result } from "../kernel.ts";
 import { decodeText, encodingOf } from "../text/encoding.ts";
 import type { Entry } from "../tree.ts";
@@ -38,13 +39,13 @@ export function readLayer(
   if (!first) return ok(null);
   const { path, read } = first;
   if (!read.ok) return no({ path, mistakes: read.error });
-  if (second && !(second.read.ok && meaning(second.read.value) === meaning(read.value))) {
+  if (second && !(second.read.ok && meaningOf(second.read.value) === meaningOf(read.value))) {
     return no({ path, mistakes: [`${second.path} has different settings; delete one of the two`] });
   }
   return ok({ path, layer: read.value });
 }
 
-const meaning = (layer: Layer): string => JSON.stringify(aloneConfig(layer));
+const meaningOf = (layer: Layer): string => JSON.stringify(aloneConfig(layer));
 
 function parseFile({ mode, content }: Entry): Result<Layer, readonly string[]> {
   if (mode === "120000") return no(["it is a symbolic link; commit the file itself"]);
@@ -73,7 +74,7 @@ const pastingMistakes = (text: string): readonly string[] =>
     return /^[^#"']*\u00A0/.test(line) ? `line ${n + 1} has a no-break space; use a space` : [];
   });
 
-// § Files that are meant as settings, under a name or in a folder where Quorum does not read them.
+// Files that are meant as settings, under a name or in a folder where Quorum does not read them.
 // They are named and not applied: settings can allow merges, so only the documented names count.
 
 const notesMax = 3;

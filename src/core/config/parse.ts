@@ -45,7 +45,7 @@ export function parseLayer(text: string): Result<Layer, readonly string[]> {
   if (text.length > configBytesMax) {
     return no([`the file is larger than ${configBytesMax} characters`]);
   }
-  if (tooDeep(text)) return no([`the file is nested deeper than ${depthMax} levels`]);
+  if (isTooDeep(text)) return no([`the file is nested deeper than ${depthMax} levels`]);
   const document = parseDocument(text, { version: "1.2", uniqueKeys: true });
   const unread = [...document.errors, ...document.warnings];
   if (unread.length > 0) return no(unread.map(yamlMessage));
@@ -59,7 +59,7 @@ export function parseLayer(text: string): Result<Layer, readonly string[]> {
   const given: Mapping = document.toJS() ?? {};
   const read = schema.safeParse(given);
   if (!read.success) {
-    const mistakes = inFileOrder(read.error.issues.flatMap(explain), document);
+    const mistakes = inFileOrder(read.error.issues.flatMap(explainIssue), document);
     return no(mistakes.map((one) => one.words));
   }
   const { extends: _name, _extends, ...values } = given;
@@ -68,8 +68,8 @@ export function parseLayer(text: string): Result<Layer, readonly string[]> {
 
 /** @param layers each overrides the next: mappings key by key, lists and other values whole. */
 export function configOf(layers: readonly Layer[]): Result<Config, readonly string[]> {
-  const read = schema.safeParse(layers.map(({ values }) => values).reduce(merged));
-  if (!read.success) return no(read.error.issues.flatMap(explain).map((one) => one.words));
+  const read = schema.safeParse(layers.map(({ values }) => values).reduce(mergeMappings));
+  if (!read.success) return no(read.error.issues.flatMap(explainIssue).map((one) => one.words));
   if (read.data.vote.lead < read.data.vote.unanimous) {
     return no([`vote.lead (${read.data.vote.lead}) must not be smaller than vote.unanimous`]);
   }
@@ -86,16 +86,19 @@ export function configOf(layers: readonly Layer[]): Result<Config, readonly stri
 const isMapping = (value: unknown): value is Mapping =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-function merged(above: Mapping, below: Mapping): Mapping {
+function mergeMappings(above: Mapping, below: Mapping): Mapping {
   const entries = Object.entries(above).map(([key, value]) => {
     const other = below[key];
-    return [key, isMapping(value) && isMapping(other) ? merged(value, other) : value] as const;
+    return [
+      key,
+      isMapping(value) && isMapping(other) ? mergeMappings(value, other) : value,
+    ] as const;
   });
   return { ...below, ...Object.fromEntries(entries) };
 }
 
 /** Asks the parser token by token: building the document recurses, and quotes can hide brackets. */
-function tooDeep(text: string): boolean {
+function isTooDeep(text: string): boolean {
   const parser = new Parser();
   for (const lexeme of new Lexer().lex(text)) {
     Array.from(parser.next(lexeme));
@@ -104,7 +107,7 @@ function tooDeep(text: string): boolean {
   return false;
 }
 
-function explain(issue: z.core.$ZodIssue): { readonly at: Keys; readonly words: string }[] {
+function explainIssue(issue: z.core.$ZodIssue): { readonly at: Keys; readonly words: string }[] {
   const at = issue.path.filter((key) => typeof key !== "symbol");
   const where = at.join(".");
   if (issue.code === "unrecognized_keys") {
@@ -119,7 +122,7 @@ function explain(issue: z.core.$ZodIssue): { readonly at: Keys; readonly words: 
   return [{ at, words: `${where || "the file"}: ${messageOf(issue)}` }];
 }
 
-// § Validation messages for YAML files, in file order.
+// Validation messages for YAML files, in file order.
 
 /** Keys and indexes from the top of the file to a value. */
 type Keys = readonly (string | number)[];
@@ -173,8 +176,8 @@ const kinds: Readonly<Record<string, string>> = {
   record: "a mapping",
 };
 
-// § Numbers and booleans that were typed as text, and the reverse, converted only where a setting
-// expects it.
+// Numbers and booleans that were typed as text, and the reverse. They are converted only where a
+// setting expects it.
 
 /** Replaces each value that an issue is about, if it has only one possible meaning. */
 function convertScalars(document: Document, issues: readonly z.core.$ZodIssue[]): void {
@@ -206,7 +209,7 @@ function scalarOf(text: string): number | boolean | null {
   return isNumber ? Number(text.replaceAll("_", "")) : null;
 }
 
-// § The settings as a JSON Schema, which also says which keys exist where.
+// The settings as a JSON Schema, which also says which keys exist where.
 
 export type JsonSchema = z.core.JSONSchema.JSONSchema;
 
@@ -216,15 +219,19 @@ export const jsonSchema = (): JsonSchema =>
 
 /** The keys of the mapping at this path that have an effect; none where it is no fixed mapping. */
 export function keysAt(path: readonly (string | number)[], root = jsonSchema()): string[] {
-  const found = path.reduce((nodes, key) => nodes.flatMap((one) => below(one, key)), forms(root));
+  const found = path.reduce(
+    (nodes, key) => nodes.flatMap((one) => schemasBelow(one, key)),
+    alternativesOf(root),
+  );
   const keys = found.flatMap((one) => Object.keys(one.properties ?? {}));
   return keys.filter((key) => !retiredKeys.includes([...path, key].join(".")));
 }
 
-function below(node: JsonSchema, key: string | number): JsonSchema[] {
+function schemasBelow(node: JsonSchema, key: string | number): JsonSchema[] {
   const inner =
     typeof key === "number" ? node.items : (node.properties?.[key] ?? node.additionalProperties);
-  return typeof inner === "object" && !Array.isArray(inner) ? forms(inner) : [];
+  return typeof inner === "object" && !Array.isArray(inner) ? alternativesOf(inner) : [];
 }
 
-const forms = (node: JsonSchema): JsonSchema[] => node.anyOf?.flatMap(forms) ?? [node];
+const alternativesOf = (node: JsonSchema): JsonSchema[] =>
+  node.anyOf?.flatMap(alternativesOf) ?? [node];

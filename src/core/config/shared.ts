@@ -43,12 +43,14 @@ export async function resolveSettings(
   paths: readonly string[] = settingsPaths,
 ): Promise<Result<Settings, InvalidSettings>> {
   const notes = [...misplacedNotes(tree)];
-  const settings = shared ? await layered(tree, noting(shared, notes), paths) : alone(tree);
+  const settings = shared
+    ? await resolveLayers(tree, withMisplacedNotes(shared, notes), paths)
+    : resolveOwnFile(tree);
   return settings.ok && notes.length > 0 ? ok({ ...settings.value, notes }) : settings;
 }
 
 /** Adds to the notes whenever the account's own file is looked for. */
-const noting =
+const withMisplacedNotes =
   (shared: SharedFiles, notes: string[]): SharedFiles =>
   async (paths) => {
     const files = await shared(paths);
@@ -59,7 +61,7 @@ const noting =
     return files;
   };
 
-async function layered(
+async function resolveLayers(
   tree: ReadonlyMap<string, Entry>,
   shared: SharedFiles,
   paths: readonly string[],
@@ -74,7 +76,7 @@ async function layered(
     const next = await readShared(shared, name);
     if (!next.ok) return next;
     const invalid = (mistake: string) => no({ path: file.path, mistakes: [`extends: ${mistake}`] });
-    if (next.value === null) return invalid(missing(name));
+    if (next.value === null) return invalid(missingPresetText(name));
     const { path } = next.value;
     if (files.some((one) => one.path === path)) return invalid(`${path} extends itself`);
     if (files.length === filesMax) return invalid(`more than ${filesMax} files extend each other`);
@@ -87,7 +89,7 @@ async function layered(
     : no({ path: first.value.path, mistakes: config.error });
 }
 
-function alone(tree: ReadonlyMap<string, Entry>): Result<Settings, InvalidSettings> {
+function resolveOwnFile(tree: ReadonlyMap<string, Entry>): Result<Settings, InvalidSettings> {
   const config = readSettings(tree);
   const sources = settingsPaths.filter((path) => tree.has(path));
   return config.ok ? ok({ config: config.value, sources }) : config;
@@ -98,7 +100,7 @@ const pathsOf = (name: string): readonly string[] =>
     ? settingsPaths
     : ["yml", "yaml"].map((ending) => `${presetsFolder}/${name}.${ending}`);
 
-const missing = (name: string): string =>
+const missingPresetText = (name: string): string =>
   `this account's ${sharedRepository} repository has no ${pathsOf(name)[0]}, ` +
   "or it is private and the app is not installed on it";
 

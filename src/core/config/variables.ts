@@ -1,4 +1,4 @@
-// Variables of the environment: one table for each group says what they are, refuses and documents.
+// Environment variables. Each group has one table, which documents them and words their errors.
 
 /** What each variable is, in words that follow "it is:" and fill the manual's table. */
 type Variables = Readonly<Record<string, string>>;

@@ -12,7 +12,7 @@ type Command = Found & {
   readonly isSlow?: true;
 };
 
-interface Worked {
+interface WorkingSetup {
   readonly test: Command;
   readonly recipe?: Recipe | undefined;
   /** False leaves the commands to detection. */
@@ -21,7 +21,7 @@ interface Worked {
   readonly needsCommands?: boolean;
 }
 
-interface Written {
+interface WrittenSettings {
   readonly text: string;
   /** The keys that were added, such as `test` and `recipe.env`. */
   readonly added: readonly string[];
@@ -47,7 +47,7 @@ export function staysDetected(test: Command, detected: readonly Command[]): bool
   );
 }
 
-/** Comments end at a line break, and a path may have one. */
+/** A path may contain a line break, which would end the YAML comment that quotes it. */
 const inOneLine = (text: string): string => text.replace(/[\s\p{C}]+/gu, " ").slice(0, 200);
 
 /**
@@ -56,8 +56,8 @@ const inOneLine = (text: string): string => text.replace(/[\s\p{C}]+/gu, " ").sl
  */
 export function settingsWith(
   existing: string | null,
-  { test, recipe, pinsCommands, needsCommands }: Worked,
-): Result<Written, readonly string[]> {
+  { test, recipe, pinsCommands, needsCommands }: WorkingSetup,
+): Result<WrittenSettings, readonly string[]> {
   const before = parseLayer(existing ?? head);
   if (!before.ok) return before;
   const document: Document = parseDocument(existing ?? head);

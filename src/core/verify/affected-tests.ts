@@ -1,4 +1,5 @@
-// The test files that a change can touch, by the imports that the index knows.
+// Which test files run for a change: those that it can affect by their imports, and the part of a
+// long suite that fits into a job. The command never changes; the other test files are deleted.
 import { folderOf } from "../../languages/modules.ts";
 import { anyOf } from "../../languages/red-flags.ts";
 import { supportAt, supported } from "../../languages/table.ts";
@@ -37,7 +38,7 @@ export function affectedTests(
 ): readonly Path[] | null {
   const code = changed.filter((path) => !isDocument(path));
   if (index.unread > 0 || code.length === 0 || !code.every(hasImports)) return null;
-  const namesOf = naming(tree);
+  const namesOf = importNamesIn(tree);
   const reached = importersOf(code, index, tree, namesOf);
   const tests = new Set(caseFilesIn(tree));
   if ([...reached].some((path) => !tests.has(path) && sharedSetup.test(path))) return null;
@@ -88,7 +89,7 @@ function importersOf(
 const manifestsIn = selectPaths((path) => /(?:^|\/)package\.json$/u.test(path));
 
 /** The names by which a file may be imported: its own, its folder's, and its package's. */
-function naming(tree: Tree): (path: Path) => readonly number[] {
+function importNamesIn(tree: Tree): (path: Path) => readonly number[] {
   const packages = new Map<string, number>();
   for (const path of manifestsIn(tree)) {
     const name = /"name": ?"([^"]{1,214})"/u.exec(textAt(tree, path) ?? "")?.[1];
@@ -104,18 +105,20 @@ function naming(tree: Tree): (path: Path) => readonly number[] {
   };
 }
 
-/** A test has the name of the file that it tests, and so none of its own. */
+/** A test file is named after the file that it tests, so no import of that name means it. */
 const ownNames = memoizeByText((path): readonly number[] =>
   /\.(?:test|spec)\.\w+$/u.test(path) ? [] : [moduleName(path), stemOf(path)].map(nameHash),
 );
 
-// § Running a few test files with any runner's unchanged command: the others are left out.
+// Running a few test files with any runner's unchanged command, by leaving the others out.
 
 /** Files that hold nothing but test cases. */
 const caseFile = anyOf(supported.flatMap(({ testing }) => testing.standalonePaths ?? []));
 
 const isCaseFile = memoizeByText((path) => caseFile.test(path));
-const stemOf__narrow = memoizeByText((path) =>
+
+/** A file's name without its folder and its last extension. */
+const nameOf = memoizeByText((path) =>
   path.slice(path.lastIndexOf("/") + 1, path.lastIndexOf(".")),
 );
 
@@ -137,7 +140,7 @@ export const caseFilesIn = memoizeWeakly((tree: Tree): readonly Path[] => {
     : standaloneIn(tree).filter((path) => !sources.has(path));
 });
 
-const bareOf = memoizeWeakly((base: Tree): Tree =>
+const withoutAnyCaseFile = memoizeWeakly((base: Tree): Tree =>
   withChanges(
     base,
     caseFilesIn(base).map((path) => ({ path, entry: null })),
@@ -151,21 +154,23 @@ const splitDeletions = memoizeWeakly((deletions: readonly Change[]) => {
     const cases = caseFilesIn(base);
     const kept = cases.filter((path) => !deleted.has(path));
     const areAllCases = deleted.size === cases.length - kept.length;
-    const others = areAllCases ? [] : deletions.filter(({ path }) => bareOf(base).has(path));
+    const others = areAllCases
+      ? []
+      : deletions.filter(({ path }) => withoutAnyCaseFile(base).has(path));
     return { deleted, kept, others };
   });
 });
 
 /**
- * The tree after deletions such as those of `narrowing`. They are most of the suite, so the result
- * is made from a tree without any case file, which all changes to one commit share.
+ * The tree after deletions such as those of `deletionsToNarrow`. They are most of the suite, so the
+ * result is made from a tree without any case file, which all changes to one commit share.
  */
 export function withoutCases(tree: Tree, deletions: readonly Change[]): Tree {
   const { base, changes } = layersOf(tree);
   const { deleted, kept, others } = splitDeletions(deletions)(base);
   const changed = [...changes.keys()].filter((path) => !deleted.has(path));
   const restored = [...kept, ...changed].map((path) => ({ path, entry: tree.get(path) ?? null }));
-  return withChanges(bareOf(base), [...restored, ...others]);
+  return withChanges(withoutAnyCaseFile(base), [...restored, ...others]);
 }
 
 /**
@@ -197,13 +202,13 @@ export function narrowing(
   const found = [...reading, ...holding];
   if (found.some(({ length }) => length === 0)) return [];
   const kept = [...files.filter((path) => wanted.includes(path)), ...found.flat()];
-  const naming = [command, ...kept.map((path) => textAt(tree, path))].join("\n");
+  const texts = [command, ...kept.map((path) => textAt(tree, path))].join("\n");
   return files
-    .filter((path) => !kept.includes(path) && !naming.includes(stemOf__narrow(path)))
+    .filter((path) => !kept.includes(path) && !texts.includes(nameOf(path)))
     .map((path) => ({ path, entry: null }));
 }
 
-// § The part of a long suite that the sandbox runs. The command stays; other test files are deleted.
+// The part of a long suite that the sandbox runs.
 
 export interface Part {
   /** The test files that run. */
@@ -318,8 +323,6 @@ function partWith(
     deletions: all.flatMap((path) => (kept.has(path) ? [] : { path, entry: null })),
   };
 }
-
-const nameOf = (path: Path): string => path.slice(path.lastIndexOf("/") + 1, path.lastIndexOf("."));
 
 /** Adds the test files whose helpers these may use. */
 export function withNeeded(

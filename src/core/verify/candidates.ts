@@ -80,7 +80,7 @@ export function languagesIn(tree: Tree): readonly { name: Language; files: numbe
 
 /** Whether files of the most frequent language hold tests. */
 export function hasMainTests(tree: Tree): boolean {
-  const [main] = byUse(tree);
+  const [main] = supportsByUse(tree);
   return [...tree.keys()].some(
     (path) =>
       supportAt(path) === main &&
@@ -91,7 +91,7 @@ export function hasMainTests(tree: Tree): boolean {
 
 /** Whether a report comes from a runner of the most frequent language. */
 export const isMainRunner = (tree: Tree, runner: string): boolean =>
-  byUse(tree)[0]?.testing.runners.some(({ id }) => runner.split("+").includes(id)) === true;
+  supportsByUse(tree)[0]?.testing.runners.some(({ id }) => runner.split("+").includes(id)) === true;
 
 /** The configured command, alone and after a detected build step; then the detected ones. */
 export function testCandidates(tree: Tree, settings: TestSettings): readonly TestCommand[] {
@@ -109,7 +109,7 @@ export function testCandidates(tree: Tree, settings: TestSettings): readonly Tes
   const built = setup === null ? main.filter((one) => one.build) : [];
   const [first = { build: null }, ...fuller] = built
     .filter(({ command }) => command === built[0]?.command)
-    .map(({ build, script: { builds } = {} }): Building => ({
+    .map(({ build, script: { builds } = {} }): BuildSteps => ({
       build,
       ...(builds && { script: { whole: null, steps: [], builds } }),
     }));
@@ -154,10 +154,10 @@ function withWorkflow(
   ];
 }
 
-type Building = Pick<TestCommand, "build" | "script">;
+type BuildSteps = Pick<TestCommand, "build" | "script">;
 
 /** A step of the script that lacked the preparation would fail on the base, and so never count. */
-function withPreparation(preparation: Found | null, { build, script }: Building): Building {
+function withPreparation(preparation: Found | null, { build, script }: BuildSteps): BuildSteps {
   const prepare = (step: Found): Found => ({
     ...step,
     command: afterPreparation(preparation, step)?.command ?? step.command,
@@ -181,14 +181,14 @@ function afterPreparation(preparation: Found | null, build: Found | null): Found
 function detectedIn(whole: Tree, folder: string, test: string | null, source = "the settings") {
   const tree = subtree(whole, folder);
   const hints = [...(test === null ? [] : [{ command: test, source }]), ...hintsIn(tree)];
-  const [main = [], others = []] = ofLanguages(tree, hints);
+  const [main = [], others = []] = languageCandidates(tree, hints);
   const secondary = others.map((one): TestCommand => ({ ...one, isSecondary: true }));
-  const all = [...main, ...secondary, ...ofMakefile(tree)];
-  const detected = folder === "" ? all : all.map((one) => placed(one, folder));
+  const all = [...main, ...secondary, ...makefileCandidates(tree)];
+  const detected = folder === "" ? all : all.map((one) => moveIntoFolder(one, folder));
   return { main: detected.slice(0, main.length), detected };
 }
 
-function placed(test: TestCommand, folder: string): TestCommand {
+function moveIntoFolder(test: TestCommand, folder: string): TestCommand {
   const moved = ({ command, source, shown = command }: Found): Found => ({
     command: inFolder(folder, command),
     source,
@@ -203,7 +203,7 @@ function placed(test: TestCommand, folder: string): TestCommand {
   };
 }
 
-function byUse(tree: Tree) {
+function supportsByUse(tree: Tree) {
   const used = languagesIn(tree);
   const filesOf = (support: (typeof supported)[number]): number =>
     used.reduce((sum, { name, files }) => sum + (supportOf(name) === support ? files : 0), 0);
@@ -211,8 +211,8 @@ function byUse(tree: Tree) {
 }
 
 /** Those of the main language, and those of the others. */
-function ofLanguages(tree: Tree, hints: readonly Found[]): readonly TestCommand[][] {
-  const [main = [], ...others] = byUse(tree)
+function languageCandidates(tree: Tree, hints: readonly Found[]): readonly TestCommand[][] {
+  const [main = [], ...others] = supportsByUse(tree)
     .map(({ tooling }) => tooling?.testCandidates?.(tree, hints) ?? [])
     .filter(({ length }) => length > 0);
   return [main, others.flat()].map((list) =>
@@ -220,7 +220,7 @@ function ofLanguages(tree: Tree, hints: readonly Found[]): readonly TestCommand[
   );
 }
 
-function ofMakefile(tree: Tree): readonly TestCommand[] {
+function makefileCandidates(tree: Tree): readonly TestCommand[] {
   const source = [...tree.keys()].find((path) => makefile.test(path));
   if (source === undefined) return [];
   const text = textAt(tree, source) ?? "";

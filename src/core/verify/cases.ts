@@ -1,15 +1,41 @@
-// What a run of the tests shows beside the baseline: new cases, and what fails that did not before.
+// The baseline of the tests, and what a run shows beside it: new cases, and what fails that did not
+// before.
 import { supported } from "../../languages/table.ts";
 import { failuresOf, once, type Report } from "../test-output/reader.ts";
 import { clipped } from "../text/clip.ts";
 import { readFailures } from "./test-report.ts";
 import { readableLines } from "./trial.ts";
 
+/** What the base's own tests say before a change: their statuses, and which are flaky. */
+export interface Baseline extends Report {
+  /** Names whose status differed between two runs of the base; they are not in `tests`. */
+  readonly flaky: readonly string[];
+  /** The exit code of the first run, if known. */
+  readonly code?: number | null;
+}
+
+/** The baseline as one run of the base shows it: nothing is known to be flaky. */
+export const baselineOf = (report: Report): Baseline => ({ ...report, flaky: [] });
+
+/**
+ * The baseline after another run of the base: tests that differ, or that only one run has, decide
+ * nothing. Complete only where both runs are, by the same runner.
+ */
+export function steadyBaseline(first: Report | Baseline, second: Report): Baseline {
+  const known = "flaky" in first ? first.flaky : [];
+  const names = new Set([...first.tests.keys(), ...second.tests.keys()]);
+  const differs = (name: string): boolean => first.tests.get(name) !== second.tests.get(name);
+  const flaky = [...new Set([...known, ...[...names].filter(differs)])];
+  const tests = new Map([...first.tests].filter(([name]) => !differs(name)));
+  const complete = first.complete && second.complete && first.runner === second.runner;
+  return { ...first, tests, complete, flaky };
+}
+
 const extensions = supported
   .filter(({ testing }) => testing.namesStartWithFile)
   .flatMap(({ grammars }) => Object.values(grammars).flatMap((one) => one.extensions));
 const file = new RegExp(`^\\S+\\.(?:${extensions.join("|")})(?: > |::|#)`, "u");
-const words = (name: string): string =>
+const wordsOf = (name: string): string =>
   ` ${name
     .replace(file, "")
     .replace(/::|[\s>›./[\]()]+/gu, " ")
@@ -17,7 +43,7 @@ const words = (name: string): string =>
 
 /** Whether a test is one that a brief names: by whole words, and never by its file. */
 export const isOutdated = (name: string, outdated: readonly string[]): boolean =>
-  outdated.some((one) => words(name).includes(words(one)));
+  outdated.some((one) => wordsOf(name).includes(wordsOf(one)));
 
 const withoutFile = (name: string): string => name.replace(file, "");
 
@@ -66,14 +92,14 @@ export function casesOf(base: Baseline, after: Report, retired: readonly string[
 
 const noise = [/^\s*(?:[✓✔√] |ok \d|$)/u, ...supported.flatMap((one) => one.testing.noise ?? [])];
 
-const useful = (text: string): string =>
+const withoutNoise = (text: string): string =>
   readableLines(text)
     .filter((line) => !noise.some((pattern) => pattern.test(line)))
     .join("\n");
 
 /** The end of a command's output, without passed tests and the runner's own stack frames. */
 export function tailOf(output: string, charsMax = 1500): string {
-  const text = useful(output);
+  const text = withoutNoise(output);
   return text.length <= charsMax ? text : text.slice(-charsMax).replace(/^.*\n(?=\s*\S)/u, "");
 }
 
@@ -82,35 +108,9 @@ export function errorsOf(report: Report, output: string, names: readonly string[
   const failures = readFailures(report, output);
   return names.map((name) => {
     const said = failuresOf(failures, once(name)).slice(0, 3);
-    const error = said.map(({ text }) => clipped(useful(text), 700)).join("\n");
+    const error = said.map(({ text }) => clipped(withoutNoise(text), 700)).join("\n");
     return { name, error: error || tailOf(output, 700) };
   });
-}
-
-// § What the base's own tests say before a change: their statuses, and which are flaky.
-
-export interface Baseline extends Report {
-  /** Names whose status differed between two runs of the base; they are not in `tests`. */
-  readonly flaky: readonly string[];
-  /** The exit code of the first run, if known. */
-  readonly code?: number | null;
-}
-
-/** The baseline as one run of the base shows it: nothing is known to be flaky. */
-export const baselineOf = (report: Report): Baseline => ({ ...report, flaky: [] });
-
-/**
- * The baseline after another run of the base: tests that differ, or that only one run has, decide
- * nothing. Complete only where both runs are, by the same runner.
- */
-export function steadyBaseline(first: Report | Baseline, second: Report): Baseline {
-  const known = "flaky" in first ? first.flaky : [];
-  const names = new Set([...first.tests.keys(), ...second.tests.keys()]);
-  const differs = (name: string): boolean => first.tests.get(name) !== second.tests.get(name);
-  const flaky = [...new Set([...known, ...[...names].filter(differs)])];
-  const tests = new Map([...first.tests].filter(([name]) => !differs(name)));
-  const complete = first.complete && second.complete && first.runner === second.runner;
-  return { ...first, tests, complete, flaky };
 }
 
 /**

@@ -1,4 +1,5 @@
-// The installs and toolchains of a job: the repository's, or those of one project's folder.
+// The installs, toolchains and compiler caches of a job: the repository's, or those of one
+// project's folder.
 import { packagingOf } from "../../features/new-packages/model.ts";
 import { inFolder, isInFolder, pathIn, subtree, upFrom } from "../../languages/manifests.ts";
 import { languageOf, supportAt, supported } from "../../languages/table.ts";
@@ -28,19 +29,19 @@ interface Dependencies {
 
 type Scope = Pick<Project, "manifests" | "install" | "folder" | "recipe">;
 
-const known = new WeakMap<Tree, { options: string; installs: readonly Install[] }>();
+const knownInstalls = new WeakMap<Tree, { options: string; installs: readonly Install[] }>();
 
 /** The recipe's install, or else the detected ones. Asked for every job, so a tree is read once. */
 export function installsOf(project: Scope): readonly Install[] {
   const { manifests, install, folder, recipe } = project;
   const options = JSON.stringify([install.scripts, folder, recipe?.source, recipe?.install]);
-  const earlier = known.get(manifests);
+  const earlier = knownInstalls.get(manifests);
   if (earlier?.options === options) return earlier.installs;
   const detected = dependenciesOf(project).flatMap((one) => one.installs);
   const installs = recipe?.install
     ? [recipeInstall({ ...recipe, install: recipe.install }, manifests, install.scripts, detected)]
     : detected;
-  known.set(manifests, { options, installs });
+  knownInstalls.set(manifests, { options, installs });
   return installs;
 }
 
@@ -81,7 +82,7 @@ export function dependenciesOf(project: Scope): readonly Dependencies[] {
     return {
       tooling,
       folder,
-      installs: installs.map((one) => placed(one, folder)),
+      installs: installs.map((one) => installInFolder(one, folder)),
       toolchains: toolchains.map(versioned),
     };
   });
@@ -96,7 +97,7 @@ export function homeOf(project: Scope, manifest: Path): string {
 /** Where the sandbox has the tree. */
 const top = /^\/w(?=\/)/u;
 
-function placed(install: Install, folder: string): Install {
+function installInFolder(install: Install, folder: string): Install {
   if (folder === "") return install;
   const { command, build, precompile, refresh, source, inputs, programs, env } = install;
   return {
@@ -114,7 +115,7 @@ function placed(install: Install, folder: string): Install {
   };
 }
 
-// § The install that a recipe spells out. Its commands may call any package manager.
+// The install that a recipe spells out. Its commands may call any package manager.
 
 const prelude = (part: keyof NonNullable<Tooling["recipePrelude"]>): readonly string[] =>
   supported.flatMap(({ tooling }) => tooling?.recipePrelude?.[part] ?? []);
@@ -193,9 +194,9 @@ function recipeInstall(
   };
 }
 
-// § The compilers' caches of a project, and which of them a changed tree may use.
+// The compilers' caches of a project, and which of them a changed tree may use.
 
-const known__caches = new WeakMap<
+const knownCaches = new WeakMap<
   Tree,
   { folder: string | undefined; caches: readonly BuildCache[] }
 >();
@@ -203,21 +204,21 @@ const known__caches = new WeakMap<
 /** With commands and paths for the top of the tree. Asked for every job, so a tree is read once. */
 export function cachesOf(project: Project): readonly BuildCache[] {
   const { tree } = project.base;
-  const found = known__caches.get(tree);
+  const found = knownCaches.get(tree);
   if (found && found.folder === project.folder) return found.caches;
   const caches = dependenciesOf(project)
     .flatMap(({ tooling, folder }) => {
       const support = supported.find((one) => one.tooling === tooling);
       return (support?.caches?.(subtree(tree, folder)) ?? []).map((one) =>
-        placed__caches(one, folder),
+        cacheInFolder(one, folder),
       );
     })
     .filter(({ paths }) => paths.every((path) => isUntracked(tree, path)));
-  known__caches.set(tree, { folder: project.folder, caches });
+  knownCaches.set(tree, { folder: project.folder, caches });
   return caches;
 }
 
-function placed__caches(cache: BuildCache, folder: string): BuildCache {
+function cacheInFolder(cache: BuildCache, folder: string): BuildCache {
   if (folder === "") return cache;
   const moved = (path: string): string => (path.startsWith("~/") ? path : `${folder}/${path}`);
   const { paths, fill, volatile } = cache;
@@ -261,6 +262,6 @@ export function isValidAfter(cache: BuildCache, base: Tree, changes: readonly Ch
   });
 }
 
-/** The commands that do in turn what a build does; none if it cannot be split. */
+/** The commands that do, one after another, what a build does; none if it cannot be split. */
 export const splitBuild = (tree: Tree, command: string): readonly string[] =>
   supported.flatMap(({ tooling }) => tooling?.splitBuild?.(tree, command) ?? []);

@@ -1,4 +1,4 @@
-// The Sandbox port: jobs that run a command on a tree, and their outcomes.
+// The Sandbox port: jobs that run a command on a tree, their outcomes, and their time limits.
 import type { Library } from "../../languages/scripts.ts";
 import type { InstallOptions } from "../../languages/tooling.ts";
 import type { Config } from "../config/config.ts";
@@ -139,7 +139,7 @@ export interface Sandbox {
   readonly isAvailable?: () => boolean;
 }
 
-// § How long a repository's tests and other commands may take.
+// How long a repository's tests and other commands may take.
 
 type Limits = Pick<Config["limits"], "testSeconds">;
 

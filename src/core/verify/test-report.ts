@@ -1,4 +1,4 @@
-// Test-runner output as named tests.
+// Reads the output of a test command as named tests, or its exit code where it names none.
 import { supported } from "../../languages/table.ts";
 import type { Runner } from "../../languages/testing.ts";
 import { memoizeWeakly } from "../kernel.ts";
@@ -17,7 +17,10 @@ import type { SandboxOutcome } from "./sandbox-port.ts";
 
 export type { Report, Status } from "../test-output/reader.ts";
 
-const nothing: Report = { runner: "unknown", tests: new Map(), complete: false };
+/** The test runners of all languages. Every output is offered to each of them. */
+export const runners: readonly Runner[] = supported.flatMap(({ testing }) => testing.runners);
+
+const unknownReport: Report = { runner: "unknown", tests: new Map(), complete: false };
 
 function reportLines(output: string): readonly string[] {
   const { printed, reports } = splitAtJunit(output);
@@ -34,7 +37,7 @@ export function readReport(output: string): Report {
   // Each file may come from another runner, whose reader would hide the other files.
   return reports === null
     ? readText(printed)
-    : (sumOf(filesIn(reports).flatMap(readFile)) ?? nothing);
+    : (sumOf(filesIn(reports).flatMap(readFile)) ?? unknownReport);
 }
 
 /** XML that is no report, such as that of coverage, is left out. */
@@ -55,9 +58,9 @@ function readText(output: string): Report {
   );
   const read = all.filter(({ runner }) => !replaced.includes(runner));
   const telling = read.filter((report) => report.tests.size > 0 || report.complete);
-  if (telling.length > 1) return sumOf(telling) ?? nothing;
+  if (telling.length > 1) return sumOf(telling) ?? unknownReport;
   const [report] = telling.length > 0 ? telling : read;
-  return report && (telling.length === 1 || read.length === 1) ? report : nothing;
+  return report && (telling.length === 1 || read.length === 1) ? report : unknownReport;
 }
 
 /**
@@ -74,11 +77,7 @@ export function readFailures({ runner }: Report, output: string): readonly Failu
     .slice(0, failuresMax);
 }
 
-// § The test runners of all languages. Every output is offered to each of them.
-
-export const runners: readonly Runner[] = supported.flatMap(({ testing }) => testing.runners);
-
-// § Evidence from a test command that names no tests: its exit code counts as one test.
+// Evidence from a test command that names no tests: its exit code counts as one test.
 
 /** The runner of such a report. */
 export const exitCode = "exit code";

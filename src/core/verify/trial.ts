@@ -1,4 +1,5 @@
-// One run of a candidate test command on the base: whether it can verify changes, and why not.
+// One run of a candidate test command on the base: whether it can verify changes, why not, and what
+// stands in where a repository has no tests.
 import type { StyleTool } from "../../features/formatting/model.ts";
 import { inFolder, subtree } from "../../languages/manifests.ts";
 import { supported } from "../../languages/table.ts";
@@ -14,7 +15,7 @@ import { hasMainTests, makefile, type TestCommand, type TestSettings } from "./c
 import type { Prepared, SandboxOutcome } from "./sandbox-port.ts";
 import { readFailures, readOutcome, readReport, runners } from "./test-report.ts";
 
-type Ended = Exclude<SandboxOutcome, { readonly kind: "unavailable" }>;
+type EndedOutcome = Exclude<SandboxOutcome, { readonly kind: "unavailable" }>;
 type Counts = Readonly<Record<Status, number>>;
 
 /** What the journal keeps about the test command of a run. */
@@ -35,7 +36,7 @@ export interface Findings extends Prepared {
 
 export interface Trial {
   readonly test: TestCommand;
-  readonly outcome: Ended;
+  readonly outcome: EndedOutcome;
   readonly report: Report;
   readonly counts: Counts;
   /** Why the command cannot verify a change; null if it can. A suite may be empty. */
@@ -69,7 +70,7 @@ const countsOf = (report: Report): Counts => ({
   skipped: namesWith(report, "skipped").length,
 });
 
-export function trialOf(test: TestCommand, outcome: Ended): Trial {
+export function trialOf(test: TestCommand, outcome: EndedOutcome): Trial {
   const report = readOutcome(outcome, test.byExitCode);
   const trial = { test, outcome, report, counts: countsOf(report) };
   return { ...trial, problem: problemOf(trial) };
@@ -157,7 +158,7 @@ export function limitText({
   which,
   output,
   ms,
-}: Extract<Ended, { readonly kind: "limit" }>): string {
+}: Extract<EndedOutcome, { readonly kind: "limit" }>): string {
   const counts = countsSoFar(output);
   const limit =
     which === "wall"
@@ -226,7 +227,7 @@ function adviceOn({ test, outcome, report }: Trial, all: readonly Trial[]): stri
   );
 }
 
-// § Finds the line of a command's output that says why it failed.
+// Finding the line of a command's output that says why it failed.
 
 /** The most specific first. */
 const causes = [
@@ -271,7 +272,7 @@ export function causeIn(output: string): string {
 const namesError = (text: string): boolean =>
   causes.slice(0, 4).some((cause) => cause.test(causeIn(text)));
 
-// § Recognizes a repository without tests, and finds the checks that it has in their place.
+// Recognizing a repository without tests, and the checks that it has in their place.
 
 export const hasTestFiles = (tree: Tree): boolean =>
   [...tree.keys()].some((path) => isTestPath(path, tree));
@@ -279,8 +280,8 @@ export const hasTestFiles = (tree: Tree): boolean =>
 const saysNoTests = /\bno tests? (?:specified|(?:files? |were )?found|ran)\b|\bRan 0 tests\b/iu;
 
 /**
- * True only where nothing points to tests. One that cannot run is a fault to mend, and no reason
- * to go on without tests.
+ * True only where nothing points to tests. A test that cannot run is a fault to fix, and no
+ * reason to go on without tests.
  * @param trials of all candidates.
  */
 export function lacksTests(tree: Tree, trials: readonly Trial[]): boolean {
@@ -303,11 +304,13 @@ export function checksOf(
   const stated = supported
     .flatMap(({ tooling }) => tooling?.checks?.(tree) ?? [])
     .filter(({ isLinter }) => !isLinter || lint !== false);
-  const own = (stated.length > 0 ? stated : ofMakefile(tree)).map(({ command, source }): Found => ({
-    command: folder === "" ? command : inFolder(folder, command),
-    source,
-    shown: command,
-  }));
+  const own = (stated.length > 0 ? stated : makefileChecks(tree)).map(
+    ({ command, source }): Found => ({
+      command: folder === "" ? command : inFolder(folder, command),
+      source,
+      shown: command,
+    }),
+  );
   const builds = own.length > 0 ? [] : trials.flatMap(({ test }) => test.build ?? []).slice(0, 1);
   const scripts = trials
     .filter(
@@ -318,7 +321,7 @@ export function checksOf(
 }
 
 /** Only a target whose name says that it builds: the first one may as well deploy. */
-function ofMakefile(tree: Tree): readonly Found[] {
+function makefileChecks(tree: Tree): readonly Found[] {
   const source = [...tree.keys()].find((path) => makefile.test(path));
   const target = source && /^(?:build|all)(?= *:(?!=))/mu.exec(textAt(tree, source) ?? "");
   return target ? [{ command: `make ${target[0]}`, source }] : [];

@@ -1,4 +1,5 @@
-// The verdict on a change, from the reports of the base and of the change.
+// The verdict on a change from the reports of the base and of the change, and the two guards
+// against a change that fakes its report: a control run, and protected files.
 import { supportAt } from "../../languages/table.ts";
 import { isTestPath, protectedPath } from "../red-flags/paths.ts";
 import { endsIn, once, statusesOf, type Report } from "../test-output/reader.ts";
@@ -66,19 +67,21 @@ export function verdict(
     const because = "the test report ends early or contradicts its own counts";
     return { kind: "failed", because, tests: broken };
   }
-  if (broken.length > 0) return { kind: "failed", because: told(after, broken), tests: broken };
+  if (broken.length > 0)
+    return { kind: "failed", because: brokenTestsText(after, broken), tests: broken };
   if (after.tests.size === 0) return { kind: "failed", because: "no test ran", tests: [] };
   const unbuilt = newlyUnbuilt(base, after);
-  if (unbuilt.length === 0) return byExit(base, after);
+  if (unbuilt.length === 0) return judgeExitCode(base, after);
   return { kind: "failed", because: `does not build: ${listed(unbuilt)}`, tests: [] };
 }
 
 /** Every test that must pass did: what is left is new failures, and what the exit code says. */
-function byExit(base: Baseline, after: Report & { readonly code: number }): Verdict {
+function judgeExitCode(base: Baseline, after: Report & { readonly code: number }): Verdict {
   const failing = [...after.tests].flatMap(([name, s]) => (s === "failed" ? [name] : []));
   const steady = failing.filter((name) => !base.flaky.includes(name));
   const fresh = steady.filter((name) => base.tests.get(name) !== "failed");
-  if (fresh.length > 0) return { kind: "failed", because: told(after, fresh), tests: fresh };
+  if (fresh.length > 0)
+    return { kind: "failed", because: brokenTestsText(after, fresh), tests: fresh };
   if (after.code === 0) return { kind: "passed" };
   if (steady.length > 0 && ![...after.tests.values()].includes("passed")) {
     const because = `no test passes, and these fail without the change as well: ${listed(steady)}`;
@@ -98,7 +101,7 @@ function passes(report: Report, name: string): boolean {
   return statuses.length > 0 && statuses.every((status) => status === "passed");
 }
 
-function told(after: Report, names: readonly string[]): string {
+function brokenTestsText(after: Report, names: readonly string[]): string {
   const fails = (name: string): boolean => statusesOf(after.tests, name).includes("failed");
   const failed = names.filter(fails);
   const missing = names.filter((name) => !fails(name));
@@ -115,7 +118,7 @@ export function listed(names: readonly string[]): string {
   return names.length > 5 ? `${shown} and ${names.length - 5} more` : shown;
 }
 
-// § The control of a verification: the same tree with failing tests, which a true report must show.
+// The control of a verification: the same tree with failing tests, which a true report must show.
 
 /** What a run of the test command came to. */
 export interface Ran extends Report {
@@ -159,9 +162,9 @@ export function seesFailure(plain: Ran, control: Ran): boolean {
   );
 }
 
-// § The tree that a verification runs: the candidate's, with what judges it as the base has it.
+// The tree that a verification runs: the candidate's, with the base's copy of all that judges it.
 
-interface Protected {
+interface ProtectedTree {
   readonly tree: Tree;
   /** Paths that the candidate wrote, deleted or added and must not have; sorted. */
   readonly restored: readonly Path[];
@@ -173,7 +176,7 @@ interface Protected {
  * test authors stay, unless their path controls tools or CI.
  * @param elected paths that the unit's test authors write.
  */
-export function protect(base: Tree, candidate: Tree, elected: readonly Path[]): Protected {
+export function protect(base: Tree, candidate: Tree, elected: readonly Path[]): ProtectedTree {
   const own = new Set(elected);
   const guarded = (path: Path): boolean =>
     protectedPath(path) || (isTestPath(path, base) && !own.has(path));

@@ -1,5 +1,5 @@
 // The transitions of a unit until it is verified.
-import { gaveUp, retried as retryChildUnit } from "../../../features/child-runs/run/unit.ts";
+import { gaveUp, retried as retryChild } from "../../../features/child-runs/run/unit.ts";
 import { withChecked } from "../../../features/contracts/run/record.ts";
 import { awaitingTakeover, hasManual, rereading } from "../../../features/manual-commits/run.ts";
 import { isChild, type Unit } from "../../brief/brief.ts";
@@ -222,7 +222,7 @@ function countInconclusive(state: UnitState, at: Instant, because: string): Unit
 export function retried(before: UnitState, context: TransitionContext): UnitState {
   if (before.phase.kind !== "blocked") return before;
   const state = rereading(before);
-  if (isChild(context.unit)) return retryChildUnit(state);
+  if (isChild(context.unit)) return retryChild(state);
   const { paused } = before.phase;
   const funded = { ...state, spend: noSpend };
   return paused ? { ...funded, phase: paused.phase } : restarted(funded, context);

@@ -1,0 +1,37 @@
+# What agents are told about a requirement, a unit, and a brief that proposes no change.
+
+contract: >-
+  Its contract, which Quorum runs on generated inputs:
+
+onlyTests: >-
+  Only tests change. They must pass on today's code, and fail if it breaks.
+
+generator: >-
+  Quorum runs this after each answer, and adds the files that it writes: {{command}}
+
+refactoring: >-
+  Adapt the imports and tests in other files too.
+
+mechanical: >-
+  A mechanical change of about {{files}} files.
+
+newPackage: >-
+  New package, added by Quorum: {{name}}
+
+outdatedTest: >-
+  Outdated test, to be rewritten with the new tests: {{name}}
+
+answerBrief: |-
+  No change is asked for. Reply to the author:
+  {{reply}}
+
+holdsBrief: |-
+  What the issue asks for holds already. Reply to the author:
+  {{reply}}
+
+environmentBrief: "No work starts, because the test command or the environment is wrong.
+  This brief would do if that is true:\n{{complaint}}"
+
+questionBrief: |-
+  No work starts before a person answers:
+  {{question}}
