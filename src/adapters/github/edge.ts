@@ -72,7 +72,7 @@ export function githubEdge(
   const { labels, share = everything } = settings;
   const { places, lifecycle } = outside;
   const gates = makeNeutralGates({ ...outside, runs, clock }, settings.limits);
-  const context = contextOf(outside, { runs, clock, labels }, settings.limits);
+  const context = makeTriggerContext(outside, { runs, clock, labels }, settings.limits);
   const [{ apiUrl, relay }, { replyLimit }] = [settings, context];
   const takeovers = home ? makeTakeovers({ ...outside, home, context, log, apiUrl }) : noTakeovers;
   const checks = makePullChecks(
@@ -142,7 +142,7 @@ export function githubEdge(
       });
       welcomes?.start();
       dispatcher.wake();
-      stopSweeping = repeat(clock, settings.sweepMs, sweep);
+      stopSweeping = repeatWithPauses(clock, settings.sweepMs, sweep);
     },
     async drain() {
       state = "draining";
@@ -155,7 +155,7 @@ export function githubEdge(
   };
 }
 
-const contextOf = (
+const makeTriggerContext = (
   outside: ReturnType<typeof makeOutside>,
   given: Pick<TriggerContext, "runs" | "clock" | "labels">,
   limits: GithubSettings["limits"],
@@ -177,7 +177,11 @@ const contextOf = (
  * Does a job that never rejects now and again after each pause.
  * @returns a function that ends it and resolves when none is in progress.
  */
-function repeat(clock: Clock, pauseMs: number, job: () => Promise<void>): () => Promise<void> {
+function repeatWithPauses(
+  clock: Clock,
+  pauseMs: number,
+  job: () => Promise<void>,
+): () => Promise<void> {
   let cancel = (): void => undefined;
   let over = false;
   const round = async (): Promise<void> => {

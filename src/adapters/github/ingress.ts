@@ -30,7 +30,7 @@ export const webhookPath = "/api/github/webhooks";
 /** GitHub sends no larger body. Source: GitHub docs, "Webhook events and payloads", payload cap. */
 export const bodyBytesMax = 25 * 1024 * 1024;
 
-const answers = {
+const responseTexts = {
   202: "accepted\n",
   400: "bad request\n",
   401: "signature does not match\n",
@@ -49,7 +49,7 @@ const headersShape = z.object({
   "x-github-event": z.string().regex(/^[a-z0-9_]{1,60}$/),
 });
 
-/** So long a delivery that could not be kept makes the process unready: the next may be kept. */
+/** For this long after a delivery could not be stored, the process reports that it is not ready. */
 const unkeptMs = 60_000;
 
 /** Nothing of a request is ever echoed, and nothing is acknowledged before it is durable. */
@@ -59,24 +59,25 @@ export function makeIngress(parts: IngressParts): Handler {
   return (request, response) => {
     const path = (request.url ?? "/").split("?")[0];
     if (path === "/quorum.schema.json") return sendSchema(response);
-    if (path === "/healthz") return reply(response, 200, "ok\n");
+    if (path === "/healthz") return respond(response, 200, "ok\n");
     if (path === "/readyz") {
       const ready = parts.unready() === null && keeps();
-      return reply(response, ready ? 200 : 503, ready ? "ready\n" : "not ready\n");
+      return respond(response, ready ? 200 : 503, ready ? "ready\n" : "not ready\n");
     }
     const { inbox } = parts;
-    if (!inbox || (path !== webhookPath && path !== parts.path)) return close(response, 404);
-    if (request.method !== "POST") return close(response, 405);
-    receive({ ...parts, inbox }, request).then(
+    if (!inbox || (path !== webhookPath && path !== parts.path))
+      return refuseAndClose(response, 404);
+    if (request.method !== "POST") return refuseAndClose(response, 405);
+    receiveDelivery({ ...parts, inbox }, request).then(
       (status) => {
-        if (status !== 202) return close(response, status);
+        if (status !== 202) return refuseAndClose(response, status);
         unkeptAt = null;
-        reply(response, 202, answers[202]);
+        respond(response, 202, responseTexts[202]);
       },
       (error: unknown) => {
         unkeptAt = parts.clock.now();
         parts.log.error({ because: causeOf(error), remedy }, "webhook not stored");
-        close(response, 503);
+        refuseAndClose(response, 503);
       },
     );
   };
@@ -91,14 +92,14 @@ function sendSchema(response: ServerResponse): void {
   response.writeHead(200, headers).end(schema);
 }
 
-async function receive(
+async function receiveDelivery(
   parts: IngressParts & { readonly inbox: Pick<Inbox, "put"> },
   request: IncomingMessage,
 ): Promise<202 | 400 | 401 | 413> {
   if (Number(request.headers["content-length"] ?? 0) > bodyBytesMax) return 413;
   const signature = request.headers["x-hub-signature-256"];
   const given = typeof signature === "string" ? signature : undefined;
-  // Nobody makes the process hold 25 MB who does not even pretend to have signed them.
+  // A body of up to 25 MB is not even read without a well-formed signature.
   if (given === undefined || !/^sha256=[0-9a-f]{64}$/.test(given)) return 401;
   const raw = await readBody(request);
   if (raw === "too large") return 413;
@@ -148,20 +149,19 @@ function parseObject(text: string): object | null {
   }
 }
 
-function reply(response: ServerResponse, status: number, body: string): void {
+function respond(response: ServerResponse, status: number, body: string): void {
   response.writeHead(status, { "content-type": "text/plain", "x-content-type-options": "nosniff" });
   response.end(body);
 }
 
 /** Refuses and hangs up, so that an unread body is not read any further. */
-function close(response: ServerResponse, status: keyof typeof answers): void {
+function refuseAndClose(response: ServerResponse, status: keyof typeof responseTexts): void {
   response.setHeader("connection", "close");
-  reply(response, status, answers[status]);
+  respond(response, status, responseTexts[status]);
 }
 
-// § Whether a body was signed with the webhook secret; two secrets count during a rotation.
-
 /**
+ * Whether a body was signed with a webhook secret, of which there are two during a rotation.
  * Compares in constant time, and against every secret, so that the answer's time tells nothing.
  * @param header the X-Hub-Signature-256 header, `sha256=` and 64 hex digits.
  * Source: GitHub docs, "Validating webhook deliveries".

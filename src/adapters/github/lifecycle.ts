@@ -10,7 +10,7 @@ import type { AsApp, Installed } from "./api/app.ts";
 import type { Places } from "./api/clients.ts";
 import { Denied } from "./api/errors.ts";
 import { makeShare, type Api } from "./api/request.ts";
-import type { LiveRun, Runs } from "./runs.ts";
+import type { Runs } from "./runs.ts";
 
 interface Parts {
   readonly asApp: Pick<AsApp, "locate">;
@@ -32,7 +32,9 @@ export interface Lifecycle {
   following(ref: RepositoryRef, repository: Repository): Repository;
 }
 
-/** Each takes two of the app's own requests, of which every token takes one too. */
+/**
+ * Repositories in one sweep. Each costs two requests of the app's own limit, which tokens need too.
+ */
 const sweptMax = 50;
 
 export function makeLifecycle(parts: Parts): Lifecycle {
@@ -43,7 +45,7 @@ export function makeLifecycle(parts: Parts): Lifecycle {
   const checkOne = async (ref: RepositoryRef): Promise<void> => {
     const found = await locate(ref);
     if (!found.ok) return;
-    const live = runsIn(parts, ref);
+    const live = runs.live(ref.id);
     for (const base of new Set(live.map((run) => run.base))) {
       if (base !== found.value.defaultBranch) await followRename(parts, ref, base);
     }
@@ -84,7 +86,7 @@ export function makeLifecycle(parts: Parts): Lifecycle {
       const { installation, owner, name } = found.value;
       if (installation === ref.installation && owner === ref.owner && name === ref.name)
         return null;
-      return retried(`The repository is now ${owner}/${name} in installation ${installation}.`);
+      return retryError(`The repository is now ${owner}/${name} in installation ${installation}.`);
     },
     following: (ref, repository) => ({
       ...repository,
@@ -92,20 +94,18 @@ export function makeLifecycle(parts: Parts): Lifecycle {
         const head = await repository.head(branch);
         const name = head === null ? await followRename(parts, ref, branch) : branch;
         if (name === branch) return head;
-        throw retried(`The branch ${branch} was renamed to ${name}.`);
+        throw retryError(`The branch ${branch} was renamed to ${name}.`);
       },
     }),
   };
 }
 
 /** The whole action starts over, because what it has read may be about the old name. */
-const retried = (what: string): OutsideError =>
+const retryError = (what: string): OutsideError =>
   new OutsideError(`${what} Quorum retries automatically.`, {
     outcome: "none",
     retryAfterMs: 1000,
   });
-
-const runsIn = ({ runs }: Parts, { id }: RepositoryRef): readonly LiveRun[] => runs.live(id);
 
 /** Without access, every run of the repository is blocked, so that none calls a model in vain. */
 async function locateOrBlock(parts: Parts, ref: RepositoryRef): Promise<Result<Installed, Denied>> {
@@ -118,7 +118,7 @@ async function locateOrBlock(parts: Parts, ref: RepositoryRef): Promise<Result<I
   } catch (error) {
     if (!(error instanceof Denied)) throw error;
     const { message: because, outcome, retryAfterMs, lasting } = error;
-    for (const { id } of runsIn(parts, ref).filter((run) => run.isWorking)) {
+    for (const { id } of runs.live(ref.id).filter((run) => run.isWorking)) {
       log.warn({ run: id, repository: `${ref.owner}/${ref.name}`, because }, "access lost");
       const failure = { key: accessKey, because, outcome, retryAfterMs, lasting };
       await runs.tell(id, { kind: "faltered", at: clock.now(), ...failure });
@@ -143,7 +143,7 @@ async function followRename(parts: Parts, ref: RepositoryRef, from: string): Pro
   });
   if (!found.ok || found.value.name === from) return from;
   const to = found.value.name;
-  for (const { id } of runsIn(parts, ref).filter((run) => run.base === from)) {
+  for (const { id } of parts.runs.live(ref.id).filter((run) => run.base === from)) {
     await parts.runs.tell(id, { kind: "baseRenamed", at: parts.clock.now(), to });
   }
   return to;

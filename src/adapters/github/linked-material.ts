@@ -25,7 +25,7 @@ import { isBareCommand, wasSeen } from "./trigger/start.ts";
 /** Permissions are asked live, once for each person in a thread. */
 export function makeSources(api: Api, origin: string): Sources {
   const { owner, name } = api.repository;
-  return sourcesOver(api, { origin, repository: `${owner}/${name}` }, () => {
+  return makeSourcesOver(api, { origin, repository: `${owner}/${name}` }, () => {
     const known = new Map<number, boolean>();
     return async ({ user }) => {
       if (user === null) return false;
@@ -42,7 +42,7 @@ export function makeSources(api: Api, origin: string): Sources {
  * @param token empty for none.
  */
 export function personalSources(site: Site, apiUrl: string, token: string, clock: Clock): Sources {
-  const { send, requireUsable } = openLine(apiUrl, token);
+  const { send, requireUsable } = makeImpatientFetch(apiUrl, token);
   const [owner = "", name = ""] = site.repository?.split("/") ?? [];
   const tokens = {
     token: () =>
@@ -58,7 +58,7 @@ export function personalSources(site: Site, apiUrl: string, token: string, clock
   const api = makeApi(parts, { installation: 0, id: 0, owner, name });
   const hasBadge: HasWriteAccess = ({ author_association: badge = "" }) =>
     Promise.resolve(["OWNER", "MEMBER", "COLLABORATOR"].includes(badge));
-  const sources = sourcesOver(api, site, () => hasBadge);
+  const sources = makeSourcesOver(api, site, () => hasBadge);
   return {
     ...sources,
     async thread(...all) {
@@ -76,7 +76,7 @@ const failuresMax = 2;
  * Gives up on a host that keeps failing to respond and on a token that is refused, so that a person
  * without a network does not wait for each reference in turn.
  */
-function openLine(apiUrl: string, token: string) {
+function makeImpatientFetch(apiUrl: string, token: string) {
   const failures = new Map<string, number>();
   const isSilent = (origin: string): boolean => (failures.get(origin) ?? 0) >= failuresMax;
   let isRefused = false;
@@ -104,14 +104,14 @@ function openLine(apiUrl: string, token: string) {
   return { send, requireUsable };
 }
 
-const sourcesOver = (api: Api, site: Site, openAccess: () => HasWriteAccess): Sources => ({
+const makeSourcesOver = (api: Api, site: Site, openAccess: () => HasWriteAccess): Sources => ({
   site,
   attachment: (address, shownIn) => readAttachment(api, site, address, shownIn),
   committed: (revision, path) => readCommitted(api, revision, path),
   thread: (number, comment, trust) => readThread(api, openAccess(), { number, comment }, trust),
 });
 
-const contents = z.union([
+const contentsShape = z.union([
   z.array(z.unknown()).transform(() => null),
   z.object({ encoding: z.string().optional(), content: z.string().optional() }),
 ]);
@@ -123,7 +123,7 @@ async function readCommitted(api: Api, ref: string, path: string): Promise<Bytes
     phase: "read",
     doing: "reading a file that the issue links to",
     parameters: { path, ...(ref !== "HEAD" && { ref }) },
-    shape: contents,
+    shape: contentsShape,
     expected: [404],
   });
   if (!found.ok) return null;
@@ -132,7 +132,7 @@ async function readCommitted(api: Api, ref: string, path: string): Promise<Bytes
   return no({ because: encoding === "none" ? "it has more than 1 MB" : "it is not a file" });
 }
 
-// § Downloads what people attached to an issue. GitHub has no API for that.
+// Downloads what people attached to an issue. GitHub has no API for that.
 //
 // An attachment of a public repository redirects anybody to a signed address on a storage host.
 // For a private one, GitHub answers 404 to installation tokens and fine-grained tokens. Its images
@@ -157,7 +157,7 @@ async function readAttachment(
   const other = isOnSite ? address : id && `${site.origin}/user-attachments/assets/${id}`;
   const lasting = other && !isOnSite ? await download(api, site, other) : null;
   if (lasting) return lasting;
-  const signed = id && shownIn !== null ? await findSigned(api, site, id, shownIn) : null;
+  const signed = id && shownIn !== null ? await findSignedAddress(api, site, id, shownIn) : null;
   const bytes =
     (signed ? await download(api, site, signed) : null) ??
     (other ? await download(api, site, other, await api.token("read")) : null);
@@ -170,7 +170,7 @@ async function readAttachment(
 /** @returns null if GitHub wants other credentials, or has no such file. */
 async function download(api: Api, site: Site, address: string, token = ""): Promise<Bytes | null> {
   const once = (): Promise<Bytes | null> =>
-    follow(api, site, address, token).catch((error: unknown) => {
+    followRedirects(api, site, address, token).catch((error: unknown) => {
       const isLate = error instanceof Error && error.name === "TimeoutError";
       const what = isLate ? `took more than ${timeoutMs / 1000} s` : "failed";
       const because = `the download ${what}; check that GitHub's storage hosts can be reached`;
@@ -180,7 +180,12 @@ async function download(api: Api, site: Site, address: string, token = ""): Prom
   return first?.ok === false && first.error.isPassing ? await once() : first;
 }
 
-async function follow(api: Api, site: Site, first: string, token: string): Promise<Bytes | null> {
+async function followRedirects(
+  api: Api,
+  site: Site,
+  first: string,
+  token: string,
+): Promise<Bytes | null> {
   const signal = AbortSignal.timeout(timeoutMs);
   let address = first;
   for (let hop = 0; hop <= redirectsMax; hop += 1) {
@@ -220,11 +225,11 @@ async function readBody({ body }: Response): Promise<Bytes> {
   return ok(Buffer.concat(chunks));
 }
 
-const rendered = z.object({ body_html: z.string().nullish() });
+const renderedShape = z.object({ body_html: z.string().nullish() });
 
 /** Source: GitHub docs, "Get an issue", the media type `full`. */
-async function findSigned(api: Api, site: Site, id: string, number: number) {
-  const signedIn = (posts: readonly z.output<typeof rendered>[]): string | undefined =>
+async function findSignedAddress(api: Api, site: Site, id: string, number: number) {
+  const signedIn = (posts: readonly z.output<typeof renderedShape>[]): string | undefined =>
     posts
       .flatMap(({ body_html: html }) => [...(html ?? "").matchAll(/ src="([^"]+\?[^"]+)"/gu)])
       .map(([, address = ""]) => address.replaceAll("&amp;", "&"))
@@ -235,7 +240,7 @@ async function findSigned(api: Api, site: Site, id: string, number: number) {
     ...call,
     route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
     parameters: { issue_number: number, mediaType },
-    shape: rendered.extend({ pull_request: z.unknown().optional() }),
+    shape: renderedShape.extend({ pull_request: z.unknown().optional() }),
     expected: [301, 404, 410],
   });
   if (!issue.ok) return undefined;
@@ -245,7 +250,7 @@ async function findSigned(api: Api, site: Site, id: string, number: number) {
         ...call,
         route,
         parameters: { ...parameters, mediaType },
-        shape: z.array(rendered),
+        shape: z.array(renderedShape),
       }),
     );
   const signed =
@@ -261,9 +266,9 @@ async function findSigned(api: Api, site: Site, id: string, number: number) {
   );
 }
 
-// § Reads an issue, a pull request or a comment that an issue refers to, as far as it is trusted.
+// Reads an issue, a pull request or a comment that an issue refers to, as far as it is trusted.
 
-const post = z.object({
+const postShape = z.object({
   id: z.number(),
   body: z.string().nullish(),
   user: z.object({ id: z.number(), login: z.string(), type: z.string() }).nullable(),
@@ -275,9 +280,9 @@ const post = z.object({
   path: z.string().optional(),
   diff_hunk: z.string().optional(),
 });
-type Post = z.output<typeof post>;
+type Post = z.output<typeof postShape>;
 
-const issueShape = post.extend({
+const issueShape = postShape.extend({
   title: z.string(),
   state: z.string(),
   repository_url: z.string(),
@@ -287,15 +292,15 @@ const issueShape = post.extend({
 /** Whether the author of a post has write access. Throws OutsideError when GitHub cannot say. */
 type HasWriteAccess = (post: Post) => Promise<boolean>;
 
-const lists = {
+const listRoutes = {
   issuecomment: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
   discussion_r: "GET /repos/{owner}/{repo}/pulls/{pull_number}/comments",
   pullrequestreview: "GET /repos/{owner}/{repo}/pulls/{pull_number}/reviews",
 } as const;
 
 const noSuchThread = "GitHub shows no such issue or pull request";
-const untrusted = "written by somebody without write access";
-const late = "written or edited after the run was asked for";
+const untrustedText = "written by somebody without write access";
+const lateText = "written or edited after the run was asked for";
 
 /** Throws OutsideError when GitHub fails. */
 async function readThread(
@@ -312,11 +317,12 @@ async function readThread(
   const objectionTo = async (one: Post): Promise<string | null> => {
     if (one.user?.type === "Bot") return "written by a bot";
     const isAuthor = author !== null && one.user?.id === author.id;
-    // An issue's time also moves with labels and comments, so it is held only against outsiders.
+    // Labels and comments also change an issue's time, so it is checked only for authors without
+    // write access.
     if (one === issue.value && (await hasWriteAccess(one))) return null;
-    if (!isAuthor && !(await hasWriteAccess(one))) return untrusted;
+    if (!isAuthor && !(await hasWriteAccess(one))) return untrustedText;
     const created = one.created_at ?? one.submitted_at ?? "";
-    return wasSeen(created, one.updated_at ?? created, until) ? null : late;
+    return wasSeen(created, one.updated_at ?? created, until) ? null : lateText;
   };
 
   const kind = comment?.kind ?? "issuecomment";
@@ -328,7 +334,7 @@ async function readThread(
     if (objection !== null) return no(objection);
     // The lines under review, and their file's name, are the words of whoever proposed them.
     const because = one.path && !pull?.merged_at ? await objectionTo(issue.value) : null;
-    const posts = [shown(because === null ? one : { ...one, path: undefined })];
+    const posts = [threadPostOf(because === null ? one : { ...one, path: undefined })];
     const withheld = because === null ? [] : [{ part: "the reviewed lines", because }];
     return ok({ what: "on its own", posts, diff: "", withheld });
   }
@@ -339,7 +345,7 @@ async function readThread(
   for (const one of comments) {
     if (!one.body || one.user?.type === "Bot" || isBareCommand(one.body)) continue;
     const because = await objectionTo(one);
-    if (because === null) posts.push(shown(one));
+    if (because === null) posts.push(threadPostOf(one));
     else leftOut.push(because);
   }
   // Merged changes are the repository's own code, whoever proposed them.
@@ -378,14 +384,14 @@ async function readIssue(api: Api, number: number) {
 
 const listPosts = (api: Api, kind: CommentAnchor["kind"], number: number) =>
   api.list({
-    route: lists[kind],
+    route: listRoutes[kind],
     phase: "read",
     doing: `reading the comments on #${number}`,
     parameters: kind === "issuecomment" ? { issue_number: number } : { pull_number: number },
-    shape: z.array(post),
+    shape: z.array(postShape),
   });
 
-function shown({ user, body, path, diff_hunk: hunk }: Post): Thread["posts"][number] {
+function threadPostOf({ user, body, path, diff_hunk: hunk }: Post): Thread["posts"][number] {
   const place = path === undefined ? "" : `, on these lines of ${path}:\n${hunk ?? ""}\nIt says`;
   return { heading: `Comment by ${user?.login}${place}:`, body: body ?? "" };
 }

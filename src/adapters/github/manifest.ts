@@ -1,4 +1,5 @@
-// The app's permissions and events as app.yml states them: one source for GitHub and the forge.
+// The app's permissions and events as app.yml states them, one source for GitHub and the forge, and
+// the registration of an app by GitHub's manifest flow.
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { z } from "zod";
@@ -10,22 +11,20 @@ import { readFailure, short, timeoutMs } from "./api/errors.ts";
 import { makeOctokit } from "./api/request.ts";
 import { gitUrl } from "./repository/git-protocol.ts";
 
-const file = packageFile("app.yml");
-
-const shape = z.object({
+const manifestShape = z.object({
   description: z.string(),
   default_permissions: z.record(z.string(), z.enum(["read", "write"])),
   default_events: z.array(z.string()),
 });
 
-const manifest = shape.parse(parse(readFileSync(file, "utf8")));
+const manifest = manifestShape.parse(parse(readFileSync(packageFile("app.yml"), "utf8")));
 
 const { description } = manifest;
 export const permissions = manifest.default_permissions;
 export const events = manifest.default_events;
 
-// § Registers an app by GitHub's manifest flow: the form that a browser posts, and the exchange of
-// the code it returns with. Source: GitHub docs, "Registering a GitHub App from a manifest".
+// A browser posts a form, and returns with a code that is exchanged for the credentials. Source:
+// GitHub docs, "Registering a GitHub App from a manifest".
 
 export interface AppDraft {
   readonly name: string;

@@ -15,12 +15,12 @@ interface Outbound {
 }
 
 /** Files and the names of branches must arrive as they are, whatever they look like. */
-const verbatim = ["content", "contents", "path", "ref", "head", "base", "branch"];
+const verbatimFields = ["content", "contents", "path", "ref", "head", "base", "branch"];
 const tokenRoute = /\/app\/installations\/(\d+)\/access_tokens$/;
 const tokenLifeMs = 3_600_000;
 const revokeMs = 2000;
 
-const issued = z.object({
+const issuedTokenShape = z.object({
   token: z.string(),
   permissions: z.record(z.string(), z.string()).optional(),
 });
@@ -37,7 +37,7 @@ export function openOutbound(settings: Settings, log: Log): Outbound {
   const tokens = new Map<string, { readonly scope: Scope; readonly at: number }>();
 
   const remember = async (response: Response, installation: number): Promise<void> => {
-    const read = issued.safeParse(await response.json().catch(() => null));
+    const read = issuedTokenShape.safeParse(await response.json().catch(() => null));
     const at = performance.now();
     for (const [token, one] of tokens) {
       if (one.at >= at - tokenLifeMs) break;
@@ -62,7 +62,7 @@ export function openOutbound(settings: Settings, log: Log): Outbound {
     }
     const given = typeof init.body === "string" ? init.body : "";
     if (!isWrite(method, path, given)) return await send(url, init);
-    const body = given && redactedJson(JSON.parse(given), verbatim);
+    const body = given && redactedJson(JSON.parse(given), verbatimFields);
     let response: Response | undefined;
     try {
       return (response = await send(url, body ? { ...init, body } : init));
@@ -81,7 +81,7 @@ export function openOutbound(settings: Settings, log: Log): Outbound {
       const signal = AbortSignal.timeout(revokeMs);
       const live = [...tokens].filter(([, { at }]) => at > performance.now() - tokenLifeMs);
       const revoked = await pLimit(20).map(live, ([token]) =>
-        revoke(guarded, settings.apiUrl, token, signal),
+        revokeToken(guarded, settings.apiUrl, token, signal),
       );
       tokens.clear();
       const left = revoked.filter((done) => !done).length;
@@ -99,7 +99,7 @@ const credentialOf = (init: RequestInit | undefined): string =>
   new Headers(init?.headers).get("authorization")?.split(" ")[1] ?? "";
 
 /** Source: GitHub docs, "REST API endpoints for GitHub App installations", revoke a token. */
-async function revoke(send: typeof fetch, apiUrl: string, token: string, signal: AbortSignal) {
+async function revokeToken(send: typeof fetch, apiUrl: string, token: string, signal: AbortSignal) {
   const headers = {
     authorization: `token ${token}`,
     "user-agent": "quorum",

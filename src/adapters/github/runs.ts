@@ -32,7 +32,7 @@ export interface RunSeen {
   readonly id: RunId;
   /**
    * `review`: its final pull request is open, and it looks after that. `stopped`: a person stopped
-   * it, and a retry or a new run is their next word.
+   * it, and can retry it or start a new run.
    */
   readonly standing: "live" | "review" | "stopped" | "over";
 }

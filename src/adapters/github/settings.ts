@@ -1,4 +1,5 @@
-// The app's settings from the environment: each missing or weak one is one clear line.
+// The app's settings from the environment, where each missing or weak one gets one clear line, and
+// the two that hold work back: the allowed accounts and the kill switch.
 import { createPrivateKey } from "node:crypto";
 import { z } from "zod";
 import { complaintsOn, type Complain } from "../../core/config/variables.ts";
@@ -14,50 +15,6 @@ import type { Share } from "../../engine/stores.ts";
 import { isLocal } from "../http.ts";
 import { defaultPacing, type Pacing } from "./api/rate-limit.ts";
 import { defaultLabels, parsePayload, type Labels } from "./webhook/payload.ts";
-
-// § Whether a secret can be guessed: too short, too plain, or made of words and runs of keys.
-
-const secretLengthMin = 16;
-/** Of 16 random hexadecimal digits, fewer are distinct once in 31,000 times. */
-const distinctMin = 6;
-/** Of 16 random hexadecimal digits, fewer do not follow from others once in 15,000 times. */
-const freshMin = 7;
-
-/** Neighbours in these are what a finger or a child says next; forwards and backwards. */
-const rows = ["01234567890", "abcdefghijklmnopqrstuvwxyz", "qwertyuiop", "asdfghjkl", "zxcvbnm"];
-const words =
-  "password passwort passphrase secret webhook quorum github changeme change development default " +
-  "example admin letmein welcome token login test hello please monkey dragon master root user";
-const known = new RegExp(words.split(" ").join("|"), "g");
-/** How letters are disguised. */
-const disguises: Readonly<Record<string, string>> = { "0": "o", "3": "e", "@": "a", $: "s" };
-
-/** @returns whether somebody who tries what people choose would find it. */
-function isWeak(secret: string): boolean {
-  if (secret.length < secretLengthMin || new Set(secret).size < distinctMin) return true;
-  return freshCharacters(secret.toLowerCase()) < freshMin;
-}
-
-/** How many characters neither belong to a known word nor follow from those before them. */
-function freshCharacters(text: string): number {
-  const plain = text.replace(/[03@$]/g, (one) => disguises[one] ?? one);
-  const taken = new Set<number>();
-  for (const { index, 0: word } of plain.matchAll(known))
-    for (let i = 0; i < word.length; i += 1) taken.add(index + i);
-  let fresh = 0;
-  for (let i = 0; i < text.length; i += 1) if (!taken.has(i) && !follows(text, i)) fresh += 1;
-  return fresh;
-}
-
-function follows(text: string, i: number): boolean {
-  if (i === 0) return false;
-  const [before, here] = [text.charAt(i - 1), text.charAt(i)];
-  const near = [before + here, here + before];
-  if (before === here || rows.some((row) => near.some((pair) => row.includes(pair)))) return true;
-  return i >= 2 && text.slice(0, i).includes(text.slice(i - 2, i + 1));
-}
-
-// § The app's settings from the environment: each missing or weak one is one clear line.
 
 export interface GithubSettings {
   readonly appId: number;
@@ -90,6 +47,7 @@ export interface GithubSettings {
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
+const secretLengthMin = 16;
 const labelLengthMax = 50;
 const defaultApiUrl = "https://api.github.com";
 
@@ -124,7 +82,7 @@ export const variables = {
     "without this variable",
 } as const;
 
-type Wrong = Complain<typeof variables>;
+type ComplainAbout = Complain<typeof variables>;
 
 /**
  * @param readFile reads a text file; its failure is told with the setting that named the file.
@@ -184,20 +142,24 @@ export function readCommonSettings(
   env: Environment,
 ): Result<Pick<GithubSettings, "apiUrl" | "labels" | "pacing">, readonly string[]> {
   const { mistakes, complain } = complaintsOn(variables);
-  const apiUrl = readUrl(env, complain);
+  const apiUrl = readApiUrl(env, complain);
   const labels = readLabels(env, complain);
   const spacingMs = readSpacing(env["QUORUM_WRITE_SPACING_MS"], complain);
   const pacing = { ...defaultPacing, spacingMs };
   return mistakes.length > 0 ? no(mistakes) : ok({ apiUrl, labels, pacing });
 }
 
-function readAppId(text: string | undefined, complain: Wrong): number {
+function readAppId(text: string | undefined, complain: ComplainAbout): number {
   if (!text) complain("APP_ID", "is missing");
   else if (!/^\d{1,12}$/.test(text)) complain("APP_ID", "is not a number");
   return Number(text);
 }
 
-function readKey(env: Environment, readFile: (path: string) => string, complain: Wrong): string {
+function readKey(
+  env: Environment,
+  readFile: (path: string) => string,
+  complain: ComplainAbout,
+): string {
   const path = env["PRIVATE_KEY_PATH"];
   let key = pemOf(env["PRIVATE_KEY"] ?? "");
   const name = key || !path ? "PRIVATE_KEY" : "PRIVATE_KEY_PATH";
@@ -229,7 +191,7 @@ function pemOf(text: string): string {
 function readPreviousKey(
   path: string | undefined,
   readFile: (path: string) => string,
-  complain: Wrong,
+  complain: ComplainAbout,
 ): string {
   if (!path) return "";
   return readKey({ PRIVATE_KEY_PATH: path }, readFile, (_, because) =>
@@ -237,7 +199,7 @@ function readPreviousKey(
   );
 }
 
-function readPaused(text: string | undefined, complain: Wrong): Paused | null {
+function readPaused(text: string | undefined, complain: ComplainAbout): Paused | null {
   if (!text) return null;
   if (text === "all") return text;
   const ids = text.split(",").map((id) => id.trim());
@@ -245,7 +207,7 @@ function readPaused(text: string | undefined, complain: Wrong): Paused | null {
   return ids.map(Number);
 }
 
-function readAccounts(text: string | undefined, complain: Wrong): Accounts {
+function readAccounts(text: string | undefined, complain: ComplainAbout): Accounts {
   if (!text) return undefined;
   const logins = text.split(",").map((login) => login.trim().toLowerCase());
   if (!logins.every((login) => /^[\w-]+$/.test(login))) complain("QUORUM_ACCOUNTS", "is not valid");
@@ -266,7 +228,7 @@ export function wrongKey(key: string): string | null {
   }
 }
 
-function readSecrets(env: Environment, complain: Wrong): readonly string[] {
+function readSecrets(env: Environment, complain: ComplainAbout): readonly string[] {
   const secrets: string[] = [];
   for (const name of ["WEBHOOK_SECRET", "WEBHOOK_SECRET_PREVIOUS"] as const) {
     const secret = env[name];
@@ -278,7 +240,7 @@ function readSecrets(env: Environment, complain: Wrong): readonly string[] {
   return secrets;
 }
 
-function readUrl(env: Environment, complain: Wrong): string {
+function readApiUrl(env: Environment, complain: ComplainAbout): string {
   const [text, host] = [env["GITHUB_API_URL"], env["GHE_HOST"]?.trim()];
   if (text) {
     if (!isSafeUrl(text)) complain("GITHUB_API_URL", "is not an https address");
@@ -291,7 +253,7 @@ function readUrl(env: Environment, complain: Wrong): string {
   return url;
 }
 
-export function readLabels(env: Environment, complain: Wrong): Labels {
+export function readLabels(env: Environment, complain: ComplainAbout): Labels {
   const plan = env["QUORUM_LABEL"]?.trim() || defaultLabels.plan;
   const auto = env["QUORUM_LABEL_AUTO"]?.trim() || defaultLabels.auto;
   if (plan.length > labelLengthMax) complain("QUORUM_LABEL", "is longer than GitHub allows");
@@ -301,7 +263,7 @@ export function readLabels(env: Environment, complain: Wrong): Labels {
   return { plan, auto };
 }
 
-function readSpacing(text: string | undefined, complain: Wrong): number {
+function readSpacing(text: string | undefined, complain: ComplainAbout): number {
   if (!text) return defaultPacing.spacingMs;
   const ms = Number(text);
   const fits = /^\d+$/.test(text.trim()) && ms <= 60_000;
@@ -309,7 +271,55 @@ function readSpacing(text: string | undefined, complain: Wrong): number {
   return ms;
 }
 
-// § Anybody can install a public app and spend its model budget, unless the operator lists accounts.
+// Whether a secret can be guessed: too short, too plain, or made of words and runs of keys.
+
+/** Only 1 in 31,000 secrets of 16 random hexadecimal digits has fewer distinct characters. */
+const distinctMin = 6;
+/** Only 1 in 15,000 such secrets has fewer `freshCharacters`. */
+const freshMin = 7;
+
+/** Sequences that people type in order, forwards or backwards. */
+const sequences = [
+  "01234567890",
+  "abcdefghijklmnopqrstuvwxyz",
+  "qwertyuiop",
+  "asdfghjkl",
+  "zxcvbnm",
+];
+const commonWords =
+  "password passwort passphrase secret webhook quorum github changeme change development default " +
+  "example admin letmein welcome token login test hello please monkey dragon master root user";
+const knownWords = new RegExp(commonWords.split(" ").join("|"), "g");
+/** How letters are disguised. */
+const disguises: Readonly<Record<string, string>> = { "0": "o", "3": "e", "@": "a", $: "s" };
+
+/** @returns whether somebody who tries what people choose would find it. */
+function isWeak(secret: string): boolean {
+  if (secret.length < secretLengthMin || new Set(secret).size < distinctMin) return true;
+  return freshCharacters(secret.toLowerCase()) < freshMin;
+}
+
+/** How many characters neither belong to a known word nor follow from those before them. */
+function freshCharacters(text: string): number {
+  const plain = text.replace(/[03@$]/g, (one) => disguises[one] ?? one);
+  const taken = new Set<number>();
+  for (const { index, 0: word } of plain.matchAll(knownWords))
+    for (let i = 0; i < word.length; i += 1) taken.add(index + i);
+  let fresh = 0;
+  for (let i = 0; i < text.length; i += 1) if (!taken.has(i) && !isPredictable(text, i)) fresh += 1;
+  return fresh;
+}
+
+function isPredictable(text: string, i: number): boolean {
+  if (i === 0) return false;
+  const [before, here] = [text.charAt(i - 1), text.charAt(i)];
+  const near = [before + here, here + before];
+  if (before === here || sequences.some((row) => near.some((pair) => row.includes(pair))))
+    return true;
+  return i >= 2 && text.slice(0, i).includes(text.slice(i - 2, i + 1));
+}
+
+// Anybody can install a public app and spend its model budget, unless the operator lists accounts.
 
 /** Logins of users and organizations in lowercase; undefined allows every account. */
 export type Accounts = readonly string[] | undefined;
@@ -323,12 +333,12 @@ export const accountName = z
   .nullish()
   .transform((account) => account?.login ?? account?.slug ?? "");
 
-const origin = z.object({
+const originShape = z.object({
   repository: z.object({ owner: accountName }).nullish(),
   installation: z.object({ account: accountName }).nullish(),
 });
 
-interface Event {
+interface WebhookEvent {
   readonly delivery: string;
   readonly name: string;
   readonly payload: unknown;
@@ -336,17 +346,17 @@ interface Event {
 
 /** Passes on the webhooks of allowed accounts, and logs the others. */
 export const onlyAllowed =
-  (accounts: Accounts, log: Log, handle: (event: Event) => Promise<void>) =>
-  async (event: Event): Promise<void> => {
+  (accounts: Accounts, log: Log, handle: (event: WebhookEvent) => Promise<void>) =>
+  async (event: WebhookEvent): Promise<void> => {
     if (accounts === undefined) return await handle(event);
-    const { repository, installation } = origin.safeParse(event.payload).data ?? {};
+    const { repository, installation } = originShape.safeParse(event.payload).data ?? {};
     const account = repository?.owner ?? installation?.account;
     if (account === undefined || isAllowed(accounts, account)) return await handle(event);
     const fields = { delivery: event.delivery, event: event.name, account };
     log.warn(fields, "webhook ignored: the account is not in QUORUM_ACCOUNTS");
   };
 
-// § The operator's kill switch: paused installations get no work, and their webhooks wait.
+// The operator's kill switch: paused installations get no work, and their webhooks wait.
 
 /** Everything, or the ids of installations. */
 export type Paused = "all" | readonly number[];

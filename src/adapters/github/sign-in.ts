@@ -14,8 +14,8 @@ interface Client {
 }
 
 const perPage = 100;
-const ids = z.array(z.object({ id: z.int() })).transform((all) => all.map(({ id }) => id));
-const granted = z.object({ access_token: z.string().optional(), error: z.string().optional() });
+const idsShape = z.array(z.object({ id: z.int() })).transform((all) => all.map(({ id }) => id));
+const grantShape = z.object({ access_token: z.string().optional(), error: z.string().optional() });
 
 export function openSignIn(apiUrl: string, client: Client, fetcher = httpFetch): SignIn {
   const site = gitUrl(apiUrl);
@@ -28,7 +28,7 @@ export function openSignIn(apiUrl: string, client: Client, fetcher = httpFetch):
     const all: number[] = [];
     for (let page = 1; all.length === (page - 1) * perPage; page += 1) {
       const body = await send(route, { ...parameters, per_page: perPage, page });
-      all.push(...ids.parse(z.looseObject({}).parse(body)[key]));
+      all.push(...idsShape.parse(z.looseObject({}).parse(body)[key]));
     }
     return all;
   };
@@ -48,8 +48,8 @@ export function openSignIn(apiUrl: string, client: Client, fetcher = httpFetch):
         headers,
         baseUrl: site,
       })
-        .then((body) => granted.parse(body))
-        .catch(failed);
+        .then((body) => grantShape.parse(body))
+        .catch(throwSignInError);
       if (token !== undefined || error === "bad_verification_code") return token ?? null;
       const because = `GitHub refused the sign-in (${short(error ?? "no token")})`;
       throw new OutsideError(because, { outcome: "none", lasting: true });
@@ -70,13 +70,13 @@ export function openSignIn(apiUrl: string, client: Client, fetcher = httpFetch):
         }
         return { login, repositories };
       } catch (error) {
-        return readFailure(error).status === 401 ? null : failed(error);
+        return readFailure(error).status === 401 ? null : throwSignInError(error);
       }
     },
     async revoke(token) {
       const headers = { authorization: `basic ${btoa(`${client.id}:${client.secret}`)}` };
       const fields = { client_id: client.id, access_token: token, headers };
-      await send("DELETE /applications/{client_id}/token", fields).catch(failed);
+      await send("DELETE /applications/{client_id}/token", fields).catch(throwSignInError);
     },
   };
 }
@@ -87,7 +87,7 @@ function isClosed(error: unknown): boolean {
   return [403, 404].includes(failure.status ?? 0) && rateLimitMs(failure, 0) === null;
 }
 
-function failed(error: unknown): never {
+function throwSignInError(error: unknown): never {
   const { status, code } = readFailure(error);
   const what =
     status === null ? `gave no usable response (${code ?? "unknown"})` : `answered ${status}`;

@@ -1,4 +1,5 @@
-// Gives one repository its labels and, if it is to have one, its welcome issue. Safe to repeat.
+// Welcomes newly installed repositories with labels and a welcome issue, one at a time and with the
+// writes that runs leave unused.
 import { z } from "zod";
 import { settingsPaths } from "../../core/config/file.ts";
 import { guideNotes } from "../../core/context/guides.ts";
@@ -22,60 +23,6 @@ import { readRules } from "./trigger/terms.ts";
 import { ciRoute } from "./trigger/workflows.ts";
 import { againAt, type Event } from "./webhook/dispatch.ts";
 import { checkLabel, type Labels, type Place } from "./webhook/payload.ts";
-
-interface Wish {
-  readonly withIssue: boolean;
-  /** The permissions and events that the installation lacks. */
-  readonly lacks: readonly string[];
-}
-
-const marker = "<!-- quorum:welcome -->";
-const described = repositoryShape.extend({ has_issues: z.boolean() });
-const issueShape = z.object({
-  body: z.string().nullish(),
-  user: z.object({ login: z.string() }).nullable(),
-});
-
-/** Throws OutsideError. */
-async function welcome(
-  api: Api,
-  context: TriggerContext,
-  { login }: Identity,
-  { withIssue, lacks }: Wish,
-): Promise<"archived" | "issues are disabled" | "labels only" | "welcomed"> {
-  const found = await api.want({
-    route: "GET /repos/{owner}/{repo}",
-    phase: "issues",
-    doing: "reading a new repository",
-    shape: described,
-  });
-  if (found.archived === true) return "archived";
-  if (!found.has_issues) return "issues are disabled";
-  await createLabels(api, context.labels);
-  if (!withIssue) return "labels only";
-  const earlier = await api.list({
-    route: "GET /repos/{owner}/{repo}/issues",
-    phase: "issues",
-    doing: "looking for the welcome issue",
-    parameters: { state: "all", creator: login },
-    shape: z.array(issueShape),
-  });
-  if (earlier.some((one) => one.user?.login === login && one.body?.includes(marker))) {
-    return "welcomed";
-  }
-  const place = { repository: api.repository, defaultBranch: found.default_branch };
-  const text = welcomeMarkdown(await readFindings(context, place), lacks, context.labels);
-  await api.want({
-    route: "POST /repos/{owner}/{repo}/issues",
-    phase: "issues",
-    doing: "opening the welcome issue",
-    parameters: { title: welcomeTitle, body: `${text}\n\n${marker}` },
-    shape: z.object({ number: z.number() }),
-  });
-  return "welcomed";
-}
-
-// § Welcomes newly installed repositories one at a time, with the writes that runs leave unused.
 
 interface Parts {
   readonly store: WelcomeStore;
@@ -102,13 +49,13 @@ const pauseMs = 5000;
 /** After a crash, a read may not show the last write any sooner. */
 const quietMs = 60_000;
 
-const repositories = z.array(z.object({ id: z.number(), name: z.string() })).default([]);
+const repositoriesShape = z.array(z.object({ id: z.number(), name: z.string() })).default([]);
 const addedShape = z.object({
   action: z.enum(["created", "added"]),
   installation: grants.extend({ id: z.number(), account: accountName }),
   repository_selection: z.string().optional(),
-  repositories,
-  repositories_added: repositories,
+  repositories: repositoriesShape,
+  repositories_added: repositoriesShape,
 });
 
 const waitingShape = z.object({
@@ -118,9 +65,9 @@ const waitingShape = z.object({
   tries: z.number(),
   dueAt: z.number(),
 });
-type Waiting = z.output<typeof waitingShape>;
+type QueuedWelcome = z.output<typeof waitingShape>;
 
-function addedBy({ name, payload }: Event): readonly Waiting[] {
+function repositoriesAddedBy({ name, payload }: Event): readonly QueuedWelcome[] {
   const event = name.startsWith("installation") ? addedShape.safeParse(payload).data : undefined;
   if (event === undefined) return [];
   const { id: installation, account: owner } = event.installation;
@@ -138,18 +85,18 @@ export function makeWelcomes(parts: Parts): Welcomes {
   const { store, context, log } = parts;
   const { clock } = context;
   const waiting = () => store.waiting().map((json) => waitingShape.parse(JSON.parse(json)));
-  const put = (all: readonly Waiting[]): void =>
+  const put = (all: readonly QueuedWelcome[]): void =>
     store.put(all.map((one) => [one.ref.id, JSON.stringify(one)]));
   let current = Promise.resolve();
   let cancel: (() => void) | null = null;
   let isStarted = false;
 
-  const attempt = async (one: Waiting): Promise<void> => {
+  const attempt = async (one: QueuedWelcome): Promise<void> => {
     const { ref } = one;
     const [tries, repository] = [one.tries + 1, `${ref.owner}/${ref.name}`];
     put([{ ...one, tries, dueAt: clock.now() + quietMs }]);
     try {
-      const result = await welcome(parts.api(ref), context, await parts.identity(), one);
+      const result = await welcomeRepository(parts.api(ref), context, await parts.identity(), one);
       store.end(ref.id, result === "welcomed");
       log.info({ repository, result }, "repository added");
     } catch (error) {
@@ -183,9 +130,9 @@ export function makeWelcomes(parts: Parts): Welcomes {
 
   return {
     heard(event) {
-      const added = addedBy(event);
+      const added = repositoriesAddedBy(event);
       if (added.length === 0) return;
-      // A write for one that waits already may just have been made.
+      // A repository that is queued already keeps its time, because a write to it may be under way.
       const known = new Map(waiting().map((one) => [one.ref.id, one.dueAt]));
       put(added.map((one) => ({ ...one, dueAt: known.get(one.ref.id) ?? 0 })));
       plan();
@@ -202,19 +149,71 @@ export function makeWelcomes(parts: Parts): Welcomes {
   };
 }
 
-// § What a run would find in a repository, from reads alone: no code is run and no model is called.
+interface WelcomeOptions {
+  readonly withIssue: boolean;
+  /** The permissions and events that the installation lacks. */
+  readonly lacks: readonly string[];
+}
+
+const marker = "<!-- quorum:welcome -->";
+const describedShape = repositoryShape.extend({ has_issues: z.boolean() });
+const issueShape = z.object({
+  body: z.string().nullish(),
+  user: z.object({ login: z.string() }).nullable(),
+});
+
+/** Creates the labels and, if wished, the issue. Safe to repeat. Throws OutsideError. */
+async function welcomeRepository(
+  api: Api,
+  context: TriggerContext,
+  { login }: Identity,
+  { withIssue, lacks }: WelcomeOptions,
+): Promise<"archived" | "issues are disabled" | "labels only" | "welcomed"> {
+  const found = await api.want({
+    route: "GET /repos/{owner}/{repo}",
+    phase: "issues",
+    doing: "reading a new repository",
+    shape: describedShape,
+  });
+  if (found.archived === true) return "archived";
+  if (!found.has_issues) return "issues are disabled";
+  await createLabels(api, context.labels);
+  if (!withIssue) return "labels only";
+  const earlier = await api.list({
+    route: "GET /repos/{owner}/{repo}/issues",
+    phase: "issues",
+    doing: "looking for the welcome issue",
+    parameters: { state: "all", creator: login },
+    shape: z.array(issueShape),
+  });
+  if (earlier.some((one) => one.user?.login === login && one.body?.includes(marker))) {
+    return "welcomed";
+  }
+  const place = { repository: api.repository, defaultBranch: found.default_branch };
+  const text = welcomeMarkdown(await readFindings(context, place), lacks, context.labels);
+  await api.want({
+    route: "POST /repos/{owner}/{repo}/issues",
+    phase: "issues",
+    doing: "opening the welcome issue",
+    parameters: { title: welcomeTitle, body: `${text}\n\n${marker}` },
+    shape: z.object({ number: z.number() }),
+  });
+  return "welcomed";
+}
+
+// What a run would find in a repository, from reads alone: no code is run and no model is called.
 
 /** Throws OutsideError when it has to be tried again. */
 async function readFindings(context: TriggerContext, place: Place): Promise<Findings> {
   try {
-    return await read(context, place);
+    return await inspectRepository(context, place);
   } catch (error) {
     if (error instanceof OutsideError && error.lasting) return no(error.message);
     throw error;
   }
 }
 
-async function read(context: TriggerContext, place: Place): Promise<Findings> {
+async function inspectRepository(context: TriggerContext, place: Place): Promise<Findings> {
   const { repository: ref, defaultBranch: branch } = place;
   const repository = context.repository(ref);
   const base = await readBase(repository, branch);
@@ -236,9 +235,7 @@ async function read(context: TriggerContext, place: Place): Promise<Findings> {
   });
 }
 
-// § Creates Quorum's labels where they are missing. One that exists, in any letter case, stays.
-
-const looks = {
+const labelStyles = {
   plan: { color: "5319e7", description: "Quorum posts a plan and waits for approval" },
   auto: { color: "0e8a16", description: "Quorum works on this without waiting for approval" },
   check: {
@@ -247,15 +244,15 @@ const looks = {
   },
 } as const;
 
-const named = z.object({ name: z.string() });
+const labelShape = z.object({ name: z.string() });
 
-/** Throws OutsideError. */
+/** Creates the missing labels; one that exists in any letter case stays. Throws OutsideError. */
 export async function createLabels(api: Api, labels: Labels): Promise<void> {
   const existing = await api.list({
     route: "GET /repos/{owner}/{repo}/labels",
     phase: "issues",
     doing: "looking for Quorum's labels",
-    shape: z.array(named),
+    shape: z.array(labelShape),
   });
   for (const mode of ["plan", "auto", "check"] as const) {
     const name = mode === "check" ? checkLabel : labels[mode];
@@ -264,8 +261,8 @@ export async function createLabels(api: Api, labels: Labels): Promise<void> {
       route: "POST /repos/{owner}/{repo}/labels",
       phase: "issues",
       doing: `creating the label ${name}`,
-      parameters: { name, ...looks[mode] },
-      shape: named,
+      parameters: { name, ...labelStyles[mode] },
+      shape: labelShape,
       // It exists already.
       expected: [422],
     });

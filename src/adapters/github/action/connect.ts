@@ -59,7 +59,7 @@ export async function connectJob(settings: JobSettings, clock: Clock, log: Log) 
   const unpaced = { ...pacing, spacingMs: 0, writesPerMinuteMax: 1e6, writesPerHourMax: 1e6 };
   const direct = () =>
     makeApi({ octokit, tokens: given, rateLimit: makeRateLimit(clock, unpaced), clock }, named);
-  const found = await describe(direct());
+  const found = await describeRepository(direct());
   const tokens = app && makeTokens(app, octokit, clock);
   const asApp = app && tokens && makeAsApp({ octokit, tokens, clock, log }, app.appId);
   const { installation } = (await asApp?.locate({ ...named, id: found.id })) ?? named;
@@ -93,7 +93,7 @@ export async function connectJob(settings: JobSettings, clock: Clock, log: Log) 
       endsApprovedCi: endsApprovedCi(settings.event.payload),
       isOnPull: event.name.startsWith("pull_request"),
       connect,
-      dispatch: () => dispatch(direct()),
+      dispatch: () => dispatchNextJob(direct()),
     },
     /** What the job's own event asks for. */
     outcome: outcomeOf(about, event.name, event.payload),
@@ -105,7 +105,7 @@ export async function connectJob(settings: JobSettings, clock: Clock, log: Log) 
 
 export type Connected = Awaited<ReturnType<typeof connectJob>>;
 
-interface About {
+interface ConnectionParts {
   readonly apiUrl: string;
   readonly place: Place;
   readonly identity: Identity;
@@ -113,7 +113,10 @@ interface About {
   readonly log: Log;
 }
 
-function connectionOver(api: Api, about: About): Omit<Connection, "feed" | "createLabels"> {
+function connectionOver(
+  api: Api,
+  about: ConnectionParts,
+): Omit<Connection, "feed" | "createLabels"> {
   const { apiUrl, place, identity, clock, log } = about;
   const repository = makeRepository({
     api,
@@ -142,7 +145,7 @@ function connectionOver(api: Api, about: About): Omit<Connection, "feed" | "crea
   };
 }
 
-const describe = (api: Api) =>
+const describeRepository = (api: Api) =>
   api.want({
     route: "GET /repos/{owner}/{repo}",
     phase: "read",
@@ -151,7 +154,7 @@ const describe = (api: Api) =>
   });
 
 /** One of the two events with which the workflow's token can start a workflow. */
-async function dispatch(api: Api): Promise<void> {
+async function dispatchNextJob(api: Api): Promise<void> {
   await api.want({
     route: "POST /repos/{owner}/{repo}/dispatches",
     phase: "refs",

@@ -31,7 +31,7 @@ export interface Item {
   outcome(): Promise<Outcome>;
 }
 
-interface Wish {
+interface FeedQuery {
   readonly since: Instant;
   /** When the journal was created. What Quorum had answered by then is left out. */
   readonly createdAt: Instant;
@@ -45,7 +45,7 @@ interface Wish {
  * Throws OutsideError.
  * @returns the items in any order. `isBehind`: the lists do not show the job's own event yet.
  */
-export type Feed = (wish: Wish) => Promise<{ items: readonly Item[]; isBehind: boolean }>;
+export type Feed = (wish: FeedQuery) => Promise<{ items: readonly Item[]; isBehind: boolean }>;
 
 interface Parts {
   readonly api: Api;
@@ -230,16 +230,16 @@ async function withEdits<T extends Extract<Outcome, { kind: "trigger" | "comment
     : outcome;
 }
 
-// § A repository's newest comments and issue events. The addresses never change, so a list that is
+// A repository's newest comments and issue events. The addresses never change, so a list that is
 // as before costs a 304, which the rate limit does not count.
 
-const user = z.object({ id: z.number(), login: z.string(), type: z.string() }).nullable();
+const userShape = z.object({ id: z.number(), login: z.string(), type: z.string() }).nullable();
 
 const commentShape = z
   .object({
     id: z.number(),
     body: z.string().catch(""),
-    user,
+    user: userShape,
     issue_url: z.string().optional(),
     // These two are of comments in review threads.
     pull_request_url: z.string().optional(),
@@ -267,7 +267,7 @@ const eventShape = z
     id: z.number(),
     event: z.string(),
     created_at: z.string(),
-    actor: user,
+    actor: userShape,
     label: z.object({ name: z.string().nullable() }).nullish(),
     issue: issueShape.nullish(),
   })
@@ -281,7 +281,7 @@ const pagesMax = 30;
 
 /** Oldest first; at most the newest 3,000. Throws OutsideError. */
 const readComments = (api: Api, since: Instant): Promise<Comment[]> =>
-  newest(since, (page) =>
+  readNewest(since, (page) =>
     api.want({
       route: "GET /repos/{owner}/{repo}/issues/comments",
       phase: "read",
@@ -293,7 +293,7 @@ const readComments = (api: Api, since: Instant): Promise<Comment[]> =>
 
 /** Like readComments, for the comments in review threads. */
 const readThreadComments = (api: Api, since: Instant): Promise<Comment[]> =>
-  newest(since, (page) =>
+  readNewest(since, (page) =>
     api.want({
       route: "GET /repos/{owner}/{repo}/pulls/comments",
       phase: "read",
@@ -308,7 +308,7 @@ async function readEvents(api: Api, since: Instant, issue?: number): Promise<Iss
   const call = { phase: "read", doing: "reading new labels", shape: z.array(eventShape) } as const;
   if (issue === undefined) {
     const route = "GET /repos/{owner}/{repo}/issues/events";
-    return await newest(since, (page) =>
+    return await readNewest(since, (page) =>
       api.want({ ...call, route, parameters: { per_page: perPage, page } }),
     );
   }
@@ -317,7 +317,7 @@ async function readEvents(api: Api, since: Instant, issue?: number): Promise<Iss
   return all.filter(({ at }) => at >= since);
 }
 
-async function newest<T extends { readonly at: Instant }>(
+async function readNewest<T extends { readonly at: Instant }>(
   since: Instant,
   read: (page: number) => Promise<readonly T[]>,
 ): Promise<T[]> {

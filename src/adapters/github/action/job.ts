@@ -63,7 +63,7 @@ interface EnginePorts extends Pick<Ports, "repository"> {
   readonly guarded: (model: Model) => Model;
 }
 
-interface Opened {
+interface OpenedEngine {
   readonly engine: Engine;
   readonly runs: Runs;
   /** Called after the engine has stopped and before the last save. */
@@ -78,7 +78,7 @@ export interface JobParts extends SessionParts {
   readonly isOnPull?: boolean;
   /** Every write must go through the lease's `fence`. */
   connect(session: Pick<Session, "lease" | "identities">): Connection;
-  open(ports: EnginePorts): Opened;
+  open(ports: EnginePorts): OpenedEngine;
   /** Starts the next job. Throws OutsideError. */
   dispatch(): Promise<void>;
 }
@@ -100,10 +100,10 @@ export async function runJob(parts: JobParts): Promise<Ending> {
   const session = await retrying(parts, () => openSession(parts));
   if (!session.ok) return session.error;
   const { lease } = session.value;
-  const job = assemble(parts, session.value);
+  const job = assembleJob(parts, session.value);
   let ending: Ending;
   try {
-    ending = await work(parts, session.value, job);
+    ending = await workUntilIdle(parts, session.value, job);
   } finally {
     job.end();
     // A cancelled job has 7.5 s, and the engine may use 5 of them. `lost` reports failures.
@@ -129,7 +129,22 @@ async function sayIfPaused({ cancelled, clock, times }: JobParts, job: Job): Pro
   await Promise.race([said, wait(clock, 3 * times.idleMs)]);
 }
 
-function assemble(parts: JobParts, session: Session) {
+/**
+ * Rewrites the status comments of a cancelled job's runs, so that none keeps saying "working". Call
+ * it after the engine has stopped. Each comment is recorded as outdated first, so that the next job
+ * writes it again. Throws OutsideError.
+ */
+async function sayPaused(engine: Engine, github: Repository, clock: Clock): Promise<void> {
+  for (const run of engine.live()) {
+    const { published, started } = run;
+    if (published === null || started.check || !isInterrupted(run, clock.now())) continue;
+    const { comment } = published;
+    await engine.tell(started.run, { kind: "published", at: published.at, revision: 0, comment });
+    await github.comment(started.issue.number, statusMarker(started.run), pausedComment(run));
+  }
+}
+
+function assembleJob(parts: JobParts, session: Session) {
   const { clock, log, labels, times } = parts;
   const { cursor, lease, load, journal, days } = session;
   const github = parts.connect(session);
@@ -156,7 +171,7 @@ function assemble(parts: JobParts, session: Session) {
     comment: (...all) => lease.flush().then(() => github.repository.comment(...all)),
   };
   const [turns, replyLimit, repository] = [makeTurns(), makeReplyLimit(clock), () => replies];
-  const threads: TriggerContext["threads"] = (ref) => savedFirst(github.threads(ref), lease);
+  const threads: TriggerContext["threads"] = (ref) => withSaveFirst(github.threads(ref), lease);
   const replying = { turns, replyLimit, repository, threads };
   const context = { ...github, runs: opened.runs, clock, labels, ...replying };
   const { feed } = github;
@@ -191,8 +206,8 @@ function assemble(parts: JobParts, session: Session) {
   };
 }
 
-/** What says that a command was carried out waits until that is saved. */
-const savedFirst = (threads: Threads, lease: Session["lease"]): Threads => ({
+/** A reply or reaction that says a command was carried out waits until the command is saved. */
+const withSaveFirst = (threads: Threads, lease: Session["lease"]): Threads => ({
   ...threads,
   async react(subject, reaction) {
     // A job's status comment comes as soon as a reaction to the label would.
@@ -205,13 +220,13 @@ const savedFirst = (threads: Threads, lease: Session["lease"]): Threads => ({
 
 const notStarted = { kind: "faltered", because: "the job ended", retryAfterMs: null } as const;
 
-type Job = ReturnType<typeof assemble>;
+type Job = ReturnType<typeof assembleJob>;
 
-async function work(parts: JobParts, session: Session, job: Job): Promise<Ending> {
+async function workUntilIdle(parts: JobParts, session: Session, job: Job): Promise<Ending> {
   const { lease, isFirst, hearsApprovedCi } = session;
   const { clock, times, log } = parts;
   const { engine, runs, requests } = job;
-  const watcher = watch(parts, job);
+  const watcher = watchFeed(parts, job);
   const interruption = (): Ending | null => {
     watcher.check();
     if (lease.lost() !== null) return "replaced";
@@ -235,7 +250,7 @@ async function work(parts: JobParts, session: Session, job: Job): Promise<Ending
   const isIdle = watchPulls(parts, job);
   const recheckAt = clock.now() + times.recheckMs;
   let hasSwept = false;
-  // Who has started a run has the label already.
+  // Where a run has started, the label exists already.
   const needsLabels = isFirst && runs.live().length === 0;
   void job.github
     .sweep(runs)
@@ -290,7 +305,7 @@ async function waitForCi(parts: JobParts, job: Job, { until, isIdle }: Waits): P
     if (running) log.info({}, "waiting for the approved CI to end");
     while (running) {
       running = (await isRunning()) === true;
-      // After its end, too, because the checks may lag behind their workflow run.
+      // Also waits after CI has ended, because the checks may lag behind their workflow run.
       const at = clock.now() + times.recheckMs;
       const ended = await until(() => clock.now() >= at);
       if (ended) return ended;
@@ -304,7 +319,7 @@ async function waitForCi(parts: JobParts, job: Job, { until, isIdle }: Waits): P
 }
 
 /** Reads the feed until the job is over. `check` throws once that has failed for good. */
-function watch(parts: JobParts, { requests, isOver }: Job) {
+function watchFeed(parts: JobParts, { requests, isOver }: Job) {
   const { clock, times } = parts;
   const startedAt = clock.now();
   let eventsAt = -Infinity;
@@ -333,23 +348,7 @@ function watch(parts: JobParts, { requests, isOver }: Job) {
   };
 }
 
-// § What a cancelled job leaves on the issues of its runs, so that none keeps saying "working".
-
-/**
- * Call it after the engine has stopped. Each comment is recorded as outdated first, so that the
- * next job writes it again. Throws OutsideError.
- */
-async function sayPaused(engine: Engine, github: Repository, clock: Clock): Promise<void> {
-  for (const run of engine.live()) {
-    const { published, started } = run;
-    if (published === null || started.check || !isInterrupted(run, clock.now())) continue;
-    const { comment } = published;
-    await engine.tell(started.run, { kind: "published", at: published.at, revision: 0, comment });
-    await github.comment(started.issue.number, statusMarker(started.run), pausedComment(run));
-  }
-}
-
-// § CI that a person has approved. GitHub does not document whether its end starts a workflow, so
+// CI that a person has approved. GitHub does not document whether its end starts a workflow, so
 // jobs wait for it until one such event has arrived in the repository.
 
 const payloadShape = z.object({ workflow_run: answers.workflowRun });

@@ -1,5 +1,4 @@
-// The runs in the journal's ref, held in memory. Each save adds one file to a run's folder:
-// `runs/<repository>/<number>.<run>/<events before it>.jsonl`, and `ended` when the run is over.
+// The files in the journal's ref, held in memory: runs, conversations and `state.json`.
 import { z } from "zod";
 import { no, ok } from "../../../core/kernel.ts";
 import type { Event } from "../../../core/run/event.ts";
@@ -14,6 +13,10 @@ import { OutsideError, type ConversationStore, type Journal } from "../../../eng
 import { redact, redactedEvent } from "../../../engine/secrets.ts";
 import { journalRef, startOver, type JournalRef, type Snapshot } from "./journal-ref.ts";
 
+/**
+ * Each save adds one file to a run's folder, `runs/<repository>/<number>.<run>/`: `<events before
+ * it>.jsonl`, and `ended` when the run is over.
+ */
 export interface RunFiles {
   /** `all` and `read` know only the runs that were loaded. */
   readonly journal: Omit<Journal, "flush">;
@@ -21,11 +24,11 @@ export interface RunFiles {
   load(wanted: (run: RunId, about: { ended: boolean; newer: number }) => boolean): Promise<void>;
   /** The files for what was appended since the last call, by path; null removes one. */
   takeUnsaved(): Map<string, string | null>;
-  /** Of events. Conversations cause no save of their own, and go with the next one. */
+  /** Whether events are unsaved. Conversations cause no save, and go with the next one. */
   hasUnsaved(): boolean;
 }
 
-interface Kept {
+interface KeptRun {
   readonly folder: string;
   /** Blob ids by the number of events before them. */
   readonly blobs: Map<number, string>;
@@ -42,8 +45,8 @@ export function openRunFiles(
   snapshot: Snapshot | null,
   repository: number,
 ): RunFiles {
-  const runs = indexOf(snapshot, repository);
-  const unsaved = new Set<Kept>();
+  const runs = indexRuns(snapshot, repository);
+  const unsaved = new Set<KeptRun>();
   const conversations = openConversationFiles(ref, snapshot, (id) => runs.get(id)?.ended === "no");
   const journal = journalOver(runs, unsaved, repository);
   const load: RunFiles["load"] = async (wanted) => {
@@ -86,12 +89,13 @@ export function openRunFiles(
   };
 }
 
-function journalOver(runs: Map<RunId, Kept>, unsaved: Set<Kept>, repository: number) {
-  const where = (is: (kept: Kept) => boolean) => [...runs].flatMap(([id, k]) => (is(k) ? id : []));
+function journalOver(runs: Map<RunId, KeptRun>, unsaved: Set<KeptRun>, repository: number) {
+  const where = (is: (kept: KeptRun) => boolean) =>
+    [...runs].flatMap(([id, k]) => (is(k) ? id : []));
   return {
     append(run, seen, events) {
       const folder = `runs/${repository}/${runs.size + 1}.${shortName(run)}`;
-      const kept = runs.get(run) ?? { ...unloaded(folder), events: [] };
+      const kept = runs.get(run) ?? { ...unloadedRun(folder), events: [] };
       if (kept.events?.length !== seen || kept.damage !== null) return no("stale");
       for (const event of events) kept.events.push(event);
       runs.set(run, kept);
@@ -123,7 +127,7 @@ function journalOver(runs: Map<RunId, Kept>, unsaved: Set<Kept>, repository: num
   } satisfies Omit<RunFiles["journal"], "conversations">;
 }
 
-const unloaded = (folder: string): Kept => ({
+const unloadedRun = (folder: string): KeptRun => ({
   folder,
   blobs: new Map(),
   events: null,
@@ -133,15 +137,15 @@ const unloaded = (folder: string): Kept => ({
 });
 
 /** Oldest first. */
-function indexOf(snapshot: Snapshot | null, repository: number): Map<RunId, Kept> {
-  const runs = new Map<RunId, Kept>();
+function indexRuns(snapshot: Snapshot | null, repository: number): Map<RunId, KeptRun> {
+  const runs = new Map<RunId, KeptRun>();
   const numbers = new Map<RunId, number>();
   for (const [path, blob] of snapshot?.files ?? []) {
     const [, folder = "", owner, number, name, from] =
       /^(runs\/(\d+)\/(\d+)\.([^/]+))\/(?:ended|(\d+)\.jsonl)$/.exec(path) ?? [];
     const id = parseRunId(`${owner}/${name}`);
     if (id === null || Number(owner) !== repository) continue;
-    const kept = runs.get(id) ?? unloaded(folder);
+    const kept = runs.get(id) ?? unloadedRun(folder);
     if (from === undefined) kept.ended = "saved";
     else kept.blobs.set(Number(from), blob);
     runs.set(id, kept);
@@ -150,7 +154,7 @@ function indexOf(snapshot: Snapshot | null, repository: number): Map<RunId, Kept
   return new Map([...runs].toSorted(([a], [b]) => (numbers.get(a) ?? 0) - (numbers.get(b) ?? 0)));
 }
 
-function parseEvents(kept: Kept, texts: ReadonlyMap<string, string>): void {
+function parseEvents(kept: KeptRun, texts: ReadonlyMap<string, string>): void {
   const events: Event[] = [];
   for (const [from, blob] of [...kept.blobs].toSorted(([a], [b]) => a - b)) {
     const lines = (texts.get(blob) ?? "").trimEnd().split("\n");
@@ -174,7 +178,7 @@ function parseLines(lines: readonly string[]): Event[] | null {
   }
 }
 
-function relatedIssues({ events, ended }: Kept): number[] {
+function relatedIssues({ events, ended }: KeptRun): number[] {
   if (ended !== "no") return [];
   return (events ?? []).flatMap((event) => {
     if (event.kind === "started" && event.parent) return issueOf(event.parent.run);
@@ -182,7 +186,7 @@ function relatedIssues({ events, ended }: Kept): number[] {
   });
 }
 
-// § The conversations of unfinished samples in the journal's ref, one folder each:
+// The conversations of unfinished samples in the journal's ref, one folder each:
 // `conversations/<repository>/<run>/<key>/<number>.json`. Git keeps every save for good, so each
 // file holds only the difference from the text that the files before it give.
 
@@ -203,22 +207,24 @@ interface Folder {
 }
 
 /** How many characters stay at the start, what follows them, and how many stay at the end. */
-const difference = z.tuple([z.int().min(0), z.string(), z.int().min(0)]);
+const differenceShape = z.tuple([z.int().min(0), z.string(), z.int().min(0)]);
 /** So that a push ends within the time limit of a request. What does not fit goes with the next. */
 const pushCharsMax = 4_000_000;
-/** Then the conversation is written whole again, so that one request reads it. */
+/** Beyond this many files, a conversation is written whole again, so that one request reads it. */
 const filesMax = 200;
 
-const nameOf = (run: RunId, key: string): string =>
+const folderNameOf = (run: RunId, key: string): string =>
   `conversations/${run}/${encodeURIComponent(key)}`;
 
-/** @param isLive those of other runs are removed, which an older version may have ended. */
+/**
+ * @param isLive conversations of other runs are removed: an older version may have ended the run.
+ */
 function openConversationFiles(
   ref: Pick<JournalRef, "read">,
   snapshot: Snapshot | null,
   isLive: (run: RunId) => boolean,
 ): ConversationFiles {
-  const folders = indexOf__conversations(snapshot);
+  const folders = indexConversations(snapshot);
   /** The newest text by the folder's name, longest waiting first; null to remove the folder. */
   const unsaved = new Map<string, string | null>();
   for (const [name, { run }] of folders) if (!isLive(run)) unsaved.set(name, null);
@@ -229,12 +235,15 @@ function openConversationFiles(
       keys: (run) =>
         foldersOf(run).flatMap(([name, { key }]) => (unsaved.get(name) === null ? [] : key)),
       async load(run, key) {
-        const [folder, newer] = [folders.get(nameOf(run, key)), unsaved.get(nameOf(run, key))];
+        const [folder, newer] = [
+          folders.get(folderNameOf(run, key)),
+          unsaved.get(folderNameOf(run, key)),
+        ];
         if (newer !== undefined || !folder) return newer ?? null;
         return (folder.text ??= await readText(ref, snapshot, folder));
       },
       save(run, key, json) {
-        const name = nameOf(run, key);
+        const name = folderNameOf(run, key);
         if (!folders.has(name)) folders.set(name, { run, key, paths: [], text: null });
         unsaved.set(name, json);
       },
@@ -274,7 +283,7 @@ function updateFolder(name: string, folder: Folder, json: string | null) {
   return before === null ? [...removals, file] : [file];
 }
 
-function differenceOf(before: string, after: string): z.output<typeof difference> {
+function differenceOf(before: string, after: string): z.output<typeof differenceShape> {
   const shared = Math.min(before.length, after.length);
   let [start, end] = [0, 0];
   while (start < shared && before[start] === after[start]) start += 1;
@@ -284,13 +293,13 @@ function differenceOf(before: string, after: string): z.output<typeof difference
 
 /** Null where the files are damaged. Throws OutsideError. */
 async function readText(ref: Pick<JournalRef, "read">, snapshot: Snapshot | null, folder: Folder) {
-  const name = nameOf(folder.run, folder.key);
+  const name = folderNameOf(folder.run, folder.key);
   const ids = folder.paths.flatMap((_, n) => snapshot?.files.get(`${name}/${n}.json`) ?? []);
   if (ids.length === 0 || ids.length < folder.paths.length) return null;
   const blobs = await ref.read(ids);
   try {
     return ids.reduce((text, id) => {
-      const [start, middle, end] = difference.parse(JSON.parse(blobs.get(id) ?? ""));
+      const [start, middle, end] = differenceShape.parse(JSON.parse(blobs.get(id) ?? ""));
       if (start + end > text.length) throw new RangeError("it keeps more than there was");
       return text.slice(0, start) + middle + text.slice(text.length - end);
     }, "");
@@ -299,21 +308,21 @@ async function readText(ref: Pick<JournalRef, "read">, snapshot: Snapshot | null
   }
 }
 
-function indexOf__conversations(snapshot: Snapshot | null): Map<string, Folder> {
+function indexConversations(snapshot: Snapshot | null): Map<string, Folder> {
   const folders = new Map<string, Folder>();
   for (const path of snapshot?.files.keys() ?? []) {
     const [, id = "", encoded = ""] =
       /^conversations\/(\d+\/[^/]+)\/((?:[\w.-]|%2F)+)\/\d+\.json$/.exec(path) ?? [];
     const [run, key] = [parseRunId(id), decodeURIComponent(encoded)];
     if (run === null) continue;
-    const folder = folders.get(nameOf(run, key)) ?? { run, key, paths: [], text: null };
+    const folder = folders.get(folderNameOf(run, key)) ?? { run, key, paths: [], text: null };
     folder.paths.push(path);
-    folders.set(nameOf(run, key), folder);
+    folders.set(folderNameOf(run, key), folder);
   }
   return folders;
 }
 
-// § `state.json` in the journal's ref: who may act, what was handled, and what was spent.
+// `state.json` in the journal's ref: who may act, what was handled, and what was spent.
 
 const statePath = "state.json";
 
@@ -321,7 +330,7 @@ const statePath = "state.json";
  * Fields are stored, so they are never renamed. Times are milliseconds since 1970. The field
  * `replies` of earlier versions is dropped.
  */
-const schema = z.object({
+const stateShape = z.object({
   format: z.literal(1),
   /** A copy of the repository may carry the ref, but not its runs. */
   repository: z.number(),
@@ -344,7 +353,7 @@ const schema = z.object({
   days: z.record(z.string(), z.number()),
 });
 
-export type State = z.output<typeof schema>;
+export type State = z.output<typeof stateShape>;
 
 export interface Stored {
   /** Null when the ref does not exist. */
@@ -365,7 +374,7 @@ export async function readStored(ref: JournalRef, repository: number): Promise<S
 
 function parseState(text: string): State {
   try {
-    return schema.parse(JSON.parse(text));
+    return stateShape.parse(JSON.parse(text));
   } catch (cause) {
     throw new OutsideError(
       `The journal in ${journalRef} is damaged, or a newer version of Quorum wrote it. Quorum ` +

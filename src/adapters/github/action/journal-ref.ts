@@ -62,13 +62,13 @@ export function makeJournalRef(api: Api, url: string, limits = jobLimits): Journ
       }
       return texts;
     },
-    write: (addition) => push(api, url, addition),
+    write: (addition) => pushAddition(api, url, addition),
   };
 }
 
 export const startOver = `To start with an empty one, run \`git push origin :${journalRef}\`.`;
 
-const response = z.union([
+const responseShape = z.union([
   z.string(),
   z.instanceof(ArrayBuffer).transform((bytes) => Buffer.from(bytes).toString()),
 ]);
@@ -92,7 +92,7 @@ export async function readRefs(api: Api, url: string, names: readonly string[]) 
       data: `${packet("command=ls-refs")}0001${prefixes}0000`,
     },
     // A truncated list must not pass for an empty one.
-    shape: response.refine((text) => text.endsWith("0000")),
+    shape: responseShape.refine((text) => text.endsWith("0000")),
   });
   const lines = listed.split("\n");
   return names.map((name) =>
@@ -101,7 +101,7 @@ export async function readRefs(api: Api, url: string, names: readonly string[]) 
 }
 
 /** Source: Git documentation, gitprotocol-pack(5), "Pushing Data To a Server". */
-async function push(api: Api, url: string, addition: Addition) {
+async function pushAddition(api: Api, url: string, addition: Addition) {
   const { pack, ...made } = commitOf(addition);
   const from = addition.parent?.commit ?? null;
   const command = packet(`${from ?? "0".repeat(40)} ${made.commit} ${journalRef}\0report-status`);
@@ -111,12 +111,12 @@ async function push(api: Api, url: string, addition: Addition) {
     phase: "refs",
     doing: "saving the journal",
     parameters: { data: Buffer.concat([Buffer.from(`${command}0000`), pack]) },
-    shape: response,
+    shape: responseShape,
   });
   if (/^[0-9a-f]{4}ok refs\/quorum\/journal$/m.test(report)) return ok(made);
-  const stands = await readHead(api, url);
-  if (stands === made.commit) return ok(made);
-  if (stands !== from) return no("moved" as const);
+  const current = await readHead(api, url);
+  if (current === made.commit) return ok(made);
+  if (current !== from) return no("moved" as const);
   const because = short(/ng refs\/quorum\/journal (.*)/.exec(report)?.[1] ?? "no reason given");
   const what = `While saving the journal, GitHub refused the push (${because}).`;
   if (!because.includes("declined")) throw new OutsideError(what, { outcome: "unknown" });
@@ -126,7 +126,7 @@ async function push(api: Api, url: string, addition: Addition) {
   throw new OutsideError(`${what} ${remedy}`, { outcome: "none", lasting: true });
 }
 
-// § Builds the Git objects of one commit, and the pack that carries them. The same input gives the
+// Builds the Git objects of one commit, and the pack that carries them. The same input gives the
 // same commit, so a push whose outcome is unknown can be sent again.
 
 /** A commit and its files: blob ids by path. */
@@ -154,7 +154,8 @@ export function commitOf({ parent, changed, at }: Addition): Snapshot & { readon
   const packed = new Map<string, Buffer>();
   const add: Add = (type, bytes, isNew = true) => {
     const id = hash("sha1", Buffer.concat([Buffer.from(`${type} ${bytes.length}\0`), bytes]));
-    if (isNew) packed.set(id, Buffer.concat([header(type, bytes.length), deflateSync(bytes)]));
+    if (isNew)
+      packed.set(id, Buffer.concat([objectHeader(type, bytes.length), deflateSync(bytes)]));
     return id;
   };
   const files = new Map(parent?.files);
@@ -197,7 +198,7 @@ function addTree(files: Files, folder: string, changed: readonly string[], add: 
 }
 
 /** The type and 4 bits of the size, then 7 bits a byte; the top bit says that another follows. */
-function header(type: keyof typeof typeCodes, size: number): Buffer {
+function objectHeader(type: keyof typeof typeCodes, size: number): Buffer {
   const bytes = [(typeCodes[type] << 4) | (size & 15)];
   for (let rest = size >>> 4; rest > 0; rest >>>= 7) bytes.push(rest & 127);
   return Buffer.from(bytes.map((byte, i) => (i < bytes.length - 1 ? byte | 128 : byte)));

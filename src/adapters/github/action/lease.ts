@@ -62,7 +62,7 @@ function openLease(parts: Parts): Lease {
 
   const isRecent = (): boolean => clock.now() < saver.savedAt() + times.holdMs;
   const check = (): void => {
-    if (isReleased || saver.lost() !== null) throw notHeld();
+    if (isReleased || saver.lost() !== null) throw notHeldError();
   };
   const held = async (): Promise<void> => {
     for (check(); !isRecent(); check()) await saver.save();
@@ -95,7 +95,7 @@ function openLease(parts: Parts): Lease {
   };
 }
 
-const notHeld = (): OutsideError =>
+const notHeldError = (): OutsideError =>
   new OutsideError("This job no longer holds the journal. The next job continues.", {
     outcome: "none",
   });
@@ -110,7 +110,7 @@ function makeSaver(parts: Parts, until: () => Instant) {
   let cancel: (() => void) | null = () => undefined;
 
   const once = async (): Promise<void> => {
-    if (lost !== null) throw notHeld();
+    if (lost !== null) throw notHeldError();
     const [at, state] = [clock.now(), parts.state()];
     const text = JSON.stringify(state);
     const lease = { job: parts.job, until: until() };
@@ -118,7 +118,7 @@ function makeSaver(parts: Parts, until: () => Instant) {
     const written = await writeWithRetries(parts, { parent, changed, at });
     if (written === "moved" || written instanceof OutsideError) {
       lost = written;
-      throw written === "moved" ? notHeld() : written;
+      throw written === "moved" ? notHeldError() : written;
     }
     [parent, saved] = [written, { at, state: text }];
     cancel?.();
@@ -160,7 +160,7 @@ async function writeWithRetries({ ref, clock, log, times }: Parts, addition: Add
   }
 }
 
-// § Takes the journal for one job: waits for the job before it, loads, and takes the lease.
+// Takes the journal for one job: waits for the job before it, loads, and takes the lease.
 
 export interface Session {
   readonly journal: Journal;
@@ -191,7 +191,7 @@ export interface SessionParts {
   readonly cancelled: AbortSignal;
 }
 
-/** So many of the newest runs are loaded for the cost estimate. */
+/** This many of the newest runs are loaded for the cost estimate. */
 const historyMax = 20;
 
 /**
@@ -214,7 +214,7 @@ export async function openSession(
     }
     // Another machine's clock may be ahead: a lease that is not renewed ends by ours, too.
     const freeAt = Math.min(stored.state?.lease.until ?? 0, seen.at + leaseMs(times));
-    const session = freeAt <= now ? await take(parts, stored) : null;
+    const session = freeAt <= now ? await takeSession(parts, stored) : null;
     if (session) return ok(session);
     await wait(clock, freeAt > now ? Math.min(times.tickMs, freeAt - now) : times.tickMs);
   }
@@ -222,7 +222,10 @@ export async function openSession(
 }
 
 /** Null when another job was faster. */
-async function take(parts: SessionParts, { snapshot, state }: Stored): Promise<Session | null> {
+async function takeSession(
+  parts: SessionParts,
+  { snapshot, state }: Stored,
+): Promise<Session | null> {
   const { ref, repository, identity, clock } = parts;
   const files = openRunFiles(ref, snapshot, repository);
   await files.load((_, { ended, newer }) => !ended || newer < historyMax);

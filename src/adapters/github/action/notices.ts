@@ -15,33 +15,33 @@ export async function yieldToApp(github: Connected, clock: Clock): Promise<strin
   const { ref, repository } = github.parts;
   const { snapshot, state } = await readStored(ref, repository);
   if (!state?.app) return null;
-  const words = appWorks(state.app.login);
-  const issue = state.app.told ? null : await askedOn(github);
+  const words = appWorksText(state.app.login);
+  const issue = state.app.told ? null : await findAskingIssue(github);
   if (issue === null) return words;
   // Recorded first: of two jobs at once, only one comments.
   const changed = new Map([stateFile({ ...state, app: { ...state.app, told: true } })]);
   const recorded = await ref.write({ parent: snapshot, changed, at: clock.now() });
-  if (recorded.ok) await github.unfenced().repository.comment(issue, marker("app"), words);
+  if (recorded.ok) await github.unfenced().repository.comment(issue, noticeMarker("app"), words);
   return words;
 }
 
 /** Tells a person with write access why nothing happens. Throws OutsideError. */
 export async function explainSetup(github: Connected, problems: readonly string[]): Promise<void> {
-  const issue = await askedOn(github);
+  const issue = await findAskingIssue(github);
   if (issue === null) return;
   const words = [
     "A job of the Quorum workflow could not start. It spent nothing.",
     problems.map((problem) => `- ${problem}`).join("\n"),
     "Fix this, then re-run the job or comment `/quorum status`. Labels and commands are kept.",
   ];
-  await github.unfenced().repository.comment(issue, marker("setup"), words.join("\n\n"));
+  await github.unfenced().repository.comment(issue, noticeMarker("setup"), words.join("\n\n"));
 }
 
 /** Not `quorum:`, which would mark the request as answered. */
-const marker = (name: string): string => `<!-- quorum-workflow:${name} -->`;
+const noticeMarker = (name: string): string => `<!-- quorum-workflow:${name} -->`;
 
 /** The issue on which a person with write access set this job off with a label or command. */
-async function askedOn({ outcome, unfenced }: Connected): Promise<number | null> {
+async function findAskingIssue({ outcome, unfenced }: Connected): Promise<number | null> {
   if (outcome.kind !== "trigger" && outcome.kind !== "comment") return null;
   if (outcome.kind === "comment" && parseCommand(outcome.body, outcome.app).kind === "none")
     return null;
@@ -49,7 +49,7 @@ async function askedOn({ outcome, unfenced }: Connected): Promise<number | null>
   return atLeast(level, "write") ? outcome.issue.number : null;
 }
 
-const appWorks = (login: string): string =>
+const appWorksText = (login: string): string =>
   `The GitHub App ${quoted(login)} works on this repository, so the Quorum workflow does ` +
   "nothing. You can delete the workflow file. To use the workflow instead, let the open runs " +
   "finish, uninstall the App, then run `git push origin :refs/quorum/journal`.";

@@ -35,7 +35,7 @@ interface Parts {
   readonly isOver: () => boolean;
 }
 
-interface Pending {
+interface PendingItem {
   readonly item: Item;
   /** `seenAt` before it was found. */
   readonly seenAt: Instant;
@@ -47,7 +47,7 @@ const marginMs = 600_000;
 
 export function openRequests(parts: Parts): Requests {
   const { feed, cursor, context } = parts;
-  const pending = new Map<string, Pending>();
+  const pending = new Map<string, PendingItem>();
   /** By issue: resolves when its newest item has taken effect. */
   const last = new Map<number, Promise<void>>();
   const failures: string[] = [];
@@ -84,7 +84,8 @@ export function openRequests(parts: Parts): Requests {
       const { items, isBehind } = needsEvents ? await feed({ ...wish, withEvents: true }) : first;
       for (const item of items.toSorted(inOrder)) if (isNew(item)) begin(item);
       readAt = at;
-      if (withEvents) advance(cursor, Math.min(at, ...[...pending.values()].map((p) => p.item.at)));
+      if (withEvents)
+        advanceCursor(cursor, Math.min(at, ...[...pending.values()].map((p) => p.item.at)));
       return { isBehind };
     },
     seenAt: () =>
@@ -101,7 +102,7 @@ const inOrder = (a: Item, b: Item): number =>
   a.at - b.at || Number(a.isComment) - Number(b.isComment);
 
 /** Keys are kept for as long as a job that is run again could bring their event. */
-function advance(cursor: Cursor, to: Instant): void {
+function advanceCursor(cursor: Cursor, to: Instant): void {
   cursor.since = Math.max(cursor.since, (Math.floor(to / marginMs) - 1) * marginMs);
   const kept = Object.entries(cursor.handled).filter(([, at]) => at >= cursor.since - ageMsMax);
   cursor.handled = Object.fromEntries(kept);
@@ -119,7 +120,9 @@ async function handleWithRetries(
   const handle = async (): Promise<string | null> => {
     await parts.load(issue);
     const outcome = await item.outcome();
-    return parts.isOver() ? null : await act({ ...context, replying }, outcome, cursor.unsent);
+    return parts.isOver()
+      ? null
+      : await actOnOutcome({ ...context, replying }, outcome, cursor.unsent);
   };
   try {
     const result = await retrying({ clock: context.clock, log }, handle, () => !parts.isOver());
@@ -136,7 +139,7 @@ async function handleWithRetries(
   }
 }
 
-async function act(context: TriggerContext, outcome: Outcome, unsent: Cursor["unsent"]) {
+async function actOnOutcome(context: TriggerContext, outcome: Outcome, unsent: Cursor["unsent"]) {
   if (outcome.kind === "trigger") return await labelled(context, outcome);
   if (outcome.kind === "comment") return await answer(context, outcome, unsent);
   if (outcome.kind !== "halt") return outcome.kind === "ignored" ? outcome.why : "ignored";

@@ -1,4 +1,5 @@
-// Requests that the app makes as itself, and the listing of what it is installed on.
+// Requests that the app makes as itself: who it is, what it is installed on, its webhook
+// deliveries, and whether its registration has what app.yml asks for.
 import type { Octokit } from "@octokit/rest";
 import { z } from "zod";
 import { no, ok, type Result } from "../../../core/kernel.ts";
@@ -6,13 +7,13 @@ import type { RepositoryRef } from "../../../core/run/names.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
 import { httpFetch } from "../../http.ts";
-import { events, permissions as permissions__manifest } from "../manifest.ts";
+import { events, permissions as manifestPermissions } from "../manifest.ts";
 import type { Identity } from "../repository/comments.ts";
 import { accountName, isAllowed, type Accounts, type GithubSettings } from "../settings.ts";
 import {
   archived,
   Denied,
-  lacking as lacking__denials,
+  lacking as appLacksText,
   NotFound,
   outsideError,
   readFailure,
@@ -55,11 +56,11 @@ const attemptShape = z.object({
   action: z.string().nullish(),
 });
 
-const installations = z.array(
+const installationsShape = z.array(
   z.object({ id: z.number(), account: accountName, suspended_at: z.string().nullish() }),
 );
 
-const installationShape__app = z.object({
+const grantedShape = z.object({
   id: z.number(),
   permissions: z.record(z.string(), z.string()),
 });
@@ -77,7 +78,7 @@ const installedIn = (installation: number, one: z.output<typeof repositoryShape>
 });
 
 /** The permissions that every run needs and the installation has not accepted. */
-function missingFrom(granted: Readonly<Record<string, string>>): string {
+function missingPermissionsText(granted: Readonly<Record<string, string>>): string {
   const needed = Object.entries({ ...permissions.read, ...permissions.talk, ...permissions.refs });
   const missing = needed.filter(([name, level]) => ![level, "write"].includes(granted[name] ?? ""));
   return missing.map((one) => one.join("=")).join(", ");
@@ -113,7 +114,7 @@ const makeSend =
     }
   };
 
-async function pages<T>(read: (page: number) => Promise<readonly T[]>): Promise<T[]> {
+async function readPages<T>(read: (page: number) => Promise<readonly T[]>): Promise<T[]> {
   const all: T[] = [];
   for (let page = 1; page <= pagesMax; page += 1) {
     const items = await read(page);
@@ -147,7 +148,7 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
   const installed = async (installation: number) => {
     const authorization = `token ${await tokens.listing(installation)}`;
     const route = "GET /installation/repositories";
-    const found = await pages(async (page) => {
+    const found = await readPages(async (page) => {
       const parameters = { per_page: perPage, page };
       return (await send(route, authorization, parameters, repositoriesShape)).data;
     });
@@ -182,8 +183,8 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
       await asApp(route, { delivery_id: id }, answers.anything);
     },
     async repositories() {
-      const all = await pages((page) =>
-        asApp("GET /app/installations", { per_page: perPage, page }, installations),
+      const all = await readPages((page) =>
+        asApp("GET /app/installations", { per_page: perPage, page }, installationsShape),
       );
       const active = all.filter((one) => !one.suspended_at && isAllowed(accounts, one.account));
       const lists = [];
@@ -197,12 +198,15 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
       }
       return lists.flat();
     },
-    locate: (ref) => locate(send, tokens, accounts, ref),
+    locate: (ref) => locateRepository(send, tokens, accounts, ref),
   };
 }
 
-/** The name only suggests an installation; the id decides, since a name can be used again. */
-async function locate(
+/**
+ * The repository's name only suggests an installation. Its id decides, because another repository
+ * may have taken the name.
+ */
+async function locateRepository(
   send: Send,
   tokens: Tokens,
   accounts: Accounts,
@@ -212,7 +216,7 @@ async function locate(
     "GET /repos/{owner}/{repo}/installation",
     `bearer ${await tokens.app()}`,
     { owner: ref.owner, repo: ref.name },
-    installationShape__app,
+    grantedShape,
   ).catch((error: unknown) => {
     // Where GitHub knows no installation, the refusal of a token says why.
     if (error instanceof NotFound || (error instanceof OutsideError && error.lasting)) return null;
@@ -227,17 +231,13 @@ async function locate(
     );
   }
   if (found.archived === true) throw new Denied(archived);
-  const missing = suggested ? missingFrom(suggested.data.permissions) : "";
-  if (missing !== "") throw new Denied(lacking__denials(missing));
+  const missing = suggested ? missingPermissionsText(suggested.data.permissions) : "";
+  if (missing !== "") throw new Denied(appLacksText(missing));
   return installedIn(installation, found);
 }
 
-// § Asks GitHub who the app is and where it is installed, with requests that change nothing.
-
-const perPage__credentials = 100;
-const pagesMax__credentials = 30;
-
 /**
+ * Asks GitHub who the app is and where it is installed, with requests that change nothing.
  * Source: GitHub docs, "REST API endpoints for GitHub Apps", get the authenticated app and list
  * its installations.
  * @returns the registration, or a sentence about why GitHub does not show it and what to do.
@@ -259,20 +259,20 @@ export async function readRegistration(
   try {
     const app = await get("/app", appShape);
     const installations = [];
-    for (let page = 1; page <= pagesMax__credentials; page += 1) {
-      const path = `/app/installations?per_page=${perPage__credentials}&page=${page}`;
+    for (let page = 1; page <= pagesMax; page += 1) {
+      const path = `/app/installations?per_page=${perPage}&page=${page}`;
       installations.push(...(await get(path, z.array(installationShape))));
-      if (installations.length < page * perPage__credentials) break;
+      if (installations.length < page * perPage) break;
     }
     return ok(registrationOf(app, installations, accounts));
   } catch (error) {
     if (error instanceof z.ZodError)
       return no(`${apiUrl} is not a GitHub API: check GITHUB_API_URL`);
-    return no(because(readFailure(error), appId, apiUrl));
+    return no(registrationFailureText(readFailure(error), appId, apiUrl));
   }
 }
 
-function because(
+function registrationFailureText(
   { status, code, message }: ReturnType<typeof readFailure>,
   appId: number,
   apiUrl: string,
@@ -292,7 +292,7 @@ function because(
   }
 }
 
-// § Compares the app's registration and installations with what app.yml asks for.
+// Compares the app's registration and installations with what app.yml asks for.
 
 export const grants = z.object({
   permissions: z.record(z.string(), z.string()).default({}),
@@ -395,7 +395,7 @@ export function lacking(granted: z.output<typeof grants>): string[] {
   const has = (name: string, level: string): boolean =>
     levels.indexOf(granted.permissions[name] ?? "") >= levels.indexOf(level);
   return [
-    ...Object.entries(permissions__manifest)
+    ...Object.entries(manifestPermissions)
       .filter(([name, level]) => !has(name, level))
       .map(([name, level]) => `the permission \`${name}: ${level}\``),
     ...events.filter((one) => !granted.events.includes(one)).map((one) => `the event \`${one}\``),

@@ -1,9 +1,10 @@
-// One client for each repository that is in use. A client remembers its writes, which GitHub's
-// lists may not show yet, and makes them take turns; so there are never two for one repository.
+// One client for each repository that is in use, and each repository's current name. A client
+// remembers its writes, which GitHub's lists may not show yet, and makes them one after another; so
+// there are never two for one repository.
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import type { Clock } from "../../../engine/ports.ts";
 
-/** So many stay however long ago they were used. */
+/** This many clients are kept, however long ago they were used. */
 const keptMin = 200;
 /** After this long, GitHub shows all that a client has written. */
 const lagMs = 60_000;
@@ -42,8 +43,7 @@ export function keepClients<Client extends object>(clock: Pick<Clock, "now">) {
   };
 }
 
-// § Tracks each repository's current name and installation by its id.
-
+/** Each repository's current name and installation, by its id. */
 export interface Places {
   learn(ref: RepositoryRef): void;
   /** The same repository under its newest name and installation, as far as is known. */

@@ -17,7 +17,7 @@ export interface Failure {
   readonly code: string | null;
 }
 
-const answered = z.object({
+const answeredShape = z.object({
   status: z.number().int(),
   message: z.string(),
   response: z.object({ headers: z.record(z.string(), z.unknown()) }).optional(),
@@ -26,7 +26,7 @@ const answered = z.object({
 
 /** Reads whatever octokit threw: an answer with a status, or a connection that broke. */
 export function readFailure(error: unknown): Failure {
-  const read = answered.safeParse(error);
+  const read = answeredShape.safeParse(error);
   const message = redact(error instanceof Error ? error.message : String(error));
   if (!read.success || read.data.response === undefined) {
     return { status: null, message, headers: {}, code: codeOf(error) };
@@ -113,7 +113,7 @@ export function outsideError(
       outcome: open,
     });
   }
-  const then = advice(failure, isWorkflow);
+  const then = adviceFor(failure, isWorkflow);
   if (then !== null) return new OutsideError(say(what, then), { outcome: "none", lasting: true });
   const message = say(what, "Quorum retries automatically.");
   if (status === 404) return new NotFound(message, { outcome: "none", retryAfterMs: 15_000 });
@@ -121,7 +121,7 @@ export function outsideError(
 }
 
 /** What a person can do where trying again cannot help; null where it can. */
-function advice(failure: Failure, isWorkflow: boolean): string | null {
+function adviceFor(failure: Failure, isWorkflow: boolean): string | null {
   switch (failure.status) {
     case 401:
       return isWorkflow
@@ -130,7 +130,7 @@ function advice(failure: Failure, isWorkflow: boolean): string | null {
         : "The app was removed there, or its key was revoked: check both, " +
             "then comment `/quorum retry`.";
     case 403:
-      return forbidden(failure, isWorkflow);
+      return forbiddenAdvice(failure, isWorkflow);
     case 301:
     case 410:
     case 451:
@@ -141,18 +141,18 @@ function advice(failure: Failure, isWorkflow: boolean): string | null {
     case 409:
       return null;
     default:
-      return rejected;
+      return rejectedText;
   }
 }
 
-function forbidden({ message, headers }: Failure, isWorkflow: boolean): string {
+function forbiddenAdvice({ message, headers }: Failure, isWorkflow: boolean): string {
   // The header also comes with refusals that have another cause.
-  if (!/not accessible by/i.test(message)) return rejected;
+  if (!/not accessible by/i.test(message)) return rejectedText;
   const needed = short(headers["x-accepted-github-permissions"] ?? "");
   return isWorkflow ? workflowLacks(needed) : lacking(needed);
 }
 
-const rejected = "GitHub rejected the request: fix the cause, then comment `/quorum retry`.";
+const rejectedText = "GitHub rejected the request: fix the cause, then comment `/quorum retry`.";
 
 /** GitHub's words without the link behind them, at most 300 characters. */
 export const short = (text: string): string => (text.split(" - https://")[0] ?? text).slice(0, 300);
@@ -164,7 +164,7 @@ export function malformed(doing: string, write: boolean): OutsideError {
   );
 }
 
-// § The causes of a 403 that apply to a whole repository, whatever was asked for.
+// The causes of a 403 that apply to a whole repository, whatever was asked for.
 
 /** The app has no access to a repository until a person restores it. */
 export class Denied extends OutsideError {
@@ -219,26 +219,30 @@ export function workflowLacks(needed: string): string {
   );
 }
 
-// § GraphQL reports failures with status 200. Those that REST has too are read as their REST status.
+// GraphQL reports failures with status 200. Those that REST has too are read as their REST status.
 // Source: GitHub docs, "Rate limits and query limits for the GraphQL API".
 
-const error = z.object({
+const graphqlErrorShape = z.object({
   type: z.string().optional(),
   message: z.string(),
   path: z.array(z.unknown()).optional(),
 });
-const failed = z.object({ errors: z.array(error) });
+const graphqlErrorsShape = z.object({ errors: z.array(graphqlErrorShape) });
 
 /** @returns null when there is no error, or only such as the caller has to judge. */
 export function graphqlFailure(body: unknown, headers: Failure["headers"]): Failure | null {
-  for (const one of failed.safeParse(body).data?.errors ?? []) {
-    const status = statusOf(one);
+  for (const one of graphqlErrorsShape.safeParse(body).data?.errors ?? []) {
+    const status = restStatusOf(one);
     if (status !== null) return { status, message: one.message, headers, code: "GraphQL" };
   }
   return null;
 }
 
-function statusOf({ type = "", message, path = [] }: z.output<typeof error>): number | null {
+function restStatusOf({
+  type = "",
+  message,
+  path = [],
+}: z.output<typeof graphqlErrorShape>): number | null {
   if (type.startsWith("RATE_LIMIT") || /rate limit/i.test(message)) return 429;
   if (denialOf({ status: 403, message, headers: {} }) !== null) return 403;
   // A nested field that the app may not read is null, and the rest of the data is there.

@@ -1,4 +1,5 @@
-// What somebody may do in a repository right now, asked of GitHub and matched by numeric id.
+// What GitHub says right now, where a webhook may be stale: what somebody may do in a repository,
+// matched by numeric id, and the state of an issue.
 import type { Level } from "../../../core/command/command.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import type { IssueNow } from "../webhook/payload.ts";
@@ -34,8 +35,6 @@ export async function permissionOf(api: Api, actor: Actor): Promise<Level> {
   if (permission === "read") return role === "triage" ? "triage" : "read";
   return "none";
 }
-
-// § One issue as GitHub shows it now.
 
 /**
  * @returns null when it was deleted, or moved to where the app may not look; an issue of another id

@@ -29,7 +29,7 @@ export const defaultPacing: Pacing = {
 };
 
 export interface RateLimit {
-  /** Runs the job when its turn comes. Throws OutsideError when that is too far away. */
+  /** Runs the write when the limit allows it. Throws OutsideError when that is too far away. */
   write<T>(job: () => Promise<T>, repository?: number): Promise<T>;
   read<T>(job: () => Promise<T>): Promise<T>;
   /** Whether nothing was written just now, and at most a quarter of the hour's writes is used. */
@@ -76,7 +76,7 @@ export function makeRateLimit(
   return {
     async write(job, repository) {
       const entry = await limit.enter({ repository });
-      if (entry.kind === "tooFar") throw tooFar(entry.waitMs);
+      if (entry.kind === "tooFar") throw rateLimitError(entry.waitMs);
       if (entry.kind === "ended") throw new OutsideError(entry.because, { outcome: "none" });
       const now = clock.now();
       if (latest !== null) spacingMsLeast = Math.min(spacingMsLeast ?? Infinity, now - latest);
@@ -90,7 +90,7 @@ export function makeRateLimit(
     async read(job) {
       await limit.known;
       for (let ms = limit.view().pausedMs; ms > 0; ms = limit.view().pausedMs) {
-        if (ms > pacing.waitMsMax) throw tooFar(Math.ceil(ms));
+        if (ms > pacing.waitMsMax) throw rateLimitError(Math.ceil(ms));
         await wait(clock, Math.ceil(ms));
       }
       return await reads(job);
@@ -121,7 +121,7 @@ export async function spend(limit: Limit, repository: number): Promise<boolean> 
   return entry.kind === "slot";
 }
 
-function tooFar(ms: number): OutsideError {
+function rateLimitError(ms: number): OutsideError {
   const minutes = Math.ceil(ms / minuteMs);
   return new OutsideError(
     `GitHub's rate limit for this installation resets in ${minutes} min. ` +

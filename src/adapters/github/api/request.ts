@@ -1,6 +1,7 @@
 // Sends one GitHub request with a scoped token, rate limit and timeout, and parses the response.
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { Octokit } from "@octokit/rest";
+import { LRUCache } from "lru-cache";
 import type { z } from "zod";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
@@ -139,13 +140,16 @@ const gitHeaders = (token: string, service = "git-upload-pack") => ({
 });
 
 /** The body of a response, not parsed yet. */
-type Sent = Result<unknown, Failure>;
+type RawResponse = Result<unknown, Failure>;
 
-/** One request and no more, but for a token that GitHub no longer takes. */
-function makeSend(parts: Parts, repository: RepositoryRef): (call: Call<unknown>) => Promise<Sent> {
+/** Sends a request once. It is repeated only where GitHub no longer accepts the token. */
+function makeSend(
+  parts: Parts,
+  repository: RepositoryRef,
+): (call: Call<unknown>) => Promise<RawResponse> {
   const { octokit, tokens, rateLimit, clock } = parts;
 
-  const send = async (call: Call<unknown>): Promise<Sent> => {
+  const send = async (call: Call<unknown>): Promise<RawResponse> => {
     const token = await tokens.token(repository, call.phase);
     const { owner, name: repo } = repository;
     const place = call.route.includes("{owner}") ? { owner, repo } : {};
@@ -161,17 +165,19 @@ function makeSend(parts: Parts, repository: RepositoryRef): (call: Call<unknown>
           parseSuccessResponseBody: call.raw !== true,
         },
       });
-      const pauseMs = resetMs(plain(answer.headers), clock.now());
+      const pauseMs = resetMs(normalizeHeaders(answer.headers), clock.now());
       if (pauseMs !== null) rateLimit.pause(clock.now() + pauseMs);
       const isGraphql = call.route.endsWith("/graphql");
-      const failure = isGraphql ? graphqlFailure(answer.data, plain(answer.headers)) : null;
+      const failure = isGraphql
+        ? graphqlFailure(answer.data, normalizeHeaders(answer.headers))
+        : null;
       return failure === null ? ok(answer.data) : no(failure);
     } catch (error) {
       return no(readFailure(error));
     }
   };
 
-  const authenticated = async (call: Call<unknown>): Promise<Sent> => {
+  const authenticated = async (call: Call<unknown>): Promise<RawResponse> => {
     const first = await send(call);
     if (!isUnauthorized(first)) return first;
     tokens.drop(repository.installation);
@@ -187,7 +193,7 @@ function makeSend(parts: Parts, repository: RepositoryRef): (call: Call<unknown>
 
   return async (call) => {
     const sent = await authenticated(call).catch((error: unknown) => {
-      // No token came, which a rate limit can also cause.
+      // Asking for the token failed, which a rate limit can also cause.
       if (error instanceof OutsideError) pause(error.retryAfterMs);
       throw error;
     });
@@ -196,10 +202,10 @@ function makeSend(parts: Parts, repository: RepositoryRef): (call: Call<unknown>
   };
 }
 
-const isUnauthorized = (sent: Sent): boolean => !sent.ok && sent.error.status === 401;
+const isUnauthorized = (sent: RawResponse): boolean => !sent.ok && sent.error.status === 401;
 
 /** Whether the repository may have moved or left the installation, which GitHub does not say. */
-function isSuspect(call: Call<unknown>, failure: Failure, write: boolean, now: number): boolean {
+function mayHaveMoved(call: Call<unknown>, failure: Failure, write: boolean, now: number): boolean {
   const { status } = failure;
   if (status !== 403 && status !== 404) return false;
   if (rateLimitMs(failure, now) !== null) return false;
@@ -208,24 +214,30 @@ function isSuspect(call: Call<unknown>, failure: Failure, write: boolean, now: n
 }
 
 /** Sends a call, but throws what became of the repository where that is why it was refused. */
-async function explained(
+async function explainRefusal(
   { explain, clock }: Parts,
   repository: RepositoryRef,
   { call, write }: { readonly call: Call<unknown>; readonly write: boolean },
-  sending: Promise<Sent>,
-): Promise<Sent> {
+  sending: Promise<RawResponse>,
+): Promise<RawResponse> {
   // If GitHub cannot say, the original refusal stands.
   const cause = async () => (await explain?.(repository).catch(() => null)) ?? null;
   const sent = await sending.catch(async (error: unknown) => {
     throw (error instanceof Denied && (await cause())) || error;
   });
-  const error = !sent.ok && isSuspect(call, sent.error, write, clock.now()) && (await cause());
+  const error = !sent.ok && mayHaveMoved(call, sent.error, write, clock.now()) && (await cause());
   if (error) throw error;
   return sent;
 }
 
 /** What a response means to one caller. Throws OutsideError for what the caller does not expect. */
-function interpret<T>(call: Call<T>, sent: Sent, write: boolean, now: number, ref: RepositoryRef) {
+function interpretResponse<T>(
+  call: Call<T>,
+  sent: RawResponse,
+  write: boolean,
+  now: number,
+  ref: RepositoryRef,
+) {
   if (sent.ok) {
     const read = call.shape.safeParse(sent.value);
     if (read.success) return ok(read.data);
@@ -241,9 +253,9 @@ function interpret<T>(call: Call<T>, sent: Sent, write: boolean, now: number, re
 export function makeApi(parts: Parts, repository: RepositoryRef): Api {
   const { rateLimit, clock } = parts;
   const send = makeSend(parts, repository);
-  const share = makeShare<Sent>();
+  const share = makeShare<RawResponse>();
 
-  const read = (one: Call<unknown>): Promise<Sent> => {
+  const read = (one: Call<unknown>): Promise<RawResponse> => {
     const job = () => rateLimit.read(() => send(one));
     // A stream can be read only once.
     return one.raw ? job() : share(JSON.stringify([one.route, one.phase, one.parameters]), job);
@@ -251,10 +263,10 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
 
   const once = async <T>(one: Call<T>, write: boolean): Promise<Result<T, Refusal>> => {
     const sending = write ? rateLimit.write(() => send(one), repository.id) : read(one);
-    const sent = await explained(parts, repository, { call: one, write }, sending).finally(
+    const sent = await explainRefusal(parts, repository, { call: one, write }, sending).finally(
       parts.onRequest,
     );
-    return interpret(one, sent, write, clock.now(), repository);
+    return interpretResponse(one, sent, write, clock.now(), repository);
   };
 
   const reread = async <T>(call: Call<T>): Promise<Result<T, Refusal>> => {
@@ -279,7 +291,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
     throw malformed(one.doing, !one.route.startsWith("GET "));
   };
 
-  const list: Api["list"] = (one) => everyPage(call, one);
+  const list: Api["list"] = (one) => readAllPages(call, one);
 
   const isPermitted = (phase: Phase): Promise<boolean> =>
     rateLimit
@@ -288,7 +300,9 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
       .catch((error: unknown) => error instanceof Denied || Promise.reject(error));
 
   const listIfPermitted = async <T>(one: Call<readonly T[]>): Promise<readonly T[]> =>
-    (await isPermitted(one.phase)) ? await everyPage(call, { ...one, expected: [403, 404] }) : [];
+    (await isPermitted(one.phase))
+      ? await readAllPages(call, { ...one, expected: [403, 404] })
+      : [];
 
   const plainFetch: typeof fetch = parts.octokit.request.endpoint.DEFAULTS.request?.fetch;
   const token = (phase: Phase) => parts.tokens.token(repository, phase);
@@ -296,7 +310,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
   return { repository, call, want, list, isPermitted, listIfPermitted, fetch: plainFetch, token };
 }
 
-async function everyPage<T>(call: Api["call"], one: Call<readonly T[]>): Promise<readonly T[]> {
+async function readAllPages<T>(call: Api["call"], one: Call<readonly T[]>): Promise<readonly T[]> {
   const all: T[] = [];
   for (let page = 1; page <= pagesMax; page += 1) {
     const parameters = { ...one.parameters, per_page: perPage, page };
@@ -312,16 +326,16 @@ async function everyPage<T>(call: Api["call"], one: Call<readonly T[]>): Promise
   );
 }
 
-function plain(headers: object): Record<string, string> {
+function normalizeHeaders(headers: object): Record<string, string> {
   return Object.fromEntries(Object.entries(headers).map(([k, v]) => [k.toLowerCase(), String(v)]));
 }
 
-// § Conditional requests: a response is reused only after GitHub confirms it with a 304.
+// Conditional requests: a response is reused only after GitHub confirms it with a 304.
 // Source: GitHub docs, "Best practices for using the REST API", conditional requests.
 
-interface Kept {
+interface KeptResponse {
   readonly etag: string;
-  /** In Latin-1, since a small Buffer holds a larger one. */
+  /** A Latin-1 string, because a small Buffer would keep the whole of Node's pool in memory. */
   readonly deflated: string;
   readonly characters: number;
   readonly link: string | null;
@@ -333,52 +347,43 @@ interface Kept {
  * @param charactersMax the size of all kept responses; the least recently used go first.
  */
 export function conditional(fetcher: typeof fetch, charactersMax = 16_000_000): typeof fetch {
-  const kept = new Map<string, Kept>();
-  let characters = 0;
-
-  const forget = (url: string): void => {
-    characters -= kept.get(url)?.characters ?? 0;
-    kept.delete(url);
-  };
-
-  const keep = (url: string, one: Kept): void => {
-    forget(url);
+  const kept = new LRUCache<string, KeptResponse>({
+    maxSize: charactersMax,
     // One large tree or file must not push out everything that is polled.
-    if (one.characters > charactersMax / 16) return;
-    kept.set(url, one);
-    characters += one.characters;
-    for (const oldest of kept.keys()) {
-      if (characters <= charactersMax) return;
-      forget(oldest);
-    }
-  };
+    maxEntrySize: Math.floor(charactersMax / 16),
+    sizeCalculation: ({ characters }) => characters,
+  });
 
   return async (url, init) => {
     if (typeof url !== "string" || init?.method !== "GET") return await fetcher(url, init);
     const headers = new Headers(init.headers);
     // Rendered HTML has signed addresses, which expire.
     if (headers.get("accept")?.includes(".full")) return await fetcher(url, init);
-    const known = kept.get(url);
+    const known = kept.peek(url);
     if (known) headers.set("if-none-match", known.etag);
     const response = await fetcher(url, { ...init, headers: Object.fromEntries(headers) });
     if (known && response.status === 304) {
-      keep(url, known);
-      return replay(inflateRawSync(Buffer.from(known.deflated, "latin1")), known.link, response);
+      kept.set(url, known);
+      return replayResponse(
+        inflateRawSync(Buffer.from(known.deflated, "latin1")),
+        known.link,
+        response,
+      );
     }
     const etag = response.headers.get("etag");
     const isJson = response.headers.get("content-type")?.includes("json") === true;
     if (response.status !== 200 || etag === null || !isJson) return response;
     const [text, link] = [await response.text(), response.headers.get("link")];
-    if (isWhole(text)) {
+    if (isCompleteJson(text)) {
       const deflated = deflateRawSync(text, { level: 1 }).toString("latin1");
-      keep(url, { etag, link, deflated, characters: text.length });
+      kept.set(url, { etag, link, deflated, characters: text.length });
     }
-    return replay(text, link, response);
+    return replayResponse(text, link, response);
   };
 }
 
 /** The kept body under the newest headers, which carry the rate limit. */
-function replay(body: string | Buffer, link: string | null, response: Response): Response {
+function replayResponse(body: string | Buffer, link: string | null, response: Response): Response {
   const headers = new Headers(response.headers);
   headers.set("content-type", "application/json");
   if (link !== null && !headers.has("link")) headers.set("link", link);
@@ -386,7 +391,7 @@ function replay(body: string | Buffer, link: string | null, response: Response):
 }
 
 /** A truncated body under a valid ETag would otherwise be confirmed for ever. */
-function isWhole(text: string): boolean {
+function isCompleteJson(text: string): boolean {
   try {
     JSON.parse(text);
     return true;
@@ -395,15 +400,15 @@ function isWhole(text: string): boolean {
   }
 }
 
-// § Shares identical reads. Nobody gets the response to a request that began before they asked.
+// Shares identical reads. Nobody gets the response to a request that began before they asked.
 
-type Share<T> = (key: string, read: () => Promise<T>) => Promise<T>;
+type SharedRead<T> = (key: string, read: () => Promise<T>) => Promise<T>;
 
 /**
  * Callers that arrive while a read is in flight share the next one, which begins when that ends.
  * So a read after a write or a webhook is always fresh, and any number at once cost two requests.
  */
-export function makeShare<T>(): Share<T> {
+export function makeShare<T>(): SharedRead<T> {
   const inFlight = new Map<string, Promise<unknown>>();
   const waiting = new Map<string, Promise<T>>();
 

@@ -58,7 +58,7 @@ export const repositoryShape = z.object({
   default_branch: z.string(),
   archived: z.boolean().optional(),
 });
-type Described = z.output<typeof repositoryShape>;
+type RepositoryDescription = z.output<typeof repositoryShape>;
 
 const tokenShape = z.object({
   token: z.string(),
@@ -73,7 +73,7 @@ export interface Tokens {
   /** A token that can list an installation's repositories and nothing else. */
   listing(installation: number): Promise<string>;
   /** The repository with this id as GitHub shows it now. Throws like token(). */
-  describe(repository: RepositoryRef): Promise<Described>;
+  describe(repository: RepositoryRef): Promise<RepositoryDescription>;
   /** The app's own short-lived JWT, for /app routes. */
   app(): Promise<string>;
   /** Forgets every token of an installation. */
@@ -86,7 +86,7 @@ class NotGranted extends Denied {}
 const doing = "asking for an installation token";
 
 /** Why GitHub gives no token, in words about the installation rather than about the request. */
-function untold(failure: Failure, phase: Phase | "list", now: number): OutsideError {
+function tokenError(failure: Failure, phase: Phase | "list", now: number): OutsideError {
   const what = `While ${doing}, GitHub answered ${failure.status} (${short(failure.message)}).`;
   if (failure.status === 422 && (phase === "shared" || /permission/i.test(failure.message))) {
     const needed = Object.entries(permissions[phase]).map((one) => one.join("="));
@@ -116,7 +116,7 @@ async function isGranted(token: Promise<string>): Promise<boolean> {
   }
 }
 
-function unreadable(): never {
+function throwUnreadable(): never {
   throw malformed(doing, false);
 }
 
@@ -159,9 +159,9 @@ export function makeTokens(
         request: { signal: AbortSignal.timeout(timeoutMs) },
       })
       .catch((error: unknown) => {
-        throw untold(readFailure(error), phase, clock.now());
+        throw tokenError(readFailure(error), phase, clock.now());
       });
-    return tokenShape.safeParse(answer.data).data ?? unreadable();
+    return tokenShape.safeParse(answer.data).data ?? throwUnreadable();
   };
 
   const keep = (installation: number, repository: number | null, phase: Phase | "list") => {
@@ -188,7 +188,7 @@ export function makeTokens(
     grants: (repository, phase) => isGranted(keep(repository.installation, repository.id, phase)),
     listing: (installation) => keep(installation, null, "list"),
     describe: async ({ installation, id }) =>
-      (await mint(installation, id, "list")).repositories[0] ?? unreadable(),
+      (await mint(installation, id, "list")).repositories[0] ?? throwUnreadable(),
     app: sign,
     drop(installation) {
       for (const key of kept.keys()) if (key.startsWith(`${installation}/`)) kept.delete(key);

@@ -1,4 +1,5 @@
-// What CI says about a commit, and the check runs that Quorum posts itself.
+// What CI says about a commit, whether more is to come, and the logs of its workflow jobs. Also the
+// check runs that Quorum posts itself, which must not be taken for CI.
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
 import {
@@ -7,7 +8,7 @@ import {
   type Unapproved,
   type Upcoming,
 } from "../../../core/gate/checks.ts";
-import type { Instant, Sha } from "../../../core/kernel.ts";
+import { shortSha, type Instant, type Sha } from "../../../core/kernel.ts";
 import { checkName, gateName, runOfCheck } from "../../../core/run/names.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import { makeTurns } from "../../../engine/limits/queues.ts";
@@ -32,7 +33,7 @@ type CheckPort = Pick<Repository, "checks" | "check">;
 export interface OwnChecks {
   /** The newest run of each name. */
   ownChecks(head: Sha): Promise<readonly answers.CheckRun[]>;
-  /** Posts it unless the commit has one of that name, or `isWanted` says no. @returns whether. */
+  /** Posts it unless the commit has one of that name, or `isWanted` says no. True if posted. */
   checkOnce(draft: CheckDraft, isWanted?: () => Promise<boolean>): Promise<boolean>;
   /**
    * Completes the completed runs again, because "Re-run" has reset their suite to queued.
@@ -46,7 +47,7 @@ export interface OwnChecks {
  * @param hasButtons false leaves out the buttons of check runs.
  */
 export function makeChecks(api: Api, appId: number, hasButtons = true): CheckPort & OwnChecks {
-  const own = makeOwn(api, appId);
+  const own = makeOwnChecks(api, appId);
   return {
     async checks(head) {
       const [runs, statuses] = await Promise.all([
@@ -54,31 +55,31 @@ export function makeChecks(api: Api, appId: number, hasButtons = true): CheckPor
         api.list({
           route: "GET /repos/{owner}/{repo}/commits/{ref}/status",
           phase: "read",
-          doing: `reading the statuses of ${head.slice(0, 12)}`,
+          doing: `reading the statuses of ${shortSha(head)}`,
           parameters: { ref: head },
           shape: answers.combinedStatus,
         }),
       ]);
-      return [...latest(runs).map(fromRun), ...newest(statuses).map(fromStatus)];
+      return [...latestRuns(runs).map(checkOfRun), ...latestStatuses(statuses).map(checkOfStatus)];
     },
     ...own,
     check: (draft) => own.check(hasButtons ? draft : { ...draft, buttons: [] }),
   };
 }
 
-/** The writes to one commit take turns, so that none undoes a newer one. */
-function makeOwn(api: Api, appId: number): Pick<Repository, "check"> & OwnChecks {
+/** The writes to one commit are made one after another, so that none undoes a newer one. */
+function makeOwnChecks(api: Api, appId: number): Pick<Repository, "check"> & OwnChecks {
   const turns = makeTurns();
   /** What this process wrote last, which a read may not show yet. */
   const known = new Map<string, { readonly id: number; readonly draft: CheckDraft }>();
   const writtenOn = (head: Sha) => [...known.values()].filter(({ draft }) => draft.head === head);
   const write = async (draft: CheckDraft, id: number | null): Promise<void> => {
-    if (id !== null) await update(api, id, draft.name, bodyOf(draft));
-    known.set(keyOf(draft), { id: id ?? (await post(api, draft)), draft });
+    if (id !== null) await updateCheck(api, id, draft.name, bodyOf(draft));
+    known.set(keyOf(draft), { id: id ?? (await postCheck(api, draft)), draft });
     const [oldest = ""] = known.keys();
     if (known.size > knownMax) known.delete(oldest);
   };
-  const ownChecks = async (head: Sha) => latest(await listOwn(api, appId, head));
+  const ownChecks = async (head: Sha) => latestRuns(await listOwnChecks(api, appId, head));
   return {
     ownChecks,
     check: (draft) =>
@@ -89,7 +90,7 @@ function makeOwn(api: Api, appId: number): Pick<Repository, "check"> & OwnChecks
         const mine = written && { ...written.draft, id: written.id };
         // A completed run may have a successor, from another process or a post without an answer.
         const isKnown = mine?.status === "in_progress" && !draft.annotations?.length;
-        const found = isKnown ? undefined : await findOwn(api, appId, draft);
+        const found = isKnown ? undefined : await findOwnCheck(api, appId, draft);
         const last = found && found.id > (mine?.id ?? 0) ? found : mine;
         const id = last && mayUpdate(last, draft, appId) ? last.id : null;
         // GitHub appends the annotations of an update to those that are there.
@@ -110,7 +111,7 @@ function makeOwn(api: Api, appId: number): Pick<Repository, "check"> & OwnChecks
         for (const run of runs) {
           const { conclusion } = writtenOn(head).find(({ id }) => id === run.id)?.draft ?? run;
           const body = { conclusion, completed_at: new Date(at).toISOString() };
-          if (conclusion !== null) await update(api, run.id, run.name, body);
+          if (conclusion !== null) await updateCheck(api, run.id, run.name, body);
         }
         return runs.map((run) => run.external_id ?? "");
       }),
@@ -128,11 +129,15 @@ function mayUpdate(last: Pick<answers.CheckRun, "conclusion">, draft: CheckDraft
 
 const keyOf = (draft: CheckDraft): string => `${draft.head}/${draft.name}/${draft.externalId}`;
 
-async function listOwn(api: Api, appId: number, head: Sha): Promise<readonly answers.CheckRun[]> {
+async function listOwnChecks(
+  api: Api,
+  appId: number,
+  head: Sha,
+): Promise<readonly answers.CheckRun[]> {
   const runs = await api.list({
     route: "GET /repos/{owner}/{repo}/commits/{ref}/check-runs",
     phase: "read",
-    doing: `reading Quorum's checks on ${head.slice(0, 12)}`,
+    doing: `reading Quorum's checks on ${shortSha(head)}`,
     parameters: { ref: head, app_id: appId },
     shape: answers.checkRuns,
   });
@@ -144,7 +149,7 @@ async function listOwn(api: Api, appId: number, head: Sha): Promise<readonly ans
  * One run per app, suite and name, the newest: a re-run replaces what it repeats, while two
  * workflows with a job of the same name both count, so that a green one never hides a red one.
  */
-function latest(runs: readonly answers.CheckRun[]): readonly answers.CheckRun[] {
+function latestRuns(runs: readonly answers.CheckRun[]): readonly answers.CheckRun[] {
   const byKey = new Map<string, answers.CheckRun>();
   for (const run of runs.toSorted((a, b) => a.id - b.id)) {
     byKey.set(JSON.stringify([run.app?.id, run.check_suite?.id, run.name]), run);
@@ -152,13 +157,13 @@ function latest(runs: readonly answers.CheckRun[]): readonly answers.CheckRun[] 
   return [...byKey.values()];
 }
 
-function newest(statuses: readonly answers.Status[]): readonly answers.Status[] {
+function latestStatuses(statuses: readonly answers.Status[]): readonly answers.Status[] {
   const byContext = new Map<string, answers.Status>();
   for (const one of statuses.toSorted((a, b) => a.id - b.id)) byContext.set(one.context, one);
   return [...byContext.values()];
 }
 
-function fromRun(run: answers.CheckRun): Check {
+function checkOfRun(run: answers.CheckRun): Check {
   const { output } = run;
   const repeats = output?.title?.toLowerCase() === `${run.name}: ${run.conclusion}`.toLowerCase();
   const parts = [repeats ? null : output?.title, output?.summary, output?.text];
@@ -179,7 +184,7 @@ function fromRun(run: answers.CheckRun): Check {
 }
 
 /** Commit statuses name no app: they count for requirements that name none. */
-function fromStatus(status: answers.Status): Check {
+function checkOfStatus(status: answers.Status): Check {
   const open = status.state === "pending";
   return {
     name: status.context,
@@ -192,7 +197,7 @@ function fromStatus(status: answers.Status): Check {
 }
 
 /** The newest run, which is the one that GitHub shows. */
-async function findOwn(api: Api, appId: number, draft: CheckDraft) {
+async function findOwnCheck(api: Api, appId: number, draft: CheckDraft) {
   const runs = await api.list({
     route: "GET /repos/{owner}/{repo}/commits/{ref}/check-runs",
     phase: "read",
@@ -204,7 +209,7 @@ async function findOwn(api: Api, appId: number, draft: CheckDraft) {
   return own.toSorted((a, b) => a.id - b.id).at(-1);
 }
 
-async function post(api: Api, draft: CheckDraft): Promise<number> {
+async function postCheck(api: Api, draft: CheckDraft): Promise<number> {
   const made = await api.want({
     route: "POST /repos/{owner}/{repo}/check-runs",
     phase: "talk",
@@ -215,7 +220,7 @@ async function post(api: Api, draft: CheckDraft): Promise<number> {
   return made.id;
 }
 
-async function update(api: Api, id: number, name: string, body: object): Promise<void> {
+async function updateCheck(api: Api, id: number, name: string, body: object): Promise<void> {
   await api.want({
     route: "PATCH /repos/{owner}/{repo}/check-runs/{check_run_id}",
     phase: "talk",
@@ -254,7 +259,7 @@ function bodyOf(draft: CheckDraft): object {
   };
 }
 
-// § Which check runs and workflow runs on a commit are Quorum's, and so are not CI.
+// Which check runs and workflow runs on a commit are Quorum's, and so are not CI.
 
 /** The check that completes a suite which GitHub created for Quorum. */
 export const suiteCheck = { name: "quorum", externalId: "suite" } as const;
@@ -265,7 +270,7 @@ export const settingsCheck = { name: "quorum/settings", externalId: "settings" }
 /** The external ids of gates that no run posts. */
 export const gateIds = { neutral: "neutral", group: "group" } as const;
 
-interface Where {
+interface CheckPlace {
   /** The app that Quorum acts as now. */
   readonly appId: number;
   readonly repositoryId: number;
@@ -276,7 +281,7 @@ interface Where {
  * By name and external id, whichever app posted it: CI may be the same app, and Quorum may have
  * been another. A job can take the gate's name, but GitHub sets its external id.
  */
-function isOwnCheck(run: answers.CheckRun, { appId, repositoryId, head }: Where): boolean {
+function isOwnCheck(run: answers.CheckRun, { appId, repositoryId, head }: CheckPlace): boolean {
   const id = run.external_id ?? "";
   const isNeutral = run.conclusion === "neutral";
   if (run.name === suiteCheck.name) return id === suiteCheck.externalId && isNeutral;
@@ -285,7 +290,7 @@ function isOwnCheck(run: answers.CheckRun, { appId, repositoryId, head }: Where)
   if (id === gateIds.neutral) return isNeutral;
   if (id === gateIds.group) return isNeutral || run.conclusion === "success";
   const isOfRepository = runOfCheck(id)?.startsWith(`${repositoryId}/`) === true;
-  return isOfRepository && id.endsWith(`:${head.slice(0, 12)}`);
+  return isOfRepository && id.endsWith(`:${shortSha(head)}`);
 }
 
 /** GitHub puts their runs on the default branch's head, whatever they are about. */
@@ -324,7 +329,7 @@ const listWorkflowRuns = (api: Api, head: Sha): Promise<readonly answers.Workflo
   api.listIfPermitted({
     route: "GET /repos/{owner}/{repo}/actions/runs",
     phase: "actions",
-    doing: `reading the workflow runs of ${head.slice(0, 12)}`,
+    doing: `reading the workflow runs of ${shortSha(head)}`,
     parameters: { head_sha: head },
     shape: answers.workflowRuns,
   });
@@ -334,7 +339,7 @@ async function listCheckRuns(api: Api, appId: number, head: Sha) {
   const runs = await api.list({
     route: "GET /repos/{owner}/{repo}/commits/{ref}/check-runs",
     phase: "read",
-    doing: `reading the checks of ${head.slice(0, 12)}`,
+    doing: `reading the checks of ${shortSha(head)}`,
     // In a suite of CI, the gate would hide an older job of the same name.
     parameters: { ref: head, ...(appId === actionsApp.id && { filter: "all" }) },
     shape: answers.checkRuns,
@@ -358,7 +363,7 @@ async function listCiRuns(api: Api, appId: number, head: Sha) {
   return others.filter(({ check_suite: suite }) => !suite || !suites.has(suite.id));
 }
 
-// § Whether a commit will get more checks, according to its workflow runs and check suites.
+// Whether a commit will get more checks, according to its workflow runs and check suites.
 
 type Suite = answers.CheckSuite;
 type WorkflowRun = answers.WorkflowRun;
@@ -374,7 +379,7 @@ export async function readUpcoming(
   head: Sha,
   branch: string,
 ): Promise<Upcoming> {
-  const { workflows, suites, hasChecks } = await read(api, appId, head);
+  const { workflows, suites, hasChecks } = await readWorkflowsAndSuites(api, appId, head);
   const isHere = (one: WorkflowRun | Suite): boolean => (one.head_branch ?? branch) === branch;
   const jobless = workflows.filter((run) => mayLackJobs(run) && !hasChecks(run.check_suite_id));
   const unapproved: Unapproved[] = [
@@ -399,7 +404,9 @@ export async function readUpcoming(
       .filter((suite) => suite.status !== "completed")
       // Every app that may write checks gets a suite, which stays queued if the app posts none.
       .filter((suite) =>
-        suite.latest_check_runs_count > 0 ? hasChecks(suite.id) : (suite.status ?? idle) !== idle,
+        suite.latest_check_runs_count > 0
+          ? hasChecks(suite.id)
+          : (suite.status ?? idleStatus) !== idleStatus,
       )
       .map((suite) => `the check suite of ${suite.app?.slug ?? "an unknown app"}`),
   ];
@@ -409,13 +416,13 @@ export async function readUpcoming(
 }
 
 /** The workflow runs that are not Quorum's, and the suites that belong to no workflow run. */
-async function read(api: Api, appId: number, head: Sha) {
+async function readWorkflowsAndSuites(api: Api, appId: number, head: Sha) {
   const [runs, all] = await Promise.all([
     listWorkflowRuns(api, head),
     api.list({
       route: "GET /repos/{owner}/{repo}/commits/{ref}/check-suites",
       phase: "read",
-      doing: `reading the check suites of ${head.slice(0, 12)}`,
+      doing: `reading the check suites of ${shortSha(head)}`,
       parameters: { ref: head },
       shape: answers.checkSuites,
     }),
@@ -437,7 +444,7 @@ async function read(api: Api, appId: number, head: Sha) {
   return { workflows, suites, hasChecks };
 }
 
-const idle = "queued";
+const idleStatus = "queued";
 
 const nameOf = (run: WorkflowRun): string => run.name || run.path;
 
@@ -455,7 +462,7 @@ function replaces(other: WorkflowRun, run: WorkflowRun): boolean {
   return other.event === run.event && other.id > run.id;
 }
 
-// § The jobs of GitHub Actions: their logs, and running the failed ones again.
+// The jobs of GitHub Actions: their logs, and running the failed ones again.
 
 /** A log is read this far, and only its end is kept. */
 const readBytesMax = 32 * 1024 * 1024;
@@ -509,10 +516,10 @@ async function readLog(api: Api, job: number): Promise<string | null> {
     raw: true,
     expected: [403, 404, 410],
   });
-  return stream.ok ? await endOf(stream.value).catch(() => null) : null;
+  return stream.ok ? await readLogTail(stream.value).catch(() => null) : null;
 }
 
-async function endOf(stream: ReadableStream<Uint8Array>): Promise<string> {
+async function readLogTail(stream: ReadableStream<Uint8Array>): Promise<string> {
   const chunks: Uint8Array[] = [];
   let [read, kept] = [0, 0];
   for await (const chunk of stream) {

@@ -1,4 +1,5 @@
-// Creates or updates the comment that has a marker, and handles duplicates.
+// Writes comments and opens issues without duplicates: each has a marker, by which it is found
+// again among those that Quorum wrote.
 import { hash } from "node:crypto";
 import { z } from "zod";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
@@ -18,11 +19,11 @@ export interface Identity {
   readonly earlier?: readonly string[];
 }
 
-/** No person's login has brackets. */
+/** Only the bots among the earlier logins count. No person's login has brackets. */
 export const earlierBots = ({ earlier = [] }: Identity): readonly string[] =>
   earlier.filter((login) => /^[\w-]{1,100}\[bot\]$/.test(login));
 
-interface Written {
+interface Authored {
   readonly user: { readonly login: string } | null;
   readonly performed_via_github_app?: { readonly id: number } | null | undefined;
 }
@@ -30,7 +31,7 @@ interface Written {
 /** Whether Quorum wrote a comment or an issue, under its account of now or an earlier one. */
 export const isWrittenBy = (
   identity: Identity,
-  { user, performed_via_github_app: app }: Written,
+  { user, performed_via_github_app: app }: Authored,
 ): boolean =>
   app?.id === identity.appId ||
   [identity.login, ...earlierBots(identity)].includes(user?.login ?? "");
@@ -41,12 +42,12 @@ type Commenter = Repository["comment"];
 export function makeCommenter(api: Api, identity: () => Promise<Identity>): Commenter {
   const known = new Map<string, { readonly id: number; readonly digest: string }>();
 
-  const place: Commenter = async (issue, marker, body, how) => {
-    const own = await findOwn(api, await identity(), issue, marker);
+  const findAndWrite: Commenter = async (issue, marker, body, how) => {
+    const own = await findOwnComments(api, await identity(), issue, marker);
     const [first, ...rest] = own;
-    for (const one of rest) await remove(api, one.id);
-    if (first === undefined) return how?.onlyRewrites ? 0 : await create(api, issue, body);
-    if (first.body === body || (await rewrite(api, first.id, body))) return first.id;
+    for (const one of rest) await deleteComment(api, one.id);
+    if (first === undefined) return how?.onlyRewrites ? 0 : await createComment(api, issue, body);
+    if (first.body === body || (await rewriteComment(api, first.id, body))) return first.id;
     throw new OutsideError(
       `GitHub lists our comment on #${issue}, but does not find it. Quorum retries automatically.`,
       { outcome: "none", retryAfterMs: 15_000 },
@@ -59,8 +60,8 @@ export function makeCommenter(api: Api, identity: () => Promise<Identity>): Comm
     const [before, digest] = [known.get(key), hash("sha256", body)];
     if (before?.digest === digest) return before.id;
     known.delete(key);
-    const there = before !== undefined && (await rewrite(api, before.id, body));
-    const id = there ? before.id : await place(issue, marker, body, how);
+    const there = before !== undefined && (await rewriteComment(api, before.id, body));
+    const id = there ? before.id : await findAndWrite(issue, marker, body, how);
     if (id !== 0) known.set(key, { id, digest });
     return id;
   };
@@ -73,7 +74,7 @@ function bodyWith(marker: string, text: string): string {
   return `${kept.includes(marker) ? kept : `${marker}\n${kept}`}\n\n(cut: too long for a comment)`;
 }
 
-async function findOwn(
+async function findOwnComments(
   api: Api,
   identity: Identity,
   issue: number,
@@ -93,7 +94,7 @@ async function findOwn(
     .toSorted((a, b) => a.id - b.id);
 }
 
-async function create(api: Api, issue: number, body: string): Promise<number> {
+async function createComment(api: Api, issue: number, body: string): Promise<number> {
   const made = await api.call({
     route: "POST /repos/{owner}/{repo}/issues/{issue_number}/comments",
     phase: "talk",
@@ -115,7 +116,7 @@ async function create(api: Api, issue: number, body: string): Promise<number> {
 }
 
 /** @returns false when the comment is gone. */
-async function rewrite(api: Api, id: number, body: string): Promise<boolean> {
+async function rewriteComment(api: Api, id: number, body: string): Promise<boolean> {
   const done = await api.call({
     route: "PATCH /repos/{owner}/{repo}/issues/comments/{comment_id}",
     phase: "talk",
@@ -128,7 +129,7 @@ async function rewrite(api: Api, id: number, body: string): Promise<boolean> {
 }
 
 /** After a 404 the caller is retried, and the list then shows whether the comment is gone. */
-async function remove(api: Api, id: number): Promise<void> {
+async function deleteComment(api: Api, id: number): Promise<void> {
   await api.want({
     route: "DELETE /repos/{owner}/{repo}/issues/comments/{comment_id}",
     phase: "talk",
@@ -138,24 +139,22 @@ async function remove(api: Api, id: number): Promise<void> {
   });
 }
 
-// § Finds the issue that Quorum opened with a marker, or opens it.
+const issueIdsShape = z.object({ id: z.number().int(), number: z.number().int() });
+type IssueIds = z.output<typeof issueIdsShape>;
 
-const named = z.object({ id: z.number().int(), number: z.number().int() });
-type Named = z.output<typeof named>;
-
-const issue = named.extend({
+const issueShape = issueIdsShape.extend({
   body: z.string().nullish(),
   user: z.object({ login: z.string() }).nullable(),
   performed_via_github_app: z.object({ id: z.number() }).nullish(),
   pull_request: z.unknown().optional(),
 });
 
-/** GitHub's clock and ours differ by less: further apart, it takes no token of ours. */
+/** GitHub's clock and ours differ by less than this, or GitHub would refuse our tokens. */
 const skewMs = 24 * 3_600_000;
 
 /**
- * Only issues of our own are looked at: the marker in anybody else's means nothing. Of several the
- * oldest is taken.
+ * Finds the oldest issue that Quorum opened with a marker, or opens it. The marker in anybody
+ * else's issue means nothing.
  */
 export function makeIssues(
   api: Api,
@@ -163,12 +162,12 @@ export function makeIssues(
 ): Pick<Repository, "openIssue"> {
   return {
     async openIssue(draft) {
-      const ours = await ownSince(api, await identity(), draft.since);
+      const ours = await listOwnIssues(api, await identity(), draft.since);
       const there = ours.find(({ body }) => body?.includes(draft.marker));
-      const one = there ?? (await open(api, draft));
-      if (draft.parent !== undefined) await place(api, one, draft.parent);
+      const one = there ?? (await createIssue(api, draft));
+      if (draft.parent !== undefined) await addSubIssue(api, one, draft.parent);
       for (const other of ours.filter(({ number }) => draft.blockedBy?.includes(number))) {
-        await link(api, one, other);
+        await markBlockedBy(api, one, other);
       }
       return one.number;
     },
@@ -176,13 +175,13 @@ export function makeIssues(
 }
 
 /** Oldest first. */
-async function ownSince(api: Api, identity: Identity, since: number) {
+async function listOwnIssues(api: Api, identity: Identity, since: number) {
   const all = await api.list({
     route: "GET /repos/{owner}/{repo}/issues",
     phase: "read",
     doing: "looking for the issue of a run",
     parameters: { state: "all", since: new Date(since - skewMs).toISOString() },
-    shape: z.array(issue),
+    shape: z.array(issueShape),
   });
   return all
     .filter((one) => (one.pull_request ?? null) === null)
@@ -190,13 +189,13 @@ async function ownSince(api: Api, identity: Identity, since: number) {
     .toSorted((a, b) => a.number - b.number);
 }
 
-async function open(api: Api, { title, body }: IssueDraft): Promise<Named> {
+async function createIssue(api: Api, { title, body }: IssueDraft): Promise<IssueIds> {
   const made = await api.call({
     route: "POST /repos/{owner}/{repo}/issues",
     phase: "talk",
     doing: "opening the issue of a run",
     parameters: { title, body },
-    shape: named,
+    shape: issueIdsShape,
     expected: [403, 410],
   });
   if (made.ok) return made.value;
@@ -212,7 +211,7 @@ async function open(api: Api, { title, body }: IssueDraft): Promise<Named> {
  * Makes it a sub-issue, so that GitHub shows the tree. Its text names the parent as well: where
  * GitHub refuses, because it has a parent already or knows no sub-issues, nothing is missing.
  */
-async function place(api: Api, { id }: Named, parent: number): Promise<void> {
+async function addSubIssue(api: Api, { id }: IssueIds, parent: number): Promise<void> {
   await api.call({
     route: "POST /repos/{owner}/{repo}/issues/{issue_number}/sub_issues",
     phase: "talk",
@@ -227,7 +226,7 @@ async function place(api: Api, { id }: Named, parent: number): Promise<void> {
  * Nothing is missing where GitHub refuses, because the link exists or the server has no such API.
  * Source: GitHub docs, "REST API endpoints for issue dependencies".
  */
-async function link(api: Api, { number }: Named, blocker: Named): Promise<void> {
+async function markBlockedBy(api: Api, { number }: IssueIds, blocker: IssueIds): Promise<void> {
   await api.call({
     route: "POST /repos/{owner}/{repo}/issues/{issue_number}/dependencies/blocked_by",
     phase: "talk",

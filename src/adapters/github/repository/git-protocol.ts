@@ -1,4 +1,5 @@
-// Fetches objects with Git's smart HTTP protocol: one request, outside the API's rate limit.
+// Fetches objects with Git's smart HTTP protocol, in one request and outside the API's rate limit,
+// unpacks them in memory, and lists the files of a commit from them.
 import { createHash } from "node:crypto";
 import { ReadableStream } from "node:stream/web";
 import { promisify } from "node:util";
@@ -11,7 +12,7 @@ import { tooLarge, type TreeLimits } from "../../../engine/tree/digest.ts";
 import { short } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 
-interface Fetch {
+interface FetchRequest {
   /** What is being done, as a gerund, for messages. */
   readonly doing: string;
   /** Arguments of the `fetch` command, such as `want ID`. ASCII only. */
@@ -29,7 +30,7 @@ export const gitUrl = (apiUrl: string): string =>
  * Throws OutsideError. An unknown object is not a lasting failure, since a replica may lag.
  * Source: Git documentation, gitprotocol-v2(5), "fetch".
  */
-export async function gitFetch(api: Api, url: string, fetch: Fetch): Promise<Pack> {
+export async function gitFetch(api: Api, url: string, fetch: FetchRequest): Promise<Pack> {
   const { doing, lines, bytesMax, signal } = fetch;
   const packets = [...lines, "no-progress", "done"].map(packet).join("");
   const data = `${packet("command=fetch")}0001${packets}0000`;
@@ -45,7 +46,7 @@ export async function gitFetch(api: Api, url: string, fetch: Fetch): Promise<Pac
   });
   const chunks = body.values();
   try {
-    return await readPack(packIn(chunks, signal), bytesMax);
+    return await readPack(extractPack(chunks, signal), bytesMax);
   } catch (error) {
     throw new OutsideError(
       `While ${doing}, the download failed (${short(causeOf(error))}). ` +
@@ -62,7 +63,7 @@ export const packet = (line: string): string =>
   `${(line.length + 5).toString(16).padStart(4, "0")}${line}\n`;
 
 /** The pack inside a response. After the line `packfile`, band 1 is data and band 3 an error. */
-async function* packIn(
+async function* extractPack(
   chunks: AsyncIterable<Uint8Array>,
   signal?: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
@@ -84,7 +85,7 @@ async function* packIn(
   }
 }
 
-// § Unpacks a Git packfile in memory. Objects are named by their own hash, so none can be wrong.
+// Unpacks a Git packfile in memory. Objects are named by their own hash, so none can be wrong.
 
 interface GitObject {
   readonly type: "commit" | "tree" | "blob" | "tag";
@@ -98,7 +99,7 @@ export interface Pack {
   readonly isComplete: boolean;
 }
 
-const types = [null, "commit", "tree", "blob", "tag"] as const;
+const objectTypes = [null, "commit", "tree", "blob", "tag"] as const;
 const deltaType = 7;
 /** Memory for the id and the record of an object, however small it is. */
 const recordBytes = 256;
@@ -113,7 +114,7 @@ export async function readPack(chunks: AsyncIterable<Uint8Array>, bytesMax: numb
   const reader = makeByteReader(chunks);
   const header = await reader.take(12);
   if (header.toString("latin1", 0, 8) !== "PACK\0\0\0\u0002") throw new Malformed("not a pack");
-  const { objects, add, addDelta } = makeObjects();
+  const { objects, add, addDelta } = makeObjectStore();
   let room = bytesMax;
   for (let left = header.readUInt32BE(8); left > 0; left -= 1) {
     const start = await reader.peek(10);
@@ -125,7 +126,7 @@ export async function readPack(chunks: AsyncIterable<Uint8Array>, bytesMax: numb
     const bytes = await inflateNext(reader, size);
     room -= recordBytes + (base === null ? size : Math.max(size, resultSize(bytes).value));
     if (room < 0) return { objects, isComplete: false };
-    const type = types[code];
+    const type = objectTypes[code];
     if (base !== null) addDelta(base, bytes);
     else if (type) add({ type, bytes });
     else throw new Malformed(`an object of type ${code}`);
@@ -135,7 +136,7 @@ export async function readPack(chunks: AsyncIterable<Uint8Array>, bytesMax: numb
   return { objects, isComplete: true };
 }
 
-function makeObjects() {
+function makeObjectStore() {
   const objects = new Map<string, GitObject>();
   /** Deltas that came before their base, by the id of the base. */
   const early = new Map<string, Buffer[]>();
@@ -171,11 +172,11 @@ function readSize(bytes: Buffer, start: number, firstBits = 7) {
 }
 
 const inflateAsync = promisify(inflate);
-const inflated = z.object({
+const inflatedShape = z.object({
   buffer: z.instanceof(Buffer),
   engine: z.object({ bytesWritten: z.number() }),
 });
-const cutOff = z.object({ code: z.literal("Z_BUF_ERROR") });
+const cutOffError = z.object({ code: z.literal("Z_BUF_ERROR") });
 
 /** Runs off the event loop. A pack does not store compressed lengths, so this reads ahead. */
 async function inflateNext(reader: ByteReader, size: number): Promise<Buffer> {
@@ -183,12 +184,12 @@ async function inflateNext(reader: ByteReader, size: number): Promise<Buffer> {
   for (let ahead = Math.ceil(size * 1.01) + 64; ; ahead *= 2) {
     const input = await reader.peek(ahead);
     try {
-      const { buffer, engine } = inflated.parse(await inflateAsync(input, options));
+      const { buffer, engine } = inflatedShape.parse(await inflateAsync(input, options));
       if (buffer.length !== size) throw new Malformed("an object of another size than stated");
       await reader.take(engine.bytesWritten);
       return buffer;
     } catch (error) {
-      if (!cutOff.safeParse(error).success || input.length < ahead) throw error;
+      if (!cutOffError.safeParse(error).success || input.length < ahead) throw error;
     }
   }
 }
@@ -221,7 +222,7 @@ function applyDelta(base: GitObject, delta: Buffer): GitObject {
   return { type: base.type, bytes };
 }
 
-// § Reads a stream of chunks in pieces of any length.
+// Reads a stream of chunks in pieces of any length.
 
 /** The bytes are not what the protocol or the file format allows. */
 class Malformed extends Error {
@@ -262,7 +263,7 @@ function makeByteReader(chunks: AsyncIterable<Uint8Array>): ByteReader {
   };
 }
 
-// § Lists the files of a commit from Git's own commit and tree objects.
+// Lists the files of a commit from Git's own commit and tree objects.
 
 export interface Listed {
   readonly path: Path;

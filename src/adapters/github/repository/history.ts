@@ -1,4 +1,5 @@
-// The CommitLog over Git's protocol: in memory, and outside the API's rate limit.
+// A repository's history. Long histories come over Git's protocol, in memory and outside the API's
+// rate limit; the latest commits come from the API.
 import { z } from "zod";
 import { OutsideError, type PastReader, type Repository } from "../../../engine/ports.ts";
 import { historyMax } from "../../../features/conventions/model/conventions.ts";
@@ -15,28 +16,29 @@ const bytesMax = 256 * 1024 * 1024;
 const depths = [100, 1000, 10_000];
 const wantsMax = 500;
 
-const lasting = (message: string) => new OutsideError(message, { outcome: "none", lasting: true });
-const tooLong = () =>
-  lasting("The history is too large to read here. Run `quorum odds --repo` on a clone.");
+const lastingError = (message: string) =>
+  new OutsideError(message, { outcome: "none", lasting: true });
+const tooLongError = () =>
+  lastingError("The history is too large to read here. Run `quorum odds --repo` on a clone.");
 
 /** @param url where the server serves Git, without a slash at its end. */
 export function makeCommitLog(api: Api, url: string, signal: AbortSignal): CommitLog {
   const fetch = async (lines: readonly string[], room = bytesMax): Promise<Pack> => {
     const request = { lines: [...lines, "filter blob:none"], bytesMax: room, signal };
     const pack = await gitFetch(api, url, { doing: "reading the history", ...request });
-    if (!pack.isComplete) throw tooLong();
+    if (!pack.isComplete) throw tooLongError();
     return pack;
   };
   return {
     async commits(branch, since, paths) {
       const head = await readHead(api, branch);
-      if (head === null) throw lasting("The branch no longer exists.");
+      if (head === null) throw lastingError("The branch no longer exists.");
       for (const depth of depths) {
         const pack = await fetch([`want ${head}`, `deepen ${depth}`]);
-        const commits = commitsIn(pack, head, since, paths);
+        const commits = commitsSince(pack, head, since, paths);
         if (commits) return commits;
       }
-      throw tooLong();
+      throw tooLongError();
     },
     async texts(ids) {
       const texts = new Map<string, string>();
@@ -59,7 +61,7 @@ export function makeCommitLog(api: Api, url: string, signal: AbortSignal): Commi
 }
 
 /** Parents first. Null if the pack ends before the instant is reached. */
-function commitsIn(pack: Pack, head: string, since: number, paths: ReadonlySet<string>) {
+function commitsSince(pack: Pack, head: string, since: number, paths: ReadonlySet<string>) {
   const wanted = new Set(paths);
   for (const path of paths) {
     for (const { index } of path.matchAll(/\//g)) wanted.add(path.slice(0, index + 1));
@@ -70,7 +72,7 @@ function commitsIn(pack: Pack, head: string, since: number, paths: ReadonlySet<s
   for (let top = stack.pop(); top; top = stack.pop()) {
     const { sha, isReady } = top;
     if (!isReady && seen.has(sha)) continue;
-    const commit = seen.get(sha) ?? commitIn(pack, sha);
+    const commit = seen.get(sha) ?? parseCommit(pack, sha);
     if (commit === null) return null;
     seen.set(sha, commit);
     const { at, message, tree, parents } = commit;
@@ -78,7 +80,7 @@ function commitsIn(pack: Pack, head: string, since: number, paths: ReadonlySet<s
     if (isReady) {
       const first = seen.get(parents[0] ?? "");
       const files = first ? compare(first.tree, tree) : [];
-      if (files === null) throw tooLong();
+      if (files === null) throw tooLongError();
       commits.push({ sha, at, message, isMerge: parents.length > 1, files });
     } else {
       stack.push({ sha, isReady: true });
@@ -88,7 +90,43 @@ function commitsIn(pack: Pack, head: string, since: number, paths: ReadonlySet<s
   return commits;
 }
 
-// § The commits in a pack, and the files in which their trees differ.
+/** @param url where the server serves Git, without a slash at its end. */
+export function makePast(api: Api, url: string): PastReader {
+  const doing = "reading the history of the base branch";
+  return {
+    isShallow: () => Promise.resolve(false),
+    async landed(head, countMax, bounds) {
+      const lines = [`want ${head}`, `deepen ${countMax + 1}`, "filter blob:none"];
+      return landedCommitsOf(await gitFetch(api, url, { doing, lines, ...bounds }), head, countMax);
+    },
+    async files(ids, bounds) {
+      if (ids.length === 0) return new Map();
+      const lines = [...ids.map((id) => `want ${id}`), "filter blob:none"];
+      const { objects, isComplete } = await gitFetch(api, url, { doing, lines, ...bounds });
+      if (!isComplete) return null;
+      const missing = ids.find((id) => !objects.has(id));
+      if (missing) throw notSent(missing);
+      return new Map([...objects].map(([id, { bytes }]) => [id, bytes]));
+    },
+  };
+}
+
+/** Ends at the first commit of which the pack lacks a part. */
+function landedCommitsOf(pack: Pack, head: string, countMax: number) {
+  const commits: Landed[] = [];
+  const compare = comparer(pack);
+  let commit = parseCommit(pack, head);
+  while (commit?.parents[0] && commits.length < countMax) {
+    const parent = parseCommit(pack, commit.parents[0]);
+    const files = parent && compare(parent.tree, commit.tree);
+    if (!files) break;
+    commits.push({ at: commit.at, message: commit.message, files });
+    commit = parent;
+  }
+  return { commits, cut: commit?.parents.length === 0 ? null : ("limit" as const) };
+}
+
+// The commits in a pack, and the files in which their trees differ.
 
 interface PackedCommit {
   readonly tree: string;
@@ -103,7 +141,7 @@ const pathCharsMax = 4096;
 const filesMax = 200_000;
 
 /** Null if the pack lacks it. Source: Pro Git, "Git Objects". */
-function commitIn({ objects }: Pack, id: string): PackedCommit | null {
+function parseCommit({ objects }: Pack, id: string): PackedCommit | null {
   const text = objects.get(id)?.bytes.toString();
   if (text === undefined) return null;
   const [header = ""] = text.split("\n\n", 1);
@@ -158,47 +196,9 @@ export function comparer({ objects }: Pack, isWanted: (path: string) => boolean 
   };
 }
 
-// § Past commits and their files over Git's protocol, in memory and outside the API's rate limit.
+// The latest commits of a branch, and the account that GitHub makes the author of Quorum's own.
 
-/** @param url where the server serves Git, without a slash at its end. */
-export function makePast(api: Api, url: string): PastReader {
-  const doing = "reading the history of the base branch";
-  return {
-    isShallow: () => Promise.resolve(false),
-    async landed(head, countMax, bounds) {
-      const lines = [`want ${head}`, `deepen ${countMax + 1}`, "filter blob:none"];
-      return landedIn(await gitFetch(api, url, { doing, lines, ...bounds }), head, countMax);
-    },
-    async files(ids, bounds) {
-      if (ids.length === 0) return new Map();
-      const lines = [...ids.map((id) => `want ${id}`), "filter blob:none"];
-      const { objects, isComplete } = await gitFetch(api, url, { doing, lines, ...bounds });
-      if (!isComplete) return null;
-      const missing = ids.find((id) => !objects.has(id));
-      if (missing) throw notSent(missing);
-      return new Map([...objects].map(([id, { bytes }]) => [id, bytes]));
-    },
-  };
-}
-
-/** Ends at the first commit of which the pack lacks a part. */
-function landedIn(pack: Pack, head: string, countMax: number) {
-  const commits: Landed[] = [];
-  const compare = comparer(pack);
-  let commit = commitIn(pack, head);
-  while (commit?.parents[0] && commits.length < countMax) {
-    const parent = commitIn(pack, commit.parents[0]);
-    const files = parent && compare(parent.tree, commit.tree);
-    if (!files) break;
-    commits.push({ at: commit.at, message: commit.message, files });
-    commit = parent;
-  }
-  return { commits, cut: commit?.parents.length === 0 ? null : ("limit" as const) };
-}
-
-// § The latest commits of a branch, and the account that GitHub makes the author of Quorum's own.
-
-const commits = z.array(
+const commitsShape = z.array(
   z.object({
     commit: z.object({
       message: z.string(),
@@ -216,14 +216,14 @@ export function makeHistory(
 ): Required<Pick<Repository, "history" | "author">> {
   return {
     async history(head) {
-      const found = await orElse(
+      const found = await unlessRefused(
         [],
         api.want({
           route: "GET /repos/{owner}/{repo}/commits",
           phase: "read",
           doing: "reading the history of the base branch",
           parameters: { sha: head, per_page: historyMax },
-          shape: commits,
+          shape: commitsShape,
         }),
       );
       return found.map(({ commit: { message, author }, parents }) => ({
@@ -234,7 +234,7 @@ export function makeHistory(
     },
     async author() {
       const { login } = await identity();
-      const account = await orElse(
+      const account = await unlessRefused(
         null,
         api.want({
           route: "GET /users/{username}",
@@ -250,7 +250,7 @@ export function makeHistory(
 }
 
 /** A run starts also where GitHub refuses to answer. */
-const orElse = <T, Else>(otherwise: Else, answer: Promise<T>): Promise<T | Else> =>
+const unlessRefused = <T, Else>(otherwise: Else, answer: Promise<T>): Promise<T | Else> =>
   answer.catch((error: unknown) => {
     if (error instanceof OutsideError && error.lasting) return otherwise;
     throw error;

@@ -13,7 +13,7 @@ import * as answers from "../api/responses.ts";
 import { markReady, mergeCommitOf, readPull, type Graph, type Pull } from "./pull-record.ts";
 import { fastForward, readHead } from "./refs.ts";
 
-type Merged = Awaited<ReturnType<Repository["merge"]>>;
+type MergeResult = Awaited<ReturnType<Repository["merge"]>>;
 
 interface Parts {
   readonly api: Api;
@@ -26,7 +26,7 @@ export function makeMerges(parts: Parts): Pick<Repository, "merge" | "mergeState
   return {
     async merge(pass) {
       const pull = await readPull(api, pass.pull);
-      const early = await withoutMerging(api, pull, pass);
+      const early = await findEarlyResult(api, pull, pass);
       if (early !== null) return early;
       const target = await readHead(api, pass.target);
       if (target === pass.head) return ok(target);
@@ -39,16 +39,18 @@ export function makeMerges(parts: Parts): Pick<Repository, "merge" | "mergeState
       const { mergeQueue, methods } = await parts.rules(pass.target);
       if (isBehind && !mergeQueue) return no("head moved");
       await markReady(graph, pull);
-      return await (mergeQueue ? enqueue(graph, pull, pass) : mergeBy(parts, pass, methods));
+      return await (mergeQueue
+        ? enqueue(graph, pull, pass)
+        : mergeByAllowedMethod(parts, pass, methods));
     },
-    mergeState: (number) => mergeState(graph, number),
+    mergeState: (number) => readMergeState(graph, number),
     async dequeue(number) {
       const pull = await readPull(api, number);
       ownBranch(pull.head.ref);
       const doing = `removing pull request #${number} from the merge queue`;
       const call = "dequeuePullRequest(input: {id: $id})";
       const done = await graph.mutate(doing, call, { id: pull.node_id });
-      if (done.ok || (await mergeState(graph, number)) !== "queued") return;
+      if (done.ok || (await readMergeState(graph, number)) !== "queued") return;
       const message = `While ${doing}, GitHub refused (${short(done.error)}). Remove it yourself.`;
       throw new OutsideError(message, { outcome: "none" });
     },
@@ -56,7 +58,7 @@ export function makeMerges(parts: Parts): Pick<Repository, "merge" | "mergeState
 }
 
 /** The result where there is nothing to merge any more; null where the merge may be sent. */
-async function withoutMerging(api: Api, pull: Pull, pass: Pass): Promise<Merged | null> {
+async function findEarlyResult(api: Api, pull: Pull, pass: Pass): Promise<MergeResult | null> {
   ownBranch(pull.head.ref);
   assert(pull.head.repo?.id === api.repository.id, "a pass for a fork's pull request");
   if (pull.state === "closed" && pull.merged_at === null) return no("closed");
@@ -68,21 +70,25 @@ async function withoutMerging(api: Api, pull: Pull, pass: Pass): Promise<Merged 
   throw new OutsideError("GitHub does not name the merge commit yet", { outcome: "none" });
 }
 
-async function mergeBy(parts: Parts, pass: Pass, methods: readonly MergeMethod[]): Promise<Merged> {
+async function mergeByAllowedMethod(
+  parts: Parts,
+  pass: Pass,
+  methods: readonly MergeMethod[],
+): Promise<MergeResult> {
   for (const method of methods) {
-    const answer = await put(parts.api, pass, method);
+    const answer = await sendMerge(parts.api, pass, method);
     if (answer.ok) return answer;
     const { status, message } = answer.error;
     if (status === 409 || /base branch was modified/i.test(message)) return no("head moved");
     // The rules that Quorum can read are not always all of them.
-    if (!isWrongMethod.test(message)) return await refused(parts.graph, pass, message);
+    if (!wrongMethodMessage.test(message)) return await deferOrFail(parts.graph, pass, message);
   }
-  throw unmergeable(pass.pull, "no merge method is allowed");
+  throw unmergeableError(pass.pull, "no merge method is allowed");
 }
 
-const isWrongMethod = /(?:commits|merges) are not allowed|not contain merge commits/i;
+const wrongMethodMessage = /(?:commits|merges) are not allowed|not contain merge commits/i;
 
-async function put(api: Api, pass: Pass, method: MergeMethod): Promise<Result<Sha, Refusal>> {
+async function sendMerge(api: Api, pass: Pass, method: MergeMethod): Promise<Result<Sha, Refusal>> {
   const answer = await api.call({
     route: "PUT /repos/{owner}/{repo}/pulls/{pull_number}/merge",
     phase: "merge",
@@ -103,23 +109,25 @@ async function put(api: Api, pass: Pass, method: MergeMethod): Promise<Result<Sh
 
 const inQueue = { queued: true, because: "it is in the merge queue" };
 
-async function enqueue(graph: Graph, pull: Pull, pass: Pass): Promise<Merged> {
+async function enqueue(graph: Graph, pull: Pull, pass: Pass): Promise<MergeResult> {
   const doing = `adding pull request #${pass.pull} to the merge queue`;
   const call = "enqueuePullRequest(input: {pullRequestId: $id, expectedHeadOid: $head})";
   const done = await graph.mutate(doing, call, { id: pull.node_id, head: pass.head });
   if (done.ok) return no(inQueue);
-  return /conflict/i.test(done.error) ? no("head moved") : await refused(graph, pass, done.error);
+  return /conflict/i.test(done.error)
+    ? no("head moved")
+    : await deferOrFail(graph, pass, done.error);
 }
 
 /** A rule that people can satisfy on the pull request defers the merge; any other one fails it. */
-async function refused(graph: Graph, pass: Pass, message: string): Promise<Merged> {
-  const state = await mergeState(graph, pass.pull);
+async function deferOrFail(graph: Graph, pass: Pass, message: string): Promise<MergeResult> {
+  const state = await readMergeState(graph, pass.pull);
   if (state === "queued") return no(inQueue);
   const because = short(message.replace(/^Repository rule violations found/, ""))
     .replace(/\s+/g, " ")
     .trim();
   if (state === "blocked") return no({ queued: false, because });
-  throw unmergeable(pass.pull, because);
+  throw unmergeableError(pass.pull, because);
 }
 
 const stateShape = z.object({
@@ -130,7 +138,7 @@ const stateShape = z.object({
   }),
 });
 
-async function mergeState(graph: Graph, number: number): ReturnType<Repository["mergeState"]> {
+async function readMergeState(graph: Graph, number: number): ReturnType<Repository["mergeState"]> {
   const doing = `reading whether pull request #${number} can be merged`;
   const read = await graph.read({
     doing,
@@ -149,11 +157,11 @@ async function mergeState(graph: Graph, number: number): ReturnType<Repository["
 }
 
 /** GitHub is still working out the merge, or the gate's check that was posted just before. */
-const lags = /not mergeable|required status check/i;
+const lagMessage = /not mergeable|required status check/i;
 
 /** For a refusal although GitHub does not show the pull request as blocked. */
-function unmergeable(pull: number, words: string): OutsideError {
-  const lasting = !lags.test(words);
+function unmergeableError(pull: number, words: string): OutsideError {
+  const lasting = !lagMessage.test(words);
   return new OutsideError(
     `GitHub does not merge pull request #${pull} (${words}). ` +
       (lasting

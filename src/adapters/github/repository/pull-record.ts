@@ -1,4 +1,5 @@
-// One pull request as GitHub has it, and the steps that both describing and merging it need.
+// Reads one pull request as GitHub has it, and makes the GraphQL requests for what the REST API
+// cannot do.
 import { z } from "zod";
 import { no, ok, parseSha, type Result, type Sha } from "../../../core/kernel.ts";
 import { OutsideError } from "../../../engine/ports.ts";
@@ -48,9 +49,9 @@ export async function markReady(graph: Graph, pull: Pull): Promise<void> {
   );
 }
 
-// § What a check needs to know of anybody's pull request, from the API or from a webhook.
+// What a check needs to know of anybody's pull request, from the API or from a webhook.
 
-const side = answers.object.extend({
+const sideShape = answers.object.extend({
   ref: z.string(),
   repo: z.object({ id: z.number(), pushed_at: z.string().nullish().catch(null) }).nullable(),
 });
@@ -66,8 +67,8 @@ export const pullNowShape = z
     body: z.string().nullable(),
     user: z.object({ id: z.number(), login: z.string() }).nullable(),
     labels: z.array(z.object({ name: z.string() })),
-    head: side,
-    base: side,
+    head: sideShape,
+    base: sideShape,
   })
   .transform(({ head, base, ...pull }) => ({
     number: pull.number,
@@ -108,13 +109,11 @@ export const listRecentPulls = (api: Api): Promise<readonly PullNow[]> =>
     shape: z.array(pullNowShape),
   });
 
-// § GraphQL requests about one repository, for what the REST API cannot do.
-
 export interface Graph {
   /** Reads fields of the repository. `error` is GitHub's message; failures throw OutsideError. */
   read<T>(query: Query<T>): Promise<Result<T, string>>;
   /** Changes a pull request, given by its node id as `$id`; `$head` is a commit. */
-  mutate(doing: string, call: string, variables: Target): Promise<Result<null, string>>;
+  mutate(doing: string, call: string, variables: MutationTarget): Promise<Result<null, string>>;
 }
 
 interface Query<T> {
@@ -125,12 +124,12 @@ interface Query<T> {
   readonly shape: z.ZodType<T>;
 }
 
-interface Target {
+interface MutationTarget {
   readonly id: string;
   readonly head?: string;
 }
 
-const errors = z.array(z.object({ message: z.string() })).optional();
+const errorsShape = z.array(z.object({ message: z.string() })).optional();
 
 export function makeGraph(api: Api, url: string): Graph {
   const route = `POST ${url}`;
@@ -148,7 +147,10 @@ export function makeGraph(api: Api, url: string): Graph {
         phase: "read",
         doing,
         parameters: { query: `query(${declared.join(", ")}) { ${selection} }`, variables },
-        shape: z.object({ data: z.object({ repository: shape.nullable() }).nullish(), errors }),
+        shape: z.object({
+          data: z.object({ repository: shape.nullable() }).nullish(),
+          errors: errorsShape,
+        }),
       });
       const found = answer.data?.repository ?? null;
       return found === null ? no(answer.errors?.[0]?.message ?? "no data") : ok(found);
@@ -160,7 +162,7 @@ export function makeGraph(api: Api, url: string): Graph {
         phase: "merge",
         doing,
         parameters: { query: `mutation(${declared}) { ${call} { clientMutationId } }`, variables },
-        shape: z.object({ errors }),
+        shape: z.object({ errors: errorsShape }),
       });
       const [error] = answer.errors ?? [];
       return error ? no(error.message) : ok(null);

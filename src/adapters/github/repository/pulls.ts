@@ -1,4 +1,5 @@
-// Pull requests: opened once per head and base, described, read and closed.
+// Pull requests: opened once per head and base, described without undoing people's edits, read,
+// closed, and cleared away after a run.
 import { hash } from "node:crypto";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { compareLines } from "../../../core/patch/diff.ts";
@@ -28,8 +29,8 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
 
   const open = async (draft: PullDraft): Promise<Result<number, Refusal>> => {
     const isDraft = draft.draft && hasDrafts;
-    const answer = await post(api, { ...draft, body: stamped(draft), draft: isDraft });
-    if (answer.ok || !isDraft || !noDrafts.test(answer.error.message)) return answer;
+    const answer = await postPull(api, { ...draft, body: stamped(draft), draft: isDraft });
+    if (answer.ok || !isDraft || !noDraftsMessage.test(answer.error.message)) return answer;
     hasDrafts = false;
     return await open(draft);
   };
@@ -37,17 +38,17 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
   return {
     async propose(draft) {
       ownBranch(draft.head);
-      const there = await find(api, draft);
-      if (there !== null && (isWanted(there) || (await reopen(api, there, draft)))) {
+      const there = await findPull(api, draft);
+      if (there !== null && (isOpenOrMerged(there) || (await reopenPull(api, there, draft)))) {
         return ok(there.number);
       }
       const opened = await open(draft);
       if (opened.ok) return opened;
-      if (/already exists/i.test(opened.error.message)) return await findAgain(api, draft);
+      if (/already exists/i.test(opened.error.message)) return await findExistingPull(api, draft);
       return no({
         kind: "refused",
-        because: because(opened.error),
-        mayLag: lags.test(opened.error.message),
+        because: refusalText(opened.error),
+        mayLag: lagMessage.test(opened.error.message),
       });
     },
     async pull(number) {
@@ -67,16 +68,16 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
     async describe(number, draft) {
       const pull = await readPull(api, number);
       ownBranch(pull.head.ref);
-      const words = wordsFor(pull, draft);
+      const words = descriptionFor(pull, draft);
       if (pull.title !== words.title || pull.body !== words.body) {
-        await rewrite(api, number, { ...draft, ...words });
+        await rewritePull(api, number, { ...draft, ...words });
       }
       if (!draft.draft && pull.state === "open") await markReady(graph, pull);
     },
     async close(number) {
       const pull = await readPull(api, number);
       ownBranch(pull.head.ref);
-      if (pull.state === "open") await shut(api, number);
+      if (pull.state === "open") await closePull(api, number);
     },
     async openPulls(base) {
       const found = await api.list({
@@ -91,16 +92,16 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
   };
 }
 
-const wordsFor = ({ title, body }: Pull, draft: PullDraft) =>
+const descriptionFor = ({ title, body }: Pull, draft: PullDraft) =>
   reworded({ title, body: body ?? "" }, draft);
 
-const noDrafts = /draft pull requests are not supported/i;
+const noDraftsMessage = /draft pull requests are not supported/i;
 
 /** What GitHub says for some seconds after a branch was created or moved. */
-const lags = /"code":"invalid"|no commits between|sha can't be blank|ref must be a branch/i;
+const lagMessage = /"code":"invalid"|no commits between|sha can't be blank|ref must be a branch/i;
 
 /** The open pull request from head to base, or a merged or else the newest closed one. */
-async function find(api: Api, draft: PullDraft): Promise<Pull | null> {
+async function findPull(api: Api, draft: PullDraft): Promise<Pull | null> {
   const found = await api.list({
     route: "GET /repos/{owner}/{repo}/pulls",
     phase: "read",
@@ -112,27 +113,27 @@ async function find(api: Api, draft: PullDraft): Promise<Pull | null> {
     .filter((one) => one.head.ref === draft.head && one.base.ref === draft.base)
     .filter((one) => one.head.repo?.id === api.repository.id)
     .toSorted((a, b) => b.number - a.number);
-  return ours.find((one) => one.state === "open") ?? ours.find(isWanted) ?? ours[0] ?? null;
+  return ours.find((one) => one.state === "open") ?? ours.find(isOpenOrMerged) ?? ours[0] ?? null;
 }
 
-const isWanted = (pull: Pull): boolean => pull.state === "open" || pull.merged_at !== null;
+const isOpenOrMerged = (pull: Pull): boolean => pull.state === "open" || pull.merged_at !== null;
 
 /** @returns false where GitHub cannot reopen it because its branch was recreated. */
-async function reopen(api: Api, pull: Pull, draft: PullDraft): Promise<boolean> {
+async function reopenPull(api: Api, pull: Pull, draft: PullDraft): Promise<boolean> {
   const { number } = pull;
   const done = await api.call({
     route: "PATCH /repos/{owner}/{repo}/pulls/{pull_number}",
     phase: "talk",
     doing: `reopening pull request #${number}`,
-    parameters: { pull_number: number, state: "open", ...wordsFor(pull, draft) },
+    parameters: { pull_number: number, state: "open", ...descriptionFor(pull, draft) },
     shape: answers.anything,
     expected: [422],
   });
   return done.ok;
 }
 
-async function findAgain(api: Api, draft: PullDraft): Promise<Result<number, never>> {
-  const there = await find(api, draft);
+async function findExistingPull(api: Api, draft: PullDraft): Promise<Result<number, never>> {
+  const there = await findPull(api, draft);
   if (there !== null) return ok(there.number);
   throw new OutsideError(
     `GitHub says that a pull request of ${draft.head} exists, but does not list it yet. ` +
@@ -141,7 +142,7 @@ async function findAgain(api: Api, draft: PullDraft): Promise<Result<number, nev
   );
 }
 
-async function post(api: Api, draft: PullDraft): Promise<Result<number, Refusal>> {
+async function postPull(api: Api, draft: PullDraft): Promise<Result<number, Refusal>> {
   const answer = await api.call({
     route: "POST /repos/{owner}/{repo}/pulls",
     phase: "talk",
@@ -151,12 +152,12 @@ async function post(api: Api, draft: PullDraft): Promise<Result<number, Refusal>
     expected: usesWorkflowToken(api.repository) ? [403, 422] : [422],
   });
   if (answer.ok) return ok(answer.value.number);
-  if (answer.error.status === 403) throw forbidden(answer.error.message);
+  if (answer.error.status === 403) throw forbiddenError(answer.error.message);
   return answer;
 }
 
-/** It stops the whole run, so that no other unit spends money meanwhile. */
-function forbidden(message: string): OutsideError {
+/** This error stops the whole run, so that no other unit spends money meanwhile. */
+function forbiddenError(message: string): OutsideError {
   const why = /not permitted to create/i.test(message)
     ? `, because "${pullsSetting}" is off.`
     : ` (${short(message)}). ${workflowLacks("pull_requests=write")}`;
@@ -166,7 +167,7 @@ function forbidden(message: string): OutsideError {
   });
 }
 
-const rewrite = (api: Api, number: number, draft: PullDraft) =>
+const rewritePull = (api: Api, number: number, draft: PullDraft) =>
   api.want({
     route: "PATCH /repos/{owner}/{repo}/pulls/{pull_number}",
     phase: "talk",
@@ -175,7 +176,7 @@ const rewrite = (api: Api, number: number, draft: PullDraft) =>
     shape: answers.anything,
   });
 
-const shut = (api: Api, number: number) =>
+const closePull = (api: Api, number: number) =>
   api.want({
     route: "PATCH /repos/{owner}/{repo}/pulls/{pull_number}",
     phase: "talk",
@@ -184,76 +185,10 @@ const shut = (api: Api, number: number) =>
     shape: answers.anything,
   });
 
-const because = (refusal: Refusal): string =>
+const refusalText = (refusal: Refusal): string =>
   `GitHub refused the pull request (${refusal.message.slice(0, 300)})`;
 
-// § Rewrites a pull request's title and description, and keeps what people changed in them.
-
-interface Words {
-  readonly title: string;
-  readonly body: string;
-}
-
-/** GitHub's limit. */
-const bodyMax = 65_536;
-
-/** The digests of the title and of each paragraph that Quorum wrote last. */
-const stamp = /\n*<!-- quorum:wrote ([\da-f ]+) -->/u;
-
-/** GitHub's editor changes line endings, and a tick is no change of the text. */
-const digestOf = (text: string): string =>
-  hash("sha256", redact(text).trim().replaceAll(/\[x\]/giu, "[ ]")).slice(0, 6);
-
-const paragraphsOf = (body: string): readonly string[] =>
-  body.replaceAll("\r\n", "\n").split("\n\n");
-
-function withStamp(body: string, wanted: Words): string {
-  const digests = [wanted.title, ...paragraphsOf(wanted.body)].map(digestOf);
-  return `${body}\n\n<!-- quorum:wrote ${digests.join(" ")} -->`;
-}
-
-/** The description of a new pull request. */
-export function stamped(wanted: Words): string {
-  const body = withStamp(wanted.body, wanted);
-  return body.length > bodyMax ? wanted.body : body;
-}
-
-/** `wanted`, with a person's title, their paragraphs, and without those that they removed. */
-export function reworded(there: Words, wanted: Words): Words {
-  const [title, ...written] = stamp.exec(there.body)?.[1]?.split(" ") ?? [];
-  if (title === undefined) {
-    // An earlier version left no stamp. Without its summary, a person replaced the description.
-    if (there.body.trim() !== "" && !there.body.includes("Machine-readable summary")) return there;
-    return { title: wanted.title, body: withTicksOf(there.body, stamped(wanted)) };
-  }
-  const theirs = editsOf(written, paragraphsOf(there.body.replace(stamp, "")));
-  const ours = editsOf(written, paragraphsOf(wanted.body));
-  const paragraphs = theirs.flatMap(({ added, kept }, i) => [
-    ...added.filter((one) => !ours[i]?.added.includes(one)),
-    ...(ours[i]?.added ?? []),
-    ...(kept.length > 0 ? (ours[i]?.kept ?? []) : []),
-  ]);
-  const body = withStamp(withTicksOf(there.body, paragraphs.join("\n\n")), wanted);
-  return {
-    title: digestOf(there.title) === title ? wanted.title : there.title,
-    body: body.length > bodyMax ? there.body : body,
-  };
-}
-
-/** For each written paragraph, and for the end: what was added before it, and itself if kept. */
-function editsOf(written: readonly string[], paragraphs: readonly string[]) {
-  const places = [...written, ""].map(() => ({ added: Array<string>(), kept: Array<string>() }));
-  let [place, next] = [0, 0];
-  for (const { sign } of compareLines(written, paragraphs.map(digestOf))) {
-    if (sign !== "-") places[place]?.[sign === "+" ? "added" : "kept"].push(paragraphs[next] ?? "");
-    if (sign !== "-") next += 1;
-    if (sign !== "+") place += 1;
-  }
-  return places;
-}
-
-// § Finds the open pull requests of a run, and deletes its merged branches.
-
+/** Finds the open pull requests of a run, and deletes its merged branches. */
 export function makeLeftovers(api: Api, identity: () => Promise<Identity>): Leftovers {
   const { id } = api.repository;
   const listOpen = () =>
@@ -285,4 +220,69 @@ export function makeLeftovers(api: Api, identity: () => Promise<Identity>): Left
       }
     },
   };
+}
+
+// Rewrites a pull request's title and description, and keeps what people changed in them.
+
+interface Description {
+  readonly title: string;
+  readonly body: string;
+}
+
+/** GitHub's limit. */
+const bodyMax = 65_536;
+
+/** The digests of the title and of each paragraph that Quorum wrote last. */
+const stamp = /\n*<!-- quorum:wrote ([\da-f ]+) -->/u;
+
+/** GitHub's editor changes line endings, and a tick is no change of the text. */
+const digestOf = (text: string): string =>
+  hash("sha256", redact(text).trim().replaceAll(/\[x\]/giu, "[ ]")).slice(0, 6);
+
+const paragraphsOf = (body: string): readonly string[] =>
+  body.replaceAll("\r\n", "\n").split("\n\n");
+
+function withStamp(body: string, wanted: Description): string {
+  const digests = [wanted.title, ...paragraphsOf(wanted.body)].map(digestOf);
+  return `${body}\n\n<!-- quorum:wrote ${digests.join(" ")} -->`;
+}
+
+/** The description of a new pull request. */
+export function stamped(wanted: Description): string {
+  const body = withStamp(wanted.body, wanted);
+  return body.length > bodyMax ? wanted.body : body;
+}
+
+/** `wanted`, with a person's title, their paragraphs, and without those that they removed. */
+export function reworded(there: Description, wanted: Description): Description {
+  const [title, ...written] = stamp.exec(there.body)?.[1]?.split(" ") ?? [];
+  if (title === undefined) {
+    // An earlier version left no stamp. Without its summary, a person replaced the description.
+    if (there.body.trim() !== "" && !there.body.includes("Machine-readable summary")) return there;
+    return { title: wanted.title, body: withTicksOf(there.body, stamped(wanted)) };
+  }
+  const theirs = editsOf(written, paragraphsOf(there.body.replace(stamp, "")));
+  const ours = editsOf(written, paragraphsOf(wanted.body));
+  const paragraphs = theirs.flatMap(({ added, kept }, i) => [
+    ...added.filter((one) => !ours[i]?.added.includes(one)),
+    ...(ours[i]?.added ?? []),
+    ...(kept.length > 0 ? (ours[i]?.kept ?? []) : []),
+  ]);
+  const body = withStamp(withTicksOf(there.body, paragraphs.join("\n\n")), wanted);
+  return {
+    title: digestOf(there.title) === title ? wanted.title : there.title,
+    body: body.length > bodyMax ? there.body : body,
+  };
+}
+
+/** For each written paragraph, and for the end: what was added before it, and itself if kept. */
+function editsOf(written: readonly string[], paragraphs: readonly string[]) {
+  const places = [...written, ""].map(() => ({ added: Array<string>(), kept: Array<string>() }));
+  let [place, next] = [0, 0];
+  for (const { sign } of compareLines(written, paragraphs.map(digestOf))) {
+    if (sign !== "-") places[place]?.[sign === "+" ? "added" : "kept"].push(paragraphs[next] ?? "");
+    if (sign !== "-") next += 1;
+    if (sign !== "+") place += 1;
+  }
+  return places;
 }

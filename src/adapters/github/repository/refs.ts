@@ -1,7 +1,8 @@
-// Branches and commits through the Git Data API; the only place that writes refs, and only our own.
+// Reads, writes and compares branches and commits. This is the only place that writes branches, and
+// it writes only Quorum's own.
 import { z } from "zod";
 import type { Pass } from "../../../core/gate/gate.ts";
-import { assert, no, ok, sha, type Result, type Sha } from "../../../core/kernel.ts";
+import { assert, no, ok, sha, shortSha, type Result, type Sha } from "../../../core/kernel.ts";
 import { ownBranch } from "../../../core/run/names.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import type { Change, Entry } from "../../../core/tree.ts";
@@ -24,8 +25,8 @@ export function makeRefs(api: Api): Refs {
   return {
     head,
     async createBranch(branch, at) {
-      const stands = await head(ownBranch(branch));
-      if (stands !== null) return stands === at ? ok(at) : no("moved");
+      const current = await head(ownBranch(branch));
+      if (current !== null) return current === at ? ok(at) : no("moved");
       return await putBranch(api, branch, at, null);
     },
     async commit(draft) {
@@ -33,9 +34,9 @@ export function makeRefs(api: Api): Refs {
       const { expected } = draft;
       const keeps = expected === null || draft.parents.includes(expected);
       assert(keeps, "a commit that drops its branch");
-      const stands = await head(draft.branch);
-      if (stands === null && expected !== null) return no("moved");
-      if (stands !== null && stands !== expected) return await adopt(api, draft, stands);
+      const current = await head(draft.branch);
+      if (current === null && expected !== null) return no("moved");
+      if (current !== null && current !== expected) return await adoptCommit(api, draft, current);
       const made = await api.want({
         route: "POST /repos/{owner}/{repo}/git/commits",
         phase: "refs",
@@ -68,12 +69,12 @@ export async function readHead(api: Api, branch: string): Promise<Sha | null> {
     const what = `While reading the branch ${branch}, GitHub answered 409 (${short(message)}).`;
     throw new OutsideError(`${what} Quorum retries automatically.`, { outcome: "none" });
   }
-  await present(api);
+  await requireRepository(api);
   return null;
 }
 
 /** A missing branch and a missing repository look alike: throws OutsideError for the second. */
-async function present(api: Api): Promise<void> {
+async function requireRepository(api: Api): Promise<void> {
   const found = await api.call({
     route: "GET /repos/{owner}/{repo}",
     phase: "read",
@@ -91,11 +92,11 @@ async function present(api: Api): Promise<void> {
 
 /** Moves a branch of ours to the head that a pass names. Null where a rule forbids pushing. */
 export async function fastForward(api: Api, { target: branch, head, onto }: Pass) {
-  const moved = await move(api, ownBranch(branch), head, onto);
+  const moved = await moveBranch(api, ownBranch(branch), head, onto);
   if (moved.ok) return moved;
   if (moved.error === "moved") return no("head moved" as const);
-  if (isRule.test(moved.error.message)) return null;
-  throw refused(branch, moved.error);
+  if (ruleMessage.test(moved.error.message)) return null;
+  throw branchRefusedError(branch, moved.error);
 }
 
 /** Leaves a branch that has moved on from `head`, and one that a rule protects. */
@@ -117,14 +118,17 @@ async function putBranch(
   to: Sha,
   from: Sha | null,
 ): Promise<Result<Sha, "moved">> {
-  const moved = await move(api, branch, to, from);
+  const moved = await moveBranch(api, branch, to, from);
   if (moved.ok) return moved;
   if (moved.error === "moved") return no("moved");
-  throw refused(branch, moved.error);
+  throw branchRefusedError(branch, moved.error);
 }
 
-/** Creates or moves the branch, never by force; a refusal is looked at before it is believed. */
-async function move(
+/**
+ * Creates or moves the branch, never by force. After a refusal the branch is read again, because an
+ * earlier attempt may have moved it already.
+ */
+async function moveBranch(
   api: Api,
   branch: string,
   to: Sha,
@@ -145,24 +149,24 @@ async function move(
     expected: [403, 404, 409, 422],
   });
   if (answer.ok) return ok(to);
-  const stands = await readHead(api, branch);
-  if (stands === to) return ok(to);
-  return stands === from ? answer : no("moved");
+  const current = await readHead(api, branch);
+  if (current === to) return ok(to);
+  return current === from ? answer : no("moved");
 }
 
-const isRule = /rule violation|protected (?:branch|ref)/i;
+const ruleMessage = /rule violation|protected (?:branch|ref)/i;
 
 /** The refusal contradicts what was just read, so one of the two lags. */
-const lags = /does not exist|already exists|not a fast.forward|not found/i;
+const lagMessage = /does not exist|already exists|not a fast.forward|not found/i;
 
-function refused(branch: string, { status, message }: Refusal): OutsideError {
+function branchRefusedError(branch: string, { status, message }: Refusal): OutsideError {
   const words = short(message).replace(/\s+/g, " ").trim();
   const what = `While writing the branch ${branch}, GitHub refused (${words}).`;
-  if (lags.test(message) || (status === 409 && !isRule.test(message))) {
+  if (lagMessage.test(message) || (status === 409 && !ruleMessage.test(message))) {
     return new OutsideError(`${what} Quorum retries automatically.`, { outcome: "none" });
   }
   // The token has `contents: write`, or GitHub would not have issued it.
-  const isWorkflow = !isRule.test(message) && (status === 403 || /workflow/i.test(message));
+  const isWorkflow = !ruleMessage.test(message) && (status === 403 || /workflow/i.test(message));
   const remedy = isWorkflow
     ? "The commit has a changed or an outdated workflow file, and Quorum has no permission to " +
       `push workflows. Merge the base branch into ${branch}`
@@ -173,20 +177,24 @@ function refused(branch: string, { status, message }: Refusal): OutsideError {
 }
 
 /** Takes the branch's head for ours when its message, parents and tree are the draft's. */
-async function adopt(api: Api, draft: CommitDraft, stands: Sha): Promise<Result<Sha, "moved">> {
-  const found = await readCommit(api, stands);
+async function adoptCommit(
+  api: Api,
+  draft: CommitDraft,
+  current: Sha,
+): Promise<Result<Sha, "moved">> {
+  const found = await readCommit(api, current);
   const parents = found.parents.map((one) => one.sha).join(" ");
   const message = redact(draft.message).trim();
   const same = parents === draft.parents.join(" ") && found.message.trim() === message;
   if (!same) return no("moved");
-  return found.tree.sha === (await writeTree(api, draft)) ? ok(stands) : no("moved");
+  return found.tree.sha === (await writeTree(api, draft)) ? ok(current) : no("moved");
 }
 
 const readCommit = (api: Api, at: Sha) =>
   api.want({
     route: "GET /repos/{owner}/{repo}/git/commits/{commit_sha}",
     phase: "read",
-    doing: `reading the commit ${at.slice(0, 12)}`,
+    doing: `reading the commit ${shortSha(at)}`,
     parameters: { commit_sha: at },
     shape: answers.commit,
   });
@@ -196,7 +204,7 @@ async function writeTree(api: Api, draft: CommitDraft): Promise<Sha> {
   const onto = await readCommit(api, draft.onto);
   if (draft.changes.length === 0) return onto.tree.sha;
   const tree = [];
-  for (const change of draft.changes) tree.push(await treeEntry(api, change));
+  for (const change of draft.changes) tree.push(await prepareTreeEntry(api, change));
   const made = await api.want({
     route: "POST /repos/{owner}/{repo}/git/trees",
     phase: "refs",
@@ -207,7 +215,7 @@ async function writeTree(api: Api, draft: CommitDraft): Promise<Sha> {
   return made.sha;
 }
 
-async function treeEntry(api: Api, { path, entry }: Change): Promise<object> {
+async function prepareTreeEntry(api: Api, { path, entry }: Change): Promise<object> {
   if (entry === null) return { path, mode: "100644", type: "blob", sha: null };
   const { mode, content } = entry;
   if (mode === "160000") return { path, mode, type: "commit", sha: sha(String(content)) };
@@ -226,17 +234,15 @@ async function writeBlob(api: Api, entry: Entry): Promise<Sha> {
   return made.sha;
 }
 
-// § Compares two commits: their merge base, the changed paths, and the commits of others.
-
-const account = z.object({ login: z.string().optional() }).nullable();
-const signature = z.object({ name: z.string().optional() }).nullable();
-const comparison = z.object({
+const accountShape = z.object({ login: z.string().optional() }).nullable();
+const signatureShape = z.object({ name: z.string().optional() }).nullable();
+const comparisonShape = z.object({
   merge_base_commit: answers.object,
   commits: z.array(
     answers.object.extend({
-      author: account,
-      committer: account,
-      commit: z.object({ message: z.string(), author: signature, committer: signature }),
+      author: accountShape,
+      committer: accountShape,
+      commit: z.object({ message: z.string(), author: signatureShape, committer: signatureShape }),
     }),
   ),
   files: z
@@ -245,16 +251,17 @@ const comparison = z.object({
 });
 
 /**
- * Reads the first 100 commits and 300 files. The function throws OutsideError when GitHub fails.
+ * Compares two commits: their merge base, the changed paths, and the commits of others. Reads the
+ * first 100 commits and 300 files. The function throws OutsideError when GitHub fails.
  */
 export function makeCompare(api: Api, identity: () => Promise<Identity>): Repository["compare"] {
   return async (target, head) => {
     const found = await api.want({
       route: "GET /repos/{owner}/{repo}/compare/{basehead}",
       phase: "read",
-      doing: `comparing ${head.slice(0, 12)} with ${target.slice(0, 12)}`,
+      doing: `comparing ${shortSha(head)} with ${shortSha(target)}`,
       parameters: { basehead: `${target}...${head}`, per_page: 100 },
-      shape: comparison,
+      shape: comparisonShape,
     });
     // GitHub itself is the committer of what an app commits through the API.
     const self = await identity();

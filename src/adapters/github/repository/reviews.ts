@@ -1,4 +1,5 @@
-// The latest review of each person on a pull request, as far as that person may decide here.
+// The reviews of a pull request: the latest decision of each person who may decide here, what
+// people with write access wrote, and Quorum's replies in their threads.
 import { z } from "zod";
 import { hasOrders, isBareSummary, isCourtesy } from "../../../core/command/parse.ts";
 import type { Sha } from "../../../core/kernel.ts";
@@ -21,7 +22,7 @@ export type Reviews = (
   hasComments: boolean,
 ) => Promise<Pick<PullState, "changesRequestedBy" | "approvedBy" | "reviews">>;
 
-interface Latest {
+interface LatestReview {
   readonly id: number;
   readonly by: Actor;
   readonly bot: boolean;
@@ -36,9 +37,9 @@ interface Latest {
 export function makeReviews(api: Api): Reviews {
   /** Approvals that did not count. Asking again at every poll would let anybody cost requests. */
   const refused = new Set<number>();
-  const counts = async ({ id, by }: Latest): Promise<boolean> => {
+  const counts = async ({ id, by }: LatestReview): Promise<boolean> => {
     if (refused.has(id)) return false;
-    if (await mayDecide(api, by)) return true;
+    if (await hasWriteAccess(api, by)) return true;
     if (refused.size >= refusedMax) refused.clear();
     refused.add(id);
     return false;
@@ -51,23 +52,24 @@ export function makeReviews(api: Api): Reviews {
       parameters: { pull_number: pull },
       shape: answers.reviews,
     });
-    const latest = new Map<number, Latest>();
+    const latest = new Map<number, LatestReview>();
     for (const { id, user, state, commit_id: commit } of reviews.toSorted((a, b) => a.id - b.id)) {
-      if (user === null || !deciding.has(state.toUpperCase())) continue;
+      if (user === null || !decidingStates.has(state.toUpperCase())) continue;
       const by = { id: user.id, login: user.login };
       latest.set(user.id, { id, by, bot: user.type === "Bot", state: state.toUpperCase(), commit });
     }
     const changesRequestedBy: string[] = [];
     const approvedBy: string[] = [];
     for (const one of latest.values()) {
-      if (one.state === "CHANGES_REQUESTED" && (one.bot || (await mayDecide(api, one.by)))) {
+      if (one.state === "CHANGES_REQUESTED" && (one.bot || (await hasWriteAccess(api, one.by)))) {
         changesRequestedBy.push(one.by.login);
       }
       const approves = one.state === "APPROVED" && one.commit === head && !one.bot;
       if (approves && (await counts(one))) approvedBy.push(one.by.login);
     }
     const submitted = reviews.flatMap(({ id, user, state, body }) => {
-      if (user === null || user.type === "Bot" || !standing.has(state.toUpperCase())) return [];
+      if (user === null || user.type === "Bot" || !submittedStates.has(state.toUpperCase()))
+        return [];
       const [approves, text] = [state.toUpperCase() === "APPROVED", body ?? ""];
       // What cannot ask for anything is left out, so that it costs no further read.
       if (!hasComments && (approves || isBareSummary(text))) return [];
@@ -80,13 +82,11 @@ export function makeReviews(api: Api): Reviews {
 const refusedMax = 1000;
 
 /** A mere comment leaves the earlier decision standing; a dismissal takes it back. */
-const deciding = new Set(["APPROVED", "CHANGES_REQUESTED", "DISMISSED"]);
-const standing = new Set(["APPROVED", "CHANGES_REQUESTED", "COMMENTED"]);
+const decidingStates = new Set(["APPROVED", "CHANGES_REQUESTED", "DISMISSED"]);
+const submittedStates = new Set(["APPROVED", "CHANGES_REQUESTED", "COMMENTED"]);
 
-const mayDecide = async (api: Api, by: Actor): Promise<boolean> =>
+const hasWriteAccess = async (api: Api, by: Actor): Promise<boolean> =>
   atLeast(await permissionOf(api, by), "write");
-
-// § What people with write access wrote in reviews, and Quorum's replies in their threads.
 
 const [textMax, hunkLinesMax, earlierMax] = [3000, 12, 4];
 
@@ -101,7 +101,7 @@ const commentShape = z.object({
   subject_type: z.string().optional(),
   diff_hunk: z.string(),
 });
-type Comment = z.output<typeof commentShape>;
+type ReviewComment = z.output<typeof commentShape>;
 
 interface Parts {
   readonly api: Api;
@@ -109,10 +109,11 @@ interface Parts {
   readonly identity: () => Promise<Identity>;
 }
 
+/** Reads what people with write access wrote in reviews, and replies in their threads. */
 export function makeRemarks(parts: Parts): RemarkPort {
   const { api, identity } = parts;
   return {
-    read: (pull, reviews) => read(parts, pull, reviews),
+    read: (pull, reviews) => readRemarks(parts, pull, reviews),
     async reply(pull, thread, marker, body) {
       const [self, all] = [await identity(), await listComments(api, pull)];
       const own = all.find((one) => isWrittenBy(self, one) && one.body.includes(marker));
@@ -131,7 +132,7 @@ export function makeRemarks(parts: Parts): RemarkPort {
   };
 }
 
-const listComments = (api: Api, pull: number): Promise<readonly Comment[]> =>
+const listComments = (api: Api, pull: number): Promise<readonly ReviewComment[]> =>
   api.list({
     route: "GET /repos/{owner}/{repo}/pulls/{pull_number}/comments",
     phase: "read",
@@ -140,34 +141,39 @@ const listComments = (api: Api, pull: number): Promise<readonly Comment[]> =>
     shape: z.array(commentShape),
   });
 
-const shown = (body: string, max = textMax): string =>
+const safeText = (body: string, max = textMax): string =>
   clipped(redact(sanitize(body).text).trim(), max);
-const threadOf = (comment: Comment): number => comment.in_reply_to_id ?? comment.id;
-const keyOf = ({ id }: Comment): string => `comment ${id}`;
+const threadOf = (comment: ReviewComment): number => comment.in_reply_to_id ?? comment.id;
+const keyOf = ({ id }: ReviewComment): string => `comment ${id}`;
 
-async function read({ api, graph, identity }: Parts, pull: number, given: readonly Submitted[]) {
+async function readRemarks(
+  { api, graph, identity }: Parts,
+  pull: number,
+  given: readonly Submitted[],
+) {
   const mayWrite = makeMayWrite(api);
   const reviews: Submitted[] = [];
   for (const one of given) if (await mayWrite(one.by)) reviews.push(one);
   if (reviews.length === 0) return { remarks: [], mayLag: false };
   const [self, all] = [await identity(), await listComments(api, pull)];
   // Nothing that anybody else wrote is passed on, not even as the thread of a comment.
-  const trusted: Comment[] = [];
+  const trusted: ReviewComment[] = [];
   for (const one of all.toSorted((a, b) => a.id - b.id)) {
     const isPerson = one.user !== null && one.user.type !== "Bot";
     if (isWrittenBy(self, one) || (isPerson && (await mayWrite(one.user)))) trusted.push(one);
   }
   const asks = (body: string): boolean =>
-    !isCourtesy(shown(body)) && !hasOrders(body, self.login.replace("[bot]", ""));
-  const isIn = (one: Comment) => (review: Submitted) => review.id === one.pull_request_review_id;
+    !isCourtesy(safeText(body)) && !hasOrders(body, self.login.replace("[bot]", ""));
+  const isIn = (one: ReviewComment) => (review: Submitted) =>
+    review.id === one.pull_request_review_id;
   const comments = trusted.filter(
     (one) => reviews.some(isIn(one)) && asks(one.body) && !isAnswered(one, trusted, self),
   );
-  const resolved = comments.length > 0 ? await resolvedThreads(graph, pull) : [];
+  const resolved = comments.length > 0 ? await listResolvedThreads(graph, pull) : [];
   const remarks = [
     ...reviews
       .filter(({ approves, body }) => !approves && !isBareSummary(body) && asks(body))
-      .map(({ id, by, body }) => ({ key: `review ${id}`, by: by.login, text: shown(body) })),
+      .map(({ id, by, body }) => ({ key: `review ${id}`, by: by.login, text: safeText(body) })),
     ...comments
       .filter((one) => !resolved.includes(threadOf(one)))
       .map((one) => remarkOf(one, trusted)),
@@ -182,14 +188,18 @@ function makeMayWrite(api: Api): (person: Actor | null) => Promise<boolean> {
   const known = new Map<number, boolean>();
   return async (person) => {
     if (person === null) return false;
-    const may = known.get(person.id) ?? atLeast(await permissionOf(api, person), "write");
+    const may = known.get(person.id) ?? (await hasWriteAccess(api, person));
     known.set(person.id, may);
     return may;
   };
 }
 
 /** By Quorum's own reply; or its line has changed, and somebody else has replied to it. */
-function isAnswered(comment: Comment, trusted: readonly Comment[], self: Identity): boolean {
+function isAnswered(
+  comment: ReviewComment,
+  trusted: readonly ReviewComment[],
+  self: Identity,
+): boolean {
   const later = trusted.filter((one) => threadOf(one) === threadOf(comment) && one.id > comment.id);
   const marker = replyMarker({ key: keyOf(comment) });
   const isOutdated = comment.subject_type !== "file" && (comment.line ?? null) === null;
@@ -200,17 +210,22 @@ function isAnswered(comment: Comment, trusted: readonly Comment[], self: Identit
   );
 }
 
-function remarkOf(comment: Comment, trusted: readonly Comment[]): Remark {
+function remarkOf(comment: ReviewComment, trusted: readonly ReviewComment[]): Remark {
   const id = threadOf(comment);
   const earlier = trusted
     .filter((one) => threadOf(one) === id && one.id < comment.id)
     .slice(-earlierMax)
-    .map((one) => ({ by: one.user?.login ?? "", text: shown(one.body, 600) }));
+    .map((one) => ({ by: one.user?.login ?? "", text: safeText(one.body, 600) }));
   // A hunk ends at the line of its comment.
   const lines = redact(comment.diff_hunk).split("\n").slice(-hunkLinesMax);
   const hunk = lines.map((line) => clipped(line, 160)).join("\n");
   const thread = { id, path: comment.path, line: comment.line ?? null, hunk, earlier };
-  return { key: keyOf(comment), by: comment.user?.login ?? "", text: shown(comment.body), thread };
+  return {
+    key: keyOf(comment),
+    by: comment.user?.login ?? "",
+    text: safeText(comment.body),
+    thread,
+  };
 }
 
 const threadShape = z.object({
@@ -219,7 +234,7 @@ const threadShape = z.object({
 });
 
 /** The ids of their first comments, among the newest 100; none where GitHub rejects the query. */
-async function resolvedThreads(graph: Graph, number: number): Promise<readonly number[]> {
+async function listResolvedThreads(graph: Graph, number: number): Promise<readonly number[]> {
   const found = await graph.read({
     doing: `reading the review threads of #${number}`,
     fields:

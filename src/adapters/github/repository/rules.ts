@@ -28,7 +28,7 @@ const ruleShape = z.object({
 type Rule = z.output<typeof ruleShape>;
 
 /** Source: GitHub docs, "REST API endpoints for rules", get rules for a branch. */
-const layers: Readonly<Record<string, (parameters: Rule["parameters"]) => Layer>> = {
+const layerByRuleType: Readonly<Record<string, (parameters: Rule["parameters"]) => Layer>> = {
   creation: () => ({ restrictsCreation: true }),
   update: () => ({ restrictsUpdates: true }),
   required_linear_history: () => ({ linearHistory: true }),
@@ -76,19 +76,23 @@ export function makeRules(api: Api, graph: Graph): Repository["rules"] {
       parameters: { branch },
       shape: z.array(ruleShape),
     });
-    const known = listed.filter((rule) => Object.hasOwn(layers, rule.type));
+    const known = listed.filter((rule) => Object.hasOwn(layerByRuleType, rule.type));
     // A workflow's token cannot be on a bypass list.
     const mayBypass = isOwnBranch(branch) && !usesWorkflowToken(api.repository);
-    const rules = mayBypass ? await binding(api, known, doing) : known;
+    const rules = mayBypass ? await keepBindingRules(api, known, doing) : known;
     return layered([
-      ...rules.map((rule) => layers[rule.type]?.(rule.parameters) ?? {}),
-      ...(await settings(graph, branch, doing)),
+      ...rules.map((rule) => layerByRuleType[rule.type]?.(rule.parameters) ?? {}),
+      ...(await readSettingsLayers(graph, branch, doing)),
     ]);
   };
 }
 
 /** Only the rules that the app is known not to bypass. */
-async function binding(api: Api, rules: readonly Rule[], doing: string): Promise<readonly Rule[]> {
+async function keepBindingRules(
+  api: Api,
+  rules: readonly Rule[],
+  doing: string,
+): Promise<readonly Rule[]> {
   const kept: Rule[] = [];
   for (const [id, some] of Map.groupBy(rules, (rule) => rule.ruleset_id)) {
     if (id === undefined) continue;
@@ -106,7 +110,11 @@ async function binding(api: Api, rules: readonly Rule[], doing: string): Promise
   return kept;
 }
 
-async function settings(graph: Graph, branch: string, doing: string): Promise<readonly Layer[]> {
+async function readSettingsLayers(
+  graph: Graph,
+  branch: string,
+  doing: string,
+): Promise<readonly Layer[]> {
   const protection = Object.keys(protectionShape.shape).join(" ");
   const read = await graph.read({
     doing,
@@ -127,11 +135,11 @@ async function settings(graph: Graph, branch: string, doing: string): Promise<re
   const deleting = rest.deleteBranchOnMerge && ({ deletesMerged: true } as const);
   return [
     { methods, mergeQueue: Boolean(rest.mergeQueue), ...deleting },
-    rule ? classic(rule) : {},
+    rule ? protectionLayer(rule) : {},
   ];
 }
 
-const classic = (rule: z.output<typeof protectionShape>): Layer => ({
+const protectionLayer = (rule: z.output<typeof protectionShape>): Layer => ({
   pullRequest: rule.requiredApprovingReviewCount !== null,
   approvals: rule.requiredApprovingReviewCount ?? 0,
   checks: rule.requiredStatusCheckContexts?.filter((one) => one !== null) ?? [],

@@ -46,14 +46,14 @@ const reactionRoutes = {
   reviewComment: ["POST /repos/{owner}/{repo}/pulls/comments/{comment_id}/reactions", "comment_id"],
 } as const;
 
-const dated = answers.comments.element.extend({ updated_at: z.string() });
+const commentShape = answers.comments.element.extend({ updated_at: z.string() });
 
 export function makeThreads(api: Api, graph: Graph, identity: () => Promise<Identity>): Threads {
   const branchIn = ({ head }: Pull) => (head.repo?.id === api.repository.id ? head.ref : null);
   return {
     async read(issue, thread) {
       const all = await (thread === undefined
-        ? readIssue(api, issue)
+        ? readIssueComments(api, issue)
         : readThread(api, issue, thread));
       const self = await identity();
       return all.map((one) => ({
@@ -72,7 +72,7 @@ export function makeThreads(api: Api, graph: Graph, identity: () => Promise<Iden
       await api.want({ route, phase: "talk", doing, parameters, shape: answers.anything });
     },
     branchOf: async (pull) => branchIn(await readPull(api, pull)),
-    closing: (issue) => closing(api, graph, issue),
+    closing: (issue) => listClosingPulls(api, graph, issue),
     async ownPulls(issue) {
       const all = await api.list({
         route: "GET /repos/{owner}/{repo}/pulls",
@@ -89,23 +89,27 @@ export function makeThreads(api: Api, graph: Graph, identity: () => Promise<Iden
   };
 }
 
-const readIssue = (api: Api, issue: number) =>
+const readIssueComments = (api: Api, issue: number) =>
   api.list({
     route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
     phase: "read",
     doing: `looking for our last reply on #${issue}`,
     parameters: { issue_number: issue },
-    shape: z.array(dated),
+    shape: z.array(commentShape),
   });
 
-const linked = z.object({
+const linkedPullShape = z.object({
   number: z.number(),
   state: z.string(),
   repository: z.object({ nameWithOwner: z.string().regex(/^[\w.-]+\/[\w.-]+$/) }),
 });
 
 /** Linked by a keyword or by hand. Empty where GitHub rejects the query, as an old server may. */
-async function closing(api: Api, graph: Graph, number: number): Promise<readonly string[]> {
+async function listClosingPulls(
+  api: Api,
+  graph: Graph,
+  number: number,
+): Promise<readonly string[]> {
   const found = await graph.read({
     doing: `looking for pull requests that close #${number}`,
     fields:
@@ -114,7 +118,9 @@ async function closing(api: Api, graph: Graph, number: number): Promise<readonly
     variables: { number },
     shape: z.object({
       issue: z
-        .object({ closedByPullRequestsReferences: z.object({ nodes: z.array(linked.nullable()) }) })
+        .object({
+          closedByPullRequestsReferences: z.object({ nodes: z.array(linkedPullShape.nullable()) }),
+        })
         .nullable(),
     }),
   });
@@ -127,12 +133,7 @@ async function closing(api: Api, graph: Graph, number: number): Promise<readonly
   });
 }
 
-// § The comments of one review thread, and Quorum's replies to commands in it.
-
-const shape = answers.comments.element.extend({
-  updated_at: z.string(),
-  in_reply_to_id: z.number().nullish(),
-});
+const threadCommentShape = commentShape.extend({ in_reply_to_id: z.number().nullish() });
 
 /** Oldest first. Throws OutsideError. @param thread the id of its first comment. */
 async function readThread(api: Api, pull: number, thread: number) {
@@ -141,7 +142,7 @@ async function readThread(api: Api, pull: number, thread: number) {
     phase: "read",
     doing: `reading a review thread on #${pull}`,
     parameters: { pull_number: pull },
-    shape: z.array(shape),
+    shape: z.array(threadCommentShape),
   });
   return all.filter((one) => (one.in_reply_to_id ?? one.id) === thread);
 }

@@ -1,11 +1,12 @@
-// Reads the tree of a commit as git stores it. GitHub's archives apply attributes such as
-// `export-ignore` and its listings are truncated, so the objects come over Git's own protocol.
+// Reads the tree of a commit as git stores it, or a few small files of it. GitHub's archives apply
+// attributes such as `export-ignore` and its listings are truncated, so whole trees come over Git's
+// own protocol.
 import pLimit from "p-limit";
 import { z } from "zod";
 import { settingsStem } from "../../../core/config/file.ts";
 import { configBytesMax } from "../../../core/config/parse.ts";
 import { sharedRepository } from "../../../core/config/shared.ts";
-import type { Sha } from "../../../core/kernel.ts";
+import { shortSha, type Sha } from "../../../core/kernel.ts";
 import type { Entry, Path, Tree } from "../../../core/tree.ts";
 import {
   decode,
@@ -23,7 +24,7 @@ type Blobs = Map<string, { readonly content: Entry["content"]; readonly size: nu
 
 const blobsOf = new WeakMap<Tree, Blobs>();
 
-interface Source {
+interface TreeSource {
   readonly api: Api;
   readonly url: string;
   readonly limits: TreeLimits;
@@ -62,7 +63,7 @@ export function makeTreeReader(
   const read = async (at: Sha): Promise<Tree> => {
     const found = find(at);
     if (found) return found;
-    const files = await list(source, at);
+    const files = await fetchListing(source, at);
     const blobs: Blobs = new Map();
     const known = [...kept.values()]
       .flatMap((one) => one.tree.deref() ?? [])
@@ -73,10 +74,10 @@ export function makeTreeReader(
       if (blob) blobs.set(id, blob);
       else if (mode !== "160000") missing.set(id, path);
     }
-    if (missing.size > 0) await download(source, at, missing, blobs);
+    if (missing.size > 0) await downloadBlobs(source, at, missing, blobs);
     const sizes = files.map(({ path, id }) => ({ path, size: blobs.get(id)?.size ?? 0 }));
     requireWithin(sizes, limits);
-    const tree = assemble(files, blobs);
+    const tree = assembleTree(files, blobs);
     const bytes = sizes.reduce((sum, { size }) => sum + size, 0);
     blobsOf.set(tree, blobs);
     keep(tree, bytes);
@@ -87,13 +88,13 @@ export function makeTreeReader(
   };
 
   // One at a time: commits share most files, which reads side by side would each download and hold.
-  const inTurn = pLimit(1);
-  return async (at) => find(at) ?? (await inTurn(read, at));
+  const oneAtATime = pLimit(1);
+  return async (at) => find(at) ?? (await oneAtATime(read, at));
 }
 
-async function list({ api, url, limits }: Source, at: Sha): Promise<Listed[]> {
+async function fetchListing({ api, url, limits }: TreeSource, at: Sha): Promise<Listed[]> {
   const pack = await gitFetch(api, url, {
-    doing: `listing the files of ${at.slice(0, 12)}`,
+    doing: `listing the files of ${shortSha(at)}`,
     lines: [`want ${at}`, "deepen 1", "filter blob:none"],
     bytesMax: limits.entriesMax * listingBytesPerFile,
   });
@@ -101,14 +102,14 @@ async function list({ api, url, limits }: Source, at: Sha): Promise<Listed[]> {
   return listFiles(pack, at, limits);
 }
 
-async function download(
-  { api, url, limits }: Source,
+async function downloadBlobs(
+  { api, url, limits }: TreeSource,
   at: Sha,
   missing: ReadonlyMap<string, Path>,
   blobs: Blobs,
 ): Promise<void> {
   const { objects, isComplete } = await gitFetch(api, url, {
-    doing: `reading the files of ${at.slice(0, 12)}`,
+    doing: `reading the files of ${shortSha(at)}`,
     lines:
       missing.size > wantsMax
         ? [`want ${at}`, "deepen 1"]
@@ -130,7 +131,7 @@ async function download(
   }
 }
 
-function assemble(files: readonly Listed[], blobs: Blobs): Tree {
+function assembleTree(files: readonly Listed[], blobs: Blobs): Tree {
   const tree = new Map<Path, Entry>();
   for (const { path, mode, id } of files) {
     const content = mode === "160000" ? id : blobs.get(id)?.content;
@@ -139,15 +140,16 @@ function assemble(files: readonly Listed[], blobs: Blobs): Tree {
   return tree;
 }
 
-// § Keeps the trees that were read last in memory, within one limit for all repositories.
-
 /** @param bytes the size of its files. */
 export type KeepTree = (tree: Tree, bytes: number) => void;
 
 /** Of a path, its entry and its object id. */
 const bytesPerFile = 300;
 
-/** @param treesMin so many are kept whatever their size, since large ones cost most to fetch. */
+/**
+ * Keeps the trees that were read last in memory, within one limit for all repositories.
+ * @param treesMin so many are kept whatever their size, since large ones cost most to fetch.
+ */
 export function keepRecentTrees(bytesMax = 16 * 1024 * 1024, treesMin = 6): KeepTree {
   const kept = new Map<Tree, number>();
   let total = 0;
@@ -166,9 +168,9 @@ export function keepRecentTrees(bytesMax = 16 * 1024 * 1024, treesMin = 6): Keep
   };
 }
 
-// § Reads a few small files of one folder, in the repository or in its account's `.github`.
+// A few small files of one folder, in the repository or in its account's `.github`.
 
-interface Source__files {
+interface FileSource {
   readonly phase: Phase;
   readonly parameters: { readonly repo?: string; readonly ref?: string };
 }
@@ -176,10 +178,17 @@ interface Source__files {
 /** Each costs a request. */
 const similarMax = 3;
 
-const item = z.object({ path: z.string(), type: z.string(), sha: z.string(), size: z.number() });
+const itemShape = z.object({
+  path: z.string(),
+  type: z.string(),
+  sha: z.string(),
+  size: z.number(),
+});
 /** A file at the top has no folder to list. It is asked for itself, and shown as one object. */
-const folder = z.union([z.array(item), item.transform((one) => [one])]);
-const blob = z.object({ content: z.string() }).transform((b) => Buffer.from(b.content, "base64"));
+const folderShape = z.union([z.array(itemShape), itemShape.transform((one) => [one])]);
+const blobShape = z
+  .object({ content: z.string() })
+  .transform((b) => Buffer.from(b.content, "base64"));
 
 /**
  * Those of the files that exist, and a few beside them with the same `settingsStem`. One above the
@@ -189,14 +198,14 @@ const blob = z.object({ content: z.string() }).transform((b) => Buffer.from(b.co
 export async function readFiles(
   api: Api,
   paths: readonly string[],
-  { phase, parameters }: Source__files,
+  { phase, parameters }: FileSource,
 ): Promise<ReadonlyMap<string, Entry>> {
   const call = { phase, doing: `reading ${paths[0] ?? ""}` };
   const listed = await api.call({
     ...call,
     route: "GET /repos/{owner}/{repo}/contents/{path}",
     parameters: { ...parameters, path: paths[0]?.replace(/\/[^/]*$/, "") },
-    shape: folder,
+    shape: folderShape,
     expected: [403, 404],
   });
   const files = new Map<string, Entry>();
@@ -212,7 +221,7 @@ export async function readFiles(
             ...call,
             route: "GET /repos/{owner}/{repo}/git/blobs/{file_sha}",
             parameters: { repo: parameters.repo ?? api.repository.name, file_sha: sha },
-            shape: blob,
+            shape: blobShape,
           });
     files.set(path, { mode: type === "symlink" ? "120000" : "100644", content });
   }

@@ -36,7 +36,7 @@ export interface Refused {
   readonly because: string;
 }
 
-/** So many runs fit in one transaction of the journal, so a parent never lacks its children. */
+/** This many runs fit in one transaction of the journal, so a parent never lacks its children. */
 const runsMax = 1000;
 
 /**
@@ -56,7 +56,7 @@ export async function importRuns(
   const missing = (await listRuns(files)).filter(
     (id) => !journal.ofIssue(repository, issueOf(id)).some(({ run }) => run === id),
   );
-  // What the limits leave out is the oldest ended runs.
+  // Open runs first, then the newest, so that the limits leave out the oldest ended runs.
   const byNeed = missing.toReversed().toSorted((a, b) => Number(open.has(b)) - Number(open.has(a)));
   const [fit, refused]: [Map<RunId, Events>, Refused[]] = [new Map(), []];
   const refuse = (run: RunId, because: string): void => {
@@ -104,7 +104,10 @@ async function readRun(files: RunFiles, id: RunId, terms: Terms): Promise<Result
   }
 }
 
-/** Only the repository's own accounts, and only upwards. The operator did not pay for the jobs. */
+/**
+ * Raises the repository's own spending of today, and lowers nothing. The operator's total stays as
+ * it is, because the operator did not pay for the workflow jobs.
+ */
 export async function importSpending(days: DayStore, state: State, { repository, now }: Terms) {
   const account = `${dayOf(now)} repository ${repository.id}`;
   for (const key of [account, `${account} tokens`]) {
@@ -112,8 +115,6 @@ export async function importSpending(days: DayStore, state: State, { repository,
     if (spent > 0) await days.raise(key, spent);
   }
 }
-
-// § The journal's ref as the App reads it: within a limit on the memory that its contents take.
 
 export const mebibyte = 1024 * 1024;
 
@@ -123,6 +124,7 @@ const blobsAtOnce = 100;
 const objectBytes = 64;
 
 /**
+ * The journal's ref as the App reads it: within a limit on the memory that its contents take.
  * @param bytesMax for all reads together; a file counts each time that it is named. Beyond it,
  * `read` throws a lasting OutsideError.
  */
@@ -138,7 +140,7 @@ export function boundedRef(api: Api, url: string, bytesMax: number): JournalRef 
         const read = await ref.read(some);
         for (const id of some) {
           const text = read.get(id) ?? "";
-          if (left < 0 || (left -= bytesOf(text)) < 0) throw tooLarge(bytesMax);
+          if (left < 0 || (left -= bytesOf(text)) < 0) throw tooLargeError(bytesMax);
           texts.set(id, text);
         }
       }
@@ -155,7 +157,7 @@ function bytesOf(json: string): number {
   return json.length + objects * objectBytes;
 }
 
-const tooLarge = (bytesMax: number): OutsideError =>
+const tooLargeError = (bytesMax: number): OutsideError =>
   new OutsideError(
     `The journal in ${journalRef} is too large to load: it takes more than ` +
       `${bytesMax / mebibyte} MiB. ${startOver}`,

@@ -64,12 +64,18 @@ export async function takeOver(steps: Steps, isWanted: () => Promise<boolean>) {
   const { id: repository } = place.repository;
   const [{ login }, now] = [await steps.identity(), () => context.clock.now()];
   const claiming = ({ createdAt }: State): void => {
-    const before = readRecord(home.store, repository) ?? fresh;
+    const before = readRecord(home.store, repository) ?? emptyRecord;
     writeRecord(home.store, repository, { ...before, createdAt, step: "claiming" });
     known.claimedAt = undefined;
   };
-  const open = () => refOf(steps, stateBytesMax);
-  const { snapshot, state } = await claim(open, { repository, login, now, isWanted, claiming });
+  const open = () => openRef(steps, stateBytesMax);
+  const { snapshot, state } = await claimJournal(open, {
+    repository,
+    login,
+    now,
+    isWanted,
+    claiming,
+  });
   const record = readRecord(home.store, repository);
   if (record?.step === "claiming") {
     if (snapshot && state?.app?.login === login && state.createdAt === record.createdAt) {
@@ -82,9 +88,17 @@ export async function takeOver(steps: Steps, isWanted: () => Promise<boolean>) {
   return null;
 }
 
-const fresh = { logins: [], ownIssues: [], at: 0, since: 0, handled: {}, unsent: [], owed: {} };
+const emptyRecord = {
+  logins: [],
+  ownIssues: [],
+  at: 0,
+  since: 0,
+  handled: {},
+  unsent: [],
+  owed: {},
+};
 
-const refOf = (steps: Steps, bytesMax: number) =>
+const openRef = (steps: Steps, bytesMax: number) =>
   boundedRef(steps.api(steps.place.repository), gitUrl(steps.apiUrl), bytesMax);
 
 async function importAll(steps: Steps, before: Takeover, state: State, snapshot: Snapshot) {
@@ -106,7 +120,7 @@ async function importAll(steps: Steps, before: Takeover, state: State, snapshot:
   // Otherwise one repository could add journal after journal to the App's memory.
   const isFull = before.at > 0 && live.some(({ isImported }) => isImported);
   const barred = isFull ? "runs from an earlier journal are still open" : null;
-  const source = { ref: refOf(steps, runsBytesMax), snapshot };
+  const source = { ref: openRef(steps, runsBytesMax), snapshot };
   const refused = await steps.inTurn(() => importRuns(home, source, terms, barred));
   home.engine.resume();
   const { since, handled, unsent } = state;
@@ -116,10 +130,13 @@ async function importAll(steps: Steps, before: Takeover, state: State, snapshot:
   writeRecord(home.store, repository.id, { ...imported, owed, step: "imported" });
   log.info({ repository: repository.id, refused: refused.length }, "taken over from the Action");
   await finish(steps, items);
-  void explain(steps, refused);
+  void explainRefusedRuns(steps, refused);
 }
 
-/** Starts on what an import left owing, unless that has begun. Throws OutsideError. */
+/**
+ * Starts on the labels and commands that no job handled, unless that has begun. Throws
+ * OutsideError.
+ */
 export async function finish(steps: Steps, read?: Awaited<ReturnType<typeof readMissed>>) {
   const { home, place, known, log, isOver } = steps;
   const { id: repository } = place.repository;
@@ -137,8 +154,8 @@ export async function finish(steps: Steps, read?: Awaited<ReturnType<typeof read
     .finally(() => (known.isCatchingUp = false));
 }
 
-/** Never rejects. */
-async function explain({ context, place, log }: Steps, refused: readonly Refused[]) {
+/** Tells the issues of open runs that were not imported. Never rejects. */
+async function explainRefusedRuns({ context, place, log }: Steps, refused: readonly Refused[]) {
   const first = refused.toSorted((a, b) => Number(b.isOpen) - Number(a.isOpen));
   for (const { run, isOpen, because } of first.slice(0, noticesMax)) {
     log.warn({ run, because }, "a run of the Action was not imported");
@@ -154,7 +171,7 @@ async function explain({ context, place, log }: Steps, refused: readonly Refused
   }
 }
 
-// § Marks a repository's journal as the App's by compare-and-swap, so that no job can save again.
+// Marks a repository's journal as the App's by compare-and-swap, so that no job can save again.
 
 interface Claim {
   readonly repository: number;
@@ -174,7 +191,7 @@ const journalPath = /^(?:state\.json|runs\/\d{1,15}\/[\w.-]{1,40}\/(?:ended|\d{1
  * Throws OutsideError, lasting for a journal that cannot be read or written.
  * @returns what the ref holds afterwards, which may be another App's claim.
  */
-async function claim(open: () => JournalRef, wish: Claim): Promise<Stored> {
+async function claimJournal(open: () => JournalRef, wish: Claim): Promise<Stored> {
   for (let tries = 0; tries < triesMax; tries += 1) {
     const ref = open();
     const { snapshot, state } = await readStored(ref, wish.repository);
@@ -184,7 +201,7 @@ async function claim(open: () => JournalRef, wish: Claim): Promise<Stored> {
       throw new OutsideError(`${because} ${startOver}`, { outcome: "none", lasting: true });
     }
     if (state) wish.claiming(state);
-    const claimed = { ...(state ?? empty(wish)), app: { login: wish.login, told: false } };
+    const claimed = { ...(state ?? emptyState(wish)), app: { login: wish.login, told: false } };
     const changed = new Map([stateFile(claimed)]);
     const written = await ref.write({ parent: snapshot, changed, at: wish.now() });
     if (written.ok) return { snapshot: written.value, state: claimed };
@@ -194,7 +211,7 @@ async function claim(open: () => JournalRef, wish: Claim): Promise<Stored> {
   });
 }
 
-const empty = ({ repository, now }: Claim): State => ({
+const emptyState = ({ repository, now }: Claim): State => ({
   format: 1,
   repository,
   createdAt: now(),
@@ -206,7 +223,7 @@ const empty = ({ repository, now }: Claim): State => ({
   days: {},
 });
 
-// § Carries out the commands and labels that no job handled, in order, and sends the jobs' unsent
+// Carries out the commands and labels that no job handled, in order, and sends the jobs' unsent
 // replies. Those from before the App was installed have no delivery that could bring them.
 
 interface CatchUpParts {

@@ -40,9 +40,9 @@ export const noTakeovers: Takeovers = {
   stop: () => Promise.resolve(),
 };
 
-type Asked = Extract<Outcome, { readonly kind: "trigger" | "comment" | "halt" }>;
+type PersonRequest = Extract<Outcome, { readonly kind: "trigger" | "comment" | "halt" }>;
 
-/** So that a delivery comes back after the import rather than during it. */
+/** Added to a delivery's wait, so that it comes back after the import rather than during it. */
 const importMs = 5000;
 
 export function makeTakeovers(parts: TakeoverParts): Takeovers {
@@ -51,7 +51,7 @@ export function makeTakeovers(parts: TakeoverParts): Takeovers {
   const { settle, attempt, stop, all } = makeSettler(parts);
 
   /** Null when the App may act; otherwise why it never will. */
-  const refusal = async (place: Place, need: Need): Promise<string | null> => {
+  const refusal = async (place: Place, need: WorkflowSearch): Promise<string | null> => {
     const standing = await settle(place, need);
     if (standing.kind !== "waiting") return standing.kind === "refused" ? standing.because : null;
     throw new OutsideError("The App waits for the workflow's last job to end.", {
@@ -60,7 +60,10 @@ export function makeTakeovers(parts: TakeoverParts): Takeovers {
     });
   };
 
-  const excuse = async (request: Asked, replying: TriggerContext): Promise<string | null> => {
+  const excuse = async (
+    request: PersonRequest,
+    replying: TriggerContext,
+  ): Promise<string | null> => {
     const { place, issue } = request;
     const { id } = place.repository;
     const before = readRecord(home.store, id);
@@ -70,7 +73,7 @@ export function makeTakeovers(parts: TakeoverParts): Takeovers {
       void attempt(place, "workflows");
     } else {
       const because = await refusal(place, startsRun(request) ? "tree" : "workflows");
-      if (because !== null && !isOpen) return await refuse(replying, request, because);
+      if (because !== null && !isOpen) return await refuseRequest(replying, request, because);
     }
     const record = readRecord(home.store, id);
     if (!record || request.kind === "halt" || record.ownIssues.includes(issue.number)) return null;
@@ -89,7 +92,7 @@ export function makeTakeovers(parts: TakeoverParts): Takeovers {
       // The pull request of a job's run must not get a neutral gate.
       const { repository, head, branch } = pull;
       if (runs.judges(repository.id, head, branch)) return null;
-      return (await mayBeJobs(parts, repository, all.get(repository.id)))
+      return (await hasUnimportedJournal(parts, repository, all.get(repository.id)))
         ? "left to the sweep"
         : null;
     },
@@ -113,20 +116,23 @@ export function makeTakeovers(parts: TakeoverParts): Takeovers {
   };
 }
 
-/** One look at a time in each repository; a wait for a lease ends with another. */
+/** Inspects a repository once at a time, and again when a job's lease has run out. */
 function makeSettler(parts: TakeoverParts) {
   const { context, log } = parts;
-  const all = new Map<number, Looked & { cancel?: () => void }>();
+  const all = new Map<number, InspectionMemory & { cancel?: () => void }>();
   const [turns, inTurn, active] = [makeTurns(), pLimit(1), new Set<Promise<unknown>>()];
   let isOver = false;
 
-  const settle = (place: Place, need: Need): Promise<Standing> => {
+  const settle = (place: Place, need: WorkflowSearch): Promise<Standing> => {
     const { id } = place.repository;
     const known = all.get(id) ?? {};
     all.set(id, known);
     const job = turns(String(id), async () => {
       if (isOver) throw new OutsideError("The App is stopping.", { outcome: "none" });
-      const standing = await look({ ...parts, place, known, inTurn, isOver: () => isOver }, need);
+      const standing = await inspectRepository(
+        { ...parts, place, known, inTurn, isOver: () => isOver },
+        need,
+      );
       known.cancel?.();
       if (standing.kind === "waiting" && !isOver) {
         known.cancel = context.clock.at(standing.until, () => void attempt(place, "journal"));
@@ -136,7 +142,7 @@ function makeSettler(parts: TakeoverParts) {
     active.add(job);
     return job;
   };
-  const attempt = (place: Place, need: Need): Promise<Standing | null> =>
+  const attempt = (place: Place, need: WorkflowSearch): Promise<Standing | null> =>
     settle(place, need).catch((error: unknown) => {
       const fields = { repository: place.repository.id, because: causeOf(error) };
       if (!isOver) log.warn(fields, "takeover interrupted");
@@ -150,15 +156,15 @@ function makeSettler(parts: TakeoverParts) {
   return { settle, attempt, stop, all };
 }
 
-const isRequest = (outcome: Outcome): outcome is Asked =>
+const isRequest = (outcome: Outcome): outcome is PersonRequest =>
   outcome.kind === "comment"
     ? parseCommand(outcome.body, outcome.app).kind !== "none"
     : outcome.kind === "trigger" || outcome.kind === "halt";
 
-const startsRun = (request: Asked): boolean =>
+const startsRun = (request: PersonRequest): boolean =>
   request.kind === "comment" ? startsRunIn(request.body, request.app) : request.kind === "trigger";
 
-async function refuse(context: TriggerContext, request: Asked, because: string) {
+async function refuseRequest(context: TriggerContext, request: PersonRequest, because: string) {
   const { place, sender } = request;
   const isHeard =
     request.kind !== "halt" && atLeast(await context.permission(place.repository, sender), "write");
@@ -168,8 +174,8 @@ async function refuse(context: TriggerContext, request: Asked, because: string) 
   return "the journal of the Action was refused";
 }
 
-// § One look at a repository: whether the Action is at work there. Where it is not, that takes one
-// request outside the API's rate limit, and its failure keeps the App from nothing.
+// Finds out whether the Action is at work in a repository. Where it is not, that takes one request
+// outside the API's rate limit, and a failure of that request does not hold the App back.
 
 type Standing =
   | { readonly kind: "free" }
@@ -184,28 +190,28 @@ type Standing =
  * - workflows: by reading those files
  * - tree: in the whole tree, which a run is about to read anyway
  */
-type Need = "journal" | "workflows" | "tree";
+type WorkflowSearch = "journal" | "workflows" | "tree";
 
-interface Looked extends Known {
+interface InspectionMemory extends Known {
   workflow?: { readonly commit: Sha; readonly usesAction: boolean };
   refused?: { readonly journal: Sha | null; readonly because: string; readonly until: Instant };
 }
 
-type Looking = Steps & { readonly known: Looked };
+type Inspection = Steps & { readonly known: InspectionMemory };
 
 const free = { kind: "free" } as const;
-/** A refusal may be GitHub's and pass, so it is not kept for good. */
+/** A refusal may come from GitHub and end by itself, so it is remembered only this long. */
 const refusedMs = 240_000;
 
 /** Throws OutsideError when the Action may be at work and GitHub fails. */
-async function look(steps: Looking, need: Need): Promise<Standing> {
+async function inspectRepository(steps: Inspection, need: WorkflowSearch): Promise<Standing> {
   const { known, place, home, log } = steps;
   const { id: repository } = place.repository;
   const record = readRecord(home.store, repository);
-  const refs = await readBoth(steps).catch(async (error: unknown) => {
+  const refs = await readJournalAndHead(steps).catch(async (error: unknown) => {
     if (!(error instanceof OutsideError) || record?.step === "claiming") throw error;
     if (error instanceof Denied) return error;
-    if (!known.settled && (await isExpected(steps, need))) throw error;
+    if (!known.settled && (await isWorkflowExpected(steps, need))) throw error;
     log.debug({ repository, because: causeOf(error) }, "the Action's journal was not looked for");
     return null;
   });
@@ -217,14 +223,18 @@ async function look(steps: Looking, need: Need): Promise<Standing> {
     writeRecord(home.store, repository, { ...record, step: "done" });
   }
   if (journal === null ? await isWanted() : journal !== known.settled) {
-    const standing = await advance(steps, journal, isWanted);
+    const standing = await advanceTakeover(steps, journal, isWanted);
     if (standing.kind !== "free") return standing;
   }
   await finish(steps);
   return free;
 }
 
-async function advance(steps: Looking, journal: Sha | null, isWanted: () => Promise<boolean>) {
+async function advanceTakeover(
+  steps: Inspection,
+  journal: Sha | null,
+  isWanted: () => Promise<boolean>,
+) {
   const { known, context, place, log } = steps;
   const { refused } = known;
   if (refused?.journal === journal && refused.until > context.clock.now()) {
@@ -243,37 +253,44 @@ async function advance(steps: Looking, journal: Sha | null, isWanted: () => Prom
   }
 }
 
-const readBoth = (steps: Looking) =>
+const readJournalAndHead = (steps: Inspection) =>
   readRefs(steps.api(steps.place.repository), gitUrl(steps.apiUrl), [journalRef, "HEAD"]);
 
-/** Without the refs: whether a workflow is known, or is found where a run would start. */
-async function isExpected(steps: Looking, need: Need): Promise<boolean> {
+/** Where the refs cannot be read: whether Quorum's workflow is known, or is in the run's tree. */
+async function isWorkflowExpected(steps: Inspection, need: WorkflowSearch): Promise<boolean> {
   const { context, place, known } = steps;
   if (need !== "tree") return known.workflow?.usesAction === true;
-  const head = await context.repository(place.repository).head(place.defaultBranch).catch(orNull);
+  const head = await context
+    .repository(place.repository)
+    .head(place.defaultBranch)
+    .catch(nullIfLasting);
   return await hasWorkflow(steps, head, need);
 }
 
-/** What fails for good here fails the run's start too, which says why. */
-function orNull(error: unknown): null {
+/** A lasting failure is ignored here: the run's start meets it too, and tells the person why. */
+function nullIfLasting(error: unknown): null {
   if (error instanceof OutsideError && error.lasting) return null;
   throw error;
 }
 
-async function hasWorkflow(steps: Looking, commit: Sha | null, need: Need): Promise<boolean> {
+async function hasWorkflow(
+  steps: Inspection,
+  commit: Sha | null,
+  need: WorkflowSearch,
+): Promise<boolean> {
   const { known, context, place } = steps;
   if (commit === null || need === "journal") return false;
   if (known.workflow?.commit === commit) return known.workflow.usesAction;
   const git = boundedRef(steps.api(place.repository), gitUrl(steps.apiUrl), 16 * mebibyte);
   const usesAction = await (need === "tree"
-    ? context.repository(place.repository).tree(commit).then(treeUsesAction, orNull)
+    ? context.repository(place.repository).tree(commit).then(treeUsesAction, nullIfLasting)
     : commitUsesAction(git, commit).catch(() => null));
   if (usesAction !== null) known.workflow = { commit, usesAction };
   return known.workflow?.usesAction === true;
 }
 
 /** Whether the repository has a journal that the App has not imported. Never throws. */
-async function mayBeJobs(parts: TakeoverParts, ref: RepositoryRef, known?: Known) {
+async function hasUnimportedJournal(parts: TakeoverParts, ref: RepositoryRef, known?: Known) {
   const [journal = null] = await readRefs(parts.api(ref), gitUrl(parts.apiUrl), [journalRef]).catch(
     () => [],
   );

@@ -15,8 +15,8 @@ export type TryOut = (runs: readonly Events[]) => Promise<readonly (string | nul
 const heapMebibytes = 512;
 const limitMs = 30_000;
 const jobsMax = 3;
-const exhausted = `reading it takes more than ${heapMebibytes} MiB or ${limitMs / 1000} s`;
-const tooMany = `${jobsMax} other runs of its journal took too much memory or time`;
+const exhaustedText = `reading it takes more than ${heapMebibytes} MiB or ${limitMs / 1000} s`;
+const tooManyText = `${jobsMax} other runs of its journal took too much memory or time`;
 
 export const tryOutIn =
   (sandbox: Sandbox | null): TryOut =>
@@ -24,14 +24,17 @@ export const tryOutIn =
     if (sandbox === null) return runs.map(() => "the App has no sandbox in which to check it");
     const verdicts: (string | null)[] = [];
     for (let n = 0; n < jobsMax && verdicts.length < runs.length; n += 1) {
-      verdicts.push(...(await inOneJob(sandbox, runs.slice(verdicts.length))));
-      if (verdicts.length < runs.length) verdicts.push(exhausted);
+      verdicts.push(...(await tryOutInOneJob(sandbox, runs.slice(verdicts.length))));
+      if (verdicts.length < runs.length) verdicts.push(exhaustedText);
     }
-    return runs.map((_, i) => (i < verdicts.length ? (verdicts[i] ?? null) : tooMany));
+    return runs.map((_, i) => (i < verdicts.length ? (verdicts[i] ?? null) : tooManyText));
   };
 
 /** The verdicts on the runs before the one that ended the job. */
-async function inOneJob(sandbox: Sandbox, runs: readonly Events[]): Promise<(string | null)[]> {
+async function tryOutInOneJob(
+  sandbox: Sandbox,
+  runs: readonly Events[],
+): Promise<(string | null)[]> {
   const tree = await treeWith(runs.map((run) => JSON.stringify(run)).join("\n"));
   const node = `node --max-old-space-size=${heapMebibytes}`;
   const script = `${codeFolder}/adapters/github/takeover/try-out-program${extension}`;

@@ -78,9 +78,9 @@ export function vet(id: RunId, events: readonly Event[], terms: Terms): Result<E
   if (wrong || started?.kind !== "started") {
     return no(`an event has an invalid field (${wrong?.path.join(".")})`);
   }
-  const stranger = strangerIn(id, [started, ...rest], terms.repository.id);
+  const stranger = findForeignName(id, [started, ...rest], terms.repository.id);
   if (stranger !== null) return no(stranger);
-  const config = configOf(started.config);
+  const config = vetConfig(started.config);
   if (!config.ok) return no(`its settings are not valid (${config.error[0]})`);
   if (rest.some(exceedsBudget)) return no("it raises a budget beyond the maximum");
   const { workflowToken: token, ...given } = started;
@@ -100,7 +100,7 @@ export function vet(id: RunId, events: readonly Event[], terms: Terms): Result<E
   return ok([past(begun), ...rest.map(past)]);
 }
 
-function strangerIn(id: RunId, [started, ...rest]: Events, repository: number): string | null {
+function findForeignName(id: RunId, [started, ...rest]: Events, repository: number): string | null {
   const { run, parent, issue } = started;
   const children = rest.flatMap((event) => (event.kind === "childStarted" ? [event.run] : []));
   const named = [run, ...(parent ? [parent.run, parent.top?.run ?? run] : []), ...children];
@@ -118,7 +118,7 @@ function strangerIn(id: RunId, [started, ...rest]: Events, repository: number): 
 }
 
 /** Holds stored settings to the limits of the settings file. */
-function configOf(config: Config): Result<Config, readonly string[]> {
+function vetConfig(config: Config): Result<Config, readonly string[]> {
   const { runTokens } = config.budget;
   const required = config.checks.required.map((one) => (one.app === null ? one.name : one));
   const checks = { ...config.checks, required };
@@ -143,13 +143,13 @@ export function permitted(events: Events, { pushUnverified, now: at }: Terms) {
   const [started, ...rest] = events;
   const run = foldAll(events);
   if (isOver(run)) return { events, isOver: true };
-  const cause = obstacle(run, pushUnverified);
+  const cause = findObstacle(run, pushUnverified);
   if (cause === null) return { events: [{ ...started, pushUnverified }, ...rest], isOver: false };
   const because = `the App took this repository over from the workflow, and ${cause}`;
   return { events: [...events, { kind: "failed", at, because } as const], isOver: false };
 }
 
-function obstacle(run: Run, pushUnverified: boolean): string | null {
+function findObstacle(run: Run, pushUnverified: boolean): string | null {
   if (run.started.check) return "it does not continue a check that it did not start";
   if (run.started.config.merge.into !== "line") {
     return "it merges nothing into the base branch on results that it did not see itself";

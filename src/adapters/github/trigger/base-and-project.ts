@@ -38,7 +38,7 @@ export interface TargetContext {
   labeller(ref: RepositoryRef, issue: number, label: string): Promise<Actor | null>;
 }
 
-interface Wish {
+interface TargetRequest {
   readonly place: Place;
   readonly issue: IssueSeen;
   readonly mode: "plan" | "auto";
@@ -64,11 +64,11 @@ export interface Target extends Commit {
  */
 export async function readTarget(
   context: TargetContext,
-  wish: Wish,
+  wish: TargetRequest,
   main: Commit & Settings,
 ): Promise<Result<Target, string>> {
   try {
-    const found = await targetOf(context, wish, main);
+    const found = await chooseTarget(context, wish, main);
     return found.ok ? found : no(refusals.byRules(found.error));
   } catch (error) {
     if (error instanceof OutsideError && error.lasting)
@@ -77,7 +77,7 @@ export async function readTarget(
   }
 }
 
-const targetOf: typeof readTarget = async (context, wish, main) => {
+const chooseTarget: typeof readTarget = async (context, wish, main) => {
   const { place, issue } = wish;
   const doubtful = doubtfulBases(issue);
   const branches = doubtful.length > 0 ? await context.branches(place.repository) : [];
@@ -88,13 +88,16 @@ const targetOf: typeof readTarget = async (context, wish, main) => {
   const usual = main.config.base ?? place.defaultBranch;
   const branch = choice?.value ?? usual;
   const isDefault = branch === place.defaultBranch;
-  const commit = isDefault ? main : await commitAt(context.repository(place.repository), branch);
-  if (commit === null) return no(await unknownBranch(context, place, branch, choice));
+  const commit = isDefault
+    ? main
+    : await readBranchHead(context.repository(place.repository), branch);
+  if (commit === null) return no(await explainUnknownBranch(context, place, branch, choice));
   const { head, tree } = commit;
   const project = chooseProject(main.config, tree, issue);
   if (!project.ok) return no(projectRefusal(project.error));
   const merges = wish.mode === "auto" && main.config.merge.into === "base";
-  const needsApproval = merges && branch !== usual && !(await isVouched(context, wish, choice));
+  const needsApproval =
+    merges && branch !== usual && !(await isChosenByMaintainer(context, wish, choice));
   const by = choice?.by ?? (main.config.base === undefined ? "default" : "settings");
   const ignored = choice === null && doubtful[0];
   const notes = { ...(needsApproval && { needsApproval }), ...(ignored && { ignored }) };
@@ -104,20 +107,27 @@ const targetOf: typeof readTarget = async (context, wish, main) => {
   return ok({ branch, head, tree, config, notes: main.notes ?? [], chosen });
 };
 
-async function commitAt(repository: Repository, name: string): Promise<Commit | null> {
+async function readBranchHead(repository: Repository, name: string): Promise<Commit | null> {
   const branch = parseBaseBranch(name);
   const head = branch === null ? null : await repository.head(branch);
   return head === null ? null : { head, tree: await repository.tree(head) };
 }
 
-/** Triage access is enough to add a label. A line is the author's, who is checked in any case. */
-async function isVouched(context: TargetContext, { place, issue }: Wish, choice: Choice | null) {
+/**
+ * Whether somebody with write access chose the base. Triage access is enough to add a label, so its
+ * labeller is looked up. A line in the issue is its author's, who is checked in any case.
+ */
+async function isChosenByMaintainer(
+  context: TargetContext,
+  { place, issue }: TargetRequest,
+  choice: Choice | null,
+) {
   if (choice?.label === undefined) return true;
   const by = await context.labeller(place.repository, issue.number, choice.label);
   return by !== null && atLeast(await context.permission(place.repository, by), "write");
 }
 
-async function unknownBranch(
+async function explainUnknownBranch(
   context: TargetContext,
   { repository }: Place,
   name: string,

@@ -1,5 +1,6 @@
-// Decides which commits of pull requests are checked. Webhooks and lists are only hints: each
-// decision reads the pull request again, so a lost, late or repeated event changes nothing.
+// Decides which commits of pull requests are checked, and turns a check's findings into a run that
+// fixes them. Webhooks and lists are only hints: each decision reads the pull request again, so a
+// lost, late or repeated event changes nothing.
 import { hash } from "node:crypto";
 import { quoted } from "../../../core/command/replies.ts";
 import { projectHolding, settingsFor } from "../../../core/config/base-and-project.ts";
@@ -61,19 +62,19 @@ export function requestCheck(context: TriggerContext, command: CheckCommand) {
     if (pull.state !== "open") return no("This pull request is closed, so nothing was checked.");
     const isUnseen =
       typeof seen === "string" ? seen !== pull.head : pull.branch === null && pull.pushedAt > seen;
-    if (isUnseen) return no(pushedSince);
-    const last = await lastCheck(context, place, number);
+    if (isUnseen) return no(pushedSinceText);
+    const last = await readLastCheck(context, place, number);
     const isWorking = last?.phase.kind === "checking" && last.retries.size === 0;
     if (isWorking && isOfHead(last.started.run, pull)) return ok("exists");
     return await startCheck(context, place, pull, { by: sender, isCommanded: true }, key);
   });
 }
 
-const pushedSince =
+const pushedSinceText =
   "Nothing was checked, because there has been a push since. Look at the newest commit, then " +
   "comment `/quorum check`.";
 
-async function lastCheck({ runs }: TriggerContext, place: Place, number: number) {
+async function readLastCheck({ runs }: TriggerContext, place: Place, number: number) {
   const [newest] = runs.runsOf(place.repository.id, number);
   return newest ? await loading(() => runs.read(newest.id)) : null;
 }
@@ -114,7 +115,7 @@ export function makePullChecks(
       if (isBehind && context.clock.now() < hint.updatedAt + lagMs) {
         throw new OutsideError(`GitHub still shows an older #${number}.`, { outcome: "none" });
       }
-      const last = await lastCheck(context, place, number);
+      const last = await readLastCheck(context, place, number);
       const isCurrent = last && last.checked !== null && isOfHead(last.started.run, pull);
       if (isCurrent && pull.state === "open") return;
       // A check that was stopped stays so, or the next commit would inherit its command.
@@ -123,13 +124,14 @@ export function makePullChecks(
       const mandate = await findMandate(context, place, pull, last, await isCovered(place, pull));
       if (!mandate || (mandate.refusal && (await isJudgedElsewhere(place, pull)))) return;
       const started = await startCheck(context, place, pull, mandate, last?.started.run ?? "");
-      if (!started.ok) await checksOf(place.repository).checkOnce(notStarted(pull, started.error));
+      if (!started.ok)
+        await checksOf(place.repository).checkOnce(notStartedCheck(pull, started.error));
     });
   };
 
   const follow: PullChecks["follow"] = async (place, hint) => {
     const hasRuns = context.runs.runsOf(place.repository.id, hint.number).length > 0;
-    if (hasRuns || labelOf(hint) || (await isCovered(place, hint))) {
+    if (hasRuns || checkLabelOf(hint) || (await isCovered(place, hint))) {
       await update(place, hint.number, hint);
     }
   };
@@ -155,8 +157,10 @@ export function makePullChecks(
   };
 }
 
-/** Without it, a required check would be waited for with no word on the cause. */
-const notStarted = ({ head }: PullNow, summary: string): CheckDraft => ({
+/**
+ * Tells why a check did not start. Otherwise a required check would stay pending without a word.
+ */
+const notStartedCheck = ({ head }: PullNow, summary: string): CheckDraft => ({
   head,
   name: checkName,
   externalId: `not started ${head}`,
@@ -166,7 +170,8 @@ const notStarted = ({ head }: PullNow, summary: string): CheckDraft => ({
   summary,
 });
 
-const labelOf = ({ labels }: PullNow) => labels.find((one) => one.toLowerCase() === checkLabel);
+const checkLabelOf = ({ labels }: PullNow) =>
+  labels.find((one) => one.toLowerCase() === checkLabel);
 
 /** A run's name begins with this, so that a sweep need not read the journals of ended runs. */
 const nameOfHead = ({ head, base }: PullNow): string =>
@@ -174,8 +179,8 @@ const nameOfHead = ({ head, base }: PullNow): string =>
 
 const isOfHead = (id: RunId, pull: PullNow): boolean => id.includes(`-${nameOfHead(pull)}`);
 
-/** How long a repository's setting is remembered. Anybody can open pull requests. */
-const settingMs = 300_000;
+/** Anybody can open pull requests, so the setting is remembered instead of read for each. */
+const settingKeptMs = 300_000;
 
 /** @returns whether `pulls.check` applies to a pull request. */
 function makeCoverage(context: TriggerContext) {
@@ -188,7 +193,7 @@ function makeCoverage(context: TriggerContext) {
       const files = await readFiles(context.api(ref), settingsPaths, source);
       const settings = await resolveSettings(files, repository.sharedFiles);
       const isOn = settings.ok && settings.value.config.pulls?.check === true;
-      known.set(ref.id, { until: now + settingMs, isOn });
+      known.set(ref.id, { until: now + settingKeptMs, isOn });
     }
     if (!known.get(ref.id)?.isOn) return false;
     // A unit is checked as part of its run's final pull request, unless a rule demands more.
@@ -205,7 +210,7 @@ async function findMandate(
   last: Run | null,
   isCovered: boolean,
 ): Promise<Mandate | null> {
-  const label = labelOf(pull);
+  const label = checkLabelOf(pull);
   const labeller = label && (await context.labeller(repository, pull.number, label));
   const all: Mandate[] = [];
   if (last?.started.check?.isCommanded && last.phase.kind !== "stopped")
@@ -215,11 +220,13 @@ async function findMandate(
   const [first] = all;
   if (!first) return null;
   for (const one of pull.branch === null ? [] : all) {
-    // Anybody can propose an existing branch, but an app only where it was installed.
+    // Anybody can open a pull request from an existing branch, so a person needs write access. An
+    // app can do so only where it was installed.
     const isApp = one.by === pull.author && one.by.login.endsWith("[bot]");
     if (isApp || atLeast(await context.permission(repository, one.by), "write")) return one;
   }
-  // A stale result is always replaced. Beyond that, strangers cannot keep Quorum writing.
+  // An outdated result is always replaced. Other refusals count against the reply limit, so that
+  // strangers cannot keep Quorum writing.
   if (!last || last.started.check?.refusal) {
     const allowed = await context.replyLimit(repository, pull.number, pull.head, "", "check");
     if (allowed === null) return null;
@@ -263,9 +270,9 @@ async function startCheck(
     const wish = { place, issue, sender: by, mode: "auto" } as const;
     const limit = await loading(() => limitRefusal(runs, config, wish, clock.now()));
     if (limit !== null) return refuse(limit);
-    const last = await lastCheck(context, place, number);
+    const last = await readLastCheck(context, place, number);
     await endCheck(context, last);
-    // A check that compared nothing hands on what it was given.
+    // If the last check ended without a result, the probes that it inherited are passed on.
     const probes = last?.checked?.probes ?? last?.started.check?.probes ?? [];
     const started = await runs.start({
       kind: "started",
@@ -288,7 +295,7 @@ async function startCheck(
   });
 }
 
-// § Turns the findings of a pull request's check into an issue, and starts an ordinary run on it.
+// `/quorum fix` turns the findings into an issue, and starts an ordinary run on it.
 
 /**
  * Carries out `/quorum fix [N]`. Throws OutsideError when it has to be tried again.
@@ -301,14 +308,14 @@ export async function fixFindings(
   nth: number | null,
   key: string,
 ): Promise<Result<string, string>> {
-  const check = await lastCheck(context, place, number);
+  const check = await readLastCheck(context, place, number);
   const text = check?.checked ? describeFix(check.checked, nth) : null;
-  if (!check || text === null) return no(noFinding(nth));
+  if (!check || text === null) return no(noFindingText(nth));
   const pull = await readPullNow(context.api(place.repository), number);
   if (pull.state === "closed") return no("This pull request is closed, so nothing was done.");
-  if (pull.head !== check.started.check?.head) return no(outdated);
+  if (pull.head !== check.started.check?.head) return no(outdatedText);
   const branch = pull.state === "merged" ? pull.base : pull.branch;
-  if (branch === null) return no(inFork);
+  if (branch === null) return no(inForkText);
 
   const own = runOfBranch(place.repository.id, branch);
   if (own !== null) {
@@ -361,21 +368,23 @@ function describeFix({ verdict, findings, brokenTests }: CheckResult, nth: numbe
     ...chosen.map((one) => findingMarkdown({ ...one, others: 0 })),
     ...tests.map((name) => `The test ${code(name)} must pass again, unchanged.`),
   ];
-  return [task, ...fit(parts, 12_000, (left) => `${left} more are left for later.`)].join("\n\n");
+  return [fixTask, ...fit(parts, 12_000, (left) => `${left} more are left for later.`)].join(
+    "\n\n",
+  );
 }
 
-const task =
+const fixTask =
   "Each call below must give the result from before the pull request again. Keep what the pull " +
   "request was meant to change. Add each call, with that result, to the repository's tests.";
 
-const noFinding = (nth: number | null): string =>
+const noFindingText = (nth: number | null): string =>
   `No finished check here has a finding${nth === null ? "" : ` ${nth}`}, so nothing was done. ` +
   "On a pull request of Quorum's, write `/quorum fix` with the change that you want.";
 
-const outdated =
+const outdatedText =
   "Nothing was done: the findings are about an earlier commit. Comment `/quorum check` first.";
 
-const inFork =
+const inForkText =
   "Nothing was done: Quorum cannot push to a fork, and a copy of its code in this repository " +
   "would run in CI with your secrets. Ask the author for the fix, or comment `/quorum fix` after " +
   "the merge.";

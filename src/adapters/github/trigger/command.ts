@@ -1,8 +1,8 @@
 // Carries out the commands of a comment in order, and answers with reactions and at most one reply.
+// A button of Quorum's check is carried out as the command that it stands for.
 import type { Effect, Level } from "../../../core/command/command.ts";
 import { parseCommands, type Parsed } from "../../../core/command/parse.ts";
 import * as replies from "../../../core/command/replies.ts";
-import { notPermittedReply } from "../../../core/command/replies.ts";
 import { commandOf } from "../../../core/command/table.ts";
 import { assert, no, ok, unreachable, type Result } from "../../../core/kernel.ts";
 import { settingsInEffect } from "../../../core/report/settings.ts";
@@ -39,51 +39,53 @@ export async function answer(
     if (!comment.review) await react(context, comment, { kind, id: comment.commentId }, reaction);
   };
   let [words, result] = [unsent.get(id), "answered"];
-  let seen = Promise.resolve();
+  let acknowledged = Promise.resolve();
   if (words === undefined) {
     const all = parseCommands(comment.body, comment.app);
     if (all.length === 0) return "no command";
     if (context.clock.now() - Date.parse(comment.at) > ageMsMax) return "too old";
     const level = await context.permission(comment.place.repository, comment.sender);
     if (!atLeast(level, "triage")) return "not permitted";
-    seen = show("eyes");
-    ({ words, result } = await execute({ context, comment, level }, all));
+    acknowledged = show("eyes");
+    ({ words, result } = await carryOutAll({ context, comment, level }, all));
   }
   unsent.set(id, words);
   const [oldest = id] = unsent.keys();
   if (unsent.size > unsentMax) unsent.delete(oldest);
   const replied = await answerInThread(context, comment, words).catch((error: unknown) => {
-    // The command took effect, and only an earlier refusal stays in sight.
+    // The command took effect, so a reply that GitHub refuses for good is no failure. At worst, an
+    // earlier refusal stays visible.
     if (words === "" && error instanceof OutsideError && error.lasting) return true;
     throw error;
   });
-  await seen;
+  await acknowledged;
   if (words === "") await show("+1");
   if (words.includes(refusedMark)) await show("confused");
   unsent.delete(id);
   return replied ? result : "reply limit reached";
 }
 
-interface Asked {
+interface Invocation {
   readonly context: TriggerContext;
   readonly comment: Commented;
   readonly level: Level;
 }
 
 /** `words` are empty for a command that took effect; `result` is for the log. */
-interface Done {
+interface Answer {
   readonly words: string;
   readonly result: string;
 }
 
 /** `error` says why the command was not carried out. */
-type Carried = Result<Done, string>;
+type CommandResult = Result<Answer, string>;
 
-const said = (words: string): Carried => ok({ words, result: "answered" });
+const answerWith = (words: string): CommandResult => ok({ words, result: "answered" });
 
 /** What follows a refused command may rely on it, so only stops and questions still count. */
-async function execute(asked: Asked, all: readonly Parsed[]): Promise<Done> {
-  if (asked.comment.isEdited) return { words: `${refusedMark}\n${edited}`, result: "refused" };
+async function carryOutAll(invocation: Invocation, all: readonly Parsed[]): Promise<Answer> {
+  if (invocation.comment.isEdited)
+    return { words: `${refusedMark}\n${editedText}`, result: "refused" };
   const words = new Set<string>();
   let result = "answered";
   for (const [nth, parsed] of all.entries()) {
@@ -91,8 +93,8 @@ async function execute(asked: Asked, all: readonly Parsed[]): Promise<Done> {
       words.add(replies.skippedReply(parsed.command));
       continue;
     }
-    const key = `comment:${commentNumber(asked.comment)}${nth === 0 ? "" : `:${nth}`}`;
-    const done = await carryOut(asked, parsed, key);
+    const key = `comment:${commentNumber(invocation.comment)}${nth === 0 ? "" : `:${nth}`}`;
+    const done = await carryOutCommand(invocation, parsed, key);
     if (result !== "refused") result = done.ok ? done.value.result : "refused";
     words.add(done.ok ? done.value.words : done.error);
   }
@@ -104,32 +106,40 @@ const isAlwaysSafe = ({ command }: Extract<Parsed, { kind: "command" }>): boolea
   command.verb === "stop" || command.needs === "triage";
 
 /** @param key the same for every delivery of this command. */
-async function carryOut(asked: Asked, parsed: Parsed, key: string): Promise<Carried> {
+async function carryOutCommand(
+  invocation: Invocation,
+  parsed: Parsed,
+  key: string,
+): Promise<CommandResult> {
   if (parsed.kind === "unknown") return no(replies.unknownReply(parsed.word, parsed.near));
   const { command } = parsed;
-  if (!atLeast(asked.level, command.needs)) return no(replies.notPermittedReply(command));
+  if (!atLeast(invocation.level, command.needs)) return no(replies.notPermittedReply(command));
   if (parsed.kind === "unclear") return no(replies.misusedReply(command, parsed.problem));
-  const sent = { at: asked.context.clock.now(), by: asked.comment.sender, key };
+  const sent = { at: invocation.context.clock.now(), by: invocation.comment.sender, key };
   const effect = command.effect(parsed.args, sent);
   if (effect.kind === "misused")
     return no(replies.misusedReply(command, effect.problem, effect.instead));
-  return await perform(asked, effect, key);
+  return await performEffect(invocation, effect, key);
 }
 
-async function perform(asked: Asked, effect: Effect, key: string): Promise<Carried> {
-  const { context, comment } = asked;
+async function performEffect(
+  invocation: Invocation,
+  effect: Effect,
+  key: string,
+): Promise<CommandResult> {
+  const { context, comment } = invocation;
   const { place, issue, sender } = comment;
   switch (effect.kind) {
     case "help":
-      return said(replies.helpReply(effect.verb));
+      return answerWith(replies.helpReply(effect.verb));
     case "ping":
-      return said(replies.pingReply(sender.login, asked.level));
+      return answerWith(replies.pingReply(sender.login, invocation.level));
     case "config": {
       const base = await readBase(context.repository(place.repository), place.defaultBranch);
-      return base.ok ? said(settingsInEffect(base.value)) : base;
+      return base.ok ? answerWith(settingsInEffect(base.value)) : base;
     }
     case "start": {
-      if (issue.isPull) return no(startsOnIssues);
+      if (issue.isPull) return no(startsOnIssuesText);
       const wish = { ...effect, place, issue, sender, cause: key, at: Date.parse(comment.at) };
       const started = await request(context, wish);
       return started.ok ? ok({ words: "", result: started.value }) : started;
@@ -142,22 +152,23 @@ async function perform(asked: Asked, effect: Effect, key: string): Promise<Carri
     }
     case "fixFindings": {
       const started = await fixFindings(context, comment, effect.nth, key);
-      return started.ok ? said(started.value) : started;
+      return started.ok ? answerWith(started.value) : started;
     }
     case "report":
     case "tell": {
-      const run = await runFor(context, comment);
-      if (run === null) return no(issue.isPull ? noRunOnPull : noRun);
+      const run = await findRun(context, comment);
+      if (run === null) return no(issue.isPull ? noRunOnPullText : noRunText);
       if (effect.kind === "report")
-        return said(await loading(() => context.runs.words(run, effect.about)));
+        return answerWith(await loading(() => context.runs.words(run, effect.about)));
       if (effect.event.kind === "approved") await reread(context, run, comment, true);
-      // It is read with its review, which also tells the line that it is about.
-      if (effect.event.kind === "fixRequested" && comment.thread !== undefined) return said("");
+      // A request in a review thread is read with its review, which also tells its line.
+      if (effect.event.kind === "fixRequested" && comment.thread !== undefined)
+        return answerWith("");
       const isOnPull = effect.event.kind === "fixRequested" && issue.isPull;
       const where = isOnPull && { pull: issue.number };
       const event = { ...effect.event, ...where, writtenAt: Date.parse(comment.at) };
       const told = await context.runs.tell(run, event);
-      return told.ok ? said("") : told;
+      return told.ok ? answerWith("") : told;
     }
     default:
       return unreachable(effect);
@@ -165,7 +176,7 @@ async function perform(asked: Asked, effect: Effect, key: string): Promise<Carri
 }
 
 /** Only its branch ties a pull request to a run: anybody can write a text or name a fork's. */
-async function runFor({ runs, ...context }: TriggerContext, { place, issue }: Commented) {
+async function findRun({ runs, ...context }: TriggerContext, { place, issue }: Commented) {
   const { id } = place.repository;
   if (!issue.isPull) {
     const all = runs.runsOf(id, issue.number);
@@ -178,31 +189,31 @@ async function runFor({ runs, ...context }: TriggerContext, { place, issue }: Co
   return check?.id ?? null;
 }
 
-const edited =
+const editedText =
   "This command was edited before Quorum read it, so nothing was done. Write it in a new comment.";
 
-const startsOnIssues = "A run starts from an issue: write the command on the issue.";
+const startsOnIssuesText = "A run starts from an issue: write the command on the issue.";
 
-const noRun = "No run is in progress on this issue, so nothing was done. `/quorum run` starts one.";
+const noRunText =
+  "No run is in progress on this issue, so nothing was done. `/quorum run` starts one.";
 
-const noRunOnPull =
+const noRunOnPullText =
   "This pull request belongs to no run in progress, so nothing was done. To start one, write " +
   "the command on the issue: `/quorum run`.";
 
-// § Carries out a button of Quorum's check, or "Re-run", as the command that it stands for.
-
-type Pressed = Extract<Outcome, { readonly kind: "pressed" }>;
+type ButtonPress = Extract<Outcome, { readonly kind: "pressed" }>;
 
 /**
- * Only a refusal gets a comment: the gate itself shows a success. "Re-run" is a retry where that
- * applies, and otherwise only a poll. Throws OutsideError when it has to be tried again.
+ * Carries out a button. Only a refusal gets a comment: the gate itself shows a success. "Re-run" is
+ * a retry where that applies, and otherwise only a poll. Throws OutsideError when it has to be
+ * tried again.
  * @param key identifies the delivery by its signed body.
  * @returns what came of it, for the log.
  */
 export async function press(
   context: TriggerContext,
   checks: OwnChecks,
-  { place, head, sender, button, externalId }: Pressed,
+  { place, head, sender, button, externalId }: ButtonPress,
   key: string,
 ): Promise<string> {
   const { runs, clock } = context;
@@ -223,7 +234,7 @@ export async function press(
   };
   const command = commandOf(isRerun ? "retry" : button);
   assert(command !== null, `the button ${button} has no command`);
-  if (!atLeast(level, command.needs)) return await refuse(notPermittedReply(command));
+  if (!atLeast(level, command.needs)) return await refuse(replies.notPermittedReply(command));
   if (isRerun && (await loading(() => runs.read(run)))?.started.check) {
     const again = { place, number: issueOf(run), sender, key, seen: head };
     const started = await requestCheck(context, again);

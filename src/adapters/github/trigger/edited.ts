@@ -7,7 +7,7 @@ import type { IssueSeen, Outcome, Place } from "../webhook/payload.ts";
 import type { TriggerContext } from "./start.ts";
 
 /** An issue as a webhook carried it, at GitHub's time `at`. */
-interface Carried {
+interface IssueInWebhook {
   readonly place: Place;
   readonly issue: IssueSeen;
   readonly at: string;
@@ -22,7 +22,7 @@ export async function edited(
   edit: Extract<Outcome, { readonly kind: "edited" }>,
 ): Promise<string> {
   const { place, issue, editor } = edit;
-  // In the issue's turn, so that a run which is just starting from the old text hears of it.
+  // Under the issue's lock, so that a run which is just starting from the old text hears of it.
   return await context.turns(`${place.repository.id}/${issue.number}`, async () => {
     const runs = context.runs.runsOf(place.repository.id, issue.number);
     const run = runs.find((one) => one.standing !== "over");
@@ -40,7 +40,7 @@ export async function edited(
 export async function reread(
   context: TriggerContext,
   run: RunId,
-  { place, issue, at }: Carried,
+  { place, issue, at }: IssueInWebhook,
   trusted: boolean,
 ): Promise<void> {
   if (issue.isPull) return;

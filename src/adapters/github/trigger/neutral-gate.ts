@@ -1,10 +1,11 @@
-// Where a branch rule requires the gate, reports it on the commits that no live run judges.
+// Keeps Quorum from blocking commits that no live run judges: posts a neutral gate where a branch
+// rule requires one, and completes the check suites that GitHub creates for Quorum.
 import { z } from "zod";
 import { parseSha, type Instant, type Sha } from "../../../core/kernel.ts";
 import { neutralGates } from "../../../core/report/gate.ts";
 import {
   checkName,
-  gateName as name,
+  gateName,
   issueOf,
   runOfBranch,
   runOfCheck,
@@ -27,7 +28,7 @@ import { gateIds, suiteCheck, type OwnChecks } from "../repository/checks.ts";
 import type { Runs } from "../runs.ts";
 import type { PullSeen } from "../webhook/payload.ts";
 
-interface Parts {
+interface GateParts {
   readonly runs: Runs;
   readonly clock: Clock;
   api(ref: RepositoryRef): Api;
@@ -46,24 +47,26 @@ export interface NeutralGates {
 const [freshMs, sweptMs] = [60_000, 30 * 60_000];
 /** Leaves most of an installation's 400 writes to its runs. Sweeps post the rest later. */
 const postsPerHourMax = 150;
-/** In one sweep of a repository. */
-const sweptMax = 10;
-/** A list that is too long to read has cost this many pages. */
+const postsPerSweepMax = 10;
+/** Sweeps to skip after a list was too long to read, which has cost as many pages. */
 const skipsAfterRefusal = 30;
 
-export function makeNeutralGates(parts: Parts, limits = localLimits(parts.clock)): NeutralGates {
-  const isRequired = makeRequired(parts);
-  const list = makeLister(parts);
+export function makeNeutralGates(
+  parts: GateParts,
+  limits = localLimits(parts.clock),
+): NeutralGates {
+  const isRequired = makeIsGateRequired(parts);
+  const list = makePullLister(parts);
   const rule = allowance({ max: postsPerHourMax, ms: 3_600_000 });
   const post = async (pull: PullSeen) => {
     const limit = limits.open(`installation ${pull.repository.installation} gate`, rule);
-    return limit.view().readyInMs > 0 ? "later" : await neutralize(parts, pull, limit);
+    return limit.view().readyInMs > 0 ? "later" : await postNeutralGate(parts, pull, limit);
   };
   /** By repository: the heads of open pull requests that have a gate. */
   const gated = new Map<number, ReadonlySet<Sha>>();
   return {
     async pull(pull) {
-      if (isLive(parts, pull)) return "a live run's";
+      if (isJudgedByLiveRun(parts, pull)) return "a live run's";
       if (!(await isRequired(pull.repository, pull.base, freshMs))) return "no gate required";
       return await post(pull);
     },
@@ -72,16 +75,16 @@ export function makeNeutralGates(parts: Parts, limits = localLimits(parts.clock)
       const own = await parts.repository(ref).ownChecks(pull.head);
       const check = copyResult(own, checkName, pull);
       if (check) await parts.repository(ref).checkOnce({ ...check, head });
-      const draft = copyResult(own, name, pull);
-      if (!draft && isLive(parts, pull)) {
+      const draft = copyResult(own, gateName, pull);
+      if (!draft && isJudgedByLiveRun(parts, pull)) {
         throw new OutsideError("GitHub does not show the unit's gate yet", { outcome: "none" });
       }
       if (!draft && !(await isRequired(ref, pull.base, 0))) return "no gate required";
-      await parts.repository(ref).checkOnce({ ...(draft ?? neutral(parts, pull)), head });
+      await parts.repository(ref).checkOnce({ ...(draft ?? neutralGateOf(parts, pull)), head });
       return draft?.conclusion ?? "neutral";
     },
     async sweep(repo) {
-      const open = (await list(repo))?.filter((pull) => !isLive(parts, pull));
+      const open = (await list(repo))?.filter((pull) => !isJudgedByLiveRun(parts, pull));
       if (!open) return;
       const done = new Set(open.map(({ head }) => head).filter((h) => gated.get(repo.id)?.has(h)));
       gated.set(repo.id, done);
@@ -93,7 +96,7 @@ export function makeNeutralGates(parts: Parts, limits = localLimits(parts.clock)
       }
       let posted = 0;
       for (const pull of due) {
-        const result = posted < sweptMax ? await post(pull) : "later";
+        const result = posted < postsPerSweepMax ? await post(pull) : "later";
         if (result === "neutral") posted += 1;
         if (result === "neutral" || result === "has a gate") done.add(pull.head);
       }
@@ -102,7 +105,7 @@ export function makeNeutralGates(parts: Parts, limits = localLimits(parts.clock)
 }
 
 /** Null while a long list is paused: a sweep is skipped for each page after the first. */
-function makeLister(parts: Parts) {
+function makePullLister(parts: GateParts) {
   const skips = new Map<number, number>();
   return async (ref: RepositoryRef): Promise<readonly PullSeen[] | null> => {
     const left = skips.get(ref.id) ?? 0;
@@ -119,37 +122,37 @@ function makeLister(parts: Parts) {
   };
 }
 
-function makeRequired(parts: Parts) {
+function makeIsGateRequired(parts: GateParts) {
   const known = new Map<string, { readonly at: Instant; readonly is: boolean }>();
   return async (ref: RepositoryRef, branch: string, ageMsMax: number): Promise<boolean> => {
     const [key, at] = [`${ref.id} ${branch}`, parts.clock.now()];
     for (const [old, one] of known) if (one.at < at - sweptMs) known.delete(old);
     const found = known.get(key);
     if (found && at - found.at < ageMsMax) return found.is;
-    const is = (await parts.repository(ref).rules(branch)).checks.includes(name);
+    const is = (await parts.repository(ref).rules(branch)).checks.includes(gateName);
     known.set(key, { at, is });
     return is;
   };
 }
 
 /** Whether a live run judges this commit or branch, whichever pull request shows it. */
-const isLive = ({ runs }: Parts, { repository, head, branch }: PullSeen): boolean =>
+const isJudgedByLiveRun = ({ runs }: GateParts, { repository, head, branch }: PullSeen): boolean =>
   runs.judges(repository.id, head, branch);
 
-async function neutralize(parts: Parts, pull: PullSeen, limit: Limit): Promise<string> {
+async function postNeutralGate(parts: GateParts, pull: PullSeen, limit: Limit): Promise<string> {
   let whyNot = "has a gate";
   const isWanted = async (): Promise<boolean> => {
-    const isUnits = (await isOnLiveBranch(parts, pull)) || isLive(parts, pull);
+    const isUnits = (await isOnLiveBranch(parts, pull)) || isJudgedByLiveRun(parts, pull);
     if (!isUnits && (await spend(limit, pull.repository.id))) return true;
     whyNot = isUnits ? "a live run's" : "later";
     return false;
   };
   const repository = parts.repository(pull.repository);
-  return (await repository.checkOnce(neutral(parts, pull), isWanted)) ? "neutral" : whyNot;
+  return (await repository.checkOnce(neutralGateOf(parts, pull), isWanted)) ? "neutral" : whyNot;
 }
 
 /** A run may not know its own branch's head yet: its push is unrecorded, or it was a person's. */
-async function isOnLiveBranch(parts: Parts, { repository, head }: PullSeen): Promise<boolean> {
+async function isOnLiveBranch(parts: GateParts, { repository, head }: PullSeen): Promise<boolean> {
   if (parts.runs.live(repository.id).length === 0) return false;
   const refs = await parts.api(repository).want({
     route: "GET /repos/{owner}/{repo}/git/matching-refs/{ref}",
@@ -163,13 +166,13 @@ async function isOnLiveBranch(parts: Parts, { repository, head }: PullSeen): Pro
     .some(({ ref }) => parts.runs.judges(repository.id, head, ref.slice("refs/heads/".length)));
 }
 
-function neutral({ runs }: Parts, { repository, head, branch }: PullSeen): CheckDraft {
+function neutralGateOf({ runs }: GateParts, { repository, head, branch }: PullSeen): CheckDraft {
   const run = runOfBranch(repository.id, branch ?? "");
   const isOurs = run && runs.runsOf(repository.id, issueOf(run)).some(({ id }) => id === run);
   const words = isOurs ? neutralGates.unverified : neutralGates.foreign;
   return {
     head,
-    name,
+    name: gateName,
     externalId: gateIds.neutral,
     status: "completed",
     conclusion: "neutral",
@@ -182,19 +185,19 @@ const conclusions = ["success", "failure", "action_required", "neutral", "cancel
 /** What a run's check of this name said on the pull request's head; null if there is none. */
 function copyResult(
   own: readonly answers.CheckRun[],
-  named: string,
+  name: string,
   pull: PullSeen,
 ): CheckDraft | null {
-  const found = own.find((one) => one.name === named && runOfCheck(one.external_id ?? ""));
+  const found = own.find((one) => one.name === name && runOfCheck(one.external_id ?? ""));
   const conclusion = conclusions.find((one) => one === found?.conclusion);
   if (!found || !conclusion) return null;
-  const what = named === name ? "The gate" : "The check";
+  const what = name === gateName ? "The gate" : "The check";
   const from = `${what}'s result on ${pull.head}. Quorum did not verify the merge group itself.`;
   const summary = `${from}\n\n${found.output?.summary ?? ""}`;
-  const words = { title: found.output?.title ?? named, summary };
+  const words = { title: found.output?.title ?? name, summary };
   return {
     head: pull.head,
-    name: named,
+    name,
     externalId: gateIds.group,
     status: "completed",
     conclusion,
@@ -202,14 +205,14 @@ function copyResult(
   };
 }
 
-const side = z.object({
+const sideShape = z.object({
   ref: z.string(),
   sha: z.string(),
   repo: z.object({ id: z.number() }).nullable(),
 });
 
 const pullShape = (repository: RepositoryRef) =>
-  z.object({ head: side, base: side }).transform(({ head, base }, context): PullSeen => {
+  z.object({ head: sideShape, base: sideShape }).transform(({ head, base }, context): PullSeen => {
     const sha = parseSha(head.sha);
     if (sha === null) context.addIssue({ code: "custom", message: "not a sha" });
     const branch = head.repo?.id === repository.id ? head.ref : null;
@@ -234,9 +237,9 @@ const listPulls = (api: Api): Promise<readonly PullSeen[]> =>
     shape: z.array(pullShape(api.repository)),
   });
 
-// § Stops GitHub from creating a check suite for Quorum on every push, where it would stay queued.
+// GitHub creates a check suite for Quorum on every push, where it would stay queued.
 
-interface Parts__suites {
+interface SuiteParts {
   readonly appId: number;
   readonly clock: Clock;
   readonly log: Log;
@@ -261,16 +264,14 @@ const nothingToCheck = {
  * @returns what to do about a suite that GitHub created; its result is for the log. A repository
  * costs at most 21 writes a day, even if GitHub refuses the preference. Throws OutsideError.
  */
-export function makeSuites(
-  parts: Parts__suites,
-): (ref: RepositoryRef, head: Sha) => Promise<string> {
+export function makeSuites(parts: SuiteParts): (ref: RepositoryRef, head: Sha) => Promise<string> {
   const days = new Map<number, { readonly until: Instant; left: number }>();
   const turns = makeTurns();
   return (ref, head) =>
     turns(String(ref.id), async () => {
       let day = days.get(ref.id);
       if (!day || day.until <= parts.clock.now()) {
-        await turnOff(parts, ref);
+        await turnOffAutomaticSuites(parts, ref);
         day = { until: parts.clock.now() + dayMs, left: completionsPerDay };
         days.set(ref.id, day);
       }
@@ -282,7 +283,7 @@ export function makeSuites(
 }
 
 /** Source: GitHub docs, "Update repository preferences for check suites". */
-async function turnOff(parts: Parts__suites, ref: RepositoryRef): Promise<void> {
+async function turnOffAutomaticSuites(parts: SuiteParts, ref: RepositoryRef): Promise<void> {
   try {
     await parts.api(ref).want({
       route: "PATCH /repos/{owner}/{repo}/check-suites/preferences",

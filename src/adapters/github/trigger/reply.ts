@@ -19,7 +19,7 @@ export interface ReplyContext {
   replying?(): void;
 }
 
-interface On {
+interface IssueAddress {
   readonly place: Place;
   readonly issue: Pick<IssueSeen, "number">;
 }
@@ -27,15 +27,15 @@ interface On {
 export type Commented = Extract<Outcome, { readonly kind: "comment" }>;
 
 /**
- * Writes one comment per marker. Call it outside the issue's turn, which a stop needs.
+ * Writes one comment per marker. Call it outside the issue's lock, which a stop needs.
  * @returns false when the limit is reached and nothing was written.
  */
 export async function reply(
   context: ReplyContext,
-  { place, issue }: On,
+  { place, issue }: IssueAddress,
   marker: string,
   words: string,
-  kind: Write = "reply",
+  kind: WriteKind = "reply",
 ): Promise<boolean> {
   const text = await context.replyLimit(place.repository, issue.number, marker, words, kind);
   if (text === null) return false;
@@ -46,7 +46,12 @@ export async function reply(
 }
 
 /** Never rejects, and is not retried: nothing depends on a reaction, and the log has each write. */
-export async function react(context: ReplyContext, on: On, to: Subject, reaction: Reaction) {
+export async function react(
+  context: ReplyContext,
+  on: IssueAddress,
+  to: Subject,
+  reaction: Reaction,
+) {
   const { repository } = on.place;
   const key = `${to.kind} ${to.id} ${reaction}`;
   const allowed = context.replyLimit(repository, on.issue.number, key, "", "reaction");
@@ -62,9 +67,9 @@ export const refusedMark = "<!-- quorum:refused -->";
 
 export const answerMarker = (comment: number): string => `<!-- quorum:answer ${comment} -->`;
 
-const markers = /^(?:<!-- quorum:answer \d+ -->\n)+/;
+const leadingMarkers = /^(?:<!-- quorum:answer \d+ -->\n)+/;
 const recentMs = 30 * 60_000;
-/** The command itself included. */
+/** How many comments may follow a reply that is still edited, the command itself included. */
 const commentsBelowMax = 5;
 const answersMax = 30;
 const sharedCharsMax = 30_000;
@@ -87,16 +92,17 @@ export function answerInThread(context: ReplyContext, command: Commented, words:
     if (words !== "" && (await limited(words)) === null) return false;
     const all = await threads.read(issue.number, thread);
     if (all.some((one) => markersOf(one).includes(marker))) return true;
-    const last = editable(all, command, words);
+    const last = findEditableReply(all, command, words);
     // Its author cannot have read an answer that was written after the command.
     const isRead = last !== null && last.at <= at;
     const isNeeded = command.review !== undefined || (isRead && last.body.includes(refusedMark));
     if (words === "" && !isNeeded) return true;
-    const text = await limited(words || corrected);
+    const text = await limited(words || carriedOutText);
     if (text === null) return false;
     const before = last === null ? [] : markersOf(last);
-    const kept = last === null || isRead ? "" : `${last.body.replace(markers, "")}\n\n---\n\n`;
-    const note = last === null ? "" : `\n\n${editedFor(sender.login)}`;
+    const kept =
+      last === null || isRead ? "" : `${last.body.replace(leadingMarkers, "")}\n\n---\n\n`;
+    const note = last === null ? "" : `\n\n${editNote(sender.login)}`;
     const body = [...before, marker, kept + text + note].join("\n");
     await (thread === undefined
       ? context.repository(place.repository).comment(issue.number, before[0] ?? marker, body)
@@ -106,10 +112,17 @@ export function answerInThread(context: ReplyContext, command: Commented, words:
 }
 
 const markersOf = ({ isOwn, body }: Posted): readonly string[] =>
-  (isOwn && markers.exec(body)?.[0].trimEnd().split("\n")) || [];
+  (isOwn && leadingMarkers.exec(body)?.[0].trimEnd().split("\n")) || [];
 
-/** Never a reply to somebody else, who may not have read it yet. */
-function editable(all: readonly Posted[], { sender, at }: Commented, words: string): Posted | null {
+/**
+ * The sender's last reply, if it is recent, near the end and has room for more. A reply to somebody
+ * else is never edited, because they may not have read it yet.
+ */
+function findEditableReply(
+  all: readonly Posted[],
+  { sender, at }: Commented,
+  words: string,
+): Posted | null {
   const own = all.flatMap(({ id, by }) => (by === sender.id ? answerMarker(id) : []));
   const last = all
     .slice(-1 - commentsBelowMax)
@@ -119,26 +132,26 @@ function editable(all: readonly Posted[], { sender, at }: Commented, words: stri
   return hasRoom && markersOf(last).length < answersMax ? last : null;
 }
 
-const corrected = "The command was carried out. See the status comment for progress.";
+const carriedOutText = "The command was carried out. See the status comment for progress.";
 
-const editedFor = (login: string): string =>
+const editNote = (login: string): string =>
   `<sub>Edited to answer a later command by ${quoted(login)}.</sub>`;
 
-// § Limits replies to labels and commands, so that a loop or flood leaves writes for the runs.
+// Limits replies to labels and commands, so that a loop or flood leaves writes for the runs.
 
 /**
- * In an hour. Each kind has limits of its own, so that reactions and the notices that anybody can
- * cause leave the replies to maintainers. Quorum allows itself 400 writes in all.
+ * Writes in an hour. Each kind has limits of its own, so that reactions, and the notices that
+ * anybody can cause, do not use up the replies to maintainers. Quorum allows itself 400 in all.
  */
 const limits = {
   reply: { issueMax: 20, installationMax: 100 },
   reaction: { issueMax: 40, installationMax: 100 },
   notice: { issueMax: 20, installationMax: 30 },
-  /** Of the settings, on a pull request from a fork. */
+  /** Check runs that strangers can cause, such as that of the settings in a fork. */
   check: { issueMax: 10, installationMax: 30 },
 };
 
-type Write = keyof typeof limits;
+type WriteKind = keyof typeof limits;
 
 const hourMs = 3_600_000;
 
@@ -151,10 +164,10 @@ export type ReplyLimit = (
   issue: number,
   marker: string,
   words: string,
-  kind?: Write,
+  kind?: WriteKind,
 ) => Promise<string | null>;
 
-interface Counted {
+interface CountedReply {
   readonly at: Instant;
   readonly issue: string;
   readonly marker: string;
@@ -164,18 +177,18 @@ interface Counted {
 
 /** An installation's count is kept in `shared`; an issue's in memory, so a restart resets it. */
 export function makeReplyLimit(clock: Clock, shared = localLimits(clock)): ReplyLimit {
-  const counted = new Map<string, Set<Counted>>();
+  const counted = new Map<string, Set<CountedReply>>();
 
-  async function count({ installation, id }: RepositoryRef, kind: Write, onIssue: number) {
+  async function count({ installation, id }: RepositoryRef, kind: WriteKind, onIssue: number) {
     const rule = allowance(hourWindow(limits[kind].installationMax));
     const limit = shared.open(`installation ${installation} ${kind}`, rule);
     if (!(await spend(limit, id))) return null;
-    return kind === "reply" ? noticeAt(onIssue, limit.view().starts) : "";
+    return kind === "reply" ? limitNotice(onIssue, limit.view().starts) : "";
   }
 
   return async (repository, number, marker, words, kind = "reply") => {
     const [at, key] = [clock.now(), `${repository.installation} ${kind}`];
-    const all = counted.get(key) ?? new Set<Counted>();
+    const all = counted.get(key) ?? new Set<CountedReply>();
     counted.set(key, all);
     for (const old of all) if (old.at <= at - hourMs) all.delete(old);
     const issue = `${repository.id}/${number}`;
@@ -194,7 +207,7 @@ export function makeReplyLimit(clock: Clock, shared = localLimits(clock)): Reply
   };
 }
 
-function noticeAt(onIssue: number, inInstallation: number): string {
+function limitNotice(onIssue: number, inInstallation: number): string {
   const { issueMax: issueRepliesMax, installationMax: installationRepliesMax } = limits.reply;
   if (onIssue < issueRepliesMax && inInstallation !== installationRepliesMax) return "";
   const limit =

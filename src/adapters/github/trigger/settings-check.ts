@@ -29,7 +29,7 @@ export async function checkSettings(parts: Parts, pull: PullSeen, number: number
   if (isOwnBranch(pull.branch ?? "")) return "settings are protected";
   const api = parts.api(pull.repository);
   const isShared = pull.repository.name === sharedRepository;
-  const all = await changedFiles(api, number);
+  const all = await listChangedFiles(api, number);
   const changed = all.filter(
     ({ filename: path }) =>
       settingsPaths.some((one) => one === path) || (isShared && isPreset(path)),
@@ -84,7 +84,7 @@ const stemOf = ({ filename }: ChangedFile): string => filename.replace(/\.ya?ml$
 const isPreset = (path: string): boolean =>
   path.replace(/\/[^/]+\.ya?ml$/, "") === presetsFolder && path !== presetsFolder;
 
-const changedFiles = (api: Api, number: number): Promise<readonly ChangedFile[]> =>
+const listChangedFiles = (api: Api, number: number): Promise<readonly ChangedFile[]> =>
   api.list({
     route: "GET /repos/{owner}/{repo}/pulls/{pull_number}/files",
     phase: "read",

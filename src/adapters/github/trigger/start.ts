@@ -1,4 +1,5 @@
-// From a label or `/quorum run` to a started run: permission, frozen inputs, settings, way to CI.
+// From a label or `/quorum run` to a started run: permission, limits, the issue with its comments,
+// the settings, and the way to CI.
 import { createHash } from "node:crypto";
 import { z } from "zod";
 import { issueRefusal } from "../../../core/brief/issue.ts";
@@ -58,6 +59,41 @@ export const ageMsMax = 7 * 24 * 3_600_000;
 const runOfRequest = ({ place, issue, cause }: RunRequest): RunId =>
   runId(place.repository, issue.number, digest(cause));
 
+type LabelOutcome = Extract<Outcome, { readonly kind: "trigger" }>;
+
+/**
+ * Starts a run and reacts, or says in one comment why not. A label that no maintainer added is
+ * answered once per issue, so that no bot can keep Quorum writing. Throws OutsideError when it has
+ * to be tried again.
+ * @returns what came of it, for the log.
+ */
+export async function labelled(context: TriggerContext, label: LabelOutcome): Promise<string> {
+  const { place, issue, sender } = label;
+  const cause = `label:${issue.id}:${label.label}:${label.at}`;
+  const wish = { ...label, cause, at: Date.parse(label.at) };
+  const refuse = async (words: string, isNotice: boolean): Promise<string> => {
+    const name = isNotice ? `${place.repository.id}/${issue.number}` : runOfRequest(wish);
+    const marker = `<!-- quorum:trigger ${name} -->`;
+    const replied = await reply(context, label, marker, words, isNotice ? "notice" : "reply");
+    return replied ? "refused" : "refused; reply limit reached";
+  };
+  const started = await request(context, wish);
+  if (!started.ok) return await refuse(started.error, label.isBot === true);
+  // Only an issue template adds a label for somebody who may not triage.
+  if (started.value === "not permitted" && sender.id === issue.author?.id) {
+    return await refuse(templateLabelText(label.label), true);
+  }
+  if (started.value === "started") {
+    context.replying?.();
+    await react(context, label, { kind: "issue", id: issue.number }, "eyes");
+  }
+  return started.value;
+}
+
+const templateLabelText = (label: string): string =>
+  `The label ${quoted(label)} came with the issue, so no run was started. Someone with write ` +
+  "access can start one by commenting `/quorum run`.";
+
 /**
  * Starts at most one run for one cause, and none while another is live on the issue; one that is
  * stopped or in review gives way. Throws OutsideError when it has to be tried again.
@@ -65,10 +101,10 @@ const runOfRequest = ({ place, issue, cause }: RunRequest): RunId =>
  */
 export const request = (context: TriggerContext, wish: RunRequest) =>
   context.turns(`${wish.place.repository.id}/${wish.issue.number}`, () =>
-    attempt(context, wish, runOfRequest(wish)),
+    checkAndStart(context, wish, runOfRequest(wish)),
   );
 
-async function attempt(
+async function checkAndStart(
   context: TriggerContext,
   wish: RunRequest,
   run: RunId,
@@ -79,20 +115,20 @@ async function attempt(
   const runs = context.runs.runsOf(place.repository.id, issue.number);
   if (runs.some((one) => one.id === run)) return ok("exists");
   if (wish.isBot && runs.some((one) => one.standing !== "over")) return ok("labelled by a bot");
-  // The settings decide for a bot.
+  // A bot's permission is not asked: `trigger.bots` in the settings decides further down.
   const level = wish.isBot ? "write" : await context.permission(place.repository, sender);
   if (!atLeast(level, "triage")) return ok("not permitted");
   if (!atLeast(level, "write")) return no(refusals.notAllowed(sender.login));
   const live = runs.find((one) => one.standing === "live");
   if (live) return no(refusals.alreadyRunning(live.id));
-  const unfit = unfitness(issue);
+  const unfit = unfitIssueRefusal(issue);
   if (unfit !== null) return no(unfit);
   if ((await context.runs.hasRoom?.()) === false) return no(refusals.noRoom());
   const main = await readBase(context.repository(place.repository), place.defaultBranch);
   const base = main.ok ? await readTarget(context, wish, main.value) : main;
   if (!base.ok) return no(base.error);
   if (wish.isBot && (runs.length > 0 || !isListedBot(base.value.config, sender))) {
-    return no(byBot(sender));
+    return no(unlistedBotText(sender));
   }
   const question = await openPullQuestion(context.threads(place.repository), wish, runs);
   if (question !== null) return no(question);
@@ -101,7 +137,7 @@ async function attempt(
   if (forbidden) return no(refusals.byRules(forbidden));
   const snapshot = await readIssue(context, wish);
   if (!snapshot.ok) return no(snapshot.error);
-  const mode = await modeOf(context, wish, base.value);
+  const mode = await chooseMode(context, wish, base.value);
   // Of two requests at once, the second must see the first's run.
   return await context.turns(`starts ${place.repository.id}`, async () => {
     const limit = await loading(() =>
@@ -117,19 +153,18 @@ async function attempt(
         isReplaced: true,
       });
     }
-    return ok(
-      await start(context, { ...wish, mode }, run, { ...base.value, rules }, snapshot.value),
-    );
+    const target = { ...base.value, rules };
+    return ok(await startRun(context, { ...wish, mode }, run, target, snapshot.value));
   });
 }
 
-type IssueRead = Pick<Started, "issue" | "material">;
+type IssueInputs = Pick<Started, "issue" | "material">;
 
 /** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
 async function readIssue(
   context: TriggerContext,
   wish: RunRequest,
-): Promise<Result<IssueRead, string>> {
+): Promise<Result<IssueInputs, string>> {
   const { number, title, body, author } = wish.issue;
   try {
     const comments = await context.discussion(wish.place.repository, wish.issue, wish.at);
@@ -149,7 +184,7 @@ async function readIssue(
  * An issue reaches all agents alike, so votes do not guard against instructions in it: words of
  * somebody without write access never lead to a merge into the base branch without an approval.
  */
-async function modeOf(
+async function chooseMode(
   context: TriggerContext,
   wish: RunRequest,
   { config, chosen }: Target,
@@ -162,7 +197,7 @@ async function modeOf(
   return atLeast(level, "write") ? "auto" : "plan";
 }
 
-function unfitness(issue: IssueSeen): string | null {
+function unfitIssueRefusal(issue: IssueSeen): string | null {
   if (!issue.open) return refusals.closedIssue();
   if (issue.isEdited) return refusals.editedIssue();
   if (issue.body.trim() === "") return refusals.emptyIssue();
@@ -195,12 +230,12 @@ export async function readBase(
   }
 }
 
-async function start(
+async function startRun(
   context: TriggerContext,
   wish: RunRequest,
   run: RunId,
   base: Target & { readonly rules: RunRules | null },
-  read: IssueRead,
+  read: IssueInputs,
 ): Promise<string> {
   const { place, sender, mode } = wish;
   const { config } = base;
@@ -243,11 +278,11 @@ export function digest(text: string): string {
   return (hash.readUInt32BE(0) % 36 ** 4).toString(36).padStart(4, "0");
 }
 
-// § What may keep a well-formed request from starting a run: an open pull request, and the limits.
+// What may keep a well-formed request from starting a run: an open pull request, and the limits.
 
 const pullsShownMax = 5;
 
-interface Wish {
+interface StartRequest {
   readonly place: Place;
   readonly issue: { readonly number: number };
   readonly sender: Actor;
@@ -261,7 +296,7 @@ interface Wish {
  */
 async function openPullQuestion(
   threads: Threads,
-  { issue, mode, isConfirmed }: Wish,
+  { issue, mode, isConfirmed }: StartRequest,
   earlier: readonly RunSeen[],
 ): Promise<string | null> {
   if (isConfirmed) return null;
@@ -277,13 +312,18 @@ async function openPullQuestion(
   );
 }
 
-const defaults = { runsAtOnceMax: 50, runsPerPersonHourMax: 60 };
+const defaultLimits = { runsAtOnceMax: 50, runsPerPersonHourMax: 60 };
 const hourMs = 3_600_000;
 
 /** Why the repository's limits allow no further run now; null if they do. */
-export function limitRefusal(runs: Runs, config: Config, wish: Wish, now: Instant): string | null {
+export function limitRefusal(
+  runs: Runs,
+  config: Config,
+  wish: StartRequest,
+  now: Instant,
+): string | null {
   const [repository, by] = [wish.place.repository.id, wish.sender];
-  const atOnceMax = config.trigger?.runsAtOnceMax ?? defaults.runsAtOnceMax;
+  const atOnceMax = config.trigger?.runsAtOnceMax ?? defaultLimits.runsAtOnceMax;
   const working = runs
     .live(repository)
     .filter((one) => one.isWorking)
@@ -296,7 +336,7 @@ export function limitRefusal(runs: Runs, config: Config, wish: Wish, now: Instan
       "or waits for approval, comment `/quorum run`."
     );
   }
-  const hourMax = config.trigger?.runsPerPersonHourMax ?? defaults.runsPerPersonHourMax;
+  const hourMax = config.trigger?.runsPerPersonHourMax ?? defaultLimits.runsPerPersonHourMax;
   const oldest = runs.startedBy(repository, by.id, now - hourMs).at(hourMax - 1);
   if (oldest === undefined) return null;
   return (
@@ -308,20 +348,20 @@ export function limitRefusal(runs: Runs, config: Config, wish: Wish, now: Instan
 
 /** Whether the settings let this bot's label start a run. */
 const isListedBot = ({ trigger }: Config, { login }: Actor): boolean =>
-  (trigger?.bots ?? []).some((name) => bare(name) === bare(login));
+  (trigger?.bots ?? []).some((name) => botNameOf(name) === botNameOf(login));
 
-const bare = (login: string): string => login.toLowerCase().replace(/\[bot\]$/, "");
+const botNameOf = (login: string): string => login.toLowerCase().replace(/\[bot\]$/, "");
 
-const byBot = ({ login }: Actor): string =>
-  `The bot ${quoted(bare(login))} added the label, so no run was started. Someone with write ` +
-  "access can start one by commenting `/quorum run`. A bot that is listed under `trigger.bots` " +
-  "in the settings can start an issue's first run, which then waits for approval.";
+const unlistedBotText = ({ login }: Actor): string =>
+  `The bot ${quoted(botNameOf(login))} added the label, so no run was started. Someone with ` +
+  "write access can start one by commenting `/quorum run`. A bot that is listed under " +
+  "`trigger.bots` in the settings can start an issue's first run, which then waits for approval.";
 
-// § The comments that belong to an issue: its author's and those of people with write access.
+// The comments that belong to an issue: its author's and those of people with write access.
 
 type Discussion = NonNullable<IssueSnapshot["comments"]>;
 
-const comment = z.object({
+const commentShape = z.object({
   body: z.string().nullish(),
   user: z.object({ id: z.number(), login: z.string(), type: z.string() }).nullable(),
   created_at: z.string(),
@@ -351,7 +391,7 @@ export async function discussionOf(
     phase: "read",
     doing: `reading the comments on #${issue.number}`,
     parameters: { issue_number: issue.number },
-    shape: z.array(comment),
+    shape: z.array(commentShape),
   });
   const known = new Map(issue.author ? [[issue.author.id, true]] : []);
   const counts = async (user: Actor): Promise<boolean> => {
@@ -367,39 +407,3 @@ export async function discussionOf(
   }
   return kept;
 }
-
-// § What a label of Quorum's leads to: a run and a reaction, or one comment that says why not.
-
-type Labelled = Extract<Outcome, { readonly kind: "trigger" }>;
-
-/**
- * A label that no maintainer added is answered in one comment per issue, so that no bot can keep
- * Quorum writing. Throws OutsideError when it has to be tried again.
- * @returns what came of it, for the log.
- */
-export async function labelled(context: TriggerContext, label: Labelled): Promise<string> {
-  const { place, issue, sender } = label;
-  const cause = `label:${issue.id}:${label.label}:${label.at}`;
-  const wish = { ...label, cause, at: Date.parse(label.at) };
-  const refuse = async (words: string, isNotice: boolean): Promise<string> => {
-    const name = isNotice ? `${place.repository.id}/${issue.number}` : runOfRequest(wish);
-    const marker = `<!-- quorum:trigger ${name} -->`;
-    const replied = await reply(context, label, marker, words, isNotice ? "notice" : "reply");
-    return replied ? "refused" : "refused; reply limit reached";
-  };
-  const started = await request(context, wish);
-  if (!started.ok) return await refuse(started.error, label.isBot === true);
-  // Only an issue template adds a label for somebody who may not triage.
-  if (started.value === "not permitted" && sender.id === issue.author?.id) {
-    return await refuse(byTemplate(label.label), true);
-  }
-  if (started.value === "started") {
-    context.replying?.();
-    await react(context, label, { kind: "issue", id: issue.number }, "eyes");
-  }
-  return started.value;
-}
-
-const byTemplate = (label: string): string =>
-  `The label ${quoted(label)} came with the issue, so no run was started. Someone with write ` +
-  "access can start one by commenting `/quorum run`.";

@@ -11,8 +11,8 @@ import type { TriggerContext } from "./start.ts";
 type Halt = Extract<Outcome, { readonly kind: "halt" }>;
 
 /**
- * Believes no webhook that came late: the issue is looked at again before anything is stopped.
- * Throws OutsideError when it has to be tried again.
+ * A webhook may come late, so the issue is read again before anything is stopped. Throws
+ * OutsideError when it has to be tried again.
  * @returns what came of it, for the log.
  */
 export const halt = (context: TriggerContext, outcome: Halt): Promise<string> =>
@@ -26,7 +26,7 @@ export const halt = (context: TriggerContext, outcome: Halt): Promise<string> =>
     );
     const ended = isClosed ? runs.filter(({ standing }) => standing === "over") : [];
     if (run === undefined && ended.length === 0) return "no run";
-    const event = await reason(context, outcome);
+    const event = await findHaltEvent(context, outcome);
     if (event === null) return "not so, or not permitted";
     const result = run ? await tellRun(context, outcome, run.id, event) : "no run";
     // A run that failed or was replaced no longer closes its pull requests itself.
@@ -43,14 +43,14 @@ async function tellRun(context: TriggerContext, outcome: Halt, run: RunId, event
     .live(outcome.place.repository.id)
     .find(({ id }) => id === run)?.completingPull;
   if (pull !== undefined && outcome.why === "closed") {
-    return await closedByMerge(context, outcome, { run, pull, event });
+    return await stopUnlessMerged(context, outcome, { run, pull, event });
   }
   const told = await context.runs.tell(run, event);
   return told.ok ? event.kind : "over";
 }
 
 /** The merge that completes a run closes its issue. That is no stop, and a poll ends the run. */
-async function closedByMerge(
+async function stopUnlessMerged(
   context: TriggerContext,
   { place }: Halt,
   { run, pull, event }: { readonly run: RunId; readonly pull: number; readonly event: Event },
@@ -61,8 +61,8 @@ async function closedByMerge(
   return isMerged ? "completed" : event.kind;
 }
 
-/** What the run is told; null where the issue is as the run wants it. */
-async function reason(context: TriggerContext, outcome: Halt): Promise<Event | null> {
+/** The event that stops or ends the run; null if the issue, as it is now, gives no cause. */
+async function findHaltEvent(context: TriggerContext, outcome: Halt): Promise<Event | null> {
   const { place, issue, sender, why } = outcome;
   const now = await context.issue(place.repository, issue.number);
   const stopped = { kind: "stopped", at: context.clock.now(), by: sender } as const;

@@ -1,4 +1,5 @@
-// How CI will see a run, and whether the run can succeed, given who Quorum acts as.
+// The terms that a run starts with: how CI will see it, the repository's rules and conventions, and
+// whether it can succeed at all, given who Quorum acts as.
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
 import type { Config } from "../../../core/config/config.ts";
@@ -79,9 +80,10 @@ function tokenRefusal(run: RunId, base: Base): string | null {
   );
 }
 
-// § What a repository requires of pull requests, read before a run starts.
-
-/** Null when neither branch has rules. Throws OutsideError when GitHub cannot say. */
+/**
+ * The rules of the base and of the run branch; null when neither has any. Throws OutsideError when
+ * GitHub cannot say.
+ */
 export async function readRules(
   repository: Repository,
   branch: string,
@@ -101,9 +103,8 @@ export const skipsDrafts = (tree: Tree): boolean =>
       path.startsWith(".github/workflows/") && textAt(tree, path)?.includes("pull_request.draft"),
   );
 
-// § What a run takes from the latest commits, and the accounts that its own commits name.
-
 /**
+ * What a run takes from the latest commits, and the accounts that its own commits name.
  * Throws OutsideError when it has to be tried again.
  * @param requester null in a local run, where nobody has an account.
  */
@@ -128,14 +129,12 @@ export async function readHistoryTerms(
   return { conventions, risk: { kind: "none", cause } };
 }
 
-// § What has reported on the base's latest commits, which shows the CI that a run should expect.
-
 /** More than the head, whose CI may not have started yet, or may have been skipped. */
 const commitsMax = 3;
 
 /**
- * The checks and statuses of the latest commits up to `head`; none where GitHub refuses to say.
- * Throws OutsideError when it has to be tried again.
+ * The checks and statuses of the latest commits up to `head`, which show the CI that a run should
+ * expect; none where GitHub refuses to say. Throws OutsideError when it has to be tried again.
  */
 export async function recentChecks(
   api: Api,

@@ -1,4 +1,5 @@
-// Which way CI will see a run: the `on:` filters of the base's workflows, read at the trigger.
+// Reads a repository's workflows: which way CI will see a run, according to their `on:` filters,
+// and whether one of them runs Quorum's action.
 import { parse, parseDocument } from "yaml";
 import { z } from "zod";
 import type { Config } from "../../../core/config/config.ts";
@@ -8,24 +9,24 @@ import { actionsApp } from "../../../core/run/workflow-token.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
 import type { JournalRef } from "../action/journal-ref.ts";
 
-const names = z.union([z.string().transform((one) => [one]), z.array(z.string())]);
+const nameList = z.union([z.string().transform((one) => [one]), z.array(z.string())]);
 
 const filters = z
   .object({
-    branches: names.optional(),
-    "branches-ignore": names.optional(),
-    tags: names.optional(),
-    "tags-ignore": names.optional(),
-    types: names.optional(),
+    branches: nameList.optional(),
+    "branches-ignore": nameList.optional(),
+    tags: nameList.optional(),
+    "tags-ignore": nameList.optional(),
+    types: nameList.optional(),
   })
   .nullable();
 
 const triggers = z.union([
-  names.transform((list) => Object.fromEntries(list.map((one) => [one, null]))),
+  nameList.transform((list) => Object.fromEntries(list.map((one) => [one, null]))),
   z.record(z.string(), z.unknown()),
 ]);
 
-const workflow = z.object({ on: triggers });
+const triggersShape = z.object({ on: triggers });
 
 type Filters = z.output<typeof filters>;
 type Triggers = Readonly<Record<string, unknown>>;
@@ -39,7 +40,7 @@ interface Branches {
 
 /**
  * `units`: a push of a unit or its pull request starts something · `line`: only what happens on
- * the way from the line to the base does · `none`: nothing does, as far as the workflows say.
+ * the way from the run branch to the base does · `none`: nothing does, as far as workflows say.
  * Filters by path are taken to match: then CI is waited for rather than passed over. Checks that
  * are required of another app than GitHub Actions are taken to start everywhere.
  */
@@ -81,11 +82,13 @@ export function ciWithToken(tree: Tree, config: Config, branches: Branches) {
   };
 }
 
+const isWorkflow = (path: string): boolean => /^\.github\/workflows\/[^/]+\.ya?ml$/.test(path);
+
 /** By path, without Quorum's own. Files that do not parse start nothing, as on GitHub. */
 function workflowsOf(tree: Tree): ReadonlyMap<string, Triggers> {
   const found = new Map<string, Triggers>();
   for (const path of tree.keys()) {
-    if (!/^\.github\/workflows\/[^/]+\.ya?ml$/.test(path)) continue;
+    if (!isWorkflow(path)) continue;
     const text = textAt(tree, path) ?? "";
     const on = onlyUsesAction(text) ? null : readTriggers(text);
     if (on !== null) found.set(path, on);
@@ -100,7 +103,7 @@ function readTriggers(text: string): Triggers | null {
   try {
     const document = parseDocument(text, { version: "1.2" });
     if (document.errors.length > 0) return null;
-    const read = workflow.safeParse(document.toJS({ maxAliasCount: 100 }));
+    const read = triggersShape.safeParse(document.toJS({ maxAliasCount: 100 }));
     return read.success ? read.data.on : null;
   } catch {
     return null;
@@ -114,7 +117,7 @@ function pushStarts(on: Triggers, branch: string): boolean {
   if (read === null) return true;
   const named = read.branches ?? read["branches-ignore"];
   const onlyTags = named === undefined && (read.tags ?? read["tags-ignore"]) !== undefined;
-  return !onlyTags && reaches(read, branch);
+  return !onlyTags && passesBranchFilter(read, branch);
 }
 
 /** Whether a pull request into a branch starts the workflow when it is opened or pushed to. */
@@ -123,7 +126,10 @@ function pullStarts(on: Triggers, target: string): boolean {
   if (read === undefined) return false;
   if (read === null) return true;
   const types = read.types ?? ["opened", "synchronize"];
-  return types.some((one) => one === "opened" || one === "synchronize") && reaches(read, target);
+  return (
+    types.some((one) => one === "opened" || one === "synchronize") &&
+    passesBranchFilter(read, target)
+  );
 }
 
 function filtersOf(on: Triggers, event: string): Filters | undefined {
@@ -132,15 +138,16 @@ function filtersOf(on: Triggers, event: string): Filters | undefined {
   return read.success ? read.data : undefined;
 }
 
-function reaches(read: NonNullable<Filters>, branch: string): boolean {
+function passesBranchFilter(read: NonNullable<Filters>, branch: string): boolean {
   if (read.branches !== undefined) return admits(read.branches, branch);
   const ignore = read["branches-ignore"];
   return ignore === undefined || !admits(ignore, branch);
 }
 
-// § GitHub's filter patterns for branches, matched in bounded time: length of pattern times of name.
+// GitHub's filter patterns for branches. Matching takes at most the pattern's length times the
+// name's.
 
-type Piece =
+type PatternPiece =
   | { readonly kind: "set"; readonly has: (char: string) => boolean; readonly times: Times }
   /** `*` stops at a slash, `**` does not. */
   | { readonly kind: "star"; readonly slashes: boolean };
@@ -152,10 +159,10 @@ type Times = "one" | "optional" | "many";
  * Source: GitHub docs, "Workflow syntax", filter pattern cheat sheet.
  */
 export function matches(pattern: string, name: string): boolean {
-  const pieces = piecesOf(pattern.slice(0, 500));
+  const pieces = parsePattern(pattern.slice(0, 500));
   /** Positions in the name that the pieces so far can reach. */
   let reached = new Set([0]);
-  for (const piece of pieces) reached = step(piece, reached, name);
+  for (const piece of pieces) reached = advance(piece, reached, name);
   return reached.has(name.length);
 }
 
@@ -169,7 +176,7 @@ export function admits(patterns: readonly string[], name: string): boolean {
   return admitted;
 }
 
-function step(piece: Piece, from: ReadonlySet<number>, name: string): Set<number> {
+function advance(piece: PatternPiece, from: ReadonlySet<number>, name: string): Set<number> {
   const reached = new Set<number>();
   for (let at = 0; at <= name.length; at += 1) {
     const char = name[at - 1];
@@ -187,8 +194,8 @@ function step(piece: Piece, from: ReadonlySet<number>, name: string): Set<number
   return reached;
 }
 
-function piecesOf(pattern: string): Piece[] {
-  const pieces: Piece[] = [];
+function parsePattern(pattern: string): PatternPiece[] {
+  const pieces: PatternPiece[] = [];
   for (let at = 0; at < pattern.length; at += 1) {
     const char = pattern[at] ?? "";
     const last = pieces.at(-1);
@@ -200,7 +207,11 @@ function piecesOf(pattern: string): Piece[] {
       pieces.push({ ...last, times: char === "?" ? "optional" : "many" });
     } else if (char === "[" && pattern.indexOf("]", at + 2) !== -1) {
       const end = pattern.indexOf("]", at + 2);
-      pieces.push({ kind: "set", has: inBrackets(pattern.slice(at + 1, end)), times: "one" });
+      pieces.push({
+        kind: "set",
+        has: parseCharacterSet(pattern.slice(at + 1, end)),
+        times: "one",
+      });
       at = end;
     } else {
       if (char === "\\" && at + 1 < pattern.length) at += 1;
@@ -211,7 +222,7 @@ function piecesOf(pattern: string): Piece[] {
   return pieces;
 }
 
-function inBrackets(inside: string): (char: string) => boolean {
+function parseCharacterSet(inside: string): (char: string) => boolean {
   const ranges: (readonly [string, string])[] = [];
   for (let at = 0; at < inside.length; at += 1) {
     const from = inside[at] ?? "";
@@ -222,20 +233,18 @@ function inBrackets(inside: string): (char: string) => boolean {
   return (char) => ranges.some(([from, to]) => from <= char && char <= to);
 }
 
-// § Whether a repository has a workflow in which Quorum's action handles labels and commands.
+// Whether a repository has a workflow in which Quorum's action handles labels and commands.
 
-const step__workflow = z.object({
+const stepShape = z.object({
   uses: z.string().default(""),
   with: z.record(z.string(), z.unknown()).catch({}),
 });
-const shape = z.object({
+const jobsShape = z.object({
   on: z.unknown(),
-  jobs: z.record(z.string(), z.object({ steps: z.array(step__workflow).default([]) })),
+  jobs: z.record(z.string(), z.object({ steps: z.array(stepShape).default([]) })),
 });
 
 const charsMax = 64 * 1024;
-
-const isWorkflow = (path: string): boolean => /^\.github\/workflows\/[^/]+\.ya?ml$/.test(path);
 
 export const treeUsesAction = (tree: Tree): boolean =>
   [...tree.keys()].some((path) => isWorkflow(path) && usesAction(textAt(tree, path) ?? ""));
@@ -268,7 +277,7 @@ function jobsWithAction(text: string): readonly boolean[] {
 /** A file that does not parse starts nothing, as on GitHub. */
 export function parseWorkflow(text: string) {
   try {
-    return shape.parse(JSON.parse(JSON.stringify(parse(text, { logLevel: "error" }))));
+    return jobsShape.parse(JSON.parse(JSON.stringify(parse(text, { logLevel: "error" }))));
   } catch {
     return null;
   }

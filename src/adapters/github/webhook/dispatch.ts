@@ -1,4 +1,5 @@
-// Processes the inbox. A failed delivery is retried with backoff, then kept as a dead letter.
+// Processes the inbox, handing each delivery to Probot. A failed delivery is retried with backoff,
+// then kept as a dead letter.
 import { pino, type Logger } from "pino";
 import { Probot, ProbotOctokit } from "probot";
 import type { Instant } from "../../../core/kernel.ts";
@@ -30,7 +31,7 @@ const triesMax = 10;
 /** After a write that may have succeeded: until then, a read may not show it yet. */
 const quietMs = 60_000;
 /** Most deliveries need no I/O, so without a pause a backlog would block new webhooks. */
-const betweenPauses = 8;
+const deliveriesBetweenPauses = 8;
 
 export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher {
   const active = new Set<Promise<void>>();
@@ -45,9 +46,9 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher
     try {
       await handle(delivery);
       inbox.done(delivery.delivery);
-      if ((handled += 1) % betweenPauses === 0) await new Promise(setImmediate);
+      if ((handled += 1) % deliveriesBetweenPauses === 0) await new Promise(setImmediate);
     } catch (error) {
-      const cause = rootOf(error);
+      const cause = rootCauseOf(error);
       const again = againAt(delivery.tries, cause, clock.now());
       inbox.failed(delivery.delivery, causeOf(cause), again);
       const fields = { delivery: delivery.delivery, event: delivery.event, tries: delivery.tries };
@@ -99,10 +100,10 @@ export function againAt(tries: number, cause: unknown, now: Instant): Instant | 
 }
 
 /** The OutsideError inside what Probot throws, or else the error itself. */
-function rootOf(error: unknown): unknown {
+function rootCauseOf(error: unknown): unknown {
   if (error instanceof AggregateError) {
     const inner: unknown[] = error.errors;
-    return rootOf(inner.find((one) => rootOf(one) instanceof OutsideError) ?? inner[0]);
+    return rootCauseOf(inner.find((one) => rootCauseOf(one) instanceof OutsideError) ?? inner[0]);
   }
   if (
     error instanceof Error &&
@@ -114,8 +115,6 @@ function rootOf(error: unknown): unknown {
   return error;
 }
 
-// § Hands deliveries to Probot and takes them from it again: one handler for every event.
-
 export interface Event {
   readonly delivery: string;
   readonly name: string;
@@ -124,7 +123,10 @@ export interface Event {
 
 type Received = Parameters<Probot["receive"]>[0];
 
-/** Rejects with what the handler rejected with, inside Probot's AggregateError. */
+/**
+ * Passes each delivery through Probot to one handler for every event. Rejects with what the handler
+ * rejected with, inside Probot's AggregateError.
+ */
 export function makeReceiver(
   settings: GithubSettings,
   handle: (event: Event) => Promise<void>,

@@ -53,11 +53,13 @@ export function makeWebhookHandler(parts: HandlerParts): (event: Event) => Promi
     const outcome = readWebhook(event.name, payload, parts.own(), parts.context.labels);
     const context = { ...parts.context, replying: () => parts.replying?.(event.delivery) };
     const excuse = await parts.excuse?.(outcome, context);
-    const result = excuse ?? (await act({ ...parts, context }, outcome, event, unsent));
-    const pull = event.name === "pull_request" && pullEvent.safeParse(event.payload).data;
+    const result = excuse ?? (await actOnOutcome({ ...parts, context }, outcome, event, unsent));
+    const pull = event.name === "pull_request" && pullEventShape.safeParse(event.payload).data;
     if (pull && repository) {
       const place = { repository, defaultBranch: pull.repository.default_branch };
-      await posting({ ...parts, context }, () => parts.checks.follow(place, pull.pull_request));
+      await tryToPostCheck({ ...parts, context }, () =>
+        parts.checks.follow(place, pull.pull_request),
+      );
     }
     const fields = { delivery: event.delivery, event: event.name, outcome: outcome.kind, result };
     if (outcome.kind === "ignored") parts.log.debug(fields, "webhook handled");
@@ -66,7 +68,7 @@ export function makeWebhookHandler(parts: HandlerParts): (event: Event) => Promi
 }
 
 /** These may start or end a check, also when Quorum itself has caused them. */
-const pullEvent = z.object({
+const pullEventShape = z.object({
   action: z.enum([
     "opened",
     "reopened",
@@ -80,7 +82,7 @@ const pullEvent = z.object({
   repository: z.object({ default_branch: z.string() }),
 });
 
-async function act(
+async function actOnOutcome(
   parts: HandlerParts,
   outcome: Outcome,
   event: Event,
@@ -102,8 +104,8 @@ async function act(
       parts.context.runs.wake(outcome.where);
       const { pull, where } = outcome;
       if (!pull) return "woken";
-      const gate = await posting(parts, () => parts.gates.pull(pull));
-      const settings = await posting(parts, () => parts.settings(pull, where.pull ?? 0));
+      const gate = await tryToPostCheck(parts, () => parts.gates.pull(pull));
+      const settings = await tryToPostCheck(parts, () => parts.settings(pull, where.pull ?? 0));
       return `woken; ${gate}; ${settings}`;
     }
     case "pressed": {
@@ -111,10 +113,10 @@ async function act(
       return await press(parts.context, parts.ownChecks(outcome.place.repository), outcome, key);
     }
     case "suite":
-      return await posting(parts, () => parts.suite(outcome.repository, outcome.head));
+      return await tryToPostCheck(parts, () => parts.suite(outcome.repository, outcome.head));
     case "mergeGroup": {
       const { repository, head, pull } = outcome;
-      return await posting(parts, () => parts.gates.mergeGroup(repository, head, pull));
+      return await tryToPostCheck(parts, () => parts.gates.mergeGroup(repository, head, pull));
     }
     case "installation":
       parts.installation(outcome.installation, outcome.gone);
@@ -125,7 +127,7 @@ async function act(
 }
 
 /** Posts a check that no run owns. A refusal makes no dead letter, as every push would add one. */
-async function posting<T>(parts: HandlerParts, job: () => Promise<T>): Promise<T | string> {
+async function tryToPostCheck<T>(parts: HandlerParts, job: () => Promise<T>): Promise<T | string> {
   parts.context.replying?.();
   try {
     return await job();

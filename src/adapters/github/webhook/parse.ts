@@ -41,7 +41,7 @@ export function readWebhook(event: string, payload: Payload, own: Own, labels: L
   }
 }
 
-const halts = new Map<string, "closed" | "left" | "unlabelled">([
+const haltCauses = new Map<string, "closed" | "left" | "unlabelled">([
   ["closed", "closed"],
   ["deleted", "left"],
   ["transferred", "left"],
@@ -67,7 +67,7 @@ function readIssueEvent(payload: Payload, own: Own, labels: Labels): Outcome {
     const { sender, ...edit } = about;
     return { kind: "edited", ...edit, editor: isFromBot(payload) ? null : sender };
   }
-  const why = halts.get(action);
+  const why = haltCauses.get(action);
   if (!why) return ignored(`an issue was ${action}`);
   if (!about) return ignored("not about an installed repository");
   const { place, issue, sender } = about;
@@ -143,7 +143,7 @@ function issueContext(payload: Payload) {
   };
 }
 
-// § The webhooks that ask something of Quorum's own checks: buttons, suites and the neutral gate.
+// The webhooks that ask something of Quorum's own checks: buttons, suites and the neutral gate.
 
 /** Null for an event that asks nothing of Quorum's checks. */
 function readCheckEvent(event: string, payload: Payload, own: Own): Outcome | null {
@@ -188,7 +188,7 @@ function movedPull(payload: Payload): PullSeen | null {
   return { repository, head, branch, base: pull.base.ref };
 }
 
-// § The webhooks that only make runs read GitHub again, and what each says about where to look.
+// The webhooks that only make runs read GitHub again, and what each says about where to look.
 
 /** Ignores Quorum's own writes, which the run already knows about, but not the CI they start. */
 function readWake(event: string, payload: Payload, own: Own): Outcome {
@@ -211,7 +211,7 @@ type Locate = (payload: Payload) => Omit<Where, "repositoryId"> | null | undefin
 const locatePull: Locate = ({ pull_request: pull }) =>
   pull && { pull: pull.number, branch: pull.head.ref, head: pull.head.sha };
 
-const heads = "refs/heads/";
+const branchPrefix = "refs/heads/";
 
 const wakingEvents: Readonly<Record<string, Locate>> = {
   check_run: ({ check_run: run }) => run && ciNews(run, run.name),
@@ -224,7 +224,9 @@ const wakingEvents: Readonly<Record<string, Locate>> = {
   pull_request: locatePull,
   pull_request_review: locatePull,
   push: ({ ref, after }) =>
-    after && ref?.startsWith(heads) ? { head: after, branch: ref.slice(heads.length) } : null,
+    after && ref?.startsWith(branchPrefix)
+      ? { head: after, branch: ref.slice(branchPrefix.length) }
+      : null,
   issues: ({ issue }) => (issue?.number ? { issue: issue.number } : null),
   repository: () => ({}),
 };

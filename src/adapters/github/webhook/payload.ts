@@ -1,4 +1,5 @@
-// The schema of a webhook payload, and the event name and deduplication key that follow from it.
+// A webhook's payload, the event name and deduplication key that follow from it, and the outcomes
+// that it can have.
 import { z } from "zod";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { ButtonVerb } from "../../../core/report/gate.ts";
@@ -102,7 +103,7 @@ export const isFromBot = ({ sender }: Payload): boolean =>
 export const labelKey = (repositoryId: number, issueId: number, label: string): string =>
   `labeled:${repositoryId}:${issueId}:${JSON.stringify(label)}:`;
 
-interface Identity {
+interface DeliveryIdentity {
   /** Overrides the event header; null when the payload does not determine the event. */
   readonly event: "issues" | "issue_comment" | null;
   /** Deliveries with the same key take effect once. Stored in the inbox, so its format is fixed. */
@@ -113,7 +114,7 @@ interface Identity {
  * Identifies a delivery by its signed payload, because a replay can change the unsigned headers.
  * @param digest of the raw body, which identifies everything except labels and new comments.
  */
-export function identify(payload: Payload, digest: string): Identity {
+export function identify(payload: Payload, digest: string): DeliveryIdentity {
   const { action, repository, issue, comment, label } = payload;
   const other = { event: null, key: `body:${digest}` };
   if (issue === undefined || payload.pull_request !== undefined) return other;
@@ -127,7 +128,7 @@ export function identify(payload: Payload, digest: string): Identity {
   return { event: "issues", key: labelKey(repository.id, issue.id, label.name) + issue.updated_at };
 }
 
-// § The outcomes of a webhook: what Quorum has to do because of it, if anything.
+// The outcomes of a webhook: what Quorum has to do because of it, if anything.
 
 export interface Own {
   readonly appId: number;
@@ -266,6 +267,6 @@ export type Outcome =
 
 export const ignored = (why: string): Outcome => ({ kind: "ignored", why });
 
-/** Names a comment in keys. Those in review threads have ids of their own, and count down here. */
+/** Names a comment in keys. Review comments have their own series of ids, so theirs are negated. */
 export const commentNumber = (one: { readonly commentId: number; readonly thread?: number }) =>
   one.thread === undefined ? one.commentId : -one.commentId;

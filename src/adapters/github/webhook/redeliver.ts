@@ -26,7 +26,7 @@ const attemptsMax = 3;
  * their order. The next round continues with the rest. Throws OutsideError.
  */
 export function makeRedeliver(parts: Parts): () => Promise<void> {
-  const read = makeReader(parts);
+  const read = makeLogReader(parts);
   const known = new Map<string, Attempt>();
   let failing = { id: "", rounds: 0 };
   return async () => {
@@ -78,7 +78,7 @@ function failedAmong(attempts: readonly Attempt[], isRelayed: boolean): Attempt[
 }
 
 /** Yields the pages that no complete pass has covered. A pass that fails starts over. */
-function makeReader({ asApp, clock }: Parts): () => AsyncGenerator<readonly Attempt[]> {
+function makeLogReader({ asApp, clock }: Parts): () => AsyncGenerator<readonly Attempt[]> {
   let coveredUntil = -Infinity;
   let paused: { readonly cursor: string | null; readonly startedAt: number } | null = null;
   return async function* () {

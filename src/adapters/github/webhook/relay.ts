@@ -100,7 +100,7 @@ async function listen(parts: RelayParts, closed: AbortSignal, connected: () => v
       cancel = allow(silenceMs);
       if ((pending += text.length) > 2 * bodyBytesMax) throw new Error("a message is too large");
       parser.feed(text);
-      for (const data of messages.splice(0)) await forward(parts, data, signal);
+      for (const data of messages.splice(0)) await forwardMessage(parts, data, signal);
     }
   } finally {
     cancel();
@@ -108,12 +108,16 @@ async function listen(parts: RelayParts, closed: AbortSignal, connected: () => v
   }
 }
 
-async function forward({ target, secrets, log }: RelayParts, data: string, signal: AbortSignal) {
+async function forwardMessage(
+  { target, secrets, log }: RelayParts,
+  data: string,
+  signal: AbortSignal,
+) {
   const message = parseMessage(data);
   if (message === null) return log.warn({}, "webhook proxy: ignored a message that is no webhook");
   const { headers, json } = message;
   const signature = headers["x-hub-signature-256"];
-  const body = spellings(json).find((one) => isSigned(Buffer.from(one), signature, secrets));
+  const body = spellingsOf(json).find((one) => isSigned(Buffer.from(one), signature, secrets));
   const response = await fetch(target, { method: "POST", headers, body: body ?? json, signal });
   const because = (await response.text()).trim();
   if (response.ok) return;
@@ -129,7 +133,8 @@ function parseMessage(data: string) {
   }
 }
 
-const escaped = (char: string): string => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`;
+const escapeCharacter = (char: string): string =>
+  `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`;
 const inUppercase = (json: string): string =>
   json.replace(/\\(?:u([\da-f]{4})|.)/g, (all, hex?: string) =>
     hex ? `\\u${hex.toUpperCase()}` : all,
@@ -139,8 +144,8 @@ const inUppercase = (json: string): string =>
  * smee parses the body and serializes it again, but the signature is that of GitHub's bytes. These
  * are the usual ways to write the same value; they differ in what is escaped, and in letter case.
  */
-function spellings(json: string): readonly string[] {
+function spellingsOf(json: string): readonly string[] {
   const escapes = [/[\u2028\u2029]/g, /[<>&\u2028\u2029]/g];
-  const all = [json, ...escapes.map((chars) => json.replace(chars, escaped))];
+  const all = [json, ...escapes.map((chars) => json.replace(chars, escapeCharacter))];
   return [...new Set([...all, ...all.map(inUppercase)])];
 }

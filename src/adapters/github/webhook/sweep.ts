@@ -5,7 +5,7 @@ import type { Inbox } from "../../../engine/inbox.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import type { Clock, Repository } from "../../../engine/ports.ts";
 import { everything, type Share } from "../../../engine/stores.ts";
-import type { AsApp } from "../api/app.ts";
+import type { AsApp, Installed } from "../api/app.ts";
 import type { Api } from "../api/request.ts";
 import type { Runs } from "../runs.ts";
 import type { Takeovers } from "../takeover/takeovers.ts";
@@ -32,8 +32,6 @@ interface SweepParts {
   readonly arrived: () => void;
   readonly relay?: { isConnected(): boolean } | undefined;
 }
-
-type Repo = RepositoryRef & { readonly defaultBranch: string };
 
 const repositoriesMax = 25;
 /** GitHub's clock and ours may differ by this much. */
@@ -72,7 +70,7 @@ export function makeSweep(parts: SweepParts): () => Promise<void> {
       for (const repo of all.slice(from, next)) {
         await share.ifOwned(repo.id, async () => {
           if (!(await parts.takeovers.sweep(repo))) return;
-          await guarded(`labels in ${repo.id}`, () => findLost(parts, repo, read));
+          await guarded(`labels in ${repo.id}`, () => findLostLabels(parts, repo, read));
           await guarded(`gates in ${repo.id}`, () => parts.gates.sweep(repo));
           const { defaultBranch, installation, id, owner, name } = repo;
           const place = { repository: { installation, id, owner, name }, defaultBranch };
@@ -102,7 +100,7 @@ type Labelling = z.output<typeof eventShape>;
 /** By repository and label, then by issue and its last change: an unchanged one is read once. */
 type Labellings = Map<string, ReadonlyMap<string, Labelling>>;
 
-async function findLost(parts: SweepParts, repo: Repo, read: Labellings): Promise<void> {
+async function findLostLabels(parts: SweepParts, repo: Installed, read: Labellings): Promise<void> {
   for (const label of [parts.labels.plan, parts.labels.auto]) {
     const issues = await parts.api(repo).want({
       route: "GET /repos/{owner}/{repo}/issues",
@@ -118,18 +116,18 @@ async function findLost(parts: SweepParts, repo: Repo, read: Labellings): Promis
       const open = runs.some((one) => one.standing !== "over");
       if (open || (issue.pull_request ?? null) !== null) continue;
       const key = `${issue.id} ${issue.updated_at}`;
-      const labelled = before?.get(key) ?? (await labelling(parts, repo, issue, label));
+      const labelled = before?.get(key) ?? (await findLastLabelling(parts, repo, issue, label));
       if (labelled === null) continue;
       found.set(key, labelled);
-      await rebuild(parts, repo, issue, labelled.label?.name ?? label, labelled);
+      await rebuildWebhook(parts, repo, issue, labelled.label?.name ?? label, labelled);
     }
   }
 }
 
 /** Puts the webhook that never came into the inbox, made from what GitHub says now. */
-async function rebuild(
+async function rebuildWebhook(
   parts: SweepParts,
-  repo: Repo,
+  repo: Installed,
   issue: Issue,
   label: string,
   labelled: Labelling,
@@ -166,7 +164,7 @@ async function rebuild(
   parts.arrived();
 }
 
-async function labelling(parts: SweepParts, repo: Repo, issue: Issue, label: string) {
+async function findLastLabelling(parts: SweepParts, repo: Installed, issue: Issue, label: string) {
   const events = await parts.api(repo).list({
     route: "GET /repos/{owner}/{repo}/issues/{issue_number}/events",
     phase: "read",
