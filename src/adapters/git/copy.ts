@@ -31,7 +31,7 @@ export async function reopenCopy(dir: string, forgeState: string): Promise<void>
   for (const lock of globSync(["*.lock", "refs/**/*.lock"], { cwd: dir })) {
     rmSync(join(dir, lock), { force: true });
   }
-  if (!hasRecords(dir) && existsSync(forgeState)) await migrate(dir, forgeState);
+  if (!hasRecords(dir) && existsSync(forgeState)) await migrateForgeState(dir, forgeState);
   // Reports a damaged copy before the run makes any model call.
   readRecords(dir);
 }
@@ -56,7 +56,7 @@ const forgeShape = z.object({
 });
 
 /** Resets branches to the saved state, which undoes a merge that was never recorded. */
-async function migrate(dir: string, file: string): Promise<void> {
+async function migrateForgeState(dir: string, file: string): Promise<void> {
   const { store, refs } = readSaved(file, (bytes) => forgeShape.parse(deserialize(bytes)));
   const saved = [...refs.values()].flatMap((one) => [...one]);
   const input = saved.map(([name, id]) => `update ${name} ${id}\n`).join("");

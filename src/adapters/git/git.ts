@@ -61,7 +61,7 @@ export const git = async (dir: string, args: readonly string[], options: Options
 /** Splits the output of a command that was given `-z`. */
 export const fields = (output: string): string[] => output.split("\0").filter(Boolean);
 
-// § Copies, lists and reads git objects, without a working directory.
+// Copies, lists and reads git objects, without a working directory.
 
 export interface Listed {
   readonly path: Path;

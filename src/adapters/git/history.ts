@@ -1,12 +1,17 @@
-// The CommitLog of a checkout. Only plumbing runs, which no setting of the repository can redirect.
+// The history of a repository on disk: past commits, the files that they changed, and their
+// contents.
 import { OutsideError, type PastReader } from "../../engine/ports.ts";
 import type { CommitLog } from "../../features/outcomes/engine.ts";
 import type { ChangedFile, Landed } from "../../features/risk/model.ts";
 import { fields, git, gitBytes } from "./git.ts";
 
-const env = { GIT_NO_LAZY_FETCH: "1", GIT_ALLOW_PROTOCOL: "" };
+const offlineEnv = { GIT_NO_LAZY_FETCH: "1", GIT_ALLOW_PROTOCOL: "" };
 
-/** @param dir the repository's `.git`. @param tipOf the commit at which a base branch stands. */
+/**
+ * Runs only plumbing commands, which no setting of the repository can redirect.
+ * @param dir the repository's `.git`.
+ * @param tipOf the commit at which a base branch stands.
+ */
 export const gitCommitLog = (dir: string, tipOf: (branch: string) => string | null): CommitLog => ({
   async commits(branch, since, paths) {
     const tip = tipOf(branch);
@@ -32,7 +37,10 @@ export const gitCommitLog = (dir: string, tipOf: (branch: string) => string | nu
     });
     const input = commits.map(({ sha, parents }) => `${[sha, ...parents.slice(0, 1)].join(" ")}\n`);
     const args = ["diff-tree", "--stdin", "-r", "-z", "--no-renames", "--no-abbrev"];
-    const files = changesIn(await git(dir, args, { input: input.join(""), env }), paths);
+    const files = parseChanges(
+      await git(dir, args, { input: input.join(""), env: offlineEnv }),
+      paths,
+    );
     return commits.map(({ parents, ...commit }) => ({
       ...commit,
       isMerge: parents.length > 1,
@@ -43,7 +51,7 @@ export const gitCommitLog = (dir: string, tipOf: (branch: string) => string | nu
 });
 
 /** A commit's id is followed by `:MODE MODE ID ID STATUS` and a path for each of its files. */
-function changesIn(output: string, paths: ReadonlySet<string>) {
+function parseChanges(output: string, paths: ReadonlySet<string>) {
   const changes = new Map<string, ChangedFile[]>();
   const items = fields(output).values();
   let files: ChangedFile[] = [];
@@ -61,20 +69,18 @@ function changesIn(output: string, paths: ReadonlySet<string>) {
 /** The text of each blob. Rejects with OutsideError. */
 export async function readTexts(dir: string, ids: readonly string[]) {
   const input = ids.map((id) => `${id}\n`).join("");
-  const bytes = await gitBytes(dir, ["cat-file", "--batch"], { input, env });
-  return new Map([...blobsIn(bytes)].map(([id, blob]) => [id, blob.toString()]));
+  const bytes = await gitBytes(dir, ["cat-file", "--batch"], { input, env: offlineEnv });
+  return new Map([...parseBlobs(bytes)].map(([id, blob]) => [id, blob.toString()]));
 }
 
-// § Past commits and their files, from a repository on disk.
-
 /** No setting of the repository may start a program or change the format. */
-const log = [
+const logArguments = [
   "log -z --first-parent --diff-merges=first-parent --raw --no-abbrev --no-renames",
   "--no-show-signature --no-ext-diff --no-textconv --no-color --format=%ct:%P%n%B",
 ].flatMap((line) => line.split(" "));
 
 /** A partial clone would download what it lacks. */
-const env__past = { GIT_NO_LAZY_FETCH: "1" };
+const noLazyFetchEnv = { GIT_NO_LAZY_FETCH: "1" };
 
 /** @param dir absolute path of a git directory. */
 export function gitPast(dir: string): PastReader {
@@ -83,11 +89,11 @@ export function gitPast(dir: string): PastReader {
   return {
     isShallow,
     async landed(head, countMax, bounds) {
-      const bytes = await gitBytes(dir, [...log, `-${countMax}`, head, "--"], {
+      const bytes = await gitBytes(dir, [...logArguments, `-${countMax}`, head, "--"], {
         ...bounds,
-        env: env__past,
+        env: noLazyFetchEnv,
       });
-      const commits = commitsIn(bytes.toString());
+      const commits = parseLog(bytes.toString());
       // The last commit of an output that was cut off may lack files.
       if (bytes.length >= bounds.bytesMax) return { commits: commits.slice(0, -1), cut: "limit" };
       if (commits.length === countMax) return { commits, cut: "limit" };
@@ -98,15 +104,15 @@ export function gitPast(dir: string): PastReader {
       const bytes = await gitBytes(dir, ["cat-file", "--batch"], {
         ...bounds,
         input,
-        env: env__past,
+        env: noLazyFetchEnv,
       });
-      return bytes.length >= bounds.bytesMax ? null : blobsIn(bytes);
+      return bytes.length >= bounds.bytesMax ? null : parseBlobs(bytes);
     },
   };
 }
 
 /** A commit is one field; each of its files is two: `:MODE MODE ID ID STATUS`, and the path. */
-function commitsIn(output: string): Landed[] {
+function parseLog(output: string): Landed[] {
   const commits: Landed[] = [];
   let files: ChangedFile[] = [];
   const fields = output.split("\0").values();
@@ -125,18 +131,18 @@ function commitsIn(output: string): Landed[] {
   return commits;
 }
 
-// § Reads what Git prints about past commits: their changed files, and the contents of those.
+// Reads what Git prints about past commits: their changed files, and the contents of those.
 
 /** @param record `:MODE MODE ID ID STATUS`, as `--raw` prints it before the path. */
 function changedFile(record: string, path = ""): ChangedFile {
   const [oldMode, mode, before, after] = record.slice(1).split(" ");
-  return { path, before: regular(oldMode, before), after: regular(mode, after) };
+  return { path, before: regularFileId(oldMode, before), after: regularFileId(mode, after) };
 }
 
-const regular = (mode = "", id = ""): string | null => (mode.startsWith("100") ? id : null);
+const regularFileId = (mode = "", id = ""): string | null => (mode.startsWith("100") ? id : null);
 
 /** The output of `cat-file --batch`, by id. Throws OutsideError where an object is missing. */
-function blobsIn(bytes: Buffer): ReadonlyMap<string, Buffer> {
+function parseBlobs(bytes: Buffer): ReadonlyMap<string, Buffer> {
   const blobs = new Map<string, Buffer>();
   for (let at = 0; at < bytes.length;) {
     const start = bytes.indexOf("\n", at) + 1;

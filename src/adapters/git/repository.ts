@@ -39,18 +39,18 @@ export function gitRepository(dir: string): Repository {
   };
   return {
     ...unruled,
-    head: (branch) => headOf(dir, branch),
+    head: (branch) => readHead(dir, branch),
     tree: (at) => readTree(dir, at, entries),
-    history: (head) => history(dir, head),
+    history: (head) => readHistory(dir, head),
     past: gitPast(dir),
     author: () => Promise.resolve(`${author} <${email}>`),
-    compare: (target, head) => compare(dir, target, head),
+    compare: (target, head) => compareCommits(dir, target, head),
     createBranch: (branch, at) => serially(() => createBranch(dir, branch, at)),
-    commit: (draft) => serially(() => commit(dir, draft)),
-    propose: (draft) => serially(() => propose(dir, draft)),
-    pull: (number) => serially(() => stateOf(dir, pullOf(dir, number))),
+    commit: (draft) => serially(() => commitDraft(dir, draft)),
+    propose: (draft) => serially(() => proposePull(dir, draft)),
+    pull: (number) => serially(() => readPullState(dir, pullOf(dir, number))),
     close: (number) => serially(() => savePull(dir, { ...pullOf(dir, number), closed: true })),
-    merge: (pass) => serially(() => merge(dir, pass)),
+    merge: (pass) => serially(() => mergePull(dir, pass)),
     openIssue: (draft) => serially(() => openIssue(dir, draft)),
     checks: () => Promise.resolve([]),
     upcoming: () => Promise.resolve(nothingUpcoming),
@@ -60,35 +60,37 @@ export function gitRepository(dir: string): Repository {
   };
 }
 
-const ref = (branch: string): string => `refs/heads/${branch}`;
+const refOf = (branch: string): string => `refs/heads/${branch}`;
 
-async function headOf(dir: string, branch: string): Promise<Sha | null> {
-  const found = await git(dir, ["cat-file", "--batch-check=%(objectname)"], { input: ref(branch) });
+async function readHead(dir: string, branch: string): Promise<Sha | null> {
+  const found = await git(dir, ["cat-file", "--batch-check=%(objectname)"], {
+    input: refOf(branch),
+  });
   return found.endsWith(" missing") ? null : sha(found);
 }
 
 async function requireHead(dir: string, branch: string): Promise<Sha> {
-  const head = await headOf(dir, branch);
+  const head = await readHead(dir, branch);
   if (head !== null) return head;
   const message = `The branch ${branch} was deleted from ${dir}. Restore it or start a new run.`;
   throw new OutsideError(message, { outcome: "none", lasting: true });
 }
 
 /** Fails unless the branch is still at `from`. */
-async function move(dir: string, branch: string, to: Sha, from: Sha | null) {
-  await git(dir, ["update-ref", ref(branch), to, from ?? ""]);
+async function moveBranch(dir: string, branch: string, to: Sha, from: Sha | null) {
+  await git(dir, ["update-ref", refOf(branch), to, from ?? ""]);
   return ok(to);
 }
 
-const contains = async (dir: string, branch: string, revision: string): Promise<boolean> =>
-  (await git(dir, ["rev-list", "-1", revision, `^${ref(branch)}`, "--"])) === "";
+const branchContains = async (dir: string, branch: string, revision: string): Promise<boolean> =>
+  (await git(dir, ["rev-list", "-1", revision, `^${refOf(branch)}`, "--"])) === "";
 
 async function writeCommit(dir: string, tree: string, parents: readonly Sha[], message: string) {
   const args = ["commit-tree", tree, ...parents.flatMap((parent) => ["-p", parent])];
   return sha(await git(dir, args, { input: `${message.trim()}\n` }));
 }
 
-async function compare(dir: string, target: Sha, head: Sha): Promise<Comparison> {
+async function compareCommits(dir: string, target: Sha, head: Sha): Promise<Comparison> {
   const base = sha(await git(dir, ["merge-base", target, head]));
   const log = ["log", "-z", "--reverse", "--format=%H%n%an%n%cn%n%s", `${target}..${head}`];
   const commits = fields(await git(dir, log)).flatMap((entry) => {
@@ -102,7 +104,7 @@ async function compare(dir: string, target: Sha, head: Sha): Promise<Comparison>
   return { base, commits, paths };
 }
 
-async function history(dir: string, head: Sha): Promise<readonly PastCommit[]> {
+async function readHistory(dir: string, head: Sha): Promise<readonly PastCommit[]> {
   const log = await git(dir, ["log", "-z", `-${historyMax}`, "--format=%P%n%an%n%B", head]);
   return fields(log).map((entry) => {
     const [parents = "", name = "", ...lines] = entry.split("\n");
@@ -115,19 +117,19 @@ async function createBranch(
   branch: string,
   at: Sha,
 ): ReturnType<Repository["createBranch"]> {
-  const head = await headOf(dir, ownBranch(branch));
-  if (head === null) return await move(dir, branch, at, null);
+  const head = await readHead(dir, ownBranch(branch));
+  if (head === null) return await moveBranch(dir, branch, at, null);
   return head === at ? ok(at) : no("moved");
 }
 
-async function commit(dir: string, draft: CommitDraft): ReturnType<Repository["commit"]> {
+async function commitDraft(dir: string, draft: CommitDraft): ReturnType<Repository["commit"]> {
   const { branch, parents, expected } = draft;
   const message = redact(draft.message);
   assert(expected === null || parents.includes(expected), "a commit that drops its branch");
-  const head = await headOf(dir, ownBranch(branch));
+  const head = await readHead(dir, ownBranch(branch));
   const tree = await writeTree(dir, draft);
   if (head === expected) {
-    return await move(dir, branch, await writeCommit(dir, tree, parents, message), head);
+    return await moveBranch(dir, branch, await writeCommit(dir, tree, parents, message), head);
   }
   if (head === null) return no("moved");
   const found = await git(dir, ["log", "-1", "--format=%T %P %B", head]);
@@ -140,9 +142,9 @@ function pullOf(dir: string, number: number): Pull {
   return pull;
 }
 
-async function stateOf(dir: string, pull: Pull): Promise<PullState> {
+async function readPullState(dir: string, pull: Pull): Promise<PullState> {
   const reviews = { changesRequestedBy: [], approvedBy: [] };
-  if (pull.merge !== null && (await contains(dir, pull.base, pull.merge.commit))) {
+  if (pull.merge !== null && (await branchContains(dir, pull.base, pull.merge.commit))) {
     const mergeCommit = sha(pull.merge.commit);
     return { state: "merged", head: sha(pull.merge.head), mergeCommit, ...reviews };
   }
@@ -162,10 +164,13 @@ export function approvePull(dir: string, number: number, head: Sha, by: string):
   savePull(dir, { ...pullOf(dir, number), review: { head, by } });
 }
 
-async function propose(dir: string, { head, base }: PullDraft): ReturnType<Repository["propose"]> {
+async function proposePull(
+  dir: string,
+  { head, base }: PullDraft,
+): ReturnType<Repository["propose"]> {
   const records = readRecords(dir);
   const known = records.pulls.find((one) => one.head === head && one.base === base);
-  if (!known && (await contains(dir, base, ref(head)))) {
+  if (!known && (await branchContains(dir, base, refOf(head)))) {
     return no({ kind: "refused", because: `No commits between ${base} and ${head}` });
   }
   const pull = known ?? { number: nextNumber(records), head, base, merge: null };
@@ -173,10 +178,10 @@ async function propose(dir: string, { head, base }: PullDraft): ReturnType<Repos
   return ok(pull.number);
 }
 
-async function merge(dir: string, pass: Pass): ReturnType<Repository["merge"]> {
+async function mergePull(dir: string, pass: Pass): ReturnType<Repository["merge"]> {
   const pull = pullOf(dir, pass.pull);
   ownBranch(pull.head);
-  const { state, head, mergeCommit } = await stateOf(dir, pull);
+  const { state, head, mergeCommit } = await readPullState(dir, pull);
   if (state === "closed") return no("closed");
   if (head !== pass.head) return no("head moved");
   if (mergeCommit !== null) return ok(mergeCommit);
@@ -186,7 +191,7 @@ async function merge(dir: string, pass: Pass): ReturnType<Repository["merge"]> {
   const message = `${plain(pass.title)} (#${pass.pull})\n\n${pass.credits ?? ""}`;
   const merged = await writeCommit(dir, tree, [base, head], message);
   savePull(dir, { ...pull, merge: { head, commit: merged } });
-  return await move(dir, pull.base, merged, base);
+  return await moveBranch(dir, pull.base, merged, base);
 }
 
 function openIssue(dir: string, { marker, body }: IssueDraft): number {
@@ -198,9 +203,9 @@ function openIssue(dir: string, { marker, body }: IssueDraft): number {
   return number;
 }
 
-// § The pull requests and issues of a local run: one file in the repository, replaced atomically.
+// The pull requests and issues of a local run: one file in the repository, replaced atomically.
 
-const pull = z.object({
+const pullShape = z.object({
   number: z.number(),
   head: z.string(),
   base: z.string(),
@@ -210,20 +215,20 @@ const pull = z.object({
   /** Saved before the base branch moves; it counts only once that branch contains the commit. */
   merge: z.object({ head: z.string(), commit: z.string() }).nullable(),
 });
-const shape = z.object({
-  pulls: z.array(pull),
+const recordsShape = z.object({
+  pulls: z.array(pullShape),
   issues: z.array(z.object({ number: z.number(), body: z.string() })),
 });
 
-type Pull = z.output<typeof pull>;
-type Records = z.output<typeof shape>;
+type Pull = z.output<typeof pullShape>;
+type Records = z.output<typeof recordsShape>;
 
 /** The number of the issue that a local run works on. */
 export const firstIssue = 1;
 
-const fileIn = (dir: string): string => join(dir, "quorum.json");
+const recordsFileIn = (dir: string): string => join(dir, "quorum.json");
 
-export const hasRecords = (dir: string): boolean => existsSync(fileIn(dir));
+export const hasRecords = (dir: string): boolean => existsSync(recordsFileIn(dir));
 
 /** Throws OutsideError for a missing or damaged file, so the run can resume once it is restored. */
 export function readSaved<T>(file: string, parse: (bytes: Buffer) => T): T {
@@ -237,14 +242,14 @@ export function readSaved<T>(file: string, parse: (bytes: Buffer) => T): T {
 }
 
 export const readRecords = (dir: string): Records =>
-  readSaved(fileIn(dir), (bytes) => shape.parse(JSON.parse(bytes.toString())));
+  readSaved(recordsFileIn(dir), (bytes) => recordsShape.parse(JSON.parse(bytes.toString())));
 
 export function writeRecords(dir: string, records: Records): void {
   try {
-    writeFileSync(`${fileIn(dir)}.new`, JSON.stringify(records), { flush: true });
-    renameSync(`${fileIn(dir)}.new`, fileIn(dir));
+    writeFileSync(`${recordsFileIn(dir)}.new`, JSON.stringify(records), { flush: true });
+    renameSync(`${recordsFileIn(dir)}.new`, recordsFileIn(dir));
   } catch (cause) {
-    const message = `${fileIn(dir)} cannot be written (${String(cause)}).`;
+    const message = `${recordsFileIn(dir)} cannot be written (${String(cause)}).`;
     throw new OutsideError(message, { outcome: "none", lasting: true, cause });
   }
 }

@@ -65,7 +65,7 @@ const writeEntry = async (dir: string, { mode, content }: Entry): Promise<string
     ? sha(String(content))
     : await git(dir, ["hash-object", "-w", "--no-filters", "--stdin"], { input: content });
 
-// § Copies what a commit only points to: submodules and Git LFS files. Both are taken from the
+// Copies what a commit only points to: submodules and Git LFS files. Both are taken from the
 // checkout by their hash, so nothing is downloaded and no uncommitted change gets in.
 
 const submoduleIn = (dir: string, commit: string): string => join(dir, "modules", commit);
@@ -95,7 +95,7 @@ async function copyWithin(
 ): Promise<boolean> {
   const files = await listFiles(dir, commit);
   if (!reserve(files)) return false;
-  for (const { path, id } of files.filter(({ mode }) => mode === "160000")) {
+  for (const { path, id } of files.filter(({ mode }) => mode === submodule)) {
     const [source, copy] = [join(from, path), submoduleIn(dir, id)];
     if (!existsSync(join(source, ".git")) || existsSync(copy)) continue;
     try {

@@ -5,11 +5,11 @@ import {
   Worker,
   type MessagePort,
 } from "node:worker_threads";
+import { LRUCache } from "lru-cache";
 import { packageFile } from "../../core/package-files.ts";
-import type { ParsedText, Skim, Syntax } from "../../core/patch/edit.ts";
+import type { Syntax } from "../../core/patch/edit.ts";
 import { languageOf, languages, type Language } from "../../languages/table.ts";
 import { openParser, readHere, safeCharsMax, type Read, type Reads } from "./parser.ts";
-import { Recent } from "./recent.ts";
 
 const textBytesMax = 512 * 1024;
 const recentMax = 64;
@@ -17,8 +17,6 @@ const recentMax = 64;
 /** Loads the grammars once; the port is synchronous and keeps the last 64 results. */
 export async function openSyntax(): Promise<Syntax> {
   for (const language of languages) await openParser(language);
-  const parses = new Recent<ParsedText | null>(recentMax);
-  const skims = new Recent<Skim | null>(recentMax);
   const threads = new Threads();
   let sound = true;
   function read<How extends keyof Reads>(
@@ -31,40 +29,50 @@ export async function openSyntax(): Promise<Syntax> {
     ({ sound } = here);
     return here.read;
   }
+  function keepingRecent<How extends keyof Reads>(how: How) {
+    const recent = new LRUCache<string, Pick<Read<How>, "read">>({ max: recentMax });
+    return (language: Language, text: string): Reads[How] | null => {
+      if (isTooLarge(text)) return null;
+      const key = `${language}\n${text}`;
+      const entry = recent.get(key) ?? { read: read(how, language, text) };
+      recent.set(key, entry);
+      return entry.read;
+    };
+  }
   return {
     languageOf,
-    parse: (language, text) =>
-      tooLarge(text)
-        ? null
-        : parses.get(`${language}\n${text}`, () => read("parse", language, text)),
-    skim: (language, text) =>
-      tooLarge(text) ? null : skims.get(`${language}\n${text}`, () => read("skim", language, text)),
-    names: (language, text) => (tooLarge(text) ? null : read("names", language, text)),
+    parse: keepingRecent("parse"),
+    skim: keepingRecent("skim"),
+    names: (language, text) => (isTooLarge(text) ? null : read("names", language, text)),
   };
 }
 
 /** UTF-16 length first: a text of that many units has at least as many UTF-8 bytes. */
-const tooLarge = (text: string): boolean =>
+const isTooLarge = (text: string): boolean =>
   text.length > textBytesMax || Buffer.byteLength(text) > textBytesMax;
 
-// § Parses synchronously in a worker thread, and replaces a worker that fails.
+// Parses synchronously in a worker thread, and replaces a worker that fails.
 
-/** In which a thread starts and loads its first grammar on a busy machine. */
+/** How long a thread may take to start and load its first grammar on a busy machine. */
 const startMsMax = 10_000;
-/** For any text: the parse budget, which is looked at only now and then, and loading a grammar. */
+/**
+ * How long one text may take: the parse budget, which is checked only at intervals, and a grammar's
+ * loading.
+ */
 const answerMsMax = 3000;
 
-/** Trees live for one text: more room for them only makes the process larger. */
+/**
+ * A tree lives only while its text is read, so a larger young generation would only waste memory.
+ */
 const youngMbMax = 24;
 
-/** What the thread is asked. */
 export interface Asked<How extends keyof Reads = keyof Reads> {
   readonly how: How;
   readonly language: Language;
   readonly text: string;
 }
 
-/** What the thread is given: where it raises a flag when an answer is there. */
+/** The thread raises the flag when its answer is ready. */
 export interface WorkerData {
   readonly flag: SharedArrayBuffer;
 }
@@ -107,7 +115,9 @@ class Thread {
     this.#port.unref();
   }
 
-  /** The first text has no more time than any other: it may be made to take all that it gets. */
+  /**
+   * Starts the thread with an empty text, so that a hostile first text cannot use the start's time.
+   */
   read<How extends keyof Reads>(asked: Asked<How>): Read<How> | null {
     this.#started ||= this.#ask({ ...asked, text: "" }, startMsMax) !== null;
     return this.#started ? this.#ask(asked, answerMsMax) : null;
@@ -116,7 +126,8 @@ class Thread {
   #ask<How extends keyof Reads>(asked: Asked<How>, limitMs: number): Read<How> | null {
     Atomics.store(this.#signal, 0, 0);
     this.#port.postMessage(asked, []);
-    // On a busy machine the thread gets its time in pieces: it is waited for while it works.
+    // A busy machine may starve the thread, so the wait goes on while the process makes progress
+    // and has used little processor time.
     const begun = process.cpuUsage();
     for (let usedMs = 0; Atomics.wait(this.#signal, 0, 0, limitMs) === "timed-out";) {
       const nowMs = process.cpuUsage(begun).user / 1000;

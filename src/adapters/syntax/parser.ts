@@ -12,7 +12,9 @@ import { symbolsIn, usesIn } from "./symbols.ts";
 
 /** Processor time, so that a busy machine does not turn a large file into an unreadable one. */
 const parseMsMax = 500;
-/** So short a text cannot be nested deep enough to break the parsers; most symbols are shorter. */
+/**
+ * A text this short cannot be nested deep enough to break the parsers; most symbols are shorter.
+ */
 export const safeCharsMax = 2048;
 /** A parse that took longer may have been deep enough to break the parser. */
 const doubtfulMs = 100;
@@ -33,14 +35,14 @@ export interface Read<How extends keyof Reads> {
   readonly sound: boolean;
 }
 
-interface Own {
+interface OpenParser {
   readonly parser: Parser;
-  /** The tree of the probe while all was well. */
+  /** The probe's tree from when the parser was new. */
   readonly known: string;
 }
 
-/** Never let go of: collecting a broken parser would end the process. */
-const opened = new Map<Language, Own>();
+/** Parsers are kept for good, because collecting a broken one would end the process. */
+const opened = new Map<Language, OpenParser>();
 
 /** Loads the grammar of a language, once. */
 export async function openParser(language: Language): Promise<void> {
@@ -50,21 +52,21 @@ export async function openParser(language: Language): Promise<void> {
   const grammar = await Grammar.load(new Uint8Array(await readFile(wasm)));
   const parser = new Parser();
   parser.setLanguage(grammar);
-  // The probe is the first text that the lexer reads: how it was compiled then, it stays.
+  // The probe is the first text that the lexer reads, which fixes how V8 compiles the lexer.
   const known = grammarOf(language).hasLargeLexer
-    ? inBaseline(() => probed(parser))
-    : probed(parser);
+    ? withoutOptimising(() => parseProbe(parser))
+    : parseProbe(parser);
   opened.set(language, { parser, known });
 }
 
-function probed(parser: Parser): string {
+function parseProbe(parser: Parser): string {
   const tree = parser.parse(probe);
   const shown = tree?.rootNode.toString() ?? "";
   tree?.delete();
   return shown;
 }
 
-const reading: { readonly [How in keyof Reads]: Reading<Reads[How]> } = {
+const readers: { readonly [How in keyof Reads]: Reader<Reads[How]> } = {
   parse: (language, text, root) => {
     const { oxc } = grammarOf(language);
     const errors = oxc
@@ -85,7 +87,7 @@ const reading: { readonly [How in keyof Reads]: Reading<Reads[How]> } = {
 
 const distinct = (names: readonly string[]): readonly string[] => [...new Set(names)];
 
-type Reading<Value> = (language: Language, text: string, root: SyntaxNode) => Value;
+type Reader<Value> = (language: Language, text: string, root: SyntaxNode) => Value;
 
 /**
  * Reads with a grammar that was loaded. Unwinding a text that is nested thousands of levels deep
@@ -100,8 +102,8 @@ export function readHere<How extends keyof Reads>(
   const own = opened.get(language);
   if (!own) return { read: null, sound: true };
   try {
-    const { root, sound } = rootBy(own, text, how !== "parse");
-    return { read: root && reading[how](language, text, root), sound };
+    const { root, sound } = parseRoot(own, text, how !== "parse");
+    return { read: root && readers[how](language, text, root), sound };
   } catch (error) {
     // WebAssembly's own error for a trap.
     if (!(error instanceof Error) || error.name !== "RuntimeError") throw error;
@@ -109,12 +111,12 @@ export function readHere<How extends keyof Reads>(
   }
 }
 
-interface Rooted {
+interface ParsedRoot {
   readonly root: SyntaxNode | null;
   readonly sound: boolean;
 }
 
-function rootBy({ parser, known }: Own, text: string, sparse: boolean): Rooted {
+function parseRoot({ parser, known }: OpenParser, text: string, sparse: boolean): ParsedRoot {
   const begun = performance.now();
   const used = process.threadCpuUsage();
   const late = (): boolean =>
@@ -123,7 +125,7 @@ function rootBy({ parser, known }: Own, text: string, sparse: boolean): Rooted {
   if (tree === null) {
     if (text.length > safeCharsMax) return { root: null, sound: false };
     parser.reset();
-    return { root: null, sound: probed(parser) === known };
+    return { root: null, sound: parseProbe(parser) === known };
   }
   let root: SyntaxNode | null = null;
   try {
@@ -132,17 +134,16 @@ function rootBy({ parser, known }: Own, text: string, sparse: boolean): Rooted {
     tree.delete();
   }
   const doubtful = root === null || performance.now() > begun + doubtfulMs;
-  return { root, sound: !doubtful || probed(parser) === known };
+  return { root, sound: !doubtful || parseProbe(parser) === known };
 }
 
-// § WebAssembly that V8 compiles once, without its optimising compiler, which may take much memory.
-
 /**
- * Functions of WebAssembly that `first` is the first to call are never optimised. The flags hold
- * for the process, so that another thread's functions may share that fate: they run as well, only
- * slower. Both are needed: `--liftoff-only` implies nothing once V8 runs.
+ * Keeps V8's optimising compiler, which may take much memory, away from the WebAssembly functions
+ * that `first` is the first to call. The flags hold for the whole process, so another thread's
+ * functions may stay unoptimised too, which only makes them slower. Both flags are needed, because
+ * `--liftoff-only` has no effect once V8 runs.
  */
-function inBaseline<Value>(first: () => Value): Value {
+function withoutOptimising<Value>(first: () => Value): Value {
   setFlagsFromString("--no-wasm-tier-up");
   setFlagsFromString("--no-wasm-dynamic-tiering");
   try {
@@ -153,21 +154,28 @@ function inBaseline<Value>(first: () => Value): Value {
   }
 }
 
-// § A tree-sitter tree as plain nodes, walked with one cursor and without recursion.
+// A tree-sitter tree as plain nodes, walked with one cursor and without recursion.
 
 /** What the core walks recursively must not be deeper than its stack allows. */
 const depthMax = 600;
-/** Between two looks at the clock. */
-const lookEvery = 4096;
+/** Nodes between two checks of the time budget. */
+const nodesPerTimeCheck = 4096;
 
-interface Growing extends SyntaxNode {
+interface GrowingNode extends SyntaxNode {
   children: SyntaxNode[];
 }
 
 /** Shared by all leaves, which are most nodes. */
 const leaf: SyntaxNode[] = [];
 /** Stands for a node that is left out, and for all that is in it. */
-const leftOut: Growing = { type: "", named: false, field: null, start: 0, end: 0, children: leaf };
+const leftOut: GrowingNode = {
+  type: "",
+  named: false,
+  field: null,
+  start: 0,
+  end: 0,
+  children: leaf,
+};
 /** Operators, quotes, commas and closing brackets; words and `;` say where a symbol ends. */
 const isMark = (type: string): boolean => !/[\w;{(\n]/.test(type);
 
@@ -181,11 +189,11 @@ function plainTree(tree: Tree, late: () => boolean, sparse = false): SyntaxNode 
   const cursor = tree.walk();
   try {
     const root = nodeAt(cursor, true);
-    const above: Growing[] = [root];
+    const above: GrowingNode[] = [root];
     for (let seen = 0; ; seen += 1) {
-      if (above.length > depthMax || (seen % lookEvery === 0 && late())) return null;
+      if (above.length > depthMax || (seen % nodesPerTimeCheck === 0 && late())) return null;
       if (cursor.gotoFirstChild()) {
-        above.push(added(above, cursor, sparse));
+        above.push(appendNode(above, cursor, sparse));
         continue;
       }
       while (!cursor.gotoNextSibling()) {
@@ -193,14 +201,18 @@ function plainTree(tree: Tree, late: () => boolean, sparse = false): SyntaxNode 
         if (!cursor.gotoParent()) return root;
       }
       above.pop();
-      above.push(added(above, cursor, sparse));
+      above.push(appendNode(above, cursor, sparse));
     }
   } finally {
     cursor.delete();
   }
 }
 
-function added(above: readonly Growing[], cursor: TreeCursor, sparse: boolean): Growing {
+function appendNode(
+  above: readonly GrowingNode[],
+  cursor: TreeCursor,
+  sparse: boolean,
+): GrowingNode {
   const parent = above.at(-1);
   if (!parent || parent === leftOut) return leftOut;
   const named = cursor.nodeIsNamed;
@@ -212,7 +224,7 @@ function added(above: readonly Growing[], cursor: TreeCursor, sparse: boolean): 
 }
 
 /** Each look through the cursor crosses into WebAssembly; only an empty token can be missing. */
-function nodeAt(cursor: TreeCursor, named: boolean): Growing {
+function nodeAt(cursor: TreeCursor, named: boolean): GrowingNode {
   const { startIndex: start, endIndex: end } = cursor;
   return {
     type: start === end && cursor.nodeIsMissing ? "MISSING" : cursor.nodeType,
@@ -224,7 +236,7 @@ function nodeAt(cursor: TreeCursor, named: boolean): Growing {
   };
 }
 
-// § Syntax errors from oxc, for the grammars that ask for it.
+// Syntax errors from oxc, for the grammars that ask for it.
 
 type Dialect = NonNullable<ParserOptions["lang"]>;
 

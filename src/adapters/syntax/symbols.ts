@@ -1,4 +1,5 @@
-// The symbols of a file: what a brief can name and a signature belongs to.
+// The symbols of a file, which a brief can name and a signature belongs to, and the names that the
+// file uses.
 import type { Use } from "../../core/patch/edit.ts";
 import type { Navigation } from "../../languages/language.ts";
 import {
@@ -73,7 +74,7 @@ function isDocComment(
   return before === undefined || before.type === "{" || between.includes("\n");
 }
 
-// § The names that a text uses: what it calls, the types it names, and every other identifier.
+// The names that a text uses: what it calls, the types it names, and every other identifier.
 
 /** Where the last name of `a.b`, `a::b` or `f<T>` stands. */
 const lastFields = ["property", "attribute", "field", "name", "function", "method"];
