@@ -42,7 +42,7 @@ export async function runAction(given: Environment): Promise<number> {
   };
   try {
     const github = await retrying({ clock, log }, () => connectJob(job.github, clock, log));
-    return await work(job, github, output).finally(github.revokeTokens);
+    return await prepareAndRunJob(job, github, output).finally(github.revokeTokens);
   } catch (error) {
     if (!(error instanceof OutsideError)) throw error;
     return output.end("error", [`${error.message} The next job continues from the last save.`]);
@@ -55,7 +55,7 @@ interface Job extends ActionSettings, JobLog, Pick<JobParts, "deadline" | "cance
   readonly own: ProcessSettings;
 }
 
-async function work(job: Job, github: Connected, output: Output): Promise<number> {
+async function prepareAndRunJob(job: Job, github: Connected, output: Output): Promise<number> {
   const { env, own, log } = job;
   const notice = await yieldToApp(github, clock);
   if (notice !== null) return output.end("notice", [notice]);
@@ -77,7 +77,7 @@ async function work(job: Job, github: Connected, output: Output): Promise<number
   }
   const sandbox = opened.ok ? opened.value : null;
   try {
-    const open = await engineOpener(job, model.value, sandbox);
+    const open = await makeEngineOpener(job, model.value, sandbox);
     const ending = await runJob({ ...job, ...github.parts, clock, open });
     const words = ending === "app" ? await yieldToApp(github, clock) : endings[ending];
     return output.end("notice", [...job.standings(), words ?? endings.replaced]);
@@ -86,7 +86,7 @@ async function work(job: Job, github: Connected, output: Output): Promise<number
   }
 }
 
-async function engineOpener(
+async function makeEngineOpener(
   { own: { pushUnverified }, log, watch, pace }: Job,
   { names: models, seed, ...chosen }: JobModel,
   sandbox: Sandbox | null,

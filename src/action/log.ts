@@ -1,4 +1,5 @@
-// A job's log, for people: one plain line for each step of a run, and for each problem.
+// What a job shows to people: a log with one plain line for each step of a run and for each
+// problem, and at its end the annotations and the summary.
 import { randomUUID } from "node:crypto";
 import { appendFileSync } from "node:fs";
 import type { Ending } from "../adapters/github/action/job.ts";
@@ -37,7 +38,7 @@ export function openJobLog(level: string): JobLog {
   };
 }
 
-const plain =
+const plainLogger =
   (prefix: string): Log["info"] =>
   ({ issue, because, result, progress }, message) => {
     if (message === "GitHub write") return;
@@ -50,12 +51,10 @@ const plain =
 
 const plainLog: Log = {
   debug: () => undefined,
-  info: plain(""),
-  warn: plain("warning: "),
-  error: plain("error: "),
+  info: plainLogger(""),
+  warn: plainLogger("warning: "),
+  error: plainLogger("error: "),
 };
-
-// § What a job shows on GitHub besides its log: annotations and the summary.
 
 export const endings: Readonly<Record<Exclude<Ending, "app">, string>> = {
   idle: "Nothing more can be done now. The next label, command or end of CI starts a job.",
@@ -83,7 +82,7 @@ export function openOutput(env: Environment): Output {
     end(kind, lines) {
       const texts = lines.map(redact);
       console.log(`::${resume}::`);
-      for (const text of texts) console.log(`::${kind}::${escaped(text)}`);
+      for (const text of texts) console.log(`::${kind}::${escapeAnnotation(text)}`);
       console.log(`::stop-commands::${randomUUID()}`);
       const summary = env["GITHUB_STEP_SUMMARY"];
       if (summary) appendFileSync(summary, `${texts.join("\n\n")}\n`);
@@ -92,4 +91,4 @@ export function openOutput(env: Environment): Output {
   };
 }
 
-const escaped = (text: string): string => text.replace(/[%\r\n]/g, encodeURIComponent);
+const escapeAnnotation = (text: string): string => text.replace(/[%\r\n]/g, encodeURIComponent);

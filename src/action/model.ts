@@ -26,7 +26,7 @@ export async function readModel(
   { book, env }: ActionSettings,
   log: Log,
 ): Promise<Result<JobModel, readonly string[]>> {
-  if (book !== null) return await bookModel(book, env["QUORUM_SEED"] || "1");
+  if (book !== null) return await readBookModel(book, env["QUORUM_SEED"] || "1");
   const settings = parseSettings(env);
   if (!settings.ok) return no(settings.error.map(asInput));
   for (const note of settings.value.notes) log.warn({}, note);
@@ -42,7 +42,10 @@ export async function readModel(
   });
 }
 
-async function bookModel(file: string, seed: string): Promise<Result<JobModel, readonly string[]>> {
+async function readBookModel(
+  file: string,
+  seed: string,
+): Promise<Result<JobModel, readonly string[]>> {
   const book = await readBook(file);
   if (!book.ok) return no(book.error.map((mistake) => `The answer book: ${mistake}`));
   const model = openBook({ book: book.value, seed, syntax: await openSyntax() });

@@ -39,20 +39,20 @@ export async function openWithSetup<T>(
 ): Promise<Result<T, SandboxRefusal>> {
   let opened = await open();
   if (opened.ok || opened.error.lacks === undefined) return opened;
-  if (opened.error.lacks === "linux") return no(otherSystem(opened.error));
+  if (opened.error.lacks === "linux") return no(otherSystemRefusal(opened.error));
   if ([".dockerenv", "run/.containerenv"].some((mark) => existsSync(join(machine.root, mark)))) {
-    return no(inContainer(opened.error));
+    return no(containerRefusal(opened.error));
   }
-  if (env["RUNNER_ENVIRONMENT"] !== "github-hosted") return no(selfHosted(opened.error));
+  if (env["RUNNER_ENVIRONMENT"] !== "github-hosted") return no(selfHostedRefusal(opened.error));
   for (const [lacks, repair] of repairs) {
     if (opened.ok || opened.error.lacks !== lacks) continue;
-    const sudo = await asRoot(machine, ["true"]);
-    if (!sudo.ok) return no(withoutSudo(opened.error, sudo.error));
+    const sudo = await runAsRoot(machine, ["true"]);
+    if (!sudo.ok) return no(noSudoRefusal(opened.error, sudo.error));
     const failure = await repair(machine, log, opened.error);
     if (failure !== null) return no(failure);
     opened = await open();
   }
-  return opened.ok ? opened : no(otherImage(opened.error));
+  return opened.ok ? opened : no(otherImageRefusal(opened.error));
 }
 
 const repairs = [
@@ -63,7 +63,7 @@ const repairs = [
 async function installBubblewrap(machine: RunnerMachine, log: Log) {
   log.info({}, "installing bubblewrap");
   const lock = `DPkg::Lock::Timeout=${Math.ceil(machine.limitSeconds / 2)}`;
-  const apt = (...words: string[]) => asRoot(machine, ["apt-get", "-q", "-o", lock, ...words]);
+  const apt = (...words: string[]) => runAsRoot(machine, ["apt-get", "-q", "-o", lock, ...words]);
   const install = () => apt("install", "-y", "--no-install-recommends", "bubblewrap");
   const first = await install();
   if (first.ok) return null;
@@ -71,21 +71,21 @@ async function installBubblewrap(machine: RunnerMachine, log: Log) {
   // It also fails when a source that has nothing to do with bubblewrap is down.
   await apt("update");
   const second = await install();
-  return second.ok ? null : notInstalled(second.error);
+  return second.ok ? null : installRefusal(second.error);
 }
 
 async function loadProfile(machine: RunnerMachine, log: Log, failure: SandboxRefusal) {
   const restriction = join(machine.root, "proc/sys/kernel/apparmor_restrict_unprivileged_userns");
-  if (textOf(restriction).trim() !== "1") return otherImage(failure);
+  if (textOf(restriction).trim() !== "1") return otherImageRefusal(failure);
   const list = join(machine.root, "sys/kernel/security/apparmor/profiles");
-  const loaded = await asRoot(machine, ["cat", list]);
-  if (!loaded.ok) return notLoaded(loaded.error);
+  const loaded = await runAsRoot(machine, ["cat", list]);
+  if (!loaded.ok) return profileRefusal(loaded.error);
   // With two profiles for one path, the kernel attaches neither.
   const other = profileOfBubblewrap(machine, loaded.value);
-  if (other !== undefined) return otherProfile(failure, other);
+  if (other !== undefined) return otherProfileRefusal(failure, other);
   log.info({}, "loading an AppArmor profile that lets /usr/bin/bwrap create user namespaces");
-  const added = await asRoot(machine, ["apparmor_parser", "--add", "--skip-cache"], profile);
-  return added.ok ? null : notLoaded(added.error);
+  const added = await runAsRoot(machine, ["apparmor_parser", "--add", "--skip-cache"], profile);
+  return added.ok ? null : profileRefusal(added.error);
 }
 
 /** @param loaded the kernel's list, which has names and modes, but no paths. */
@@ -109,7 +109,7 @@ function textOf(file: string): string {
 }
 
 /** Never asks for a password, and passes on none of the job's variables. */
-function asRoot(
+function runAsRoot(
   { folders, limitSeconds }: RunnerMachine,
   words: readonly string[],
   input = "",
@@ -135,56 +135,56 @@ function asRoot(
   });
 }
 
-// § Why a runner has no sandbox, and what to change in the workflow or on the machine.
+// Why a runner has no sandbox, and what to change in the workflow or on the machine.
 
-const hosted = "`runs-on: ubuntu-24.04`";
+const hostedRunner = "`runs-on: ubuntu-24.04`";
 
-const otherSystem = ({ because }: SandboxRefusal): SandboxRefusal => ({
+const otherSystemRefusal = ({ because }: SandboxRefusal): SandboxRefusal => ({
   because,
-  remedy: `Use ${hosted} for Quorum's job. Your CI can stay on any system.`,
+  remedy: `Use ${hostedRunner} for Quorum's job. Your CI can stay on any system.`,
 });
 
-const inContainer = ({ because }: SandboxRefusal): SandboxRefusal => ({
+const containerRefusal = ({ because }: SandboxRefusal): SandboxRefusal => ({
   because: `This job runs in a container, where Quorum cannot set up its sandbox. ${because}`,
-  remedy: `Use ${hosted} without \`container:\`. The runner ubuntu-slim is a container, too.`,
+  remedy: `Use ${hostedRunner} without \`container:\`. The runner ubuntu-slim is a container, too.`,
 });
 
-const selfHosted = ({ because, remedy }: SandboxRefusal): SandboxRefusal => ({
+const selfHostedRefusal = ({ because, remedy }: SandboxRefusal): SandboxRefusal => ({
   because,
-  remedy: `Quorum does not change a self-hosted runner. ${remedy} Or use ${hosted}.`,
+  remedy: `Quorum does not change a self-hosted runner. ${remedy} Or use ${hostedRunner}.`,
 });
 
-const withoutSudo = ({ because }: SandboxRefusal, why: string): SandboxRefusal => ({
+const noSudoRefusal = ({ because }: SandboxRefusal, why: string): SandboxRefusal => ({
   because: `${because} Quorum needs sudo to fix that, and cannot use it: ${why}.`,
   remedy:
     "Remove the step that disables sudo, or put a step with `self-test: true` before it, " +
     "which sets the sandbox up.",
 });
 
-const notInstalled = (why: string): SandboxRefusal => ({
+const installRefusal = (why: string): SandboxRefusal => ({
   because: `Bubblewrap could not be installed: ${why}.`,
   remedy: "Re-run the job. If a step restricts the network, allow Ubuntu's package mirrors.",
 });
 
-const notLoaded = (why: string): SandboxRefusal => ({
+const profileRefusal = (why: string): SandboxRefusal => ({
   because: `AppArmor blocks bubblewrap, and a profile for it could not be loaded: ${why}.`,
-  remedy: `Re-run the job, with ${hosted}.`,
+  remedy: `Re-run the job, with ${hostedRunner}.`,
 });
 
-const otherProfile = ({ because }: SandboxRefusal, name: string): SandboxRefusal => ({
+const otherProfileRefusal = ({ because }: SandboxRefusal, name: string): SandboxRefusal => ({
   because: `${because} The AppArmor profile ${name} already applies to bubblewrap.`,
-  remedy: `Quorum adds no second one. Remove the step that loads it, or use ${hosted}.`,
+  remedy: `Quorum adds no second one. Remove the step that loads it, or use ${hostedRunner}.`,
 });
 
 /** Nothing is left to repair. */
-function otherImage(refusal: SandboxRefusal): SandboxRefusal {
+function otherImageRefusal(refusal: SandboxRefusal): SandboxRefusal {
   if (refusal.lacks === undefined) return refusal;
   const isOld = refusal.lacks === "newer bubblewrap";
   return {
     because: isOld
       ? "This image's bubblewrap is older than 0.8, which the sandbox needs."
       : refusal.because,
-    remedy: `Use ${hosted}, without earlier steps that restrict user namespaces.`,
+    remedy: `Use ${hostedRunner}, without earlier steps that restrict user namespaces.`,
   };
 }
 

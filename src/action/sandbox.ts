@@ -80,7 +80,7 @@ function unlessRefused<T>(read: () => T): Result<T, string> {
   }
 }
 
-// § What a runner holds that tested code must not see: its folders, and the job's credentials.
+// What a runner holds that tested code must not see: its folders, and the job's credentials.
 
 /** The exceptions are settings whose values occur in the source of packages. */
 const secretName = /TOKEN(?!IZER)|SECRET|KEY(?!RING_BACKEND)|PASSW|CREDENTIAL|_(?:PAT|AUTH)$/iu;
@@ -111,11 +111,14 @@ const withoutSecrets = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
  */
 export const secretVariables = (env: NodeJS.ProcessEnv): readonly string[] =>
   Object.entries(env)
-    .flatMap(([name, value = ""]) => [secretName.test(name) ? value.trim() : "", ...logins(value)])
+    .flatMap(([name, value = ""]) => [
+      secretName.test(name) ? value.trim() : "",
+      ...loginsIn(value),
+    ])
     .filter((one) => one.length >= secretCharsMin && !/^https?:/u.test(one) && !existsSync(one));
 
 /** A token can be the name or the password. */
-const logins = (text: string): readonly string[] =>
+const loginsIn = (text: string): readonly string[] =>
   [...text.matchAll(/:\/\/([^\s/@]+)@/gu)].flatMap(([, login = ""]) => login.split(":"));
 
 /**
@@ -129,11 +132,11 @@ export function checkoutTokens(workspace: string | undefined): readonly string[]
     const env = { PATH: process.env["PATH"] };
     const said = execFileSync("git", args, { cwd: workspace, env, stdio: "pipe" }).toString();
     return [...said.matchAll(/authorization: *\w+ +(\S+)/giu)]
-      .flatMap(([, sent = ""]) => [sent, /:([\w.-]+)$/u.exec(decoded(sent))?.[1] ?? ""])
+      .flatMap(([, sent = ""]) => [sent, /:([\w.-]+)$/u.exec(decodeBase64(sent))?.[1] ?? ""])
       .filter((value) => value.length >= secretCharsMin);
   } catch {
     return []; // No checkout, or no such setting.
   }
 }
 
-const decoded = (base64: string): string => Buffer.from(base64, "base64").toString();
+const decodeBase64 = (base64: string): string => Buffer.from(base64, "base64").toString();

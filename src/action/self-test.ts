@@ -11,7 +11,8 @@ import { gitHost, workLocally } from "../cli/local-run.ts";
 import { bundledBook, chooseModel } from "../cli/model.ts";
 import { Refusal } from "../cli/verb.ts";
 import { assert, no, ok, type Result } from "../core/kernel.ts";
-import { packageFile } from "../core/package-files.ts";
+import { packageFile, packageText } from "../core/package-files.ts";
+import { fillTemplate } from "../core/text/templates.ts";
 import { parsePath, type Tree } from "../core/tree.ts";
 import type { Project, Sandbox } from "../core/verify/sandbox-port.ts";
 import type { Log } from "../engine/log.ts";
@@ -42,7 +43,9 @@ export async function selfTest(env: NodeJS.ProcessEnv): Promise<number> {
   writeFileSync(join(folder, "canary"), canary);
   process.env["INPUT_CANARY_TOKEN"] = canary;
   try {
-    const failure = await prove({ ...env, INPUT_CANARY_TOKEN: canary }, folder).catch(refused);
+    const failure = await findFailure({ ...env, INPUT_CANARY_TOKEN: canary }, folder).catch(
+      refusalMessage,
+    );
     if (failure === null) say("The self-test passed.");
     else console.log(`::error::${oneLine(failure).replaceAll("%", "%25")}`);
     return failure === null ? 0 : 1;
@@ -52,13 +55,13 @@ export async function selfTest(env: NodeJS.ProcessEnv): Promise<number> {
   }
 }
 
-function refused(error: unknown): string {
+function refusalMessage(error: unknown): string {
   if (error instanceof Refusal) return error.message;
   throw error;
 }
 
 /** @returns what failed; null if nothing did. */
-async function prove(env: NodeJS.ProcessEnv, folder: string): Promise<string | null> {
+async function findFailure(env: NodeJS.ProcessEnv, folder: string): Promise<string | null> {
   const opened = await openRunnerSandbox(env, log);
   if (!opened.ok) return `${opened.error.because} ${opened.error.remedy}`;
   const sandbox = opened.value;
@@ -67,7 +70,7 @@ async function prove(env: NodeJS.ProcessEnv, folder: string): Promise<string | n
     const sample = commitSample(join(folder, "library"));
     const workspace = workspaceCheckout(env);
     const project = withoutInstall(await readProject(workspace.ok ? workspace.value : sample));
-    const hidden = await proveHidden(sandbox, project, env, [join(folder, "canary")]);
+    const hidden = await checkHidden(sandbox, project, env, [join(folder, "canary")]);
     if (!hidden.ok) return hidden.error;
     hidden.value.forEach(say);
     const ran = await runSample(sandbox, sample, join(folder, "run"));
@@ -106,7 +109,7 @@ async function runSample(
     : no(`The sample stopped after ${merged}. The lines above say why.`);
 }
 
-// § Looks from inside the sandbox for what this runner really holds: secrets, files and processes.
+// Looks from inside the sandbox for what this runner really holds: secrets, files and processes.
 
 const limitMs = 300_000;
 /** Enough to recognize a token by, and too little to use it. */
@@ -115,25 +118,12 @@ const fragmentsFile = "quorum-fragments";
 const pathVariables = ["GITHUB_WORKSPACE", "RUNNER_TEMP", "GITHUB_EVENT_PATH", "GITHUB_ENV"];
 const homeFiles = [".npmrc", ".gitconfig", ".netrc", ".ssh", ".docker", ".config"];
 
-/** Each line of its output is a finding, except the last. /usr is the image's own, and huge. */
-const script = (paths: readonly string[]): string => `
-PATH=/usr/bin:/bin # An installed package must not stand in for grep.
-for path in ${paths.map(shellWord).join(" ")}; do
-  [ -e "$path" ] && echo "$path exists"
-done
-env | grep -oE '^(INPUT|ACTIONS|GITHUB|RUNNER)_[^=]*' | sed 's/$/ is set/'
-[ "$(cat /proc/1/comm)" = bwrap ] || echo "the runner's processes are visible"
-tops=$(ls -d /* | grep -vxE '/(usr|bin|sbin|lib|lib64|proc|dev)')
-LC_ALL=C grep -rlsF -D skip -f ${fragmentsFile} $tops /proc/*/environ /proc/*/cmdline |
-  sed 's/$/ holds a secret/'
-echo end`;
-
 /**
  * @param project decides which toolchains and installed packages are searched.
  * @param planted more files of the host that must not be visible.
  * @returns sentences that say what was looked for, or one that says what was found.
  */
-async function proveHidden(
+async function checkHidden(
   sandbox: Sandbox,
   project: Project,
   env: NodeJS.ProcessEnv,
@@ -142,7 +132,11 @@ async function proveHidden(
   const [variables, tokens] = [secretVariables(env), checkoutTokens(env["GITHUB_WORKSPACE"])];
   const paths = [...planted, ...runnerPaths(env)].filter(existsSync);
   const tree = treeWith([...variables, ...tokens]);
-  const outcome = await sandbox.run({ tree, project, command: script(paths), limitMs });
+  const command = fillTemplate(packageText("src/action/templates/find-exposed.sh"), {
+    paths: paths.map(shellWord).join(" "),
+    fragmentsFile,
+  });
+  const outcome = await sandbox.run({ tree, project, command, limitMs });
   if (outcome.kind === "unavailable") return no(outcome.because);
   const lines = outcome.output.trimEnd().split("\n");
   const isControl = (line: string): boolean => line.endsWith(`/${fragmentsFile} holds a secret`);

@@ -35,7 +35,7 @@ export const input = (env: Environment, name: string): string =>
 export function readAction(env: Environment): Result<ActionSettings, readonly string[]> {
   const [owner, name] = env["GITHUB_REPOSITORY"]?.split("/") ?? [];
   const event = readEvent(env);
-  if (!owner || !name || !event) return no([notInWorkflow]);
+  if (!owner || !name || !event) return no([notInWorkflowText]);
   const [token, minutes] = [input(env, "workflow-token"), input(env, "minutes") || "330"];
   registerSecrets([token]);
   const [common, app] = [readCommonSettings(env), readApp(env)];
@@ -58,7 +58,7 @@ export function readAction(env: Environment): Result<ActionSettings, readonly st
     writesPerMinuteMax: pacing.writesPerMinuteMax * speed,
   };
   const book = input(env, "book");
-  const variables = Object.entries(standsFor).filter(([, from]) => input(env, from) !== "");
+  const variables = Object.entries(inputOfVariable).filter(([, from]) => input(env, from) !== "");
   return ok({
     github: { ...common.value, pacing: paced, token, app: app.value, owner, name, event },
     job: `${env["GITHUB_RUN_ID"]}.${env["GITHUB_RUN_ATTEMPT"]}`,
@@ -70,7 +70,7 @@ export function readAction(env: Environment): Result<ActionSettings, readonly st
   });
 }
 
-const standsFor = {
+const inputOfVariable = {
   OPENAI_API_KEY: "model-key",
   QUORUM_MODEL: "model",
   OPENAI_BASE_URL: "base-url",
@@ -79,7 +79,7 @@ const standsFor = {
 /** The inputs that messages name in place of variables, unless the workflow sets the variable. */
 export const inputNames = (env: Environment): Readonly<Record<string, string>> =>
   Object.fromEntries(
-    Object.entries(standsFor)
+    Object.entries(inputOfVariable)
       .filter(([variable, name]) => input(env, name) !== "" || !env[variable]?.trim())
       .map(([variable, name]) => [variable, `the input \`${name}\``]),
   );
@@ -92,11 +92,11 @@ export function asInput(mistake: string): string {
       "names, under Settings > Secrets and variables > Actions."
     );
   }
-  const found = Object.entries(standsFor).find(([name]) => mistake.startsWith(`${name} `));
+  const found = Object.entries(inputOfVariable).find(([name]) => mistake.startsWith(`${name} `));
   return found ? mistake.replace(found[0], `The input \`${found[1]}\``) : mistake;
 }
 
-const notInWorkflow =
+const notInWorkflowText =
   "This is Quorum's GitHub Action, and it runs only in a workflow: GITHUB_REPOSITORY, " +
   "GITHUB_EVENT_NAME or the file GITHUB_EVENT_PATH is missing.";
 
@@ -133,7 +133,7 @@ function speedOf(env: Environment, apiUrl: string): number {
   return URL.parse(apiUrl)?.hostname === "127.0.0.1" && speed > 1 ? speed : 1;
 }
 
-// § Whether the job's own steps would run a pull request's code beside the workflow's secrets.
+// Whether the job's own steps would run a pull request's code beside the workflow's secrets.
 
 const defaultBranch = "${{ github.event.repository.default_branch }}";
 
