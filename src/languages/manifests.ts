@@ -1,4 +1,5 @@
-// Reads a repository's manifests. A missing or malformed file is null, never an error.
+// Reads a repository's files as tools see them: manifests, folders, and the commands in workflows,
+// guides and hooks. A missing or malformed file is null, never an error.
 import { parse as parseToml } from "smol-toml";
 import { parse as parseYaml } from "yaml";
 import { digest } from "../core/kernel.ts";
@@ -18,7 +19,7 @@ export function hasFile(tree: Tree, name: string): boolean {
   return path !== null && tree.has(path);
 }
 
-const reader =
+const readerWith =
   (parse: (text: string) => unknown) =>
   (tree: Tree, name: string): unknown => {
     const text = readText(tree, name);
@@ -30,9 +31,11 @@ const reader =
     }
   };
 
-export const readJson = reader((text) => JSON.parse(text));
-export const readToml = reader((text) => parseToml(text));
-export const readYaml = reader((text) => parseYaml(text, { logLevel: "error", uniqueKeys: false }));
+export const readJson = readerWith((text) => JSON.parse(text));
+export const readToml = readerWith((text) => parseToml(text));
+export const readYaml = readerWith((text) =>
+  parseYaml(text, { logLevel: "error", uniqueKeys: false }),
+);
 
 /** The value below nested keys, or undefined. */
 export const field = (value: unknown, ...keys: readonly string[]): unknown =>
@@ -66,7 +69,7 @@ export function pathFrom(from: string, relative: string): string {
   return parts.join("/");
 }
 
-// § A folder of a repository, treated as a repository of its own. "" is the top.
+// A folder of a repository, treated as a repository of its own. "" is the top.
 
 export const isInFolder = (folder: string, path: string): boolean =>
   folder === "" || path.startsWith(`${folder}/`);
@@ -94,7 +97,7 @@ export function subtree(tree: Tree, folder: string): Tree {
   );
 }
 
-// § The commands that a repository's workflows and guides run. They only hint at its tools.
+// The commands that a repository's workflows and guides run. They only hint at its tools.
 
 const charsMax = 100_000;
 const commandCharsMax = 300;
@@ -150,18 +153,18 @@ export const commandsIn = (script: string): readonly string[] =>
     .flatMap((line) => line.replace(/(?:^|\s)#[^"']*$/u, "").match(untilSeparator) ?? [])
     .flatMap((command) => command.trim() || []);
 
-/** Without expressions and a guide's prompt. */
+/** The commands without `${{ }}` expressions and without the `$ ` prompt that guides show. */
 const plainCommandsIn = (script: string): readonly string[] =>
   commandsIn(script)
     .map((command) => command.replace(/ ?\$\{\{.*?\}\}|^\$ |&$/gu, "").trim())
     .filter((command) => /^[\w.]/u.test(command));
 
-// § The hooks of a repository's pre-commit configuration.
-
-const source = ".pre-commit-config.yaml";
-
-/** `command` is the hook's id or entry with its arguments; `version` is that of its repository. */
+/**
+ * The repository's pre-commit hooks. `command` is a hook's id or entry with its arguments, and
+ * `version` is that of the repository it comes from.
+ */
 export function hooksIn(tree: Tree): readonly (Found & { readonly version: string | null })[] {
+  const source = ".pre-commit-config.yaml";
   return entriesOf(field(readYaml(tree, source), "repos")).flatMap(([, repo]) => {
     const [rev = ""] = stringsOf(field(repo, "rev"));
     const version = /^v?(\d+(?:\.\d+)+)$/u.exec(rev)?.[1] ?? null;
@@ -172,7 +175,7 @@ export function hooksIn(tree: Tree): readonly (Found & { readonly version: strin
   });
 }
 
-// § Several commands in one sandbox job, with the output and exit code of each kept apart.
+// Several commands in one sandbox job, with the output and exit code of each kept apart.
 
 export interface Section {
   readonly output: string;

@@ -1,4 +1,5 @@
-// Where imports are looked for: the files of the tree, and those that the brief announces.
+// How a language finds its imports, and helpers that look for them among the files of the tree and
+// those that the brief announces.
 import { decodeText } from "../core/text/encoding.ts";
 import { parseStoredPath, textAt, type Path, type Tree } from "../core/tree.ts";
 import { childAt, textOf, type SyntaxNode } from "./syntax.ts";
@@ -13,7 +14,7 @@ export interface Modules {
   readonly packageOf: (named: Named, place: ImportPlace) => string | null;
 }
 
-/** What a text imports; `relative` where the name is a place beside the text by its form. */
+/** One import. It is `relative` if its form shows that it names a path from the importing file. */
 export interface Named {
   readonly name: string;
   readonly relative: boolean;
@@ -27,23 +28,25 @@ export interface ImportPlace {
   readonly planned: ReadonlySet<string>;
 }
 
-/** True where a module is known to be there, false where it is nowhere, null where nobody knows. */
+/** True if the module exists, false if it does not, null if that cannot be decided. */
 export type Found = boolean | null;
 
-/** Whether there is, or will be, a file. */
+/** Whether the file exists or is planned. */
 export function has({ tree, planned }: ImportPlace, path: string): boolean {
   const parsed = parseStoredPath(path);
   return parsed !== null && (tree.has(parsed) || planned.has(parsed));
 }
 
-/** Whether something holds for the path of any file that there is or will be. */
+/** Whether the path of any existing or planned file passes the test. */
 export function anyPath({ tree, planned }: ImportPlace, holds: (path: string) => boolean): boolean {
   for (const path of tree.keys()) if (holds(path)) return true;
   for (const path of planned) if (holds(path)) return true;
   return false;
 }
 
-/** The texts of all files whose name is of a shape, wherever they lie; at most fifty. */
+const manifestsMax = 50;
+
+/** The texts of at most 50 files, in any folder, whose name matches. */
 export function textsOf({ tree }: ImportPlace, shape: RegExp): readonly string[] {
   const found: string[] = [];
   for (const path of tree.keys()) {
@@ -54,11 +57,9 @@ export function textsOf({ tree }: ImportPlace, shape: RegExp): readonly string[]
   return found;
 }
 
-const manifestsMax = 50;
-
 export const folderOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf("/")));
 
-/** A path beside a folder, with `.` and `..` taken; null where it leaves the repository. */
+/** Resolves a path relative to a folder; null if it leaves the repository. */
 export function joined(folder: string, more: string): string | null {
   const parts = folder === "" ? [] : folder.split("/");
   for (const part of more.split("/")) {
@@ -69,7 +70,7 @@ export function joined(folder: string, more: string): string | null {
   return parts.join("/");
 }
 
-/** A name as manifests spell it in one way or another. */
+/** A package's name without case and separators, in which manifests and imports may differ. */
 export const plain = (text: string): string => text.toLowerCase().replace(/[-_.]+/g, "");
 
 /** The contents of a plain string; null for anything else. */

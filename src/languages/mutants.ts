@@ -1,5 +1,5 @@
-// Programs that mean something else: one small change each, of the kinds that models make.
-import { childAt, isComment, visit, type SyntaxNode, type SyntaxTree } from "./syntax.ts";
+// Mutants of a program: one small change of its meaning each, of the kinds that models make.
+import { childAt, isComment, textOf, visit, type SyntaxNode, type SyntaxTree } from "./syntax.ts";
 import type { Language } from "./table.ts";
 
 export interface Mutant {
@@ -76,22 +76,21 @@ export const dialectOf = (language: Language): Dialect =>
   dialects[language] ?? { not: "!", nothing: "undefined" };
 
 /**
- * Everything that can be broken in a text, in its order. Changed names and dropped statements are
- * left out: they mostly crash at once, and so say little about a contract.
+ * All mutants of a text, in its order. Changed names and dropped statements are left out: they
+ * mostly crash at once, and so say little about a contract.
  */
 export function mutantsOf(parsed: SyntaxTree & { readonly language: Language }): readonly Mutant[] {
   const { language, root, text } = parsed;
   const found: Mutant[] = [];
-  const shown = (node: SyntaxNode): string => text.slice(node.start, node.end);
   const put = (kind: string, written: string, { start, end }: SyntaxNode) =>
     found.push({ kind, start, end, text: written });
   visit(root, (node, parent) => {
     if (isComment(node) || isDocumentation(node, language)) return false;
-    const changed = node.children.length === 0 ? changeToken(node, parent, shown(node)) : [];
+    const changed = node.children.length === 0 ? changeToken(node, parent, textOf(node, text)) : [];
     for (const [kind, written] of changed) put(kind, written, node);
     const condition = childAt(node, "condition");
     if (condition && !/let_c|declaration|condition_clause/.test(condition.type)) {
-      const negated = `${dialectOf(language).not}(${shown(condition)})`;
+      const negated = `${dialectOf(language).not}(${textOf(condition, text)})`;
       const isBracketed = condition.type.startsWith("parenthesized");
       put("negated", isBracketed ? `(${negated})` : negated, condition);
     }

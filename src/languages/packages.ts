@@ -57,7 +57,7 @@ export const lockedInToml = (name: string) => [String.raw`^name = "${name}"\r?\n
 
 export const packageForm = "NAME [VERSION] [dev] in MANIFEST";
 
-const line = new RegExp(
+const packageLine = new RegExp(
   String.raw`^(@?[a-z\d][\w-]*(?:[./:][\w-]+)*)` +
     String.raw`(?:(?: |@|==)[v^~]?(\d+(?:\.\d+)*(?:[.+-]?[a-z\d][a-z\d.+-]*)?))?( dev)? in (.+)$`,
   "iu",
@@ -68,7 +68,7 @@ const archive = /\.(?:tgz|tar|gz|bz2|xz|zip|whl|gem)$/iu;
 /** Reads `packageForm`; the error is for the brief's author. */
 export function parsePackage(text: string): Result<Package, string> {
   const words = text.slice(0, 300).replaceAll("`", "").replace(/\s+/gu, " ");
-  const [, name, version = null, dev, path = ""] = line.exec(words) ?? [];
+  const [, name, version = null, dev, path = ""] = packageLine.exec(words) ?? [];
   const manifest = parsePath(path);
   if (!name || manifest === null || archive.test(name) || archive.test(version ?? "")) {
     return no(`Write \`package: ${packageForm}\` for a registry's package, not: ${words}`);

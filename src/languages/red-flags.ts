@@ -1,5 +1,5 @@
-// What red flags need to know about a language.
-import { childAt, partsOf, type SyntaxNode, type SyntaxTree } from "./syntax.ts";
+// What red flags need to know about a language, and the helpers with which languages state it.
+import { childAt, partsOf, textOf, type SyntaxNode, type SyntaxTree } from "./syntax.ts";
 
 /** Unless noted, patterns see code in which each comment and string is replaced by `""`. */
 export interface FlagRules {
@@ -8,7 +8,7 @@ export interface FlagRules {
   readonly thenField?: string;
   /** Functions that need no import. */
   readonly builtIns: ReadonlySet<string>;
-  /** Capabilities whose first use in a file needs a review. */
+  /** Capabilities whose first use in a file needs a person's approval. */
   readonly sinks: readonly Sink[];
   /** Output to the terminal. */
   readonly prints: RegExp;
@@ -195,8 +195,9 @@ export const dotted = String.raw`(?:\b(?<of>\w+)\s*\.\s*)?\b(?<name>\w+)`;
 export const listed = String.raw`(?:[\w$.]*\.)?(?<of>\w+)\s*,\s*["'\`](?<name>\w+)["'\`]`;
 
 /**
+ * Whether a variable keeps its value between the calls of a function.
  * @param name the variable as written, such as `n` or `f.calls`.
- * @param code the function without comments and strings; `file.code()` is the whole file so.
+ * @param code the function without comments and strings; `file.code()` is the same for the file.
  */
 export type Outlives = (
   name: string,
@@ -205,7 +206,7 @@ export type Outlives = (
   file: SyntaxTree & { readonly code: () => string },
 ) => boolean;
 
-// § Helpers that tell whether a variable keeps its value between calls of a function.
+// Helpers for `outlivesCall`.
 
 /** A property of the function itself: `f.calls`. */
 export const ofItself: Outlives = (name, fn, _code, parsed) => {
@@ -213,13 +214,13 @@ export const ofItself: Outlives = (name, fn, _code, parsed) => {
   return own !== "" && name.startsWith(`${own}.`);
 };
 
-/** A property of what a word declares at the left margin, where no local stands. */
+/** Whether it is a property of a global, which the keyword `word` declares without indentation. */
 export const ofGlobal = (name: string, word: string, { text }: SyntaxTree): boolean => {
   const base = /^[A-Za-z_$][\w$]*(?=\.)/.exec(name)?.[0];
   return base !== undefined && new RegExp(`^${word}\\s+${escaped(base)}(?![\\w$])`, "m").test(text);
 };
 
-/** Whether a word of the language declares it in the function, or it is a parameter. */
+/** Whether it is a parameter or a local. @param by matches a declaration of the name `§`. */
 export const isLocal = (name: string, fn: SyntaxNode, code: string, by: RegExp): boolean => {
   const parameters = childAt(fn, "parameters") ?? childAt(fn, "parameter") ?? fn;
   const head = parameters === fn ? "" : code.slice(0, parameters.end - fn.start);
@@ -227,7 +228,7 @@ export const isLocal = (name: string, fn: SyntaxNode, code: string, by: RegExp):
   return new RegExp(word).test(head) || new RegExp(by.source.replace("§", () => word)).test(code);
 };
 
-/** Whether a function has a local of that name, which dies with it. */
+/** Whether the function declares a local variable of that name, in the style of C. */
 const isShadowed = (name: string, code: string): boolean =>
   /^\w+$/.test(name) &&
   new RegExp(
@@ -235,7 +236,7 @@ const isShadowed = (name: string, code: string): boolean =>
       `(?:\\w[\\w<>[\\]:]*[\\s*&]+){1,3}${name}\\s*(?:=(?!=)|[;,)[:])`,
   ).test(code);
 
-/** Declared by a word, or at the left margin, where fields and locals never stand. */
+/** For languages in which `word`, such as `static`, precedes a variable that outlives calls. */
 export const declaredBy =
   (word: RegExp): Outlives =>
   (name, _fn, code, parsed) => {
@@ -250,7 +251,7 @@ const fields = String.raw`(?:(?:\.|::|->)${word}){0,20}`;
 /** The source of a pattern for a variable, a field or the first item of a list. */
 export const place = String.raw`(?:(?<![\w$])[$@]{0,2}${word}${fields}(?:\[0\])?)`;
 
-// § Functions of a text with what stands in their bodies, whatever the language.
+// Functions, their bodies and their error handlers, in any language.
 
 /** Nodes that only hold statements. */
 const holders = new Set(["body_statement", "statement_list"]);
@@ -269,7 +270,7 @@ export function statementsOf(body: SyntaxNode): readonly SyntaxNode[] {
   return partsOf(body).flatMap((part) => (holders.has(part.type) ? partsOf(part) : [part]));
 }
 
-/** The name that a function is declared under, with its class's where written; "" without one. */
+/** The name of a function, with its class if the declaration names one; "" if it has none. */
 export function nameOf(node: SyntaxNode, { text }: SyntaxTree): string {
   let named: SyntaxNode | undefined = childAt(node, "name") ?? childAt(node, "declarator");
   while (named && named.children.length > 0) {
@@ -277,10 +278,8 @@ export function nameOf(node: SyntaxNode, { text }: SyntaxTree): string {
     if (inner === undefined) break;
     named = inner;
   }
-  return named === undefined ? "" : text.slice(named.start, named.end);
+  return textOf(named, text);
 }
-
-// § Handlers of errors, and whether they forget what they caught, whatever the language.
 
 /** The block of a handler; undefined where Ruby leaves it out. */
 export const handled = (node: SyntaxNode): SyntaxNode | undefined =>
@@ -306,7 +305,7 @@ export function forgets(
 ): boolean {
   const statements = block === undefined ? [] : statementsOf(block);
   return statements.every((statement) => {
-    const said = text.slice(statement.start, statement.end).trim();
+    const said = textOf(statement, text).trim();
     if (nothing.test(said) || also?.test(said) === true) return true;
     const isLog = logs.test(said) || ownLogs?.test(said) === true;
     return isLog && !/\bexit\b|\bpanic\b|\bFatal/.test(said);

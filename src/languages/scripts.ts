@@ -1,4 +1,5 @@
-// What each language provides so that scripts can run on a repository's code.
+// What a language provides so that Quorum can run a repository's code: comparison scripts, the
+// examples in documentation, contracts, and variations of the calls that tests make.
 import type { Path, Tree } from "../core/tree.ts";
 import type { SymbolSpan, SyntaxTree } from "./syntax.ts";
 import type { Install } from "./tooling.ts";
@@ -21,17 +22,17 @@ export const rowsMax = 60;
 export const timedOut = "did not end in time";
 export const crashed = "crashed the process";
 
-// § What a language provides so that the examples in documentation can be run.
+// The examples in documentation.
 
 export interface Examples {
   /** Whether a code block of a document is in this language. @param tag follows its fence. */
   claims(tag: string, code: string): boolean;
   /** The examples in a source file's doc comments. */
   inComments(source: string): readonly string[];
-  /** Where a doc comment is not above its declaration. */
+  /** Whether a symbol has a doc comment, in languages that do not put it above the declaration. */
   isDocumented?(source: string, symbol: SymbolSpan): boolean;
   /** @param file an example may use its public names without importing them. */
-  scripted(example: string, harness: Harness, file: ExampleFile): Scripted;
+  scripted(example: string, harness: Harness, file: ExampleFile): ExampleScript;
   /** Errors that say nothing about the example: it is a fragment, or needs what is not there. */
   readonly unrunnable: RegExp;
   /** Output that shows a wrong example, whatever errors follow from it. */
@@ -43,7 +44,7 @@ interface ExampleFile {
   readonly names: readonly string[];
 }
 
-interface Scripted {
+interface ExampleScript {
   readonly script: string;
   /** What the example states for each row, as a literal; null where it states none. */
   readonly stated: readonly (string | null)[];
@@ -61,7 +62,7 @@ const statement = /^(?:const|let|var|if|for|while|with|try|function|def|class|im
  * The example with a row in place of each expression that states its result: `f(1) // => 2`.
  * @param rowOf the statement that shows an expression.
  */
-export function withRows(example: string, rowOf: (expression: string) => string): Scripted {
+export function withRows(example: string, rowOf: (expression: string) => string): ExampleScript {
   const stated: (string | null)[] = [];
   const parts = example.split(/\n(?=[^\s)\]}.#/])/u).map((part) => {
     const found = arrow.exec(part);
@@ -69,7 +70,9 @@ export function withRows(example: string, rowOf: (expression: string) => string)
     const name = assigned.exec(code)?.[1];
     if (!found || /^(?:\/\/|#|$)/u.test(code) || (!name && statement.test(code))) return part;
     const lines = [found[1] ?? "", ...(found[2] ?? "").split(/\n(?:\/\/|#)?/u)];
-    stated.push(lines.map((_, i) => lines.slice(0, i + 1).join(" ")).flatMap(literal)[0] ?? null);
+    stated.push(
+      lines.map((_, i) => lines.slice(0, i + 1).join(" ")).flatMap(statedLiteralIn)[0] ?? null,
+    );
     if (name) return `${code}\n${rowOf(name)}`;
     return rowOf(code.replace(/^(?:console\.log|print)(\([^]*\))$/u, "$1"));
   });
@@ -79,7 +82,7 @@ export function withRows(example: string, rowOf: (expression: string) => string)
 const constants = /\b(?:true|false|null|undefined|NaN|Infinity|True|False|None)\b|[\w$]+(?=\s*:)/gu;
 
 /** Words such as `the parsed URL` and abridged values cannot be compared. */
-function literal(given: string): readonly string[] {
+function statedLiteralIn(given: string): readonly string[] {
   const text = given.trim().replace(/;$/u, "");
   const thrown = /^(?:throws|raises)\b(?: (?:an? )?([A-Z]\w*))?/u.exec(text);
   if (thrown) return [`throws ${thrown[1] ?? ""}`.trim()];
@@ -102,7 +105,7 @@ export const fencesIn = (text: string): readonly { tag: string; code: string }[]
     ([, , tag = "", code = ""]) => ({ tag: tag.toLowerCase(), code: dedented(code) }),
   );
 
-// § What a language provides so that contracts run as property tests on a repository's code.
+// Contracts, which run as property tests.
 
 /** A property-testing library that the sandbox supplies to a job that names it. */
 export type Library = "fast-check" | "hypothesis";
@@ -134,7 +137,7 @@ export interface PropertyRunner {
   module(path: Path, tree: Tree): Readonly<Record<string, string>>;
 }
 
-// § What a language provides so that a change is compared on inputs that no model wrote.
+// Variations, which compare a change on inputs that no model wrote.
 
 /** A sandbox job as far as a language decides it. */
 export interface ProbeJob {

@@ -67,7 +67,7 @@ export function usedTools(rows: readonly StyleRow[], tree: Tree) {
     const call = calls.find(({ command }) => isCall(row, command));
     const source = call?.source ?? row.configuredIn?.(tree);
     if (source === undefined) return [];
-    const words = (row.options && call?.command.match(spaced(row.options))) ?? [];
+    const words = (row.options && call?.command.match(asWholeWords(row.options))) ?? [];
     const options = words
       .filter((one) => !/[${]/u.test(one))
       .flatMap((one) => one.replace(/["']/gu, "").split(" "))
@@ -79,7 +79,7 @@ export function usedTools(rows: readonly StyleRow[], tree: Tree) {
 export const isCall = ({ call, name }: StyleRow, command: string): boolean =>
   call ? call.test(command) : command.split(" ", 1)[0] === name;
 
-const spaced = ({ source }: RegExp): RegExp => new RegExp(`(?<= )(?:${source})(?= |$)`, "gu");
+const asWholeWords = ({ source }: RegExp): RegExp => new RegExp(`(?<= )(?:${source})(?= |$)`, "gu");
 
 const callsIn = (scripts: readonly Found[]): readonly Found[] =>
   scripts.flatMap(({ command, source }) =>

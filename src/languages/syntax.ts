@@ -1,4 +1,5 @@
-// Syntax trees as plain data, and the helpers that read them in every language.
+// Syntax trees as plain data, the helpers that read them, and what each language states about its
+// trees: rules for vote keys, declarations and markers of coverage.
 
 /** A node of a concrete syntax tree, offsets in UTF-16 code units of the parsed text. */
 export interface SyntaxNode {
@@ -40,6 +41,10 @@ export interface SyntaxTree {
 export const childAt = (node: SyntaxNode, field: string): SyntaxNode | undefined =>
   node.children.find((child) => child.field === field);
 
+/** The text of a node; "" for none. */
+export const textOf = (node: SyntaxNode | undefined, text: string): string =>
+  node ? text.slice(node.start, node.end) : "";
+
 /** True for a comment, whatever the grammar calls it. */
 export const isComment = (node: SyntaxNode): boolean => node.type.endsWith("comment");
 
@@ -53,7 +58,7 @@ export function onlyPart(node: SyntaxNode): SyntaxNode | null {
   return only && more.length === 0 ? only : null;
 }
 
-/** Calls `look` for the node and all below it, parents first; nothing below where it says false. */
+/** Calls `look` for the node and all below it, parents first. False skips a node's children. */
 export function visit(
   node: SyntaxNode,
   look: (node: SyntaxNode, parent: SyntaxNode | null) => boolean | void,
@@ -67,7 +72,35 @@ export function visit(
 export const some = (node: SyntaxNode, holds: (node: SyntaxNode) => boolean): boolean =>
   holds(node) || node.children.some((child) => some(child, holds));
 
-// § Syntax errors found in a tree, each as a sentence with its line number.
+/**
+ * Splits a list in a signature, such as its parameters or the members of a union. Separators in
+ * brackets and strings do not count, and the list ends at the first bracket that closes nothing.
+ */
+export function split(
+  text: string,
+  by: string,
+): { readonly pieces: readonly string[]; readonly end: number } {
+  const pieces: string[] = [];
+  let [depth, from, end] = [0, 0, text.length];
+  const tokens = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[=-]>| [<>]+ |\W/g;
+  for (const { 0: token, index } of text.matchAll(tokens)) {
+    if ("([{<".includes(token)) depth += 1;
+    else if (")]}>".includes(token)) depth -= 1;
+    else if (token === by && depth === 0) {
+      pieces.push(text.slice(from, index));
+      from = index + 1;
+    }
+    if (depth >= 0) continue;
+    end = index;
+    break;
+  }
+  return {
+    pieces: [...pieces, text.slice(from, end)].map((one) => one.trim()).filter(Boolean),
+    end,
+  };
+}
+
+// Syntax errors found in a tree, each as a sentence with its line number.
 
 /** One error per unreadable or missing piece, so that two versions compare by their count. */
 export function grammarErrors(root: SyntaxNode, text: string): readonly string[] {
@@ -79,7 +112,7 @@ export function grammarErrors(root: SyntaxNode, text: string): readonly string[]
 
 /** The start of a node, for a message. */
 export const quoted = (node: SyntaxNode, text: string): string =>
-  JSON.stringify(text.slice(node.start, node.end).trim().split("\n")[0]?.slice(0, 60) ?? "");
+  JSON.stringify(textOf(node, text).trim().split("\n")[0]?.slice(0, 60) ?? "");
 
 /** The messages that `say` returns for nodes, each with its line, in text order. */
 export function errorsWhere(
@@ -89,19 +122,16 @@ export function errorsWhere(
 ): readonly string[] {
   const found: string[] = [];
   let [at, line] = [0, 1];
-  const walk = (node: SyntaxNode, parent: SyntaxNode | null): void => {
+  visit(root, (node, parent) => {
     const said = say(node, parent);
-    if (said !== null) {
-      for (; at < node.start; at += 1) if (text[at] === "\n") line += 1;
-      found.push(`line ${line}: ${said}`);
-    }
-    for (const child of node.children) walk(child, node);
-  };
-  walk(root, null);
+    if (said === null) return;
+    for (; at < node.start; at += 1) if (text[at] === "\n") line += 1;
+    found.push(`line ${line}: ${said}`);
+  });
   return found;
 }
 
-// § What a language's syntax trees mean for vote keys, imports, indents and test names.
+// What a language's syntax trees mean for vote keys, imports, indents and test names.
 
 export interface Rules {
   /** True for what a reader of the program cannot observe: comments, commas, semicolons. */
@@ -130,17 +160,17 @@ export interface Rules {
    */
   readonly containers?: RegExp;
   /**
-   * The first place that opens without an end or ends without a beginning; null where all is even.
-   * For languages whose macros make trees unsure; absent where the tree says it all.
+   * Describes the first unmatched bracket, comment or conditional; null if there is none. Only for
+   * languages whose macros can hide such errors from the grammar.
    */
   readonly unclosed?: (text: string) => string | null;
-  /** Texts that a signature is read in, `§` standing for it; the first that parses counts. */
+  /** Code that lets a signature, `§`, be parsed alone. The first frame that parses is used. */
   readonly frames: Frames;
-  /** `suite > name` of every test with a name that is plain in the text, in its order. */
+  /** `suite > name` of every test whose name is not computed, in the order of the text. */
   testNames(parsed: SyntaxTree): readonly string[];
 }
 
-/** One import: what is taken away with it, and the statement behind which others are put. */
+/** One import: the node that is removed with it, and the statement after which others go. */
 export interface ImportPlace {
   readonly node: SyntaxNode;
   readonly statement: SyntaxNode;
@@ -151,7 +181,7 @@ interface Frames {
   readonly member: readonly string[];
 }
 
-// § The type of a language's declaration finder.
+// How a language finds its declarations.
 
 /** One declaration: the nodes it stands in and where its body begins. */
 export interface Declared {
@@ -180,11 +210,7 @@ export interface Declaring {
   readonly endOf?: (last: SyntaxNode, text: string) => number;
 }
 
-/** The text of a node; "" for none. */
-export const textOf = (node: SyntaxNode | undefined, text: string): string =>
-  node ? text.slice(node.start, node.end) : "";
-
-// § What a language states so that markers can show which of its lines ran.
+// What a language states so that markers can show which of its lines ran.
 
 /** A node with its surroundings. */
 export interface Place {
@@ -264,30 +290,3 @@ export const laterBranch =
     if (!parent || !(isLazy || matches(place, selector))) return false;
     return parent.text.slice(0, previous && node.end - parent.node.start).includes("\n");
   };
-
-// § Splits lists in a signature, such as its parameters or the members of a union.
-
-/** Splits outside of brackets and strings, up to the first bracket that closes nothing. */
-export function split(
-  text: string,
-  by: string,
-): { readonly pieces: readonly string[]; readonly end: number } {
-  const pieces: string[] = [];
-  let [depth, from, end] = [0, 0, text.length];
-  const tokens = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[=-]>| [<>]+ |\W/g;
-  for (const { 0: token, index } of text.matchAll(tokens)) {
-    if ("([{<".includes(token)) depth += 1;
-    else if (")]}>".includes(token)) depth -= 1;
-    else if (token === by && depth === 0) {
-      pieces.push(text.slice(from, index));
-      from = index + 1;
-    }
-    if (depth >= 0) continue;
-    end = index;
-    break;
-  }
-  return {
-    pieces: [...pieces, text.slice(from, end)].map((one) => one.trim()).filter(Boolean),
-    end,
-  };
-}

@@ -1,4 +1,4 @@
-// How a language's tests are found, run and read.
+// How a language's tests are found, run and read, and what its compilers keep between builds.
 import type { FailureReader, Reader } from "../core/test-output/reader.ts";
 import type { Tree } from "../core/tree.ts";
 import type { SyntaxTree } from "./syntax.ts";
@@ -93,18 +93,16 @@ export interface Runner {
 export const appended = (text: string, ...lines: readonly string[]): string =>
   [text.trimEnd(), "", ...lines, ""].join("\n");
 
-/** Among imports: a name is computed, or the file starts programs. */
+/** Entries of `importsIn` for a file that imports a computed name, or that starts programs. */
 export const [anyFile, anyProgram] = ["*", "**"];
 
 /** The last part of a path or an import, without its endings. */
 export const moduleName = (path: string): string =>
   path.slice(path.lastIndexOf("/") + 1).split(/(?<=.)\./u, 1)[0] ?? "";
 
-// § How a language describes what its compilers keep from one build for the next.
-
 /**
- * Jobs on a changed tree get the base's caches, and nothing else of its build. So a cache may hold
- * only what its tool checks before each use.
+ * What a compiler keeps from one build for the next. Jobs on a changed tree get the base's caches,
+ * and nothing else of its build. So a cache may hold only what its tool checks before each use.
  */
 export interface BuildCache {
   /** Its files and folders: relative to the tree, or starting with `~/`. */

@@ -123,7 +123,7 @@ export function mapScript(script: TestScript, change: (found: Found) => Found): 
   };
 }
 
-// § The public registries of each language, and the variables that keep its package managers offline.
+// Public registries, and the variables that keep package managers offline.
 
 export const npm = "https://registry.npmjs.org";
 export const central = "https://repo.maven.apache.org/maven2/";
@@ -161,7 +161,7 @@ export const offlineVariables = {
   maven: { MAVEN_ARGS: "--offline" },
 } as const;
 
-// § A starter: the files, packages and test command with which Quorum sets up a new project.
+// Starters: the files, packages and test command with which Quorum sets up a new project.
 
 /** Lowercase words joined by hyphens, which are safe in paths, manifests and source code. */
 export type ProjectName = Brand<string, "ProjectName">;

@@ -41,7 +41,7 @@ const sinks: readonly Sink[] = [
   sink("deletes files", /(?<![\w.>:])(?:unlink|rmdir|remove)\s*\(\s*(?=["\w])(?!\w+\s*,)/),
 ];
 
-/** Of an operating system or a library; what ISO C and C++ bring is called elsewhere, too. */
+/** Matches the include of a header that is not part of ISO C or C++, and so has unknown names. */
 const systemHeader = new RegExp(
   "#\\s*include\\s*<(?!(?:assert|ctype|errno|float|inttypes|limits|locale|math|setjmp|signal|" +
     "std\\w+|string|time|wchar|wctype)\\.h>|[a-z_]+>)",

@@ -1,11 +1,13 @@
-// What C and C++ trees mean for keys, includes, indents and tests.
+// What C and C++ syntax trees mean: vote keys, declarations, markers of coverage, imports and test
+// names.
+import { packageText } from "../../core/package-files.ts";
 import {
   anyPath,
   imported,
   plain,
   textsOf,
   type Found,
-  type ImportPlace as ImportPlace__modules,
+  type ImportPlace,
   type Modules,
   type Named,
 } from "../modules.ts";
@@ -22,7 +24,6 @@ import {
   withText,
   type Declared,
   type Declaring,
-  type ImportPlace,
   type Marking,
   type Place,
   type Rules,
@@ -50,12 +51,11 @@ function guardOf(root: SyntaxNode, text: string): SyntaxNode | null {
   const guard = only?.children.find((child) => child.type === "preproc_def");
   const defined = guard && childAt(guard, "name");
   if (!guard || !name || !defined || more.length > 0) return null;
-  const same = text.slice(name.start, name.end) === text.slice(defined.start, defined.end);
-  return same ? guard : null;
+  return textOf(name, text) === textOf(defined, text) ? guard : null;
 }
 
 /** Includes of the file itself, and of what follows the guard of a header. */
-function imports(root: SyntaxNode, text: string): readonly ImportPlace[] {
+function imports(root: SyntaxNode, text: string) {
   const inside = guardOf(root, text) === null ? [] : (partsOf(root)[0]?.children ?? []);
   return [...root.children, ...inside].map((node) => ({ node, statement: node }));
 }
@@ -68,7 +68,7 @@ function headEnd(root: SyntaxNode, text: string): number {
   for (const [n, node] of root.children.entries()) {
     const next = root.children[n + 1];
     const apart = next === undefined || /\n\s*\n/.test(text.slice(node.end, next.start));
-    const written = text.slice(node.start, node.end);
+    const written = textOf(node, text);
     const once = /^#\s*pragma\s+once\b/.test(written);
     if (!once && !(node.type === "comment" && (apart || next?.type === "comment"))) break;
     if (once || apart) end = node.start + written.trimEnd().length;
@@ -106,9 +106,9 @@ export const rules: Rules = {
   testNames,
 };
 
-// § Declarations of C and C++: functions, types with members, variables, macros; in any namespace.
+// Declarations of C and C++: functions, types with members, variables, macros; in any namespace.
 
-/** What only wraps declarations. */
+/** Node types that only wrap declarations. */
 const wrappers = new Set([
   "declaration_list",
   "linkage_specification",
@@ -123,12 +123,13 @@ export const declarations: Declaring = {
   // The node of a directive includes its line ending.
   endOf: (last, text) =>
     last.type.startsWith("preproc") ? last.start + textOf(last, text).trimEnd().length : last.end,
-  top: (root, text) => defined(listed(root, text, false)),
-  members: ({ body, kind }, text) => (body ? defined(listed(body, text, kind === "class")) : []),
+  top: (root, text) => withoutRedundantPrototypes(declaredIn(root, text, false)),
+  members: ({ body, kind }, text) =>
+    body ? withoutRedundantPrototypes(declaredIn(body, text, kind === "class")) : [],
 };
 
 /** A prototype is no symbol of its own where the function is defined. */
-function defined(list: readonly Declared[]): readonly Declared[] {
+function withoutRedundantPrototypes(list: readonly Declared[]): readonly Declared[] {
   const bodies = new Set(list.filter((d) => !isPrototype(d)).map((d) => d.name));
   return list.filter((d) => !isPrototype(d) || !bodies.has(d.name));
 }
@@ -136,10 +137,10 @@ function defined(list: readonly Declared[]): readonly Declared[] {
 const isPrototype = ({ kind, bodyStart, last }: Declared): boolean =>
   (kind === "function" || kind === "method") && bodyStart === last.end;
 
-function listed(body: SyntaxNode, text: string, member: boolean): readonly Declared[] {
+function declaredIn(body: SyntaxNode, text: string, member: boolean): readonly Declared[] {
   return body.children.flatMap((node): readonly Declared[] => {
     const anonymous = node.type === "namespace_definition" && !childAt(node, "name");
-    if (wrappers.has(node.type) || anonymous) return listed(node, text, member);
+    if (wrappers.has(node.type) || anonymous) return declaredIn(node, text, member);
     const declared = fromStatement(node, node, text, member);
     return declared.map((one) => ({ ...one, among: body.children }));
   });
@@ -176,7 +177,7 @@ function fromStatement(
     }
     case "declaration":
     case "field_declaration":
-      return [...typeIn(node, place, text), ...variables(node, place, text, member)];
+      return [...typeIn(node, place, text), ...variablesIn(node, place, text, member)];
     case "type_definition":
       return named(nameOf(childAt(node, "declarator"), text), "type", bodyOfType(node));
     case "alias_declaration":
@@ -196,10 +197,10 @@ function fromStatement(
   }
 }
 
-type Place__declarations = Pick<Declared, "first" | "last" | "exported">;
+type Position = Pick<Declared, "first" | "last" | "exported">;
 
 /** `struct S { … } s;` declares a type too. */
-function typeIn(node: SyntaxNode, place: Place__declarations, text: string): readonly Declared[] {
+function typeIn(node: SyntaxNode, place: Position, text: string): readonly Declared[] {
   const type = childAt(node, "type");
   const body = type && types.has(type.type) ? childAt(type, "body") : undefined;
   const name = type ? textOf(childAt(type, "name"), text) : "";
@@ -213,9 +214,9 @@ const bodyOfType = (node: SyntaxNode): SyntaxNode | undefined => {
   return type && types.has(type.type) ? childAt(type, "body") : undefined;
 };
 
-function variables(
+function variablesIn(
   node: SyntaxNode,
-  place: Place__declarations,
+  place: Position,
   text: string,
   member: boolean,
 ): readonly Declared[] {
@@ -256,7 +257,7 @@ function nameOf(node: SyntaxNode | undefined, text: string): string {
     .replace(/\s+/g, "");
 }
 
-// § Markers of coverage in C and C++, for GCC and Clang.
+// Markers of coverage, for GCC and Clang.
 
 const conditionals = "preproc_if preproc_ifdef preproc_elif preproc_elifdef preproc_else";
 
@@ -276,6 +277,12 @@ const onlyDeclares = ({ node, text }: Place): boolean =>
 
 const isStatement = (place: Place): boolean =>
   /_statement$|^for_range_loop$/u.test(place.node.type) && isInBlock(place);
+
+/**
+ * It includes no header, which would come before the file's feature macros. Its function is weak
+ * because a header may hold it, and inline functions may not call a static one.
+ */
+const markerHelper = packageText("src/languages/c/templates/marker.h");
 
 export const marking: Marking = {
   roles: [
@@ -300,44 +307,25 @@ export const marking: Marking = {
     ],
   ],
   marker: ({ id, file, helper }) => `${helper}(${id}, "${file}")`,
-  // It includes no header, which would come before the file's feature macros. The function is weak
-  // because a header may hold it, and inline functions may not call a static one.
-  declare: (text, helper, count) => `#ifndef DECLARE_${helper}
-#define DECLARE_${helper}(id, file) int quorum##id __attribute__((unused)) = ${helper}(id, file)
-#ifdef DECLARE_${helper}
-extern int ${helper}Create(const char *, unsigned) __asm__("mkdir");
-extern int *${helper}Errno(void) __asm__("__errno_location");
-int ${helper}(int, const char *) __attribute__((weak, visibility("hidden")));
-int ${helper}(int id, const char *file) {
-  static int seen[${count}];
-  if (!__atomic_load_n(&seen[id], __ATOMIC_RELAXED)) {
-    int saved = *${helper}Errno();
-    ${helper}Create(file, 0700);
-    *${helper}Errno() = saved;
-    __atomic_store_n(&seen[id], 1, __ATOMIC_RELAXED);
-  }
-  return 0;
-}
-#endif
-#endif
-#line 1
-${text.replace(/^\uFEFF/u, "")}`,
+  declare: (text, helper, count) =>
+    markerHelper.replace(/HELPER|COUNT/gu, (name) => (name === "HELPER" ? helper : `${count}`)) +
+    text.replace(/^\uFEFF/u, ""),
 };
 
-// § Finds unclosed brackets, comments and conditionals, which macros can hide from the grammar.
+// Finds unclosed brackets, comments and conditionals, which macros can hide from the grammar.
 
-/** What is never closed reaches to the end, so that no place is looked at twice. */
+/** A literal that is never closed matches to the end of the text, which keeps the scan linear. */
 const literals = [
   "//(?:\\\\\\r?\\n|[^\\n])*",
   "/\\*(?:[^]*?\\*/|[^]*)",
   '\\b(?:u8|[uUL])?R"([^\\s()\\\\"]{0,16})\\((?:[^]*?\\)\\1"|[^]*)',
   '"(?:\\\\[^]|[^"\\\\\\n])*"?',
-  // Within a number a quote parts its digits.
+  // Within a number, a quote separates digits.
   "(?<!\\b\\d\\w{0,99})'(?:\\\\[^]|[^'\\\\\\n])*'?",
   "\\\\\\r?\\n",
 ];
 const hidden = new RegExp(literals.join("|"), "g");
-/** What stands for such a comment or raw string afterwards. */
+/** Marks a comment or raw string that is never closed, once literals are masked. */
 const neverClosed = "/*";
 const closers: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
 
@@ -355,12 +343,13 @@ interface Condition {
 }
 
 /**
- * The first place that opens without an end or ends without a beginning, as a sentence; null where
- * all is even. Of each condition one branch is read, the first but for `#if 0`: others may open the
- * same brackets again. A macro may hold a bracket: compare with the text before a change.
+ * Describes the first unmatched bracket, comment or conditional; null if there is none. Only one
+ * branch of each conditional is read (the first, unless it is `#if 0`), because the others may open
+ * the same brackets again. A macro may hold an unmatched bracket, so callers compare the result
+ * with that of the text before a change.
  */
 export function unclosed(text: string): string | null {
-  const lines = masked(text).split("\n");
+  const lines = maskLiterals(text).split("\n");
   const brackets: Bracket[] = [];
   const conditions = new Conditions();
   let number = 1;
@@ -369,10 +358,10 @@ export function unclosed(text: string): string | null {
       return `line ${number}: a comment or raw string is never closed`;
     const [, word, rest = ""] = /^\s*#\s*(\w+)([^\n]*)/.exec(line) ?? [];
     if (word !== undefined) {
-      const odd = conditions.read(word, rest, number) ?? oddIn(word, rest);
+      const odd = conditions.read(word, rest, number) ?? errorInDefine(word, rest);
       if (odd !== null) return `line ${number}: ${odd}`;
     } else if (conditions.counts) {
-      const odd = pair(line, number, brackets);
+      const odd = matchBrackets(line, number, brackets);
       if (odd !== null) return odd;
     }
     number += 1 + (line.match(/\f/g)?.length ?? 0);
@@ -383,7 +372,7 @@ export function unclosed(text: string): string | null {
 }
 
 /** The text without comments and literals; a line end inside of those is a form feed. */
-const masked = (text: string): string =>
+const maskLiterals = (text: string): string =>
   text.replaceAll("\f", " ").replace(hidden, (one: string, mark?: string) => {
     const lineEnds = one.replace(/[^\n]+/g, "").replaceAll("\n", "\f");
     const comment = one.startsWith("/*") && (one.length < 4 || !one.endsWith("*/"));
@@ -420,15 +409,15 @@ class Conditions {
 }
 
 /** A macro may hold one brace of a pair, but hardly one parenthesis. */
-function oddIn(word: string, rest: string): string | null {
+function errorInDefine(word: string, rest: string): string | null {
   if (word !== "define") return null;
   const brackets: Bracket[] = [];
-  const odd = pair(rest.replace(/[{}]/g, ""), 0, brackets);
+  const odd = matchBrackets(rest.replace(/[{}]/g, ""), 0, brackets);
   return odd !== null || brackets.length > 0 ? "the brackets of #define do not match" : null;
 }
 
-/** Opens and closes what a line does. @returns what is wrong with it. */
-function pair(line: string, first: number, brackets: Bracket[]): string | null {
+/** Pushes and pops the brackets of a line. @returns the error if one closes nothing. */
+function matchBrackets(line: string, first: number, brackets: Bracket[]): string | null {
   let number = first;
   for (const char of line.match(/[()[\]{}\f]/g) ?? []) {
     const closer = closers[char];
@@ -439,7 +428,7 @@ function pair(line: string, first: number, brackets: Bracket[]): string | null {
   return null;
 }
 
-// § Finds and resolves the imports of C and C++.
+// Includes, and whether their headers exist.
 
 export const modules: Modules = {
   namedBy(node, text) {
@@ -447,7 +436,7 @@ export const modules: Modules = {
   },
   optionalIn(node, text) {
     if (node.type === "try_statement") return "all";
-    return node.type.startsWith("preproc_if") && !guards(node, text) ? "packages" : null;
+    return node.type.startsWith("preproc_if") && !isIncludeGuard(node, text) ? "packages" : null;
   },
   // A header in quotes can come from a library too.
   packageOf: ({ name, relative }) => (relative ? name : (name.split("/")[0] ?? name)),
@@ -455,9 +444,9 @@ export const modules: Modules = {
 };
 
 /** `#ifndef A_H` above `#define A_H`: a header that is read once. */
-const guards = (node: SyntaxNode, text: string): boolean =>
+const isIncludeGuard = (node: SyntaxNode, text: string): boolean =>
   /^#\s*(?:ifndef|if\s+!\s*defined)[\s(]*(\w+)\)?[^\S\n]*\n\s*#\s*define\s+\1\b/.test(
-    text.slice(node.start, node.end),
+    textOf(node, text),
   );
 
 const headerOf = (path: string): readonly Named[] =>
@@ -465,18 +454,18 @@ const headerOf = (path: string): readonly Named[] =>
     ? imported(/^<([^<>\n]+)>$/.exec(path)?.[1] ?? null, false)
     : imported(/^"([^"\n]+)"$/.exec(path)?.[1] ?? null, true);
 
-/** Headers that a build makes. */
-const madeHeader = /config|version|^(?:moc|ui|qrc)_|\.pb\.h|generated|\.tab\.h|\.inc$/i;
+/** Headers that a build generates. */
+const generatedHeader = /config|version|^(?:moc|ui|qrc)_|\.pb\.h|generated|\.tab\.h|\.inc$/i;
 
-const builds = new RegExp(
+const buildFiles = new RegExp(
   "^(?:CMakeLists\\.txt|meson\\.build|configure(?:\\.ac|\\.in)?|(?:GNU)?[Mm]akefile.*|SConstruct|" +
     "conanfile\\.\\w+|vcpkg\\.json|(?:BUILD|WORKSPACE|MODULE)(?:\\.bazel)?)$|" +
     "\\.(?:cmake|mk|am|pro|gyp|pc\\.in|bzl)$",
 );
 
-/** In quotes: a file of the repository. In angle brackets: of a system or a library, too. */
-function resolve({ name, relative }: Named, place: ImportPlace__modules): Found {
-  if (madeHeader.test(name)) return null;
+/** A header in quotes must be in the repository. One in angle brackets may also be installed. */
+function resolve({ name, relative }: Named, place: ImportPlace): Found {
+  if (generatedHeader.test(name)) return null;
   if (!relative && isStandard(name)) return true;
   const last = name.slice(name.lastIndexOf("/") + 1);
   const own = anyPath(place, (path) => {
@@ -484,7 +473,7 @@ function resolve({ name, relative }: Named, place: ImportPlace__modules): Found 
     return file === last || file === `${last}.in` || file === `${last}.cmake`;
   });
   if (own || relative) return own;
-  const manifests = textsOf(place, builds).map(plain);
+  const manifests = textsOf(place, buildFiles).map(plain);
   if (manifests.length === 0) return null;
   const library = plain(name.replace(/\/.*|\.\w+$/g, ""));
   return manifests.some((text) => text.includes(library));
@@ -526,7 +515,7 @@ const standardLibrary = wordSet([
   "wordexp ws2tcpip wtypes x86intrin xlocale xmmintrin",
 ]);
 
-// § The tests of a C or C++ file: GoogleTest as `Suite > Name`, Catch2 and doctest by their text.
+// Test names: GoogleTest's as `Suite > Name`, those of Catch2 and doctest by their titles.
 
 const macro =
   /^\s*(?:TEST|TEST_F|TYPED_TEST)\s*\(\s*(\w+)\s*,\s*(\w+)\s*\)|^\s*TEST_CASE\s*\(\s*"([^"\\]*)"/;
@@ -536,7 +525,7 @@ function testNames({ root, text }: SyntaxTree): readonly string[] {
   const found: string[] = [];
   visit(root, (node) => {
     if (!/^(?:function_definition|expression_statement)$/.test(node.type)) return true;
-    const [all, suite, name, title] = macro.exec(text.slice(node.start, node.end)) ?? [];
+    const [all, suite, name, title] = macro.exec(textOf(node, text)) ?? [];
     if (all === undefined) return true;
     found.push(title ?? `${suite} > ${name}`);
     return false;

@@ -9,32 +9,34 @@ import {
 } from "../../core/test-output/reader.ts";
 import type { Testing } from "../testing.ts";
 
-// § Reads ctest: one numbered line for each test, then a sum.
-
-const line = /^ *(\d+)\/(\d+) Test +#\d+: (.+?) \.{3,}( *[^ .](?:.*?[^ ])??) +\d+\.\d+ sec\b/u;
+const resultLine =
+  /^ *(\d+)\/(\d+) Test +#\d+: (.+?) \.{3,}( *[^ .](?:.*?[^ ])??) +\d+\.\d+ sec\b/u;
 const summary = /^\d+% tests passed(?:, (\d+) tests? failed)? out of (\d+)$/u;
 
-/** Lines are numbered 1 … n in the order in which they end; disabled tests are not in the sum. */
+/**
+ * Reads ctest: a line for each test, numbered in the order in which they end, then a sum that
+ * leaves out disabled tests.
+ */
 const readCtest: Reader = (lines) => {
   if (!lines.some((text) => summary.test(text))) return null;
   const found = collect();
   let results: RegExpExecArray[] = [];
   let complete = true;
   for (const text of lines) {
-    const match = line.exec(text);
+    const match = resultLine.exec(text);
     if (match) {
       results.push(match);
       found.add(pathOf(match[3] ?? ""), statusOf(match[4] ?? ""));
     }
     const sum = summary.exec(text);
     if (!sum) continue;
-    complete &&= agrees(results, sum);
+    complete &&= agreesWithSummary(results, sum);
     results = [];
   }
   return { runner: "ctest", tests: found.tests, complete: complete && results.length === 0 };
 };
 
-function agrees(results: readonly RegExpExecArray[], sum: RegExpExecArray): boolean {
+function agreesWithSummary(results: readonly RegExpExecArray[], sum: RegExpExecArray): boolean {
   const outcomes = results.map((match) => match[4] ?? "");
   return (
     results.every((one, i) => numberIn(one) === i + 1 && numberIn(one, 2) === results.length) &&
@@ -53,15 +55,13 @@ function statusOf(outcome: string): Status {
 
 const aborted = /^ *\d+\/\d+ Test +#\d+: (.+?) \.{3,}(.*?)\*\*\*(Timeout|Exception)/u;
 
-/** Nothing for a test that merely failed. */
+/** These lines give a reason only for a test that timed out or crashed. */
 const whyCtest: FailureReader = (lines) =>
   lines.flatMap((text) => {
     const [, name = "", words = "", mark] = aborted.exec(text) ?? [];
     if (mark === undefined) return [];
     return [failure(name, [mark === "Timeout" ? "timed out" : `crashed: ${words}`])];
   });
-
-// § How tests in C and C++ are found, run and read.
 
 export const testing: Testing = {
   inWorkflows: {

@@ -1,4 +1,4 @@
-// How CMake projects are built and tested. Their libraries come from the host.
+// How CMake projects are built, tested and formatted. Their libraries come from the host.
 import { textAt, type Tree } from "../../core/tree.ts";
 import { hasFile, readText } from "../manifests.ts";
 import { fileLike, type StyleRow } from "../style.ts";
@@ -51,8 +51,6 @@ function testCandidates(tree: Tree): readonly TestCandidate[] {
   ];
 }
 
-// § CMake's build folder.
-
 /** CMake does not know what these commands read, or does not repeat them in a used folder. */
 const ownRules =
   /\b(?:ExternalProject_Add|add_custom_command|try_compile|try_run|EXISTS\s+\S*BINARY_DIR)\b/iu;
@@ -63,7 +61,7 @@ export function caches(tree: Tree): readonly BuildCache[] {
   const hasOwnRules = [...tree.keys()].some(
     (path) => /(?:CMakeLists\.txt|\.cmake)$/u.test(path) && ownRules.test(textAt(tree, path) ?? ""),
   );
-  if (!hasFile(tree, "CMakeLists.txt") || hasOwnRules) return [];
+  if (!hasFile(tree, source) || hasOwnRules) return [];
   return ["build", "build-quorum"].map((folder) => ({
     paths: [folder],
     sources: /\.(?:[ch](?:pp|xx)?|cc|hh)$/u,
@@ -71,8 +69,6 @@ export function caches(tree: Tree): readonly BuildCache[] {
     isRenewedBy: (command) => plainBuild.exec(command)?.[1] === folder,
   }));
 }
-
-// § The formatter of C and C++.
 
 export const style: readonly StyleRow[] = [
   {

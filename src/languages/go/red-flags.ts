@@ -103,7 +103,7 @@ function dropsError(node: SyntaxNode, text: string): boolean {
   switch (node.type) {
     case "assignment_statement":
     case "short_var_declaration":
-      return /^_\s*=\s*err\w*$/.test(textOf(node, text)) || blanks(node, text);
+      return /^_\s*=\s*err\w*$/.test(textOf(node, text)) || assignsErrorToBlank(node, text);
     case "if_statement":
       return (
         /^err\w*\s*!=\s*nil$/.test(textOf(childAt(node, "condition"), text)) &&
@@ -114,11 +114,11 @@ function dropsError(node: SyntaxNode, text: string): boolean {
   }
 }
 
-/** What functions are called in Go whose last result is an error. */
+/** Usual names of functions whose last result is an error. */
 const mayFail =
   /^(?:[\w.]+\.)?(?:Atoi|Stat|(?:Copy|Create|Decode|Dial|Marshal|Open|Parse|Read)\w*)\(/;
 
 /** `n, _ := strconv.Atoi(a)`. */
-const blanks = (node: SyntaxNode, text: string): boolean =>
+const assignsErrorToBlank = (node: SyntaxNode, text: string): boolean =>
   /,\s*_$/.test(textOf(childAt(node, "left"), text)) &&
   mayFail.test(textOf(childAt(node, "right"), text));

@@ -1,10 +1,10 @@
-// What Go trees mean for keys, imports, indents and tests.
+// What Go syntax trees mean: vote keys, declarations, markers of coverage, imports and test names.
 import {
   imported,
   literal,
   textsOf,
   type Found,
-  type ImportPlace as ImportPlace__modules,
+  type ImportPlace,
   type Modules,
   type Named,
 } from "../modules.ts";
@@ -22,14 +22,11 @@ import {
   withText,
   type Declared,
   type Declaring,
-  type ImportPlace,
   type Marking,
   type Rules,
   type SyntaxNode,
   type SyntaxTree,
 } from "../syntax.ts";
-
-// § The imports of Go, which stand alone or in groups.
 
 /** The single imports of a declaration. */
 const specsOf = (node: SyntaxNode): readonly SyntaxNode[] =>
@@ -41,16 +38,14 @@ const specsOf = (node: SyntaxNode): readonly SyntaxNode[] =>
         : [],
   );
 
-/** Each package of a group can be taken away; others are put behind the group. */
-const importPlaces = (root: SyntaxNode): readonly ImportPlace[] =>
+/** Each package of a group can be removed alone; new imports go after the group. */
+const importPlaces = (root: SyntaxNode) =>
   root.children.flatMap((statement) => {
     if (statement.type !== "import_declaration") return [];
     const grouped = statement.children.some((child) => child.type === "import_spec_list");
     if (!grouped) return [{ node: statement, statement }];
     return specsOf(statement).map((node) => ({ node, statement }));
   });
-
-// § What Go trees mean for keys, imports, indents and tests.
 
 /** Directives to the compiler and its tools. */
 const meaningful = /^\/\/(?:go:|export |line |\s*\+build )|^\/\*line /;
@@ -64,7 +59,7 @@ const commaLists = new Set([
 ]);
 
 function dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boolean {
-  if (node.type === "comment") return !meaningful.test(text.slice(node.start, node.end));
+  if (node.type === "comment") return !meaningful.test(textOf(node, text));
   if (node.named) return false;
   if (node.type === ",") return parent !== null && commaLists.has(parent.type);
   if (node.type === ";" || node.type === "\n") return parent?.type !== "for_clause";
@@ -78,7 +73,7 @@ function isExact(node: SyntaxNode, text: string): boolean {
   }
   return (
     node.type === "source_file" &&
-    importPlaces(node).some((one) => text.slice(one.node.start, one.node.end).includes('"C"'))
+    importPlaces(node).some((one) => textOf(one.node, text).includes('"C"'))
   );
 }
 
@@ -104,7 +99,7 @@ export const rules: Rules = {
   testNames,
 };
 
-// § Declarations of Go: functions, methods as `Type.method`, types, and each name of a group.
+// Declarations of Go: functions, methods as `Type.method`, types, and each name of a group.
 
 const groups = new Set(["const_declaration", "type_declaration", "var_declaration"]);
 
@@ -117,16 +112,16 @@ const isExported = (name: string): boolean => /^\p{Lu}/u.test(name);
 
 function fromStatement(node: SyntaxNode, text: string): readonly Declared[] {
   if (groups.has(node.type)) return fromGroup(node, text);
-  const function_ = node.type === "function_declaration";
-  if (!function_ && node.type !== "method_declaration") return [];
+  const isFunction = node.type === "function_declaration";
+  if (!isFunction && node.type !== "method_declaration") return [];
   const name = textOf(childAt(node, "name"), text);
   const owner = /([\p{L}_]\w*)\s*(?:\[[^\][]*\]\s*)?\)$/u.exec(
     textOf(childAt(node, "receiver"), text),
   );
   const exported = isExported(name);
   const bodyStart = childAt(node, "body")?.start ?? node.end;
-  const shown = function_ ? name : `${owner?.[1] ?? ""}.${name}`;
-  const kind = function_ ? "function" : "method";
+  const shown = isFunction ? name : `${owner?.[1] ?? ""}.${name}`;
+  const kind = isFunction ? "function" : "method";
   return [{ name: shown, kind, first: node, last: node, exported, bodyStart, body: null }];
 }
 
@@ -152,9 +147,7 @@ function fromGroup(node: SyntaxNode, text: string): readonly Declared[] {
   });
 }
 
-// § Syntax errors that the Go grammar accepts.
-
-/** The grammar lets statements stand where Go lets only declarations. */
+/** The grammar accepts statements at the top level, where Go allows only declarations. */
 export function strayStatements(root: SyntaxNode, text: string): readonly string[] {
   const fine = /_declaration$|^package_clause$|^comment$|^ERROR$|^MISSING$/;
   const stray = new Set(root.children.filter((child) => child.named && !fine.test(child.type)));
@@ -163,7 +156,7 @@ export function strayStatements(root: SyntaxNode, text: string): readonly string
   );
 }
 
-// § Markers of coverage in Go.
+// Markers of coverage.
 
 export const marking: Marking = {
   roles: [
@@ -195,7 +188,7 @@ func ${helper}(id int, file string) bool {
   },
 };
 
-// § Finds and resolves the imports of Go.
+// Imports, and whether their packages exist.
 
 export const modules: Modules = {
   namedBy(node, text) {
@@ -205,7 +198,7 @@ export const modules: Modules = {
   resolve,
 };
 
-function resolve({ name }: Named, place: ImportPlace__modules): Found {
+function resolve({ name }: Named, place: ImportPlace): Found {
   if (standardLibrary.has(name)) return true;
   const manifests = textsOf(place, /^go\.(?:mod|sum|work\.sum)$|^modules\.txt$/);
   if (manifests.length === 0) return null;
@@ -244,38 +237,38 @@ const standardLibrary = wordSet([
   "unicode/utf8 unique unsafe weak",
 ]);
 
-// § The tests of a Go file as `go test` names them: `TestA`, and `TestA > b` for `t.Run("b", …)`.
+// Test names as `go test` prints them: `TestA`, and `TestA > b` for `t.Run("b", …)`.
 
-const named = /^(?:Test|Fuzz|Example)(?:$|[^a-z])/;
+const testName = /^(?:Test|Fuzz|Example)(?:$|[^a-z])/;
 
 /** Tests, fuzz tests and examples; subtests with a plain name, spaces as `go test` writes them. */
 function testNames({ root, text }: SyntaxTree): readonly string[] {
   return partsOf(root).flatMap((node) => {
     const name = node.type === "function_declaration" ? childAt(node, "name") : undefined;
-    const shown = name ? text.slice(name.start, name.end) : "";
-    if (!named.test(shown) || shown === "TestMain") return [];
+    const shown = textOf(name, text);
+    if (!testName.test(shown) || shown === "TestMain") return [];
     const body = childAt(node, "body");
-    return [shown, ...(body ? subtests(body, [shown], text) : [])];
+    return [shown, ...(body ? subtestsIn(body, [shown], text) : [])];
   });
 }
 
-/** What stands in a loop has a name for each turn, and is left out. */
-function subtests(body: SyntaxNode, above: readonly string[], text: string): readonly string[] {
+/** Subtests in a loop are left out, because each iteration has a name of its own. */
+function subtestsIn(body: SyntaxNode, above: readonly string[], text: string): readonly string[] {
   const found: string[] = [];
   visit(body, (node) => {
     if (node.type === "for_statement") return false;
-    const name = node.type === "call_expression" ? runName(node, text) : null;
+    const name = node.type === "call_expression" ? subtestNameOf(node, text) : null;
     if (name === null) return true;
     const path = [...above, name];
-    found.push(path.join(" > "), ...partsOf(node).flatMap((part) => subtests(part, path, text)));
+    found.push(path.join(" > "), ...partsOf(node).flatMap((part) => subtestsIn(part, path, text)));
     return false;
   });
   return found;
 }
 
-function runName(call: SyntaxNode, text: string): string | null {
+function subtestNameOf(call: SyntaxNode, text: string): string | null {
   const callee = childAt(call, "function");
-  if (!callee || !/^\w+\.Run$/.test(text.slice(callee.start, callee.end))) return null;
+  if (!callee || !/^\w+\.Run$/.test(textOf(callee, text))) return null;
   const first = partsOf(childAt(call, "arguments") ?? call)[0];
   if (first?.type !== "interpreted_string_literal") return null;
   const inner = text.slice(first.start + 1, first.end - 1);

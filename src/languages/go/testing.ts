@@ -14,16 +14,16 @@ import {
 import { field, stringsOf } from "../manifests.ts";
 import { appended, type Testing } from "../testing.ts";
 
-// § Reads `go test -v`, as text or as -json prints it: runs and results of tests, package by package.
+// Reads `go test -v`, as text or as JSON: the starts and results of tests, package by package.
 
-const ran = /^=== RUN {3}(\S+)$/u;
-const result = /^ *--- (PASS|FAIL|SKIP): (\S+) \(\d+\.\d+s\)$/u;
-/** A test that printed without ending its line; only whole tests' results start a line. */
-const glued = /^.+?--- (PASS|FAIL|SKIP): (\S+) \(\d+\.\d+s\)$/u;
+const startLine = /^=== RUN {3}(\S+)$/u;
+const resultLine = /^ *--- (PASS|FAIL|SKIP): (\S+) \(\d+\.\d+s\)$/u;
+/** A result that follows a test's own output, which did not end its line. */
+const gluedResult = /^.+?--- (PASS|FAIL|SKIP): (\S+) \(\d+\.\d+s\)$/u;
 const rest = "\\t(?:\\(cached\\)|[\\d.]+s|\\[no test files\\])|( \\[(?:build|setup) failed\\])";
 const closing = new RegExp(`^(ok {2}|FAIL|\\? {3})\\t(\\S+)(?:${rest})`, "u");
 
-/** One package's tests so far: each name's run without a result, and the results. */
+/** One package's tests so far: those that started and have no result yet, and the results. */
 interface Package {
   readonly open: Set<string>;
   readonly results: [name: string, status: Status][];
@@ -31,29 +31,29 @@ interface Package {
   garbled: boolean;
 }
 
-const fresh = (): Package => ({ open: new Set(), results: [], passed: false, garbled: false });
+const newPackage = (): Package => ({ open: new Set(), results: [], passed: false, garbled: false });
 
 /**
- * Every run needs one result and every result a run; a package that is `ok` says PASS, leaves no
- * run open and holds no failure. Without -v packages are named and tests are not: not complete.
+ * The report is complete if every started test has one result, every result has a start, and each
+ * `ok` package says PASS and has no failure. Without -v no test is named, so it is incomplete.
  */
 const readGo: Reader = (short, whole) => {
-  const lines = printed(whole);
+  const lines = printedLines(whole);
   if (!lines.some((text) => closing.test(text))) return null;
   const found = collect();
-  let one = fresh();
+  let one = newPackage();
   let garbled = false;
   for (const text of lines) {
     const closed = closing.exec(text);
     if (!closed) {
-      take(one, text);
+      recordLine(one, text);
       continue;
     }
     const [, word = "", name = "", unbuilt] = closed;
     if (word === "FAIL") for (const left of one.open) one.results.push([left, "failed"]);
-    garbled ||= one.garbled || !fits(one, word, text, unbuilt !== undefined);
+    garbled ||= one.garbled || !agreesWithClosing(one, word, text, unbuilt !== undefined);
     for (const [test, status] of one.results) found.add([name, ...test.split("/")], status);
-    one = fresh();
+    one = newPackage();
   }
   const left = one.open.size > 0 || one.results.length > 0;
   const report = { runner: "go", tests: found.tests, complete: !garbled && !left };
@@ -67,15 +67,15 @@ function unbuiltIn(line: string): readonly string[] {
   return unbuilt === undefined ? [] : [name];
 }
 
-function take(one: Package, text: string): void {
-  const started = ran.exec(text)?.[1];
+function recordLine(one: Package, text: string): void {
+  const started = startLine.exec(text)?.[1];
   if (started !== undefined) {
     one.garbled ||= one.open.has(started);
     one.open.add(started);
     return;
   }
   if (text === "PASS") one.passed = true;
-  const ended = result.exec(text) ?? glued.exec(text);
+  const ended = resultLine.exec(text) ?? gluedResult.exec(text);
   if (!ended) return;
   const [, word, name = ""] = ended;
   one.garbled ||= !one.open.delete(name) || one.passed;
@@ -83,7 +83,7 @@ function take(one: Package, text: string): void {
 }
 
 /** Whether a package's last line agrees with what came before it. */
-function fits(one: Package, word: string, text: string, unbuilt: boolean): boolean {
+function agreesWithClosing(one: Package, word: string, text: string, unbuilt: boolean): boolean {
   const { open, results, passed } = one;
   if (word === "FAIL") return unbuilt || results.length > 0;
   const failed = results.some(([, status]) => status === "failed");
@@ -98,7 +98,7 @@ interface Event {
 }
 
 /** What one line of -json says that a package printed; null when the line is no such event. */
-function event(text: string): Event | null {
+function parseEvent(text: string): Event | null {
   if (!text.startsWith("{") || !text.includes('"Action":')) return null;
   try {
     const value: unknown = JSON.parse(text);
@@ -111,13 +111,13 @@ function event(text: string): Event | null {
 }
 
 /** A line of -json as the text that it stands for; any other line as it is. */
-const readableGo = (line: string): string => event(line)?.output.trimEnd() ?? line;
+const readableGo = (line: string): string => parseEvent(line)?.output.trimEnd() ?? line;
 
 const marker = /^(?:=== [A-Z]+| *--- [A-Z]+:) /u;
 
-/** What was printed, taken out of -json where it was asked for. */
-function printed(whole: readonly string[]): readonly string[] {
-  const packages = outputs(whole);
+/** The lines of output, extracted from the events if the command used -json. */
+function printedLines(whole: readonly string[]): readonly string[] {
+  const packages = linesByPackage(whole);
   // A subtest that is named after its input can exceed the length of a line.
   const cut = (name: string): string => `${name.slice(0, 200)}…${digest(name).slice(0, 8)}`;
   return shortLines(
@@ -128,10 +128,10 @@ function printed(whole: readonly string[]): readonly string[] {
 }
 
 /** The lines of each package together, in the order in which packages began. */
-function outputs(lines: readonly string[]): readonly string[] {
+function linesByPackage(lines: readonly string[]): readonly string[] {
   const packages = new Map<string, string[]>();
   for (const text of lines) {
-    const one = event(text);
+    const one = parseEvent(text);
     if (!one) continue;
     const chunks = packages.get(one.of) ?? [];
     packages.set(one.of, chunks);
@@ -143,21 +143,22 @@ function outputs(lines: readonly string[]): readonly string[] {
   return [...packages.values()].flatMap((chunks) => chunks.join("").split("\n"));
 }
 
-const runs = /^=== (?:RUN|CONT|NAME) +(\S+)$/u;
+const resumeLine = /^=== (?:RUN|CONT|NAME) +(\S+)$/u;
 
 /**
- * What a test says is below the line that it runs again, or below its result. There are no
- * assertions in Go: a test that says it failed asserted something, one that panicked did not.
+ * A test's output follows the line that starts or resumes it, or its result. Go has no assertions,
+ * so every failure but a panic counts as a failed assertion.
  */
 const whyGo: FailureReader = (_, whole) => {
   const said = new Map<string, string[]>();
   const failed = new Set<string>();
   let open: string | null = null;
-  for (const line of printed(whole)) {
-    const ended = result.exec(line);
-    open = runs.exec(line)?.[1] ?? ended?.[2] ?? (/^(?:ok|FAIL|\?) *\t/u.test(line) ? null : open);
+  for (const line of printedLines(whole)) {
+    const ended = resultLine.exec(line);
+    open =
+      resumeLine.exec(line)?.[1] ?? ended?.[2] ?? (/^(?:ok|FAIL|\?) *\t/u.test(line) ? null : open);
     if (ended?.[1] === "FAIL") failed.add(ended[2] ?? "");
-    if (open === null || ended || runs.test(line)) continue;
+    if (open === null || ended || resumeLine.test(line)) continue;
     const words = said.get(open) ?? [];
     said.set(open, words);
     words.push(line);
@@ -170,8 +171,6 @@ const whyGo: FailureReader = (_, whole) => {
     return failure(name.split("/").join(nested), own);
   });
 };
-
-// § How tests in Go are found, run and read.
 
 export const testing: Testing = {
   inWorkflows: {

@@ -1,4 +1,4 @@
-// How Go modules and workspaces are installed and tested.
+// How Go modules and workspaces are installed, tested, formatted and set up.
 import { no, ok } from "../../core/kernel.ts";
 import { textAt, type Tree } from "../../core/tree.ts";
 import { hasFile, readText, shellWord } from "../manifests.ts";
@@ -24,6 +24,9 @@ function hasMember(tree: Tree): boolean {
 
 const manifestOf = (tree: Tree) => ["go.work", "go.mod"].find((name) => hasFile(tree, name));
 
+const hasC = (tree: Tree): boolean =>
+  [...tree.keys()].some((path) => /^(?!vendor\/).*\.(?:[ch](?:pp)?|cc)$/u.test(path));
+
 function toolchains(tree: Tree): readonly ToolchainNeed[] {
   const source = manifestOf(tree);
   if (source === undefined) return [];
@@ -42,7 +45,7 @@ function installs(tree: Tree): readonly Install[] {
   };
   const nested = nestedModules(tree);
   const optional = nested.map((folder) => `{ ${inFolder(folder, download(folder))} || true; }`);
-  const compile = precompile(tree);
+  const compile = precompileCommand(tree);
   return [
     {
       manager: "go",
@@ -64,10 +67,9 @@ function installs(tree: Tree): readonly Install[] {
  * Go's build cache is keyed by content, so it may hold the repository's own packages. The exception
  * is C code outside a package's folder: where there may be some, only dependencies are compiled.
  */
-function precompile(tree: Tree): string {
-  const packages = patterns(tree);
-  const hasC = [...tree.keys()].some((path) => /^(?!vendor\/).*\.(?:[ch](?:pp)?|cc)$/u.test(path));
-  if (!hasC) return `go test -count=1 -exec=true ${packages}`;
+function precompileCommand(tree: Tree): string {
+  const packages = packagePatternsOf(tree);
+  if (!hasC(tree)) return `go test -count=1 -exec=true ${packages}`;
   const downloaded = "(and .Module (not .Module.Main) (not .Module.Replace))";
   const format = `{{if and (not .ForTest) (or .Standard ${downloaded})}}{{.ImportPath}}{{end}}`;
   const list = `go list -e -deps -test -f '${format}' ${packages}`;
@@ -77,7 +79,7 @@ function precompile(tree: Tree): string {
 function testCandidates(tree: Tree): readonly TestCandidate[] {
   const source = manifestOf(tree);
   if (source === undefined) return [];
-  const test = `go test -json ${patterns(tree)}`;
+  const test = `go test -json ${packagePatternsOf(tree)}`;
   const nested = nestedModules(tree).map((folder) => `${inFolder(folder, test)} || r=1`);
   const everywhere = nested.length > 0 ? [[test, "r=$?", ...nested, "exit $r"].join("; ")] : [];
   return buildSteps(tree).flatMap((build) =>
@@ -97,13 +99,16 @@ function buildSteps(tree: Tree): readonly TestCandidate["build"][] {
     [...tree.keys()].find((path) => name.test(path) && text.test(readText(tree, path) ?? ""));
   const file = find(/^(?!vendor\/).*\.go$/u, /^\/\/go:generate /mu);
   if (file === undefined) return [null];
-  const generate = { command: `go generate ${patterns(tree)}`, source: `go:generate in ${file}` };
+  const generate = {
+    command: `go generate ${packagePatternsOf(tree)}`,
+    source: `go:generate in ${file}`,
+  };
   const isIgnored = find(/(?:^|\/)\.gitignore$/u, /^(?![#!_]|\*\.cgo).*\.go$/mu) !== undefined;
   return isIgnored ? [generate, null] : [null, generate];
 }
 
 /** `./...` ends at the boundary of a module, even in a workspace. */
-function patterns(tree: Tree): string {
+function packagePatternsOf(tree: Tree): string {
   const work = (readText(tree, "go.work") ?? "").replace(/\/\/.*/gu, "");
   const used = [...work.matchAll(/^use\s*(?:\(([^)]*)\)|(.+))/gmu)]
     .flatMap(([, block, line]) => (block ?? line ?? "").match(/"[^"]*"|\S+/gu) ?? [])
@@ -127,7 +132,7 @@ function nestedModules(tree: Tree): readonly string[] {
 const inFolder = (folder: string, command: string): string =>
   `(cd ${shellWord(`./${folder}`)} && ${command})`;
 
-// § Go's build cache.
+// Go's build cache.
 
 /** Compiles the tests without linking them, which Go would not cache. */
 const compile = "go list -e -export -deps -test $(go list -m -f '{{.Dir}}/...') >/dev/null";
@@ -142,16 +147,14 @@ function toolsRunByTests(tree: Tree): readonly string[] {
 }
 
 export function caches(tree: Tree): readonly BuildCache[] {
-  if (!hasFile(tree, "go.mod") && !hasFile(tree, "go.work")) return [];
+  if (manifestOf(tree) === undefined) return [];
   // Go does not notice a change of C code outside a package's folder.
-  const hasC = [...tree.keys()].some((path) => /^(?!vendor\/).*\.(?:[ch](?:pp)?|cc)$/u.test(path));
-  const limits = hasC && { sources: /\.go$/u, standalone: /\.go$/u };
+  const limits = hasC(tree) && { sources: /\.go$/u, standalone: /\.go$/u };
   const fill = [compile, ...toolsRunByTests(tree).map((name) => `go tool -n ${name}`)].join("; ");
   return [{ paths: ["~/.cache/go-build"], fill, ...limits }];
 }
 
-// § Adds a module with `go get`.
-
+/** Adds a module with `go get`. */
 export const packaging: Packaging = {
   manifests: /(?:^|\/)go\.mod$/u,
   names: /^[a-z\d-]+(?:\.[a-z\d-]+)+(?:\/[\w.-]+)*$/u,
@@ -180,10 +183,9 @@ export const packaging: Packaging = {
   },
 };
 
-// § A new Go module.
-
 const packageOf = (name: string): string => name.replaceAll("-", "");
 
+/** A new Go module. */
 export const starters: readonly Starter[] = [
   {
     id: "go",
@@ -226,8 +228,7 @@ export const starters: readonly Starter[] = [
   },
 ];
 
-// § Go's formatter, which every module is expected to use, and `go vet`.
-
+/** Go's formatter, which every module is expected to use, and `go vet`. */
 export const style: readonly StyleRow[] = [
   {
     name: "gofmt",

@@ -1,4 +1,5 @@
-// What Java trees mean for keys, imports, indents and tests.
+// What Java syntax trees mean: vote keys, declarations, markers of coverage, imports and test
+// names.
 import { parseStoredPath, textAt } from "../../core/tree.ts";
 import {
   anyPath,
@@ -66,7 +67,7 @@ export const rules: Rules = {
   testNames,
 };
 
-// § Declarations of Java: types with their fields, constructors, methods and constants.
+// Declarations of Java: types with their fields, constructors, methods and constants.
 
 const kinds: Readonly<Record<string, SymbolSpan["kind"]>> = {
   annotation_type_declaration: "type",
@@ -83,17 +84,20 @@ const kinds: Readonly<Record<string, SymbolSpan["kind"]>> = {
 const fields = new Set(["constant_declaration", "field_declaration"]);
 
 export const declarations: Declaring = {
-  top: (root, text) => listed(root, text),
-  members: ({ body }, text) => (body ? listed(body, text) : []),
+  top: (root, text) => declaredIn(root, text),
+  members: ({ body }, text) => (body ? declaredIn(body, text) : []),
 };
 
-function listed(body: SyntaxNode, text: string): readonly Declared[] {
+const modifiersOf = ({ children }: SyntaxNode, text: string): string =>
+  textOf(
+    children.find(({ type }) => type === "modifiers"),
+    text,
+  );
+
+function declaredIn(body: SyntaxNode, text: string): readonly Declared[] {
   return body.children.flatMap((node): readonly Declared[] => {
-    if (node.type === "enum_body_declarations") return listed(node, text);
-    const modifiers = textOf(
-      node.children.find((child) => child.type === "modifiers"),
-      text,
-    );
+    if (node.type === "enum_body_declarations") return declaredIn(node, text);
+    const modifiers = modifiersOf(node, text);
     const exported = /\b(?:public|protected)\b/.test(modifiers) || body.type === "interface_body";
     const place = { first: node, last: node, among: body.children, exported };
     if (fields.has(node.type)) return fromField(node, place, text);
@@ -107,13 +111,9 @@ function listed(body: SyntaxNode, text: string): readonly Declared[] {
   });
 }
 
-type Place__declarations = Pick<Declared, "first" | "last" | "among" | "exported">;
+type Position = Pick<Declared, "first" | "last" | "among" | "exported">;
 
-function fromField(
-  node: SyntaxNode,
-  place: Place__declarations,
-  text: string,
-): readonly Declared[] {
+function fromField(node: SyntaxNode, place: Position, text: string): readonly Declared[] {
   return node.children
     .filter((child) => child.field === "declarator")
     .map((child) => ({
@@ -125,7 +125,7 @@ function fromField(
     }));
 }
 
-// § Markers of coverage in Java.
+// Markers of coverage.
 
 const statements = "block>* constructor_body>* switch_block_statement_group>*";
 const bodies =
@@ -171,7 +171,7 @@ final class ${helper} {
 `,
 };
 
-// § Finds and resolves the imports of Java.
+// Imports, and whether their classes exist.
 
 export const modules: Modules = {
   namedBy(node, text) {
@@ -182,7 +182,7 @@ export const modules: Modules = {
     );
   },
   packageOf: (named, place) =>
-    ownClass(named, place) ?? named.name.split(".").slice(0, 2).join("."),
+    ownClassOf(named, place) ?? named.name.split(".").slice(0, 2).join("."),
   resolve,
 };
 
@@ -191,7 +191,7 @@ function resolve(named: Named, place: ImportPlace): Found {
   if (name.startsWith("java."))
     return standardLibrary.has(packageOf(name) ?? name.replace(/\.$/, ""));
   if (/^(?:javax|jdk|sun|com\.sun|org\.(?:w3c|xml|ietf))\./.test(name)) return true;
-  const own = ownClass(named, place);
+  const own = ownClassOf(named, place);
   if (own !== null) return isDeclared(own, place);
   const [first = "", second = ""] = name.split(".");
   const folder = `${first}/${second}`;
@@ -204,13 +204,13 @@ function resolve(named: Named, place: ImportPlace): Found {
   return manifests.some((text) => text.includes(`${first}.${second}`) || text.includes(second));
 }
 
-/** What stands in front of the first name that begins with a capital; null without one. */
+/** The package: what precedes the first capitalized name. Null if there is no such name. */
 const packageOf = (name: string): string | null => /^([\w.]+?)\.[A-Z]/.exec(name)?.[1] ?? null;
 
 const source = /^[^/]+\.(?:java|kt|groovy|scala)$/;
 
 /** `a.b.C` of an import where the repository has files of the package a.b; else null. */
-function ownClass({ name }: Named, place: ImportPlace): string | null {
+function ownClassOf({ name }: Named, place: ImportPlace): string | null {
   const within = packageOf(name);
   if (within === null) return null;
   const is = (path: string): boolean => fileIn(within, path) !== null;
@@ -229,10 +229,10 @@ function fileIn(within: string, path: string): string | null {
 /** Names of classes that Android, Dagger, protoc, Querydsl and the like write in a build. */
 const generated =
   /^(?:R|BuildConfig)$|^(?:Dagger|Hilt_|AutoValue_|Q[A-Z])|(?:Binding|Grpc|OuterClass|Proto|_)$/;
-/** What classes of any name are written from. */
+/** Schema files, from which a build can generate classes of any name. */
 const schema = /\.(?:proto|thrift|avsc|avdl|fbs|g4|xsd|wsdl)$/;
 
-/** Whether a build may write the class: no file of the repository is it. */
+/** Whether a build may generate the class, so that the repository has no file for it. */
 const isGenerated = (own: string, place: ImportPlace): boolean =>
   generated.test(own) || textsOf(place, schema).some((text) => text.includes(own));
 
@@ -269,25 +269,28 @@ const standardLibrary = wordSet([
   "java.util.regex java.util.spi java.util.stream java.util.zip",
 ]);
 
-// § The tests of a Java file as JUnit names them: `CalculatorTest > adds`.
+// Test names as JUnit prints them: `CalculatorTest > adds`.
 
-const marked = /@(?:\w+\.)*(?:Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate)\b/;
+const testAnnotation =
+  /@(?:\w+\.)*(?:Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate)\b/;
 
 /** Methods under a test annotation, and `test…` of a `TestCase`; nested classes below theirs. */
 function testNames({ root, text }: SyntaxTree): readonly string[] {
   const found: string[] = [];
-  const shown = (node: SyntaxNode | undefined): string =>
-    node ? text.slice(node.start, node.end) : "";
-  const walk = (body: SyntaxNode, above: readonly string[], old: boolean): void => {
+  const walk = (body: SyntaxNode, above: readonly string[], isTestCase: boolean): void => {
     for (const node of body.children) {
-      const name = shown(childAt(node, "name"));
+      const name = textOf(childAt(node, "name"), text);
       const inside = node.type === "class_declaration" ? childAt(node, "body") : undefined;
       if (inside) {
-        walk(inside, [...above, name], /\bTestCase$/.test(shown(childAt(node, "superclass"))));
+        walk(
+          inside,
+          [...above, name],
+          /\bTestCase$/.test(textOf(childAt(node, "superclass"), text)),
+        );
       }
       if (node.type !== "method_declaration") continue;
-      const modifiers = shown(node.children.find((child) => child.type === "modifiers"));
-      const test = marked.test(modifiers) || (old && name.startsWith("test"));
+      const modifiers = modifiersOf(node, text);
+      const test = testAnnotation.test(modifiers) || (isTestCase && name.startsWith("test"));
       if (test) found.push([...above, name].join(" > "));
     }
   };

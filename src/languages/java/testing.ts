@@ -13,7 +13,7 @@ import {
 } from "../../core/test-output/reader.ts";
 import { appended, type Testing } from "../testing.ts";
 
-// § Reads Maven's surefire with -Dsurefire.reportFormat=plain: a line for each test, sums by module.
+// Reads Maven's surefire with -Dsurefire.reportFormat=plain: a line for each test, sums by module.
 
 const line =
   /^\[\w+\] (\S+)\.(\S(?:.*?[^ ])??) +(?:-- )?Time elapsed: [\d.,]+ s(?: <<< (FAILURE|ERROR)!)?$/u;
@@ -24,8 +24,8 @@ const rerun = /^\[\w+\] +Run 2: /u;
 type Result = readonly [name: string, status: Status];
 
 /**
- * Skipped tests have a count and no name. Without the plain format only failing tests are named:
- * then nothing is. Surefire's XML reports take precedence where they are printed too.
+ * Skipped tests are counted but not named. Without the plain format only failing tests are named,
+ * so the report is incomplete and lists none. Surefire's XML takes precedence if it is printed too.
  */
 const readSurefire: Reader = (lines, whole) => {
   if (!lines.some((text) => sums.test(text))) return null;
@@ -69,8 +69,6 @@ const whySurefire: FailureReader = (lines) =>
     const test = head.name.replace(/^[\w.$]+/u, (path) => path.split(/[.$]/u).join(nested));
     return failure(test, head.word === "FAILURE" ? [asserted, ...own] : own);
   });
-
-// § How tests in Java are found, run and read.
 
 export const testing: Testing = {
   inWorkflows: {

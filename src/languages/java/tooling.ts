@@ -1,4 +1,4 @@
-// Which build tool and JDK a Java repository uses. Maven is preferred where it has both tools.
+// How Java repositories are installed, tested and formatted, with Maven or Gradle.
 import { no, ok } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
 import { hasFile, readText, shellWord } from "../manifests.ts";
@@ -14,7 +14,7 @@ import {
   type Tooling,
 } from "../tooling.ts";
 
-// § What the commands for Maven and Gradle share.
+// What the commands for Maven and Gradle share.
 
 /** A build is too short to gain from the optimizing compiler. */
 const quickStart = "-XX:TieredStopAtLevel=1";
@@ -47,11 +47,17 @@ const withReports = (command: string, folder: string): string =>
   "! -path '*/test-classes/*' -print0 | sort -z | " +
   "xargs -0r grep -ahv '^ *<property .*/>$'; exit $r";
 
-// § Which build tool and JDK a Java repository uses. Maven is preferred where it has both tools.
+// Which build tool and JDK a Java repository uses. Maven is preferred where it has both tools.
 
 const pom = "pom.xml";
-const names = [pom, "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts"];
-const buildFile = (tree: Tree) => names.filter((name) => hasFile(tree, name)).slice(0, 1);
+const buildFiles = [
+  pom,
+  "build.gradle",
+  "build.gradle.kts",
+  "settings.gradle",
+  "settings.gradle.kts",
+];
+const buildFile = (tree: Tree) => buildFiles.filter((name) => hasFile(tree, name)).slice(0, 1);
 
 export const tooling: Tooling = {
   toolchains: (tree) =>
@@ -91,8 +97,8 @@ function jdkOf(tree: Tree, build: string): ToolchainNeed["version"] {
   return null;
 }
 
-// § How Gradle builds are installed and tested. They use the host's Gradle, because a wrapper
-// downloads its own from GitHub, which is not a package registry.
+// Gradle. Jobs use the host's, because a wrapper downloads its own from GitHub, which is not a
+// package registry.
 
 const gradleTest = withReports("gradle --offline -q --continue test", "test-results/*");
 
@@ -107,7 +113,8 @@ const skipTests =
   "allprojects { tasks.withType(Test).configureEach { " +
   "doFirst { throw new StopExecutionException() } } }";
 
-const input = /\.gradle(?:\.kts)?$|\.lockfile$|(?:^|\/)gradle\.properties$|^(?:gradle|buildSrc)\//u;
+const gradleInput =
+  /\.gradle(?:\.kts)?$|\.lockfile$|(?:^|\/)gradle\.properties$|^(?:gradle|buildSrc)\//u;
 
 const gradleInstall = (tree: Tree, source: string): Install => ({
   manager: "Gradle",
@@ -119,13 +126,13 @@ const gradleInstall = (tree: Tree, source: string): Install => ({
     "JAVA_TOOL_OPTIONS=$jvm gradle -q --no-daemon --no-build-cache -I $t/skip.gradle test",
     "rm -rf ~/.gradle/daemon",
   ].join("\n"),
-  inputs: [...tree.keys()].filter((path) => input.test(path)),
+  inputs: [...tree.keys()].filter((path) => gradleInput.test(path)),
   registries: registriesOf.gradle,
   programs: [],
   env: { GRADLE_OPTS: "-Dorg.gradle.daemon=false" },
 });
 
-// § How Maven projects are installed and tested.
+// Maven.
 
 /** Without the option, one failing test would skip every module that depends on its own. */
 const mavenTest = withReports("mvn -B -o -q test -Dmaven.test.failure.ignore", "surefire-reports");
@@ -133,10 +140,10 @@ const mavenTest = withReports("mvn -B -o -q test -Dmaven.test.failure.ignore", "
 /** For projects without a wrapper. Many refuse the older Maven of Linux distributions. */
 const defaultVersion = "3.9.11";
 
-const proxy = (protocol: string): string =>
+const proxyXml = (protocol: string): string =>
   `<proxy><id>${protocol}</id><protocol>${protocol}</protocol>` +
   "<host>$host</host><port>$port</port></proxy>";
-const proxies = proxy("https") + proxy("http");
+const proxies = proxyXml("https") + proxyXml("http");
 
 /**
  * `dependency:go-offline` misses what plugins resolve as they run, such as Surefire's provider. So
@@ -172,12 +179,12 @@ function mavenInstall(tree: Tree): Install {
   };
 }
 
-// § The classes that Maven and Gradle compiled, and their records of them.
+// The classes that Maven and Gradle compiled, and their records of them.
 
 export const caches = (tree: Tree): readonly BuildCache[] =>
   hasFile(tree, "pom.xml") ? mavenCaches(tree) : gradleCaches(tree);
 
-const below = (folders: readonly string[], output: string, names: readonly string[]) =>
+const outputPaths = (folders: readonly string[], output: string, names: readonly string[]) =>
   folders.flatMap((folder) => names.map((name) => `${folder}${output}/${name}`));
 
 /** With these, classes are not compiled again when one that they use changes, or are rewritten. */
@@ -198,7 +205,7 @@ function mavenCaches(tree: Tree): readonly BuildCache[] {
   if (modules.some((folder) => unsafe.test(readText(tree, `${folder}pom.xml`) ?? ""))) return [];
   return [
     {
-      paths: below(modules, "target", ["classes", "test-classes", "maven-status"]),
+      paths: outputPaths(modules, "target", ["classes", "test-classes", "maven-status"]),
       fill: "mvn -B -o -q test-compile",
       sources: /\.java$/u,
       holdsOutput: true,
@@ -212,7 +219,7 @@ function gradleCaches(tree: Tree): readonly BuildCache[] {
   const scripts = [...tree.keys()].filter((path) => /\.gradle(?:\.kts)?$/u.test(path));
   const hasConditions = scripts.some((path) => conditional.test(readText(tree, path) ?? ""));
   if (!modules.includes("") || hasConditions) return [];
-  const compiled = below(modules, "build", ["classes", "generated", "kotlin", "tmp"]);
+  const compiled = outputPaths(modules, "build", ["classes", "generated", "kotlin", "tmp"]);
   return [
     {
       paths: [".gradle", "~/.gradle/caches", ...compiled],
@@ -225,8 +232,7 @@ function gradleCaches(tree: Tree): readonly BuildCache[] {
   ];
 }
 
-// § Adds a dependency to pom.xml. Maven has no command for that, and no lockfile.
-
+/** Adds a dependency to pom.xml. Maven has no command for that, and no lockfile. */
 export const packaging: Packaging = {
   manifests: /(?:^|\/)pom\.xml$/u,
   names: /^[\w.-]+:[\w.-]+$/u,
@@ -272,8 +278,7 @@ function spanOf(text: string, path: string): { start: number; end: number } | nu
   return null;
 }
 
-// § Spotless, which formats Java from Maven or Gradle.
-
+/** Spotless, which formats Java from Maven or Gradle. */
 export const style: readonly StyleRow[] = [
   {
     name: "spotless",

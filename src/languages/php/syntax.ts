@@ -1,4 +1,4 @@
-// What PHP trees mean for keys, imports, indents and tests.
+// What PHP syntax trees mean: vote keys, declarations, markers of coverage, imports and test names.
 import { textAt } from "../../core/tree.ts";
 import {
   anyPath,
@@ -50,7 +50,7 @@ const isExact = ({ type }: SyntaxNode, text: string): boolean =>
   (!text.startsWith("<?php") || /\?>(?!\n?$)|__LINE__|__halt_compiler/i.test(text));
 
 function dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boolean {
-  if (isComment(node)) return !annotation.test(text.slice(node.start, node.end));
+  if (isComment(node)) return !annotation.test(textOf(node, text));
   if (node.type !== "," || parent === null || !commaLists.has(parent.type)) return false;
   return parent.children.at(-2) === node && parent.children.at(-3)?.named === true;
 }
@@ -97,7 +97,7 @@ export const rules: Rules = {
   testNames,
 };
 
-// § Declarations of PHP: functions, constants, and classes with their members, in any namespace.
+// Declarations of PHP: functions, constants, and classes with their members, in any namespace.
 
 const kinds = new Map<string, SymbolSpan["kind"]>([
   ["function_definition", "function"],
@@ -146,7 +146,7 @@ function declaredIn({ children }: SyntaxNode, text: string): readonly Declared[]
   });
 }
 
-// § Markers of coverage in PHP.
+// Markers of coverage.
 
 const expression = { before: "((@) ? (", after: ") : null)" };
 
@@ -179,7 +179,7 @@ export const marking: Marking = {
     `\\defined('QUORUM${id}') || \\define('QUORUM${id}', \\touch('${file}'))`,
 };
 
-// § Finds and resolves the imports of PHP: `use` declarations and files included from `__DIR__`.
+// Imports: `use` declarations, and files included from `__DIR__`.
 
 export const modules: Modules = {
   namedBy,

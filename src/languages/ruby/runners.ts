@@ -1,4 +1,4 @@
-// Reads minitest's verbose output: a name, what the test prints, its result; then a sum.
+// Reads the output of minitest, rspec and test-unit.
 import { z } from "zod";
 import {
   asserted,
@@ -18,16 +18,18 @@ import {
   type Status,
 } from "../../core/test-output/reader.ts";
 
-const begun = /^(\S(?:[^#\r]|# )*)#(\S.*?) = (.*)$/u;
-const ended = /\d\.\d\d s = ([.FES])$/u;
-const summary = /^(\d+) runs, \d+ assertions, (\d+) failures, (\d+) errors, (\d+) skips$/u;
+// Reads minitest's verbose output: a name, what the test prints, its result; then a sum.
+
+const minitestStart = /^(\S(?:[^#\r]|# )*)#(\S.*?) = (.*)$/u;
+const minitestResult = /\d\.\d\d s = ([.FES])$/u;
+const minitestSummary = /^(\d+) runs, \d+ assertions, (\d+) failures, (\d+) errors, (\d+) skips$/u;
 
 /**
- * A name is printed before its test runs and the result after it, so that one name at a time is
- * open. Specs number their tests, which one more above would shift: the number is left out.
+ * A name is printed before its test runs and the result after it, so only one test is open at a
+ * time. The numbers in the names of specs are left out, because a new spec above shifts them.
  */
-const readRun: Reader = (lines) => {
-  const sum = onlyMatch(lines, summary);
+const readMinitestRun: Reader = (lines) => {
+  const sum = onlyMatch(lines, minitestSummary);
   if (!sum) return null;
   const found = collect();
   const counts: Record<string, number> = {};
@@ -36,15 +38,15 @@ const readRun: Reader = (lines) => {
   let open: readonly string[] | null = null;
   for (const text of lines.slice(start + 1, sum.index)) {
     if (text.startsWith("Finished in ")) break;
-    const [, group, name = ""] = begun.exec(text) ?? [];
+    const [, group, name = ""] = minitestStart.exec(text) ?? [];
     if (group !== undefined) {
       garbled ||= open !== null;
       open = [...group.split("::"), name.replace(/^test_\d{4}_/u, "")];
     }
-    const letter = ended.exec(text)?.[1];
+    const letter = minitestResult.exec(text)?.[1];
     if (letter === undefined) continue;
     garbled ||= open === null;
-    if (open !== null) found.add(open, statusOf(letter));
+    if (open !== null) found.add(open, minitestStatusOf(letter));
     counts[letter] = (counts[letter] ?? 0) + 1;
     open = null;
   }
@@ -58,22 +60,27 @@ const readRun: Reader = (lines) => {
   return { runner: "minitest", tests: found.tests, complete };
 };
 
-export const readMinitest = eachRun(readRun, (line) => summary.test(line), /^# Running:$/u);
+export const readMinitest = eachRun(
+  readMinitestRun,
+  (line) => minitestSummary.test(line),
+  /^# Running:$/u,
+);
 
-function statusOf(letter: string): Status {
+function minitestStatusOf(letter: string): Status {
   if (letter === ".") return "passed";
   return letter === "S" ? "skipped" : "failed";
 }
 
-const named = /^(\S(?:[^#\r]|# )*)#(\S.*?)(?: \[.*\])?:$/u;
+const minitestFailureTitle = /^(\S(?:[^#\r]|# )*)#(\S.*?)(?: \[.*\])?:$/u;
 
-/** Each is a Failure, which asserts, or an Error, which does not. */
+/** Minitest calls a failed assertion a Failure, and any other exception an Error. */
 export const whyMinitest: FailureReader = (lines) =>
   parts(
     lines,
     (line, i) => {
       const [, word] = /^ +\d+\) (Failure|Error):$/u.exec(lines[i - 1] ?? "") ?? [];
-      const [, group = "", name = ""] = word === undefined ? [] : (named.exec(line) ?? []);
+      const [, group = "", name = ""] =
+        word === undefined ? [] : (minitestFailureTitle.exec(line) ?? []);
       if (word === undefined || group === "") return null;
       const path = [...group.split("::"), name.replace(/^test_\d{4}_/u, "")];
       return { test: path.join(nested), word };
@@ -83,11 +90,10 @@ export const whyMinitest: FailureReader = (lines) =>
     failure(head.test, head.word === "Failure" ? [asserted, ...own] : own),
   );
 
-// § Reads rspec: its JSON, else the documentation format, with groups by indentation and a sum.
+// Reads rspec: its JSON, else the documentation format, with groups by indentation and a sum.
 
-const summary__rspec =
-  /^(\d+) examples?, (\d+) failures?(?:, (\d+) pending)?(?:, \d+ errors? .*)?$/u;
-const line = /^((?: {2})*)(\S.*?)(?: \((FAILED - \d+|PENDING: .*)\))?$/u;
+const rspecSummary = /^(\d+) examples?, (\d+) failures?(?:, (\d+) pending)?(?:, \d+ errors? .*)?$/u;
+const rspecLine = /^((?: {2})*)(\S.*?)(?: \((FAILED - \d+|PENDING: .*)\))?$/u;
 
 interface Entry {
   readonly depth: number;
@@ -96,12 +102,12 @@ interface Entry {
 }
 
 /**
- * An entry with a deeper one below it is a group, any other an example. Outermost groups follow an
- * empty line; other lines without indentation were printed by tests, and an indented one that was
- * printed is one entry too many.
+ * An entry with a deeper one below it is a group; any other is an example. Outermost groups follow
+ * an empty line, so other lines without indentation are the tests' own output. Indented output is
+ * read as an extra entry, which makes the report incomplete.
  */
-const readRun__rspec: Reader = (lines) => {
-  const sum = onlyMatch(lines, summary__rspec);
+const readRspecRun: Reader = (lines) => {
+  const sum = onlyMatch(lines, rspecSummary);
   const end = lines.findIndex((text) => /^(?:Pending:|Failures:|Finished in )/u.test(text));
   if (!sum || end === -1) return null;
   const found = collect();
@@ -110,7 +116,7 @@ const readRun__rspec: Reader = (lines) => {
   for (const [i, { depth, name, mark }] of entries.entries()) {
     path = path.slice(0, depth);
     if ((entries[i + 1]?.depth ?? 0) > depth) path.push(name);
-    else if (depth > 0) found.add([...path, name], statusOf__rspec(mark));
+    else if (depth > 0) found.add([...path, name], rspecStatusOf(mark));
   }
   const complete =
     found.tests.size === numberIn(sum.match) &&
@@ -121,25 +127,25 @@ const readRun__rspec: Reader = (lines) => {
 
 export const readRspec: Reader = (lines, whole) =>
   readRspecJson(whole) ??
-  eachRun(readRun__rspec, (text) => summary__rspec.test(text), /\(FAILED - \d+\)$/u)(lines, whole);
+  eachRun(readRspecRun, (text) => rspecSummary.test(text), /\(FAILED - \d+\)$/u)(lines, whole);
 
 function entriesOf(lines: readonly string[]): readonly Entry[] {
   return lines.flatMap((text, i) => {
-    const [, indent = "", name, mark] = line.exec(text) ?? [];
+    const [, indent = "", name, mark] = rspecLine.exec(text) ?? [];
     const outermost = (lines[i - 1] ?? "") === "";
     if (name === undefined || (indent === "" && !outermost)) return [];
     return [{ depth: indent.length / 2, name, mark }];
   });
 }
 
-function statusOf__rspec(mark: string | undefined): Status {
+function rspecStatusOf(mark: string | undefined): Status {
   if (mark === undefined) return "passed";
   return mark.startsWith("PENDING") ? "skipped" : "failed";
 }
 
-const numbered = /^ +\d+\) (\S.*)$/u;
+const rspecFailureTitle = /^ +\d+\) (\S.*)$/u;
 
-/** Below `Failures:` the source, then the type of an error in a line of its own. */
+/** Each entry below `Failures:` shows the source, then the error's type on a line of its own. */
 export const whyRspec: FailureReader = (lines, whole) => {
   const inJson = failuresInJson(whole);
   if (inJson.length > 0) return inJson;
@@ -147,7 +153,7 @@ export const whyRspec: FailureReader = (lines, whole) => {
   if (start < 0) return [];
   return parts(
     lines.slice(start + 1),
-    (line) => numbered.exec(line)?.[1] ?? null,
+    (line) => rspecFailureTitle.exec(line)?.[1] ?? null,
     (line) => line.startsWith("Finished in "),
   ).map(({ head, lines: own }) => {
     const words = own.map((line) => line.trim());
@@ -161,7 +167,7 @@ export const whyRspec: FailureReader = (lines, whole) => {
   });
 };
 
-// § Reads the report of rspec's JSON formatter.
+// Reads the report of rspec's JSON formatter.
 
 const example = z.object({
   id: z.string().default(""),
@@ -240,26 +246,26 @@ function nameOf({ description, full_description: full }: z.infer<typeof example>
     .replace(/:0x[\da-f]{8,}/gu, "");
 }
 
-// § Reads test-unit's verbose output: classes by indentation, and each failure below its test.
+// Reads test-unit's verbose output: classes by indentation, and each failure below its test.
 
-const summary__test_unit =
+const testUnitSummary =
   /^(\d+) tests, \d+ assertions, (\d+) failures, (\d+) errors, \d+ pendings, /u;
-const group = /^((?: {2})*)(\S.*): $/u;
-const begun__test_unit = /^((?: {2})+)(\S.*?):\t/u;
+const testUnitGroup = /^((?: {2})*)(\S.*): $/u;
+const testUnitStart = /^((?: {2})+)(\S.*?):\t/u;
 const fault = /^(Failure|Error|Pending|Omission):/u;
 const rule = /^={20,}$/u;
 
-const readRun__test_unit: Reader = (lines) => {
+const readTestUnitRun: Reader = (lines) => {
   const found = collect();
   let path: readonly string[] = [];
   let open: { path: readonly string[]; status: Status } | null = null;
   let faults = 0;
   for (const [i, text] of lines.entries()) {
     if (open === null) {
-      const [, indent = "", name] = begun__test_unit.exec(text) ?? group.exec(text) ?? [];
+      const [, indent = "", name] = testUnitStart.exec(text) ?? testUnitGroup.exec(text) ?? [];
       if (name === undefined) continue;
       path = [...path.slice(0, indent.length / 2), name];
-      if (!begun__test_unit.test(text)) continue;
+      if (!testUnitStart.test(text)) continue;
       open = { path, status: "passed" };
     }
     const word = rule.test(lines[i - 1] ?? "") ? fault.exec(text)?.[1] : undefined;
@@ -271,7 +277,7 @@ const readRun__test_unit: Reader = (lines) => {
     found.add(open.path, open.status);
     open = null;
   }
-  const sum = summary__test_unit.exec(lines.at(-1) ?? "");
+  const sum = testUnitSummary.exec(lines.at(-1) ?? "");
   const complete =
     open === null &&
     found.tests.size === numberIn(sum) &&
@@ -280,8 +286,8 @@ const readRun__test_unit: Reader = (lines) => {
 };
 
 export const readTestUnit = eachRun(
-  readRun__test_unit,
-  (line) => summary__test_unit.test(line),
+  readTestUnitRun,
+  (line) => testUnitSummary.test(line),
   /^Loaded suite /u,
 );
 

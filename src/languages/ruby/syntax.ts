@@ -1,4 +1,5 @@
-// What Ruby trees mean for keys, requires, indents and tests.
+// What Ruby syntax trees mean: vote keys, declarations, markers of coverage, imports and test
+// names.
 import {
   anyPath,
   folderOf,
@@ -41,9 +42,9 @@ const bracketed = new Set(["argument_list", "lambda_parameters", "method_paramet
 const commaLists = new Set(["argument_list", "array", "hash"]);
 
 function dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boolean {
-  if (node.type === "comment") return !meaningful.test(text.slice(node.start, node.end));
+  if (node.type === "comment") return !meaningful.test(textOf(node, text));
   if (node.named) return false;
-  // `then` and `do` say no more than a line end, these parentheses no more than a blank.
+  // `then` and `do` mean the same as a line break, and these parentheses the same as a space.
   if (node.type === "then" || node.type === "do") return parent?.type === node.type;
   if (node.type === "(" || node.type === ")") return parent !== null && bracketed.has(parent.type);
   if (node.type === ",") return parent !== null && commaLists.has(parent.type);
@@ -52,7 +53,7 @@ function dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boo
 
 function importKind(node: SyntaxNode, text: string): string | null {
   const method = node.type === "call" ? childAt(node, "method") : undefined;
-  const written = method ? text.slice(method.start, method.end) : "";
+  const written = textOf(method, text);
   if (!/^require(?:_relative)?$/.test(written) || childAt(node, "receiver")) return null;
   const argument = childAt(node, "arguments");
   const only = argument ? onlyPart(argument) : null;
@@ -85,21 +86,21 @@ export const rules: Rules = {
   testNames,
 };
 
-// § Declarations of Ruby: modules and classes with their methods and constants.
+// Declarations of Ruby: modules and classes with their methods and constants.
 
 export const declarations: Declaring = {
-  top: (root, text) => listed(root, text, false),
-  members: ({ body }, text) => (body ? listed(body, text, true) : []),
+  top: (root, text) => declaredIn(root, text, false),
+  members: ({ body }, text) => (body ? declaredIn(body, text, true) : []),
 };
 
 /** @param owner a file or a class; comments at the top of a class stand before its body. */
-function listed(owner: SyntaxNode, text: string, member: boolean): readonly Declared[] {
+function declaredIn(owner: SyntaxNode, text: string, member: boolean): readonly Declared[] {
   const among = owner.children.flatMap((child) =>
     child.field === "body" ? child.children : child,
   );
   return among.flatMap((node): readonly Declared[] => {
     if (!node.named) return [];
-    if (node.type === "singleton_class") return listed(node, text, member);
+    if (node.type === "singleton_class") return declaredIn(node, text, member);
     const declared = fromStatement(node, node, text, member);
     return declared === null ? [] : [{ ...declared, among }];
   });
@@ -149,26 +150,25 @@ function fromCall(
   return only && defines && more.length === 0 ? fromStatement(only, whole, text, member) : null;
 }
 
-// § Syntax errors that the Ruby grammar accepts.
+const reserved = wordSet([
+  "and begin break case class def do else elsif end ensure false for if in module next nil not",
+  "or redo rescue retry return self super then true undef unless until when while yield",
+]);
 
-const reserved = new Set(
-  [
-    "and begin break case class def do else elsif end ensure false for if in module next nil not",
-    "or redo rescue retry return self super then true undef unless until when while yield",
-  ].flatMap((line) => line.split(" ")),
-);
-
-/** The grammar takes a stray `end` for a name; after a dot it is one. */
+/**
+ * The grammar accepts a reserved word, such as a stray `end`, as a name. Ruby does so only for the
+ * name of a method.
+ */
 export function reservedNames(root: SyntaxNode, text: string): readonly string[] {
   return errorsWhere(root, text, (node, parent) => {
-    if (node.type !== "identifier" || !reserved.has(text.slice(node.start, node.end))) return null;
+    if (node.type !== "identifier" || !reserved.has(textOf(node, text))) return null;
     const called = node.field === "method" && parent?.children[0]?.field === "receiver";
     const named = node.field === "name" || node.field === "alias" || parent?.type === "undef";
     return called || named ? null : `${quoted(node, text)} is no name`;
   });
 }
 
-// § Markers of coverage in Ruby.
+// Markers of coverage.
 
 const expression = { before: "(@; ", after: ")" };
 
@@ -189,7 +189,7 @@ export const marking: Marking = {
   marker: ({ id, file }) => `$quorum${id} ||= (::Dir.mkdir("${file}") rescue 0)`,
 };
 
-// § Finds and resolves the imports of Ruby.
+// Requires, and whether their files or gems exist.
 
 export const modules: Modules = {
   namedBy(node, text) {
@@ -219,7 +219,7 @@ function resolve({ name, relative }: Named, place: ImportPlace): Found {
   return manifests.some((text) => text.includes(plain(top)) || text.includes(rails));
 }
 
-/** What stands before the first slash; bundled gems are among them. */
+/** The first part of each path that needs no gem, including the gems that Ruby bundles. */
 const standardLibrary = wordSet([
   "English abbrev base64 benchmark bigdecimal bundler cgi continuation coverage csv date",
   "debug delegate did_you_mean digest drb erb error_highlight etc expect fcntl fiber fiddle",
@@ -231,27 +231,26 @@ const standardLibrary = wordSet([
   "thread time timeout tmpdir tracer tsort un unicode_normalize uri weakref win32ole yaml zlib",
 ]);
 
-// § The tests of a Ruby file: RSpec as `describe > it`, minitest as `TestA > test_b`.
+// Test names: RSpec's as `describe > it`, minitest's as `TestA > test_b`.
 
 const groups = new Set(["describe", "context", "feature"]);
 const cases = new Set(["it", "specify", "example", "scenario", "test", "should"]);
 
-/** Tests with a plain name; a name that is made at run time hides what stands inside of it. */
+/** A group whose name is computed is left out with all its tests. */
 function testNames({ root, text }: SyntaxTree): readonly string[] {
   const found: string[] = [];
-  const shown = (node: SyntaxNode): string => text.slice(node.start, node.end);
   const walk = (node: SyntaxNode, above: readonly string[]): void => {
     const name = childAt(node, "name");
     if (node.type === "class" && name) {
       const body = childAt(node, "body");
-      return body ? walk(body, [...above, shown(name)]) : undefined;
+      return body ? walk(body, [...above, textOf(name, text)]) : undefined;
     }
-    if (node.type === "method" && name && shown(name).startsWith("test_")) {
-      found.push([...above, shown(name)].join(" > "));
+    if (node.type === "method" && name && textOf(name, text).startsWith("test_")) {
+      found.push([...above, textOf(name, text)].join(" > "));
       return;
     }
     const method = node.type === "call" ? childAt(node, "method") : undefined;
-    const kind = method ? shown(method) : "";
+    const kind = textOf(method, text);
     if (!groups.has(kind) && !(cases.has(kind) && childAt(node, "block"))) {
       return partsOf(node).forEach((child) => walk(child, above));
     }
@@ -268,7 +267,7 @@ function testNames({ root, text }: SyntaxTree): readonly string[] {
 function titleOf(list: SyntaxNode | undefined, text: string): string | null {
   const first = list ? partsOf(list)[0] : undefined;
   if (!first) return null;
-  const written = text.slice(first.start, first.end);
+  const written = textOf(first, text);
   if (first.type === "constant" || first.type === "scope_resolution") return written;
   if (first.type !== "string" || written.includes("#{")) return null;
   return written.slice(1, -1).replace(/\\(["'\\])/g, "$1");

@@ -1,5 +1,6 @@
-// How Ruby repositories are installed and tested.
+// How Ruby repositories are installed, tested and formatted, and how they get a new gem.
 import { no, ok } from "../../core/kernel.ts";
+import { packageText } from "../../core/package-files.ts";
 import type { Tree } from "../../core/tree.ts";
 import { hasFile, readText, shellWord } from "../manifests.ts";
 import type { Packaging } from "../packages.ts";
@@ -14,6 +15,9 @@ import {
 } from "../tooling.ts";
 
 export const tooling: Tooling = { toolchains, installs, testCandidates };
+
+const installer = packageText("src/languages/ruby/templates/install.rb");
+const extensionBuilder = packageText("src/languages/ruby/templates/build-extensions.rb");
 
 const specFile = /^spec\/.*_spec\.rb$/;
 const testFile = /^(?:tests?|spec)\/(?:.*\/)?(?:(?:test|spec|tc)_[^/]*|[^/]*_(?:test|spec))\.rb$/;
@@ -52,7 +56,7 @@ function installs(tree: Tree, { scripts }: InstallOptions): readonly Install[] {
       manager: "bundler",
       source: hasFile(tree, "Gemfile.lock") ? "Gemfile.lock" : "Gemfile",
       command: `GEM_HOME=$HOME/.gems QUORUM_SCRIPTS=${scripts} ruby -e ${shellWord(installer)}`,
-      ...(scripts === "offline" && { build: `ruby -e ${shellWord(buildExtensions)}` }),
+      ...(scripts === "offline" && { build: `ruby -e ${shellWord(extensionBuilder)}` }),
       shown: "bundle install",
       inputs: filesLike(tree, /^Gemfile(?:\.lock)?$|^\.bundle\/config$|\.gemspec$/),
       registries: registriesOf.ruby,
@@ -104,92 +108,7 @@ function testCandidates(tree: Tree): readonly TestCandidate[] {
   );
 }
 
-// § The programs that run Bundler in the install sandbox, and build native extensions after it.
-
-/** Bundler has no option for this. A gem runs code at install time as an extension or a plugin. */
-const withoutScripts = String.raw`
-require "rubygems/ext"
-require "fileutils"
-def Gem.load_plugin_files(*) end
-Gem::Ext::Builder.prepend(Module.new do
-  def build_extensions
-    return if @spec.extensions.empty?
-    if ENV["QUORUM_SCRIPTS"] == "offline"
-      File.write File.join(Dir.home, ".unbuilt-gems"), "#{@spec.spec_file}\n", mode: "a"
-    else
-      STDOUT.write "\nNot built: #{@spec.name}\n"
-    end
-    FileUtils.mkdir_p @spec.extension_dir
-    FileUtils.touch @spec.gem_build_complete_path
-  end
-end)
-`;
-
-/**
- * No registry is asked if the host's gems satisfy the Gemfile, or if there is no lockfile and the
- * only missing gems are development tools that neither the code nor the tests load.
- */
-const installer = String.raw`
-require "bundler"
-require "fileutils"
-bundle = File.join(Gem.dir, "bin", "bundle")
-FileUtils.mkdir_p File.dirname(bundle)
-# Distributions ship the library without this command, or under another name.
-File.write bundle, <<~RUBY, perm: 0o755
-  #!/usr/bin/env ruby
-  load Gem.activate_bin_path("bundler", "bundle", ">= 0.a")
-RUBY
-if ENV["QUORUM_SCRIPTS"] != "true"
-  File.write "/tmp/no-scripts.rb", <<'RUBY'${withoutScripts}RUBY
-  ENV.update "RUBYOPT" => "#{ENV["RUBYOPT"]} -r/tmp/no-scripts.rb", "BUNDLE_PLUGINS" => "false"
-end
-lock = File.read("Gemfile.lock") if File.exist?("Gemfile.lock")
-# A lockfile from another platform keeps its versions, but Bundler has to add this platform.
-ENV["BUNDLE_FROZEN"] = "true" if lock&.match?(/^  #{Gem::Platform.local.cpu}-linux/)
-exit if system(bundle, "install", "--local", out: File::NULL, err: File::NULL)
-
-def host_suffices?
-  files = Dir["{app,config,lib,spec,test,tests}/**/*.rb", ".rspec"].select { |one| File.file?(one) }
-  text = files.map { |one| File.binread(one) }.join("\n")
-  return false if text.match?(/bundler\/setup|Bundler\.(setup|require)/)
-  plain = ->(name) { name.downcase.delete("^a-z0-9") }
-  loaded = text.scan(/require[ ("']+([\w\/-]+)/).flatten.map(&plain)
-  gemfile = Bundler::Dsl.new.tap { |one| one.eval_gemfile(File.expand_path("Gemfile")) }
-  return false if gemfile.gemspecs.empty?
-  needed = gemfile.dependencies.select do |one|
-    next if !one.should_include? || gemfile.gemspecs.map(&:name).include?(one.name)
-    one.name.match?(/\A(rake|rspec|minitest|test-unit)/) ||
-      loaded.any? { |path| path.start_with?(plain.(one.name.sub(/\Aruby-|-?(ruby|rb)\z/, ""))) }
-  end
-  needed += gemfile.gemspecs.flat_map(&:runtime_dependencies)
-  needed.all? { |one| Gem::Specification.find_all_by_name(one.name, one.requirement).any? }
-rescue Bundler::BundlerError
-  false
-end
-
-exec bundle, "install" if lock || !host_suffices?
-`;
-
-/** Builds them in the order of the install. A gem that fails stays usable for Bundler. */
-const buildExtensions = String.raw`
-require "fileutils"
-require "rubygems/ext"
-require "timeout"
-list, stop = File.join(Dir.home, ".unbuilt-gems"), Time.now + ENV["QUORUM_BUILD_SECONDS"].to_i
-exit unless File.exist?(list)
-File.readlines(list, chomp: true).uniq.each do |file|
-  next unless (spec = Gem::Specification.load(file))
-  ENV["GEM_PATH"] = [spec.base_dir, *Gem.path].join(":")
-  Timeout.timeout([stop - Time.now, 1].max) { Gem::Ext::Builder.new(spec, []).build_extensions }
-rescue StandardError => error
-  puts "Build failed: #{spec.name}", error.message.sub(/\AERROR: Failed to build.*/, "")
-  FileUtils.touch spec.gem_build_complete_path
-end
-File.delete list
-`;
-
-// § Adds a gem with Bundler.
-
+/** Adds a gem with Bundler. */
 export const packaging: Packaging = {
   manifests: /^Gemfile$/u,
   names: /^[\w.-]+$/u,
@@ -209,8 +128,7 @@ export const packaging: Packaging = {
   },
 };
 
-// § RuboCop, which both formats and lints.
-
+/** RuboCop, which both formats and lints. */
 export const style: readonly StyleRow[] = [
   {
     name: "rubocop",

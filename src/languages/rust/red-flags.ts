@@ -87,10 +87,9 @@ function ignoredPart(
   parent: SyntaxNode | null,
 ): SyntaxNode | undefined {
   if (node.type !== "call_expression") return undefined;
-  if (!/^(?:\w+\s*::\s*)*catch_unwind\s*\(/.test(text.slice(node.start, node.end)))
-    return undefined;
+  if (!/^(?:\w+\s*::\s*)*catch_unwind\s*\(/.test(textOf(node, text))) return undefined;
   const pattern = parent?.type === "let_declaration" ? childAt(parent, "pattern") : undefined;
-  const dropped = pattern !== undefined && /^_\w*$/.test(text.slice(pattern.start, pattern.end));
+  const dropped = pattern !== undefined && /^_\w*$/.test(textOf(pattern, text));
   return dropped || parent?.type === "expression_statement" ? node : undefined;
 }
 

@@ -1,4 +1,5 @@
-// What Rust trees mean for keys, imports, indents and tests.
+// What Rust syntax trees mean: vote keys, declarations, markers of coverage, imports and test
+// names.
 import { textAt } from "../../core/tree.ts";
 import {
   anyPath,
@@ -79,7 +80,7 @@ function headEnd(root: SyntaxNode, text: string): number {
   let end = 0;
   for (const [n, node] of root.children.entries()) {
     const next = root.children[n + 1];
-    const written = text.slice(node.start, node.end);
+    const written = textOf(node, text);
     const apart = next === undefined || /\n\s*\n/.test(text.slice(node.end, next.start));
     const header = comments.has(node.type) && (written.startsWith("//!") || apart);
     if (!header && node.type !== "inner_attribute_item" && node.type !== "shebang") break;
@@ -109,7 +110,7 @@ export const rules: Rules = {
   testNames,
 };
 
-// § Declarations of Rust: items, the members of traits and modules, and of `impl` by their type.
+// Declarations of Rust: items, the members of traits and modules, and of `impl` by their type.
 
 const kinds: Readonly<Record<string, SymbolSpan["kind"]>> = {
   const_item: "variable",
@@ -130,11 +131,11 @@ const owners = new Set(["impl_item", "mod_item", "trait_item"]);
 
 export const declarations: Declaring = {
   decorator: "attribute_item",
-  top: (root, text) => listed(root, text, null),
-  members: (owner, text) => (owner.body ? listed(owner.body, text, owner) : []),
+  top: (root, text) => declaredIn(root, text, null),
+  members: (owner, text) => (owner.body ? declaredIn(owner.body, text, owner) : []),
 };
 
-function listed(body: SyntaxNode, text: string, owner: Declared | null): readonly Declared[] {
+function declaredIn(body: SyntaxNode, text: string, owner: Declared | null): readonly Declared[] {
   return body.children.flatMap((node): readonly Declared[] => {
     const kind = Object.hasOwn(kinds, node.type) ? kinds[node.type] : undefined;
     if (kind === undefined) return [];
@@ -161,7 +162,7 @@ function nameOf(node: SyntaxNode, text: string): string {
   return textOf(childAt(node, "type"), text).replace(/<[\s\S]*|[&\s]|^dyn /g, "");
 }
 
-// § Markers of coverage in Rust.
+// Markers of coverage.
 
 export const marking: Marking = {
   roles: [
@@ -185,7 +186,7 @@ export const marking: Marking = {
     `RAN.call_once(|| { let _made = quorum::fs::create_dir("${file}"); }); }`,
 };
 
-// § Finds and resolves the imports of Rust.
+// Imports, and whether their crates exist.
 
 export const modules: Modules = {
   namedBy(node, text) {
@@ -197,7 +198,7 @@ export const modules: Modules = {
   resolve,
 };
 
-/** The crate, or whatever else stands first, of each path of a `use`. */
+/** The first segment, usually a crate, of each path in a `use`. */
 function cratesOf(argument: string): readonly Named[] {
   const first = /^\s*(?:::)?\s*(\w+)/.exec(argument)?.[1];
   if (first !== undefined) return imported(first, false);
@@ -223,7 +224,7 @@ function resolve({ name }: Named, place: ImportPlace): Found {
 
 const standardLibrary = wordSet(["std core alloc proc_macro test crate self super Self"]);
 
-// § The tests of a Rust file as `cargo test` names them below the file's module: `tests > it_works`.
+// Test names as `cargo test` prints them below the file's module: `tests > it_works`.
 
 /** Functions under an attribute that ends in `test`, such as `#[test]` or `#[tokio::test]`. */
 function testNames({ root, text }: SyntaxTree): readonly string[] {
@@ -233,9 +234,9 @@ function testNames({ root, text }: SyntaxTree): readonly string[] {
     for (const node of body.children) {
       if (!node.named || node.type.endsWith("comment")) continue;
       const name = childAt(node, "name");
-      const shown = name ? text.slice(name.start, name.end) : "";
+      const shown = textOf(name, text);
       if (node.type === "attribute_item") {
-        marked ||= /^#\[\s*(?:\w+\s*::\s*)*(?:\w*_)?test\b/.test(text.slice(node.start, node.end));
+        marked ||= /^#\[\s*(?:\w+\s*::\s*)*(?:\w*_)?test\b/.test(textOf(node, text));
         continue;
       }
       if (node.type === "function_item" && marked) found.push([...above, shown].join(" > "));

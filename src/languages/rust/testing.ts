@@ -14,7 +14,7 @@ import {
 } from "../../core/test-output/reader.ts";
 import { appended, type Testing } from "../testing.ts";
 
-// § Reads `cargo test`: libtest's blocks, one for each crate, integration test and set of doc tests.
+// Reads `cargo test`: libtest's blocks, one for each crate, integration test and set of doc tests.
 
 const opening = /^running (\d+) tests?$/u;
 /** Output that bypasses capturing can come before the name, and between it and the result. */
@@ -62,9 +62,9 @@ const readCargo: Reader = (lines) => {
       hasFailure = closed[1] !== "ok";
       const results = resultsOf(block, hasFailure);
       for (const { name, status } of results) found.add([...label, ...pathOf(name)], status);
-      garbled ||= results.length !== block.count || !agrees(results, closed);
+      garbled ||= results.length !== block.count || !agreesWithClosing(results, closed);
       block = null;
-    } else take(block, text);
+    } else recordLine(block, text);
   }
   for (const { name, status } of block?.results ?? []) {
     if (status !== null) found.add([...label, ...pathOf(name)], status);
@@ -72,7 +72,7 @@ const readCargo: Reader = (lines) => {
   return { runner: "cargo", tests: found.tests, complete: !garbled && block === null };
 };
 
-function take(block: Block, text: string): void {
+function recordLine(block: Block, text: string): void {
   if (/^(?:failures|successes):$/u.test(text) && block.results.length >= block.count) {
     block.listed = new Set();
   } else if (block.listed) block.listed.add(text.trim());
@@ -94,7 +94,10 @@ function resultsOf({ results, listed }: Block, hasFailure: boolean) {
     .sort((a, b) => line(a.name) - line(b.name));
 }
 
-function agrees(results: readonly { status: Status }[], closed: RegExpExecArray): boolean {
+function agreesWithClosing(
+  results: readonly { status: Status }[],
+  closed: RegExpExecArray,
+): boolean {
   const count = (wanted: Status) => results.filter(({ status }) => status === wanted).length;
   return (
     count("passed") === numberIn(closed, 2) &&
@@ -130,8 +133,8 @@ const operation =
   /^(?:index out of bounds|attempt to |range (?:start|end) index|byte index|slice index|divide)/u;
 
 /**
- * A test that says nothing but why it panicked asserted something; an operation that failed did
- * not. The thread's name is that of its test, whatever a test printed into the block of another.
+ * A panic counts as a failed assertion unless an operation such as indexing caused it. The test is
+ * identified by its thread's name, because tests can print into each other's blocks.
  */
 const whyCargo: FailureReader = (lines) => {
   const start = lines.indexOf("failures:");
@@ -140,7 +143,7 @@ const whyCargo: FailureReader = (lines) => {
   const panics = below.flatMap((line, i): readonly Failure[] => {
     const [, thread, at] = panic.exec(line) ?? [];
     if (thread === undefined) return [];
-    // No more than is kept, with its place: a report may be nothing but panics.
+    // Only the lines that will be kept are searched, since a report may consist of panics alone.
     const near = below.slice(i + 1, i + linesMax);
     const end = near.findIndex((text) => text === "" || text.startsWith("note: "));
     const words = end < 0 ? near : near.slice(0, end);
@@ -163,8 +166,6 @@ const whyCargo: FailureReader = (lines) => {
 };
 
 const nameOf = (name: string): string => pathOf(name).join(nested);
-
-// § How tests in Rust are found, run and read.
 
 export const testing: Testing = {
   inWorkflows: {

@@ -1,4 +1,4 @@
-// How Cargo packages and workspaces are installed and tested.
+// How Cargo packages and workspaces are installed, tested, formatted and set up.
 import { no, ok } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
 import {
@@ -54,7 +54,7 @@ function versionOf(tree: Tree): ToolchainNeed["version"] {
 }
 
 /** In a package that is also a workspace, plain `cargo test` leaves the members out. */
-function scopes(tree: Tree): readonly string[] {
+function scopesOf(tree: Tree): readonly string[] {
   const top = readToml(tree, manifest);
   const hasMembers = field(top, "package") !== undefined && field(top, "workspace") !== undefined;
   const hasDefault = field(top, "workspace", "default-members") !== undefined;
@@ -70,7 +70,7 @@ function installs(tree: Tree): readonly Install[] {
   if (!hasFile(tree, manifest)) return [];
   const isLocked = hasFile(tree, "Cargo.lock");
   // A wrapper changes the members' hashes, so no job reuses them even if cleaning is cut short.
-  const compile = scopes(tree).map(
+  const compile = scopesOf(tree).map(
     (scope) => `RUSTC_WORKSPACE_WRAPPER=env cargo test --no-run${scope}`,
   );
   return [
@@ -98,7 +98,7 @@ function installs(tree: Tree): readonly Install[] {
 function testCandidates(tree: Tree): readonly TestCandidate[] {
   if (!hasFile(tree, manifest)) return [];
   // Some tests compile only with optional features.
-  return scopes(tree).flatMap((scope) =>
+  return scopesOf(tree).flatMap((scope) =>
     ["", " --all-features"].map((features) => ({
       kind: "build file",
       command: `cargo test --no-fail-fast${scope}${features}`,
@@ -108,7 +108,7 @@ function testCandidates(tree: Tree): readonly TestCandidate[] {
   );
 }
 
-// § What Cargo and rustc keep of the tree's own packages. The install has their dependencies.
+// What Cargo and rustc keep of the tree's own packages. The install has their dependencies.
 
 const plainCargo = /^cargo (?:build|check|clippy|test)(?: [\w=,:-]+)*$/u;
 /** A comparison script runs only the program that Cargo has just built for it. */
@@ -125,7 +125,7 @@ export function caches(tree: Tree): readonly BuildCache[] {
     {
       // The programs in target/debug itself are left out, so only Cargo can put one there.
       paths: ["deps", ".fingerprint", "build"].map((name) => `target/debug/${name}`),
-      fill: scopes(tree)
+      fill: scopesOf(tree)
         .map((scope) => `cargo test --no-run${scope}`)
         .join(" || "),
       // Macros read other files without telling Cargo.
@@ -137,8 +137,7 @@ export function caches(tree: Tree): readonly BuildCache[] {
   ];
 }
 
-// § Adds a crate with `cargo add`.
-
+/** Adds a crate with `cargo add`. */
 export const packaging: Packaging = {
   manifests: /(?:^|\/)Cargo\.toml$/u,
   names: /^[\w-]+$/u,
@@ -160,8 +159,7 @@ export const packaging: Packaging = {
   },
 };
 
-// § A new Rust library.
-
+/** A new Rust library. */
 export const starters: readonly Starter[] = [
   {
     id: "rust",
@@ -190,8 +188,7 @@ export const starters: readonly Starter[] = [
   },
 ];
 
-// § Rust's formatter and linter. Both work on whole crates.
-
+/** Rust's formatter and linter. Both work on whole crates. */
 export const style: readonly StyleRow[] = [
   {
     name: "rustfmt",
