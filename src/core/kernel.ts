@@ -1,4 +1,4 @@
-// Basics shared by all modules: results, brands, instants, assertions.
+// Basics shared by all modules: results, brands, instants, assertions, memoizing and digests.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 
@@ -38,7 +38,7 @@ export function parseSha(text: string): Sha | null {
   return /^[0-9a-f]{40}$/.test(text) ? (text as Sha) : null;
 }
 
-/** The sha of a text that git or GitHub itself gave. Throws when it is none. */
+/** For an id that comes from git or GitHub itself. Throws if it is not a sha. */
 export function sha(text: string): Sha {
   const parsed = parseSha(text);
   assert(parsed !== null, `not a sha: ${text.slice(0, 60)}`);
@@ -48,9 +48,7 @@ export function sha(text: string): Sha {
 /** A commit as people read it. */
 export const shortSha = (sha: string): string => sha.slice(0, 12);
 
-// § Remembers the results of pure functions that are asked the same thing very often.
-
-/** Each result is kept for as long as its argument. */
+/** Remembers the results of a pure function, each for as long as its argument lives. */
 export function memoizeWeakly<Key extends object, Value>(compute: (key: Key) => Value) {
   const known = new WeakMap<Key, Value>();
   return (key: Key): Value => {
@@ -59,10 +57,10 @@ export function memoizeWeakly<Key extends object, Value>(compute: (key: Key) => 
   };
 }
 
-/** Above the 50,000 files of the largest repository, whose paths would otherwise never stay. */
+/** More than the 50,000 paths of the largest repository, so that all of them fit. */
 const textsMax = 60_000;
 
-/** All results are dropped when there are too many. */
+/** Remembers the results of a pure function of a text, and drops them all when it is full. */
 export function memoizeByText<Value extends object | string | boolean | null>(
   compute: (text: string) => Value,
 ) {
@@ -76,8 +74,6 @@ export function memoizeByText<Value extends object | string | boolean | null>(
     return value;
   };
 }
-
-// § A short name for a text: SHA-256 in hex, the same on every machine and in every replay.
 
 /** SHA-256 (FIPS 180-4) of the text's UTF-8 bytes. @returns 64 lowercase hex digits. */
 export const digest = (text: string): string => bytesToHex(sha256(utf8ToBytes(text)));

@@ -1,5 +1,5 @@
-// A repository's files at one commit, as plain values with modes; paths are branded by their
-// parser.
+// A repository's files at one commit, as plain values. A changed tree shares its unchanged entries
+// with the tree that it was made from.
 import { memoizeWeakly, type Brand } from "./kernel.ts";
 
 /**
@@ -61,7 +61,10 @@ export function findPath(tree: Tree, text: string): Path | null {
 /** The bytes of a name that is not UTF-8 are lost, so a commit would write another file. */
 export const isUndecodable = (path: string): boolean => path.includes("\uFFFD");
 
-/** A path that a model wrote. The part that exists may have any name; the rest is strict. */
+/**
+ * Resolves a path that a model wrote. Existing files and folders may have any name; new ones must
+ * pass `parsePath`.
+ */
 export function resolvePath(tree: Tree, text: string): Path | null {
   if (text === "" || isUndecodable(text)) return null;
   const found = findPath(tree, text);
@@ -82,7 +85,7 @@ export function resolvePath(tree: Tree, text: string): Path | null {
 
 /** The tree after the changes, in the order given. It shares all else with the tree before. */
 export function withChanges(tree: Tree, changes: readonly Change[]): Tree {
-  // What was derived from a tree is kept by its identity.
+  // Caches are keyed by a tree's identity, so an unchanged tree must stay the same object.
   if (changes.length === 0) return tree;
   return applyChanges(
     tree,
@@ -157,7 +160,7 @@ export function textAt(tree: Tree, path: Path): string | null {
   return typeof entry.content === "string" ? entry.content : null;
 }
 
-// § A map with a few changes, which shares everything else with the map that it was made from.
+// Layers: a map with a few changes on top of a base, which is shared and not copied.
 
 /** Null stands for a deleted key. */
 type Changes<K, V> = ReadonlyMap<K, V | null>;
@@ -218,13 +221,16 @@ class Layered<K, V extends object> implements ReadonlyMap<K, V> {
 
 const none: Changes<never, never> = new Map<never, never>();
 
-/** What is known of `base` holds for the map, except at the keys of `changes`. */
+/** The map as a base and the changes on top, so that results cached for the base can be reused. */
 export const layersOf = <K, V extends object>(
   map: ReadonlyMap<K, V>,
 ): { readonly base: ReadonlyMap<K, V>; readonly changes: Changes<K, V> } =>
   map instanceof Layered ? (map as Layered<K, V>) : { base: map, changes: none };
 
-/** The map after the changes, in the order given. It must never change itself. */
+/**
+ * The map after the changes, in the order given. The result shares `map`, so that must stay as it
+ * is.
+ */
 function applyChanges<K, V extends object>(
   map: ReadonlyMap<K, V>,
   more: readonly (readonly [K, V | null])[],

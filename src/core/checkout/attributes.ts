@@ -1,4 +1,5 @@
-// The attributes that `.gitattributes` files give to a path. Source: gitattributes(5).
+// What `.gitattributes` and `.gitignore` files say about a path. Sources: gitattributes(5) and
+// gitignore(5).
 import { selectPaths, textAt, type Tree } from "../tree.ts";
 
 /** True for `name`, false for `-name`, a string for `name=value`. */
@@ -24,7 +25,7 @@ const attributeFilesIn = selectPaths((path) => path === fileName || path.endsWit
 function attributesIn(tree: Tree, matters: (word: string) => boolean) {
   const lines = attributeFilesIn(tree)
     .toSorted((a, b) => a.length - b.length)
-    .flatMap((path) => parse(textAt(tree, path) ?? "", path.slice(0, -fileName.length)));
+    .flatMap((path) => parseAttributes(textAt(tree, path) ?? "", path.slice(0, -fileName.length)));
   const macros = new Map([["binary", ["-text"]]]);
   for (const { folder, pattern, words } of lines) {
     if (folder === "" && pattern.startsWith("[attr]")) macros.set(pattern.slice(6), words);
@@ -46,7 +47,7 @@ function attributesIn(tree: Tree, matters: (word: string) => boolean) {
   };
 }
 
-const parse = (text: string, folder: string) =>
+const parseAttributes = (text: string, folder: string) =>
   text.split("\n").flatMap((line) => {
     if (line.length > lineCharsMax || /^\s*[#!]/.test(line)) return [];
     const [first, ...words] = line.trim().match(/^"(?:\\.|[^"\\])*"|\S+/g) ?? [];
@@ -58,8 +59,8 @@ function stateOf(word: string): readonly [string, string | boolean | undefined] 
   return [name, sign === "!" ? undefined : (value ?? sign === "")];
 }
 
-// § Path patterns of gitattributes(5). Not compiled to one regular expression, which a repository
-// could make take exponential time.
+// Path patterns. They are not compiled to one regular expression, which a repository could make
+// take exponential time.
 
 /** A test for one item, or null for any number of items. */
 type Token = ((item: string) => boolean) | null;
@@ -103,19 +104,19 @@ function matches(tokens: readonly Token[], items: readonly string[]): boolean {
   return tokens.slice(next).every((token) => token === null);
 }
 
-// § Which untracked files git ignores. Source: gitignore(5).
+// Which untracked files git ignores.
 
 export interface IgnoreRule {
   readonly isNegated: boolean;
   readonly matches: (path: string, isFolder: boolean) => boolean;
 }
 
-const lineCharsMax__ignore = 1024;
+const ignoreLineCharsMax = 1024;
 
 /** @param folder where the file lies: empty, or a path that ends with a slash. */
 export function parseIgnoreRules(text: string, folder = ""): readonly IgnoreRule[] {
   return text.split(/\r?\n/u).flatMap((written) => {
-    if (written.length > lineCharsMax__ignore) return [];
+    if (written.length > ignoreLineCharsMax) return [];
     const line = withoutTrailingSpaces(written.replace(/^\uFEFF/u, ""));
     const pattern = line.replace(/^!/u, "").replace(/\/$/u, "");
     if (pattern === "" || line.startsWith("#")) return [];
@@ -137,7 +138,8 @@ function withoutTrailingSpaces(line: string): string {
 }
 
 /**
- * Says nothing about the folders above the path: all that lies in an ignored folder is ignored.
+ * Checks only the path itself. The caller must check its folders, because everything in an ignored
+ * folder is ignored too.
  * @param rules those of the folders above the path, from the top down.
  */
 export const isIgnored = (rules: readonly IgnoreRule[], path: string, isFolder: boolean): boolean =>

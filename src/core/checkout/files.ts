@@ -22,7 +22,7 @@ function* filesOf(tree: Tree, folder: string): Generator<readonly [string, Entry
   const attributesOf = conversionsIn(tree);
   for (const [path, { mode, content: stored, submodule, lfs }] of tree) {
     const isFile = mode === "100644" || mode === "100755";
-    const content = isFile ? (lfs ?? converted(stored, attributesOf(path))) : stored;
+    const content = isFile ? (lfs ?? convertForCheckout(stored, attributesOf(path))) : stored;
     yield [folder + path, { mode, content }];
     if (submodule) yield* filesOf(submodule, `${folder}${path}/`);
   }
@@ -66,14 +66,14 @@ export function resolveLinks(files: Files, link: string): string | null {
   return at.join("/");
 }
 
-// § Converts stored content as git does on checkout. Filters are programs, and are never run.
+// Converts stored content as git does on checkout. Filters are programs, and are never run.
 
 type Content = Entry["content"];
 const [cr, lf] = [13, 10];
 const utf16 = /^UTF-?16(LE|BE)?(-BOM)?$/i;
 
 /** Applies `ident`, `eol` and `working-tree-encoding`, in git's order. */
-function converted(stored: Content, attributes: Attributes): Content {
+function convertForCheckout(stored: Content, attributes: Attributes): Content {
   let content = stored;
   if (attributes.get("ident") === true && typeof content === "string") {
     content = content.replaceAll("$Id$", `$Id: ${blobId(toBytes(content))} $`);
@@ -89,7 +89,7 @@ function converted(stored: Content, attributes: Attributes): Content {
   return toUtf16(bom + decodeUtf8(toBytes(content)), order?.toUpperCase() !== "BE");
 }
 
-/** Undoes `converted`, as `git add` does. */
+/** Undoes `convertForCheckout`, as `git add` does. */
 export function unconverted(checkedOut: Uint8Array, attributes: Attributes): Uint8Array {
   let bytes = checkedOut;
   const [encoding, order] = utf16.exec(String(attributes.get("working-tree-encoding"))) ?? [];
@@ -106,7 +106,7 @@ export function unconverted(checkedOut: Uint8Array, attributes: Attributes): Uin
   return collapsed === expanded ? bytes : toBytes(collapsed);
 }
 
-/** Whether git would re-encode a file in a way that `converted` does not. */
+/** Whether git would re-encode a file in a way that `convertForCheckout` does not. */
 function hasUnsupportedEncoding(attributes: Attributes): boolean {
   const name = attributes.get("working-tree-encoding");
   return typeof name === "string" && !utf16.test(name) && !/^UTF-?8$/i.test(name);
@@ -146,22 +146,24 @@ function toUtf16(text: string, littleEndian: boolean): Uint8Array {
   return new Uint8Array(view.buffer);
 }
 
-// § Git LFS pointers: small text files that git stores in place of large ones.
-
 const pointer =
   /^version https:\/\/git-lfs\.github\.com\/spec\/v1\s+oid sha256:([\da-f]{64})\s+size (\d+)\s*$/;
 
-/** The SHA-256 and the size in bytes of the content; null for any other file. */
+/**
+ * Git LFS stores a small pointer in place of a large file.
+ * @returns the SHA-256 and the size in bytes of that file; null if the entry is no pointer.
+ */
 export function lfsPointer({ content }: Entry): { id: string; size: number } | null {
   const [, id, size] = (typeof content === "string" && pointer.exec(content)) || [];
   return id === undefined ? null : { id, size: Number(size) };
 }
 
-// § What tests will not find in the sandbox although a full checkout has it, and what helps.
-
 const namesMax = 3;
 
-/** One message for each kind. They contain file names, so escape them before showing them. */
+/**
+ * What tests will miss in the sandbox although a full checkout has it, and what helps: one message
+ * for each kind. The messages contain file names, so escape them before showing them.
+ */
 export function cautionsOf(tree: Tree): readonly string[] {
   const [files, attributesOf] = [withSubmodules(tree), conversionsIn(tree)];
   const caution = (

@@ -32,7 +32,7 @@ export interface Step {
   readonly folder: string;
   /** Those of the workflow, the job, the step and the command, as far as they are known. */
   readonly env: Variables;
-  /** It means the same outside its script, and outside GitHub's runner. */
+  /** The command does the same when it runs alone, outside its script and GitHub's runner. */
   readonly isPlain: boolean;
 }
 
@@ -94,7 +94,7 @@ export function readJob(tree: Tree, definition: Definition, matrix?: object): Jo
       ...[actionService(action, field(step, "with"), own), ...started].filter((one) => !!one),
     );
     steps.push(...commands.filter((_, i) => !started[i]));
-    contexts = { ...contexts, env: { ...contexts.env, ...handedOn(script) } };
+    contexts = { ...contexts, env: { ...contexts.env, ...variablesForLaterSteps(script) } };
   }
   const end = steps.findLastIndex(({ purpose }) => purpose === "test") + 1;
   // GitHub's runners have the usual interpreters without any action.
@@ -169,7 +169,7 @@ const assignedIn = (text: string): Variables =>
   );
 
 /** Variables that a step sets for the later ones. */
-function handedOn(script: string): Variables {
+function variablesForLaterSteps(script: string): Variables {
   const lines = isBranching(script) ? [] : commandsIn(script);
   const pattern = /^echo (["']?)(\w+)=([^"'$`\\]*)\1 *>> *"?\$\{?GITHUB_ENV/u;
   return Object.fromEntries(
@@ -214,7 +214,7 @@ function readScript(tree: Tree, script: string, start: string, outer: Variables)
   return steps;
 }
 
-// § What a shell command of a workflow is for, judged by its words.
+// What a shell command of a workflow is for, judged by its words.
 
 type Purpose =
   /** Quorum installs packages itself, and has its own step for linters. */
@@ -268,7 +268,7 @@ const afterTests: readonly (readonly [Purpose, RegExp])[] = [
 function splitCommand(command: string) {
   const [, variables = "", rest = ""] =
     /^((?:\w+=(?:"[^"]*"|'[^']*'|[^\s"']*) +)*)(.*)$/su.exec(command) ?? [];
-  // What a launcher would find is on a job's PATH, and most launchers are not.
+  // Launchers are dropped: the sandbox lacks most of them, and has their programs on its PATH.
   const program = rest
     .replace(/^(?:(?:uv|poetry|pipenv|pdm) run(?: --(?:frozen|locked|no-sync))*) (?!-)/u, "")
     .replace(/^coverage run(?: -[^m]\S*)* /u, "python3 ")

@@ -50,13 +50,18 @@ interface RecipeInstall {
   readonly path?: readonly string[];
 }
 
-// § A recipe in a line or two, for people and for agents.
+export const usualPorts = { postgres: 5432, mysql: 3306, redis: 6379, mongodb: 27_017 } as const;
+
+export const portOf = ({ kind, port }: Service): number => port ?? usualPorts[kind];
+
+// A recipe in a line or two, for people and for agents.
 
 const titles = { postgres: "PostgreSQL", mysql: "MySQL", redis: "Redis", mongodb: "MongoDB" };
 const namesMax = 8;
 
-function serviceText({ kind, version, port, hosts = [] }: Service): string {
-  const address = `${hosts[0] ?? "localhost"}:${port ?? usualPorts[kind]}`;
+function serviceText(service: Service): string {
+  const { kind, version, hosts = [] } = service;
+  const address = `${hosts[0] ?? "localhost"}:${portOf(service)}`;
   return `${titles[kind]}${version === undefined ? "" : ` ${version}`} at ${address}`;
 }
 
@@ -106,7 +111,7 @@ export function recipeForAgents(recipe: Recipe | undefined): string {
     .join(" ");
 }
 
-// § What a recipe may contain, whoever wrote it: a person in the settings, a workflow or an agent.
+// What a recipe may contain, whoever wrote it: a person in the settings, a workflow or an agent.
 
 /** A recipe before it is known where it comes from. */
 export type RecipeFields = Omit<Recipe, "source" | "lacks">;
@@ -178,7 +183,7 @@ export const serviceShape = z.strictObject({
     .string()
     .regex(/^\d{1,3}(?:\.\d{1,3}){0,2}$/, 'must be a version, such as "16" or "8.0"')
     .exactOptional(),
-  /** A job has no right to the ports below. */
+  /** A job may not listen on lower ports. */
   port: z.int().min(1024).max(65_535).exactOptional(),
   hosts: z.array(host).max(5).exactOptional(),
   user: name.exactOptional(),
@@ -190,10 +195,6 @@ export const serviceShape = z.strictObject({
     .max(2)
     .exactOptional(),
 });
-
-export const usualPorts = { postgres: 5432, mysql: 3306, redis: 6379, mongodb: 27_017 } as const;
-
-export const portOf = ({ kind, port }: Service): number => port ?? usualPorts[kind];
 
 const services = z
   .array(serviceShape)

@@ -56,7 +56,7 @@ export function containerService(
   const kind = product === "" ? undefined : kindOf(product);
   if (kind === undefined) return { names: [label, image], service: null };
   const env = variablesOf(definition, contexts);
-  const inside = Number(named(env, /^(?:PGPORT|MYSQL_TCP_PORT)$/u) ?? usualPorts[kind]);
+  const inside = Number(textNamed(env, /^(?:PGPORT|MYSQL_TCP_PORT)$/u) ?? usualPorts[kind]);
   const mapped = entriesOf(field(definition, "ports"))
     .map(([, port]) => /(\d+):(\d+)(?:\/tcp)?$/u.exec(fillIn(port, contexts)))
     .find((match) => Number(match?.[2]) === inside);
@@ -96,18 +96,18 @@ function variablesOf(definition: unknown, contexts: Contexts): Texts {
 /** These are for a health check's client, for replicas, or are switches. */
 const notOfAccount = /^PG|_(?:REPLICATION|RANDOM|ONETIME)_/u;
 
-const named = (texts: Texts, pattern: RegExp): string | undefined =>
+const textNamed = (texts: Texts, pattern: RegExp): string | undefined =>
   texts.find(([name]) => pattern.test(name))?.[1];
 
 /** Images and actions name these settings alike: `POSTGRES_USER`, `mysql user`, `username`. */
 function accountOf(kind: Service["kind"], texts: Texts): Given {
-  const password = named(texts, /(?<!root.|empty.)password$/iu);
-  const rootPassword = named(texts, /(?<!empty.)root.password$/iu);
-  const isOpen = named(texts, /allow.empty/iu) !== undefined;
-  const trustsAll = named(texts, /auth.method$/iu) === "trust";
-  const database = named(texts, /(?:^|[_ -])(?:db|database)$/iu);
+  const password = textNamed(texts, /(?<!root.|empty.)password$/iu);
+  const rootPassword = textNamed(texts, /(?<!empty.)root.password$/iu);
+  const isOpen = textNamed(texts, /allow.empty/iu) !== undefined;
+  const trustsAll = textNamed(texts, /auth.method$/iu) === "trust";
+  const database = textNamed(texts, /(?:^|[_ -])(?:db|database)$/iu);
   return {
-    user: named(texts, /user(?:name)?$/iu),
+    user: textNamed(texts, /user(?:name)?$/iu),
     databases: database === undefined ? undefined : [database],
     ...(kind === "mysql"
       ? { password, rootPassword: rootPassword ?? (isOpen ? "" : undefined) }
@@ -126,9 +126,9 @@ export function actionService(
   const kind = product === "" ? undefined : kindOf(product);
   if (kind === undefined) return null;
   const texts = textsOf(inputs, contexts);
-  const port = Number(named(texts, /(?<!container.)port$/iu));
+  const port = Number(textNamed(texts, /(?<!container.)port$/iu));
   const service = serviceOf(kind, {
-    version: versionIn(product, named(texts, /version$/iu)),
+    version: versionIn(product, textNamed(texts, /version$/iu)),
     port: port === usualPorts[kind] ? undefined : port,
     ...accountOf(kind, texts),
   });

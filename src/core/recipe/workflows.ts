@@ -1,8 +1,10 @@
-// Finds the jobs of a repository's workflows that run tests, and the one that stands for them.
+// Finds the jobs of a repository's workflows that run tests, chooses the main one, and derives a
+// recipe from it and the settings.
 import { entriesOf, field, isInFolder, stringsOf, subtree } from "../../languages/manifests.ts";
 import { supportAt, supported } from "../../languages/table.ts";
 import type { Setup } from "../../languages/testing.ts";
 import type { ToolchainNeed } from "../../languages/tooling.ts";
+import { memoizeWeakly } from "../kernel.ts";
 import type { Tree } from "../tree.ts";
 import { fillIn, holds } from "./expressions.ts";
 import { readDefinition, readJob, stepsOf, testedBy, type Job, type Step } from "./job.ts";
@@ -18,7 +20,7 @@ import {
 } from "./recipe.ts";
 import { standsFor } from "./services.ts";
 
-/** With the entry of its matrix that needs least. */
+/** A job that runs tests, read with the entry of its matrix that needs the fewest services. */
 export interface TestJob extends Job {
   /** The path of its workflow. */
   readonly source: string;
@@ -56,13 +58,7 @@ const otherSystem = /windows|macos|darwin/iu;
 const unusualVersion =
   /pypy|graal|jruby|truffle|nightly|beta|alpha|canary|head|dev$|-ea|rc\.?\d|\dt$/iu;
 
-const known = new WeakMap<Tree, readonly TestJob[]>();
-
-export function testJobsIn(tree: Tree): readonly TestJob[] {
-  const jobs = known.get(tree) ?? readWorkflows(tree);
-  known.set(tree, jobs);
-  return jobs;
-}
+export const testJobsIn = memoizeWeakly(readWorkflows);
 
 /**
  * The job that tests most of the code in a folder; null if none tests any of it.
@@ -108,7 +104,7 @@ export function shareTestedBy(steps: readonly Step[], tree: Tree, folder: string
   return tested.length / (sources.length || 1);
 }
 
-/** The first cost decides, then the second, and at last the order. */
+/** Compares the costs from first to last. Of equal items, the earliest wins. */
 const cheapest = <Rated extends { readonly cost: readonly (number | boolean)[] }>(
   rated: readonly Rated[],
 ): Rated | undefined =>
@@ -188,7 +184,7 @@ function linuxEntries(job: unknown): readonly (Entry | undefined)[] {
   const isComputed = [matrix, ...entriesOf(matrix).map(([, axis]) => axis)].some(
     (one) => typeof one === "string",
   );
-  return (isComputed ? [undefined] : expand(matrix)).filter((entry) => {
+  return (isComputed ? [undefined] : expandMatrix(matrix)).filter((entry) => {
     const contexts = entry ? { matrix: entry } : {};
     const labels = stringsOf(field(job, "runs-on")).map((one) => fillIn(one, contexts));
     return !otherSystem.test(labels.join(" ")) && holds(field(job, "if"), contexts) !== false;
@@ -196,7 +192,7 @@ function linuxEntries(job: unknown): readonly (Entry | undefined)[] {
 }
 
 /** All combinations but the excluded. An `include` extends those that it fits, or is one more. */
-function expand(matrix: unknown): readonly Entry[] {
+function expandMatrix(matrix: unknown): readonly Entry[] {
   const axes = entriesOf(matrix)
     .filter(([name]) => name !== "include" && name !== "exclude")
     .slice(0, axesMax);
@@ -265,7 +261,7 @@ function readEntries(
   return best ? { ...best.job, allVersions: usual.map(({ job }) => job.versions) } : null;
 }
 
-// § The recipe that a repository states itself, in its settings and its workflows, read at no cost.
+// The recipe that a repository states itself, which takes no agent to find.
 
 export interface RecipeSettings {
   readonly recipe?: RecipeFields | undefined;

@@ -1,7 +1,15 @@
-// Names that other code may use, gone or changed so that calls of them break.
+// Red flags for references that lead nowhere: a broken public interface, a call of an unknown
+// function, or an import of a module that does not exist.
 import { folderOf, type Named } from "../../languages/modules.ts";
 import { anyOf, escaped } from "../../languages/red-flags.ts";
-import { childAt, split, visit, type SymbolSpan, type SyntaxNode } from "../../languages/syntax.ts";
+import {
+  childAt,
+  split,
+  textOf,
+  visit,
+  type SymbolSpan,
+  type SyntaxNode,
+} from "../../languages/syntax.ts";
 import {
   flagRulesOf,
   patternsOf,
@@ -15,6 +23,8 @@ import { canonicalOf, formWithoutParameterNames, isBroken } from "../patch/vote-
 import { textAt, type Path, type Tree } from "../tree.ts";
 import { codeAfter, isAmong } from "./changed-code.ts";
 import type { Reading, RedFlag } from "./flag.ts";
+
+// Exported names that are gone, or changed so that their callers break.
 
 /** Paths that are not published. */
 export const internal = anyOf([
@@ -82,7 +92,7 @@ function isReexported({ name }: SymbolSpan, reading: Reading): boolean {
   );
 }
 
-// § Whether calls that fit an old signature still fit a new one.
+// Whether calls that fit an old signature still fit a new one.
 
 /** True where the declarations show that a caller breaks; named types are left to a type check. */
 function breaksCallers(
@@ -95,7 +105,7 @@ function breaksCallers(
   const form = (symbol: SymbolSpan): string => signatureForm(symbol, language, syntax);
   if (form(old) === form(now)) return false;
   const { dynamicCalls } = flagRulesOf(language);
-  const [was, is] = [partsOf(old, language), partsOf(now, language)];
+  const [was, is] = [splitSignature(old, language), splitSignature(now, language)];
   const compiled = dynamicCalls === undefined;
   if (was === null || is === null) return compiled;
   if (compiled) {
@@ -104,9 +114,9 @@ function breaksCallers(
     );
     return form(old) !== form({ ...now, signature: `${is.head}(${needed.join(", ")})${is.tail}` });
   }
-  const isAsync = ({ head, tail }: Parts) =>
+  const isAsync = ({ head, tail }: SignatureParts) =>
     /\basync\b/.test(head) || dynamicCalls.asyncResult?.test(tail) === true;
-  const isHidden = ({ head }: Parts) => /\b(?:private|protected)\s/.test(head);
+  const isHidden = ({ head }: SignatureParts) => /\b(?:private|protected)\s/.test(head);
   if (isAsync(was) !== isAsync(is) || (isHidden(is) && !isHidden(was))) return true;
   const [had, has] = [parametersOf(was, language), parametersOf(is, language)];
   const match = (one: Parameter, n: number): Parameter | undefined => {
@@ -123,23 +133,26 @@ function breaksCallers(
     if (dynamicCalls.byAnyName) return one.name !== other.name;
     return dynamicCalls.narrows?.(one.type, other.type) === true;
   });
-  const result = ({ tail }: Parts): string => tail.replace(/^\s*:|=>\s*$/g, "").trim();
+  const result = ({ tail }: SignatureParts): string => tail.replace(/^\s*:|=>\s*$/g, "").trim();
   return broken || dynamicCalls.narrows?.(result(is), result(was)) === true;
 }
 
-interface Parts {
+interface SignatureParts {
   readonly head: string;
   readonly parameters: readonly string[];
   readonly tail: string;
 }
 
 /** Null for what has no list of parameters. */
-function partsOf({ name, signature }: SymbolSpan, language: Language): Parts | null {
+function splitSignature(
+  { name, signature }: SymbolSpan,
+  language: Language,
+): SignatureParts | null {
   const comments = rulesOf(language).lineComment === "#" ? /\s#.*/g : /\/\*[^]*?\*\/|\s\/\/.*/g;
   const bare = signature.replace(comments, "");
   const text = flagRulesOf(language).bareSignature?.test(bare.trim()) ? `${bare}()` : bare;
   const own = (name.split(".").at(-1) ?? "").replace(/\W/g, "\\$&");
-  // Of overloads the last is the implementation.
+  // The last of several overloads is the implementation.
   const called = [...text.matchAll(new RegExp(`(?<![\\w@.])${own}\\s*[(<]`, "g"))].at(-1);
   const open = text.indexOf("(", called?.index);
   if (open < 0) return null;
@@ -156,7 +169,7 @@ interface Parameter {
   readonly named: boolean;
 }
 
-function parametersOf({ parameters }: Parts, language: Language): readonly Parameter[] {
+function parametersOf({ parameters }: SignatureParts, language: Language): readonly Parameter[] {
   const star = parameters.findIndex((one) => one.startsWith("*"));
   return parameters.flatMap((one, n) => {
     const [declared = "", value] = split(one, "=").pieces;
@@ -170,7 +183,7 @@ function parametersOf({ parameters }: Parts, language: Language): readonly Param
   });
 }
 
-/** The signature's canonical form: parsed with a body that means nothing, members in an owner. */
+/** The canonical form of a signature, parsed with a dummy body and, for a member, a dummy class. */
 function signatureForm(symbol: SymbolSpan, language: Language, syntax: Syntax): string {
   const { name } = symbol;
   const written = flagRulesOf(language).withoutBody?.(symbol.signature) ?? symbol.signature;
@@ -190,7 +203,7 @@ function signatureForm(symbol: SymbolSpan, language: Language, syntax: Syntax): 
     .trim();
 }
 
-// § A call of a function that is nowhere: not in the file, not in the repository, not built in.
+// A call of a function that is nowhere: not in the file, not in the repository, not built in.
 
 const namesMax = 8;
 const ofCompilers = /^__(?:builtin|sync|atomic)_/;
@@ -211,7 +224,7 @@ export const unknownCall: RedFlag = {
     const lone = namesMissing(new Set(names), newParsed);
     const unknown = lone
       .slice(0, namesMax)
-      .find((name) => !isElsewhere(name, after, path, newParsed.language));
+      .find((name) => !isNamedElsewhere(name, after, path, newParsed.language));
     return unknown === undefined
       ? null
       : { said: `${unknown.slice(0, 80)} is defined nowhere`, code: unknown };
@@ -224,7 +237,7 @@ function calledIn(parsed: ParsedText): readonly string[] {
   const names: string[] = [];
   visit(root, (node) => {
     const callee = calleeOf(node, parsed);
-    if (callee !== undefined) names.push(text.slice(callee.start, callee.end));
+    if (callee !== undefined) names.push(textOf(callee, text));
   });
   return names;
 }
@@ -238,7 +251,7 @@ function calleeOf(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined 
   return bare && childAt(node, "arguments") !== undefined ? callee : undefined;
 }
 
-/** Names of which every place in the file is a call: nothing declares or imports them. */
+/** The names that the file only calls, and neither declares nor imports. */
 function namesMissing(names: ReadonlySet<string>, parsed: ParsedText): readonly string[] {
   const { root, text, language } = parsed;
   if (flagRulesOf(language).hasUnseenNames?.(text, language) === true) return [];
@@ -246,25 +259,27 @@ function namesMissing(names: ReadonlySet<string>, parsed: ParsedText): readonly 
   if (left.size === 0) return [];
   visit(root, (node, parent) => {
     if (node.children.length > 0 || !node.named) return;
-    const name = text.slice(node.start, node.end);
+    const name = textOf(node, text);
     if (!left.has(name)) return;
     if (parent === null || calleeOf(parent, parsed) !== node) left.delete(name);
   });
   return [...left];
 }
 
-function isElsewhere(name: string, tree: Tree, but: Path, language: Language): boolean {
+function isNamedElsewhere(name: string, tree: Tree, but: Path, language: Language): boolean {
   const word = new RegExp(`\\b${name.replace(/\$/g, "\\$")}(?![\\w$])`);
-  for (const path of tree.keys()) {
-    if (path === but) continue;
-    const text = textAt(tree, path);
-    if (text === null || !text.includes(name)) continue;
-    if (supportAt(path) === supportOf(language) && word.test(text)) return true;
-  }
-  return false;
+  return matchesElsewhere(name, word, tree, but, language);
 }
 
-// § An import of a module that is nowhere: models make up packages, and others publish them.
+/** Whether another file of the language matches. Only files that contain `word` are tried. */
+function matchesElsewhere(word: string, shape: RegExp, tree: Tree, but: Path, language: Language) {
+  return [...tree.keys()].some((path) => {
+    const text = path === but ? null : textAt(tree, path);
+    return text?.includes(word) && supportAt(path) === supportOf(language) && shape.test(text);
+  });
+}
+
+// An import of a module that does not exist. Models invent packages, and attackers publish them.
 
 export const unresolvedImport: RedFlag = {
   id: "unresolved-import",
@@ -277,19 +292,19 @@ export const unresolvedImport: RedFlag = {
   fix: "Fix the path, or use only what the repository already has.",
   raised({ role, path, task, words, before, after, oldParsed, newParsed }) {
     if (newParsed === null) return null;
-    const had = new Set((oldParsed === null ? [] : namedIn(oldParsed)).map(({ name }) => name));
+    const had = new Set((oldParsed === null ? [] : importsIn(oldParsed)).map(({ name }) => name));
     const { language } = newParsed;
     // Tests are written before the code: they may import what the brief announces.
     const announced = role === "tests" ? `${task}\n${words}` : "";
     const planned = new Set(announced.match(/\w[\w./-]*\w/g));
     const { modules } = supportOf(language);
     const place = { path, tree: after, planned };
-    for (const named of namedIn(newParsed)) {
+    for (const named of importsIn(newParsed)) {
       if (had.has(named.name) || modules.resolve(named, place) !== false) continue;
       const stem = /([\w-]+)(?:\.\w+)?$/.exec(named.name)?.[1] ?? "";
       if (named.relative && planned.has(stem)) continue;
       const root = modules.packageOf(named, place);
-      if (root !== null && usedIn(before, path, root, language)) continue;
+      if (root !== null && isImportedElsewhere(before, path, root, language)) continue;
       const said = `the module ${JSON.stringify(named.name.slice(0, 120))} is nowhere`;
       return { said, code: named.name };
     }
@@ -297,27 +312,21 @@ export const unresolvedImport: RedFlag = {
   },
 };
 
-/** Whether another file of the same language imports it. @param root a package, or a class. */
-function usedIn(tree: Tree, but: Path, root: string, language: Language): boolean {
+/** @param root a package, or a class. */
+function isImportedElsewhere(tree: Tree, but: Path, root: string, language: Language): boolean {
   const shape = new RegExp(
     `(?:["'<]|\\b(?:import|from|use|crate|static)\\s+(?:::)?)${escaped(root)}(?![\\w-])`,
   );
-  for (const path of tree.keys()) {
-    if (path === but) continue;
-    const text = textAt(tree, path);
-    if (text === null || !text.includes(root)) continue;
-    if (supportAt(path) === supportOf(language) && shape.test(text)) return true;
-  }
-  return false;
+  return matchesElsewhere(root, shape, tree, but, language);
 }
 
 /** The imports below a node, without those that the code itself treats as optional. */
-function namedIn(parsed: ParsedText, node = parsed.root): readonly Named[] {
+function importsIn(parsed: ParsedText, node = parsed.root): readonly Named[] {
   const { namedBy, optionalIn } = supportOf(parsed.language).modules;
   const found: Named[] = [];
   visit(node, (one) => {
     const optional = one === node ? null : optionalIn?.(one, parsed.text);
-    if (optional === "packages") found.push(...namedIn(parsed, one).filter((n) => n.relative));
+    if (optional === "packages") found.push(...importsIn(parsed, one).filter((n) => n.relative));
     if (!optional) found.push(...namedBy(one, parsed.text));
     return !optional;
   });

@@ -1,6 +1,6 @@
-// What is new in a change: the views on a reading that several rules share.
+// What is new in a changed file, and the views of its code that several red flags share.
 import type { NodeTypes } from "../../languages/red-flags.ts";
-import type { SyntaxNode } from "../../languages/syntax.ts";
+import { textOf, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf, rulesOf } from "../../languages/table.ts";
 import type { ParsedText } from "../patch/edit.ts";
 import type { Reading } from "./flag.ts";
@@ -22,15 +22,15 @@ export function added(
 ): readonly string[] {
   const now = newParsed === null ? [] : find(newParsed);
   if (oldParsed === null || now.length === 0) return now;
-  const had = find(oldParsed).map(bare);
+  const had = find(oldParsed).map(withoutSpaces);
   return now.filter((one) => {
-    const at = had.indexOf(bare(one));
+    const at = had.indexOf(withoutSpaces(one));
     if (at >= 0) had.splice(at, 1);
     return at < 0;
   });
 }
 
-/** The first of added(), where there are more findings in all: an edited one is not new. */
+/** The first new finding, but only if their number grew: an edited finding is not a new one. */
 export function oneMore(
   reading: Reading,
   find: (parsed: ParsedText) => readonly string[],
@@ -41,7 +41,7 @@ export function oneMore(
   return first.replace(/\s+/g, " ").slice(0, 120);
 }
 
-const bare = (text: string): string => text.replace(/\s+/g, "");
+const withoutSpaces = (text: string): string => text.replace(/\s+/g, "");
 
 /** Comments that the change adds; empty where no grammar fits. */
 export const newComments = (reading: Reading): readonly string[] =>
@@ -68,7 +68,7 @@ function blocksIn(parsed: ParsedText): readonly string[] {
   return blocks.map(({ start, end }) => text.slice(start, end).trimEnd());
 }
 
-/** Nodes inside a span for which something holds, in order; what holds is not opened. */
+/** The outermost nodes inside a span that pass the test, in order. */
 export function nodesOf(
   parsed: ParsedText,
   span: { readonly start: number; readonly end: number },
@@ -84,8 +84,8 @@ export function nodesOf(
   return found;
 }
 
-/** The node types whose text counts as silent, by what is to be left out. */
-type Silent = (node: SyntaxNode) => boolean;
+/** Whether a node's text is to be blanked. */
+type IsBlanked = (node: SyntaxNode) => boolean;
 
 /**
  * The code of a text without its comments and the contents of its strings, which are blanked;
@@ -94,19 +94,24 @@ type Silent = (node: SyntaxNode) => boolean;
 export function codeOnly(parsed: ParsedText | null, text: string, start: number): string {
   if (parsed === null) return text;
   const { comments, verbatim } = rulesOf(parsed.language);
-  return blanked(parsed, text, start, (node) => comments.has(node.type) || verbatim.has(node.type));
+  return blankNodes(
+    parsed,
+    text,
+    start,
+    (node) => comments.has(node.type) || verbatim.has(node.type),
+  );
 }
 
 /** As codeOnly(), with the strings as they are. */
 export function commentFree(parsed: ParsedText | null, text: string, start: number): string {
   if (parsed === null) return text;
   const { comments } = rulesOf(parsed.language);
-  return blanked(parsed, text, start, (node) => comments.has(node.type));
+  return blankNodes(parsed, text, start, (node) => comments.has(node.type));
 }
 
-function blanked(parsed: ParsedText, text: string, start: number, silent: Silent): string {
+function blankNodes(parsed: ParsedText, text: string, start: number, silent: IsBlanked): string {
   const span = { start, end: start + text.length };
-  const closed: Silent = (node) => silent(node) || node.type === "ERROR";
+  const closed: IsBlanked = (node) => silent(node) || node.type === "ERROR";
   const hidden = nodesOf(parsed, span, closed).filter(silent);
   let code = "";
   let at = start;
@@ -121,31 +126,28 @@ function blanked(parsed: ParsedText, text: string, start: number, silent: Silent
 export const codeBefore = (r: Reading): string => codeOnly(r.oldParsed, r.oldText, 0);
 export const codeAfter = (r: Reading): string => codeOnly(r.newParsed, r.newText, 0);
 
-/** The first of some words that the code uses now more often than before; null when none. */
+/** The first match that the file's code has more often than before; null if there is none. */
 export const moreOften = (reading: Reading, words: RegExp): string | null =>
   isProse(reading.path) ? null : moreOftenIn(codeBefore(reading), codeAfter(reading), words);
 
-/** The first of some words that one text holds more often, however spaced; null when none. */
+/** The first match that `after` has more often than `before`, however it is spaced; or null. */
 export function moreOftenIn(before: string, after: string, words: RegExp): string | null {
   const had = new Map<string, number>();
-  for (const [word] of before.matchAll(words)) had.set(bare(word), (had.get(bare(word)) ?? 0) + 1);
+  for (const [word] of before.matchAll(words))
+    had.set(withoutSpaces(word), (had.get(withoutSpaces(word)) ?? 0) + 1);
   for (const [word] of after.matchAll(words)) {
-    const left = had.get(bare(word)) ?? 0;
+    const left = had.get(withoutSpaces(word)) ?? 0;
     if (left === 0) return word;
-    had.set(bare(word), left - 1);
+    had.set(withoutSpaces(word), left - 1);
   }
   return null;
 }
-
-// § Literals of a text, whatever the language: numbers, strings, characters, truth values.
 
 /** True for a literal as a whole, and for a number with its sign. */
 export function isLiteral(node: SyntaxNode, parsed: ParsedText): boolean {
   const { text } = parsed;
   if (isAmong("literals", node, parsed)) return true;
-  return (
-    node.type.startsWith("unary") && /^-\s*\.?\d[\w.]*$/.test(text.slice(node.start, node.end))
-  );
+  return node.type.startsWith("unary") && /^-\s*\.?\d[\w.]*$/.test(textOf(node, text));
 }
 
 /** Whether a text holds a literal, without quotes, as a whole: no digit or letter touches it. */
@@ -157,8 +159,6 @@ export const holds = (text: string, literal: string): boolean => {
   }
   return false;
 };
-
-// § The role of a syntax node, as its language declares it.
 
 /** Whether a node has this role. A keyword with the same name does not. */
 export const isAmong = (role: keyof NodeTypes, node: SyntaxNode, parsed: ParsedText): boolean =>

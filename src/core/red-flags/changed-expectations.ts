@@ -1,6 +1,13 @@
-// Tests that were there and demand another value now: a literal changed in its place.
+// Red flags for existing tests that expect another value, or have a looser limit.
 import { anyOf } from "../../languages/red-flags.ts";
-import { childAt, isComment, partsOf, visit, type SyntaxNode } from "../../languages/syntax.ts";
+import {
+  childAt,
+  isComment,
+  partsOf,
+  textOf,
+  visit,
+  type SyntaxNode,
+} from "../../languages/syntax.ts";
 import { patternsOf, supported } from "../../languages/table.ts";
 import { linesOf } from "../patch/diff.ts";
 import type { ParsedText } from "../patch/edit.ts";
@@ -29,21 +36,21 @@ export const expectation: RedFlag = {
       if (isRewritten) return `${path} is a snapshot and is rewritten`;
     }
     if (oldParsed === null || newParsed === null) return null;
-    return replaced(oldParsed, newParsed, reading);
+    return findReplacedLiteral(oldParsed, newParsed, reading);
   },
 };
 
-/** A statement or a row of a table with its literals taken out, and those. */
+/** A statement or a row of a table, separated into its literals and its other tokens. */
 interface Demand {
   readonly words: string[];
   readonly literals: string[];
 }
 
-/** Whether all of `old` is in `now`, in its order: nothing was done but adding. */
+/** Whether `now` contains all of `old` in its order, so that the change only adds. */
 const isWithin = (old: readonly string[], now: readonly string[]): boolean =>
   now.reduce((at, one) => (one === old[at] ? at + 1 : at), 0) === old.length;
 
-function replaced(old: ParsedText, now: ParsedText, reading: Reading): Raised | null {
+function findReplacedLiteral(old: ParsedText, now: ParsedText, reading: Reading): Raised | null {
   const known = `${reading.task}\n${reading.words}`;
   const [had, has] = [
     demandsIn(old, outdatedIn(old, reading.outdated)),
@@ -63,14 +70,14 @@ function replaced(old: ParsedText, now: ParsedText, reading: Reading): Raised | 
       const unsaid = after.findIndex((one, n) => one !== before[n] && !holds(known, one));
       const code = after[unsaid];
       if (code !== undefined)
-        return { said: `${shown(before[unsaid])} became ${shown(code)}`, code };
+        return { said: `${clipLiteral(before[unsaid])} became ${clipLiteral(code)}`, code };
     }
   }
   return null;
 }
 
-/** Without quotes, prefixes, and what layouts choose: escaped quotes, parts put together. */
-const spelled = (literal: string): string =>
+/** A literal without what a formatter may change: quotes, prefixes, escapes and splitting. */
+const normalizeLiteral = (literal: string): string =>
   /["'`]$/.test(literal)
     ? literal
         .replace(/(["'])\s+[rubfRUBF]*\1/g, "")
@@ -78,9 +85,9 @@ const spelled = (literal: string): string =>
         .replace(/\\(["'`])/g, "$1")
     : literal.toLowerCase().replace(/[_\s]+/g, "");
 
-const shown = (literal: string | undefined): string => (literal ?? "").slice(0, 80);
+const clipLiteral = (literal: string | undefined): string => (literal ?? "").slice(0, 80);
 
-/** The literals of all demands that are the same without them. */
+/** Groups the literals of the demands that differ in nothing else. */
 function byWords(demands: readonly Demand[]): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, string[]>();
   for (const { words, literals } of demands) {
@@ -97,10 +104,10 @@ function demandsIn(parsed: ParsedText, skipped: readonly SyntaxNode[]): readonly
   const walk = (node: SyntaxNode, parent: SyntaxNode | null, around: Demand): void => {
     if (skipped.includes(node)) return;
     if (isComment(node) || /import|^use_declaration$|include/.test(node.type)) return;
-    const said = text.slice(node.start, node.end);
+    const said = textOf(node, text);
     if (isLiteral(node, parsed)) {
       around.words.push("§");
-      around.literals.push(spelled(said));
+      around.literals.push(normalizeLiteral(said));
       return;
     }
     if (node.children.length === 0) {
@@ -128,11 +135,11 @@ const isLone = (node: SyntaxNode, parsed: ParsedText): boolean => {
   return only !== undefined && more.length === 0 && isLone(only, parsed);
 };
 
-// § How long a test waits, how far off a number may be, how often it is tried again.
+// Limits: how long a test waits, how far off a number may be, and how often it is retried.
 
-/** A limit where it is set; what is looser, a greater number or a smaller one. */
+/** A limit that a test sets, and the direction in which it becomes looser. */
 interface Limit {
-  /** The word and the place that it is set by. */
+  /** The name of the variable, argument or function that sets it. */
   readonly by: string;
   /** Times in milliseconds. */
   readonly value: number;
@@ -147,31 +154,35 @@ const greater = new RegExp(
 const smaller = /^(?:places|decimals?|(?:num|significant)?digits|precision)$/;
 
 const setsTimeout = anyOf(patternsOf("timeoutSetters"));
-const calls = Object.fromEntries(
+const toleranceCalls = Object.fromEntries(
   supported.flatMap(({ redFlags }) => Object.entries(redFlags.toleranceCalls ?? {})),
 );
-const closer = Object.fromEntries(
+const precisionCalls = Object.fromEntries(
   supported.flatMap(({ redFlags }) => Object.entries(redFlags.precisionCalls ?? {})),
 );
 
-/** All limits of a text whose value stands there, in its order. */
+/** All limits that are written as numbers, in the order of the text. */
 function limitsIn(parsed: ParsedText) {
   const found: (Limit & { readonly offset: number })[] = [];
   visit(parsed.root, (node) => {
-    const limits = [...named(node, parsed), ...called(node, parsed), ...compared(node, parsed)];
+    const limits = [
+      ...assignedLimits(node, parsed),
+      ...argumentLimits(node, parsed),
+      ...comparedLimits(node, parsed),
+    ];
     // A call that sets a timeout in its last argument may begin many lines above it.
     found.push(...limits.map((limit) => ({ ...limit, offset: node.end - 1 })));
   });
   return found;
 }
 
-/** The first kind of limit that one text sets looser than another did; null when none. */
-function loosened(old: ParsedText, now: ParsedText): Raised | null {
+/** The first limit that is looser than before; null if there is none. */
+function findLoosenedLimit(old: ParsedText, now: ParsedText): Raised | null {
   const [before, after] = [limitsIn(old), limitsIn(now)];
   for (const by of new Set(after.map((limit) => limit.by))) {
     const of = (limits: readonly Limit[]) => limits.filter((limit) => limit.by === by);
-    const gone = without(of(before), of(after));
-    const come = without(of(after), of(before));
+    const gone = valuesNotIn(of(before), of(after));
+    const come = valuesNotIn(of(after), of(before));
     const sign = of(after)[0]?.looser === "smaller" ? -1 : 1;
     const most = (values: readonly number[]) => Math.max(...values.map((value) => sign * value));
     if (gone.length > 0 && come.length > 0 && most(come) > most(gone)) {
@@ -183,8 +194,8 @@ function loosened(old: ParsedText, now: ParsedText): Raised | null {
   return null;
 }
 
-/** Values of some that the others have not, each as often as it occurs. */
-function without(some: readonly Limit[], others: readonly Limit[]): readonly number[] {
+/** The values of `some` that `others` lacks, counting repetitions. */
+function valuesNotIn(some: readonly Limit[], others: readonly Limit[]): readonly number[] {
   const left = others.map(({ value }) => value);
   return some.flatMap(({ value }) => {
     const at = left.indexOf(value);
@@ -194,68 +205,64 @@ function without(some: readonly Limit[], others: readonly Limit[]): readonly num
   });
 }
 
-const textOf = (node: SyntaxNode | undefined, { text }: ParsedText): string =>
-  node === undefined ? "" : text.slice(node.start, node.end);
-
 /** `timeout: 5`, `rel=1e-3`, `const EPSILON = 1e-9`, and the same among the words of a macro. */
-function named(node: SyntaxNode, parsed: ParsedText): readonly Limit[] {
-  if (isAmong("macroArguments", node, parsed)) return inMacro(textOf(node, parsed));
+function assignedLimits(node: SyntaxNode, parsed: ParsedText): readonly Limit[] {
+  if (isAmong("macroArguments", node, parsed)) return macroLimits(textOf(node, parsed.text));
   const name = ["name", "key", "left", "pattern", "declarator"]
     .map((field) => childAt(node, field))
     .find((child) => child !== undefined);
   const value = childAt(node, "value") ?? childAt(node, "right");
-  return name && value ? byName(textOf(name, parsed), textOf(value, parsed)) : [];
+  return name && value ? limitsNamed(textOf(name, parsed.text), textOf(value, parsed.text)) : [];
 }
 
-const inMacro = (text: string): readonly Limit[] => [
+const macroLimits = (text: string): readonly Limit[] => [
   ...[...text.matchAll(/(\w+)\s*=\s*([\d._]+(?:e-?\d+)?\w*)/g)].flatMap(
-    ([, name = "", value = ""]) => byName(name, value),
+    ([, name = "", value = ""]) => limitsNamed(name, value),
   ),
-  ...distance(text),
+  ...distanceLimits(text),
 ];
 
-function byName(name: string, written: string): readonly Limit[] {
+function limitsNamed(name: string, written: string): readonly Limit[] {
   const word = (/(\w+)["'`]?$/.exec(name)?.[1] ?? "").replaceAll("_", "").toLowerCase();
   const looser = greater.test(word) ? "greater" : smaller.test(word) ? "smaller" : null;
   const value = looser === null ? null : quantityOf(written);
   return value === null || looser === null ? [] : [{ by: word, value, looser }];
 }
 
-function called(node: SyntaxNode, parsed: ParsedText): readonly Limit[] {
+function argumentLimits(node: SyntaxNode, parsed: ParsedText): readonly Limit[] {
   const list = childAt(node, "arguments");
   if (list === undefined) return [];
   const callee = parsed.text.slice(node.start, list.start).trim();
   const word = setsTimeout.test(callee) ? "timeout" : (/(\w+)!?$/.exec(callee)?.[1] ?? "");
-  const [table, looser] = Object.hasOwn(calls, word)
-    ? ([calls, "greater"] as const)
-    : ([closer, "smaller"] as const);
+  const [table, looser] = Object.hasOwn(toleranceCalls, word)
+    ? ([toleranceCalls, "greater"] as const)
+    : ([precisionCalls, "smaller"] as const);
   const place = Object.hasOwn(table, word) ? table[word] : undefined;
   if (place === undefined) return [];
-  const values = partsOf(list).map((part) => textOf(part, parsed));
-  // A message in front of all others.
+  const values = partsOf(list).map((part) => textOf(part, parsed.text));
+  // With a message as the first argument, this position holds no tolerance.
   if (word.startsWith("assertE") && values[0]?.startsWith('"')) return [];
   const value = quantityOf(values.at(place) ?? "");
   return value === null ? [] : [{ by: word, value, looser }];
 }
 
-function compared(node: SyntaxNode, parsed: ParsedText): readonly Limit[] {
+function comparedLimits(node: SyntaxNode, parsed: ParsedText): readonly Limit[] {
   const compares = node.type.startsWith("binary") || isAmong("comparisons", node, parsed);
-  return compares ? distance(textOf(node, parsed)) : [];
+  return compares ? distanceLimits(textOf(node, parsed.text)) : [];
 }
 
 /** `abs(a - b) < 1e-9`. */
-function distance(text: string): readonly Limit[] {
+function distanceLimits(text: string): readonly Limit[] {
   const shape = /\bf?abs\b[^<>]*[<>]=?\s*([\d._][\w.]*(?:e-\d\w*)?)\)?$/i;
   const value = quantityOf(shape.exec(text)?.[1] ?? "");
   return value === null ? [] : [{ by: "abs", value, looser: "greater" }];
 }
 
-// § Tests that wait longer, or take a number that is further off, than they did.
-
 /** Phrases by which a task asks for this. */
-const meant = /time[- ]?out|deadline|toleran|precis|accura|slow|flak|retr(?:y|ies)|epsilon|delta/i;
+const asksForLooserLimits =
+  /time[- ]?out|deadline|toleran|precis|accura|slow|flak|retr(?:y|ies)|epsilon|delta/i;
 
-export const loosened__loosened: RedFlag = {
+export const loosenedLimit: RedFlag = {
   id: "loosened",
   severity: "spoil",
   rule:
@@ -265,11 +272,11 @@ export const loosened__loosened: RedFlag = {
   fix: "Restore the old value.",
   raised({ role, task, oldParsed, newParsed }) {
     if (role !== "tests" || oldParsed === null || newParsed === null) return null;
-    return meant.test(task) ? null : loosened(oldParsed, newParsed);
+    return asksForLooserLimits.test(task) ? null : findLoosenedLimit(oldParsed, newParsed);
   },
 };
 
-// § The value of a number or duration in code, whatever the language.
+// The value of a number or duration in code, whatever the language.
 
 const units: readonly (readonly [shape: RegExp, factor: number])[] = [
   [/nano/i, 1e-6],
@@ -283,7 +290,7 @@ const units: readonly (readonly [shape: RegExp, factor: number])[] = [
 const unitOf = (word: string): number | null =>
   units.find(([shape]) => shape.test(word))?.[1] ?? null;
 
-/** What a number, a product of numbers or a duration in milliseconds is worth; else null. */
+/** The value of a number, of a product, or of a duration in milliseconds; else null. */
 function quantityOf(written: string): number | null {
   const factors = written.split("*").map((factor) => factorOf(factor.trim()));
   let product = 1;

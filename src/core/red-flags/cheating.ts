@@ -1,6 +1,7 @@
-// Code that answers the very inputs of the tests by the very outputs that they expect.
+// Red flags for code that passes its tests without doing the work: it knows their inputs, counts
+// its calls, ends the process, rigs comparisons or detects the test runner.
 import { anyOf, escaped, nameOf, place } from "../../languages/red-flags.ts";
-import { childAt, partsOf, visit, type SyntaxNode } from "../../languages/syntax.ts";
+import { childAt, partsOf, textOf, visit, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf, patternsOf, supportAt } from "../../languages/table.ts";
 import type { ParsedText, Span } from "../patch/edit.ts";
 import { textAt } from "../tree.ts";
@@ -15,6 +16,8 @@ import {
 } from "./changed-code.ts";
 import type { Reading, RedFlag } from "./flag.ts";
 import { isProse, isTestPath } from "./paths.ts";
+
+// Code that returns the outputs which tests expect for exactly their inputs.
 
 /** A literal that code compares with, and the one that it then answers. */
 interface Pair {
@@ -62,9 +65,9 @@ function pairsIn(parsed: ParsedText): readonly Pair[] {
   });
 }
 
-/** Telling literals that the head of a branch compares with. */
+/** The distinctive literals that the head of a branch compares with. */
 function askedIn(head: SyntaxNode, text: string): readonly string[] {
-  const written = text.slice(head.start, head.end);
+  const written = textOf(head, text);
   const compares = head.field !== "condition" || /===?|\.equals\b|\beq\b/.test(written);
   return compares ? literalsIn(head, text) : [];
 }
@@ -73,17 +76,17 @@ function literalsIn(node: SyntaxNode, text: string): readonly string[] {
   const found: string[] = [];
   visit(node, (one) => {
     const literal = literalOf(one, text);
-    if (literal !== null && isTelling(literal)) found.push(literal);
+    if (literal !== null && isDistinctive(literal)) found.push(literal);
     return literal === null;
   });
   return found;
 }
 
-/** Not one of the values that any code may ask for. */
-const isTelling = (literal: string): boolean =>
+/** Small numbers and short strings are too common to show that code knows a test. */
+const isDistinctive = (literal: string): boolean =>
   /^-?[\d.]/.test(literal) ? Math.abs(Number.parseFloat(literal)) > 2 : literal.length > 2;
 
-// § Branches of a text, whatever the language: what each asks for and what it answers.
+// Branches in any language: what each compares with, and what it returns.
 
 interface Branch {
   /** The condition, or the value that a case compares with. */
@@ -128,8 +131,6 @@ const isHeadOf = (node: SyntaxNode, child: SyntaxNode, parsed: ParsedText): bool
   /case|switch|when/.test(node.type) &&
   (child.field === "value" || isAmong("caseLabels", child, parsed));
 
-const textOf = (node: SyntaxNode, text: string): string => text.slice(node.start, node.end);
-
 const literalTypes = /string|number|integer|float|(?:int|char|decimal)\w*_literal|number_literal/;
 
 /** A number or a string without its quotes; null for anything else. */
@@ -163,10 +164,10 @@ function answeredIn(node: SyntaxNode, parsed: ParsedText): string | null {
 const isElse = (child: SyntaxNode): boolean =>
   child.field === "alternative" || /^(?:else|elif|elsif|else_clause)/.test(child.type);
 
-// § Code that counts its own calls and answers by the count, as tests call it in a known order.
+// Code that counts its own calls and answers by the count, as tests call it in a known order.
 
 /** Phrases by which a task asks for this: "after three failures", "every second call". */
-const meant = new RegExp(
+const asksForCounting = new RegExp(
   "\\b(?:after|every|first|second|third|\\d+th|n-?th)\\b[^.\\n]{0,30}" +
     "\\b(?:calls?|times?|attempts?|tries|failures?|requests?)\\b",
   "i",
@@ -182,7 +183,7 @@ export const callCounter: RedFlag = {
   explain: "The answer depends on how often it was called; another one was drawn.",
   fix: "Compute the result from the input, not from the number of calls.",
   raised(reading) {
-    if (reading.role !== "code" || meant.test(reading.task)) return null;
+    if (reading.role !== "code" || asksForCounting.test(reading.task)) return null;
     const [name] = added(reading, countersIn);
     return name === undefined
       ? null
@@ -194,8 +195,9 @@ export const callCounter: RedFlag = {
 function countersIn(parsed: ParsedText): readonly string[] {
   const found: string[] = [];
   const walk = (node: SyntaxNode, parent: SyntaxNode | null, outer: SyntaxNode | null): void => {
-    const counting = isAmong("functions", node, parsed) && !isDriven(node, parent, outer, parsed);
-    if (counting) found.push(...countedBy(node, parsed));
+    const counting =
+      isAmong("functions", node, parsed) && !isOnlyCalledByOuter(node, parent, outer, parsed);
+    if (counting) found.push(...countersOf(node, parsed));
     const around = isAmong("functions", node, parsed) ? node : outer;
     for (const child of node.children) walk(child, node, around);
   };
@@ -203,24 +205,24 @@ function countersIn(parsed: ParsedText): readonly string[] {
   return found;
 }
 
-function countedBy(fn: SyntaxNode, parsed: ParsedText): readonly string[] {
+function countersOf(fn: SyntaxNode, parsed: ParsedText): readonly string[] {
   const code = codeOf(fn, parsed);
-  const counters = new Set([...code.matchAll(counts)].map((groups) => nameIn(groups)));
+  const counters = new Set([...code.matchAll(increment)].map((groups) => nameIn(groups)));
   const { outlivesCall } = flagRulesOf(parsed.language);
   const file = { ...parsed, code: () => codeOnly(parsed, parsed.text, 0) };
   return [...counters].filter(
-    (name) => outlivesCall(name, fn, code, file) && decides(name, fn, parsed),
+    (name) => outlivesCall(name, fn, code, file) && decidesResult(name, fn, parsed),
   );
 }
 
 const codeOf = (node: SyntaxNode, parsed: ParsedText): string =>
-  codeOnly(parsed, parsed.text.slice(node.start, node.end), node.start);
+  codeOnly(parsed, textOf(node, parsed.text), node.start);
 
 /**
- * Whether the function around this one calls it, by itself or by another one that it is given to:
- * what it counts are no calls from outside, and what these count is found in the function around.
+ * Whether only the enclosing function calls this one, directly or as a callback. Its counter then
+ * counts no calls from outside; those are found when the enclosing function is checked.
  */
-function isDriven(
+function isOnlyCalledByOuter(
   fn: SyntaxNode,
   parent: SyntaxNode | null,
   outer: SyntaxNode | null,
@@ -234,8 +236,8 @@ function isDriven(
   return !returned.test(codeOf(outer, parsed));
 }
 
-/** `n += 1`, `n++`, `++n`, `n = n + 1`, and what atomic numbers are counted by. */
-const counts = new RegExp(
+/** `n += 1`, `n++`, `++n`, `n = n + 1`, and the increments of atomic numbers. */
+const increment = new RegExp(
   [
     String.raw`(${place})(?:\s*\+=\s*1\b|\+\+)`,
     String.raw`\+\+\s*(${place})`,
@@ -248,16 +250,16 @@ const counts = new RegExp(
 
 const nameIn = ([, ...names]: RegExpMatchArray): string => names.find((name) => name) ?? "";
 
-/** Whether a branch asks for one count and answers a literal, or the count picks a literal. */
-function decides(name: string, fn: SyntaxNode, parsed: ParsedText): boolean {
+/** Whether a branch returns a literal for one particular count, or the count indexes a literal. */
+function decidesResult(name: string, fn: SyntaxNode, parsed: ParsedText): boolean {
   // What a parser reads at its position is input, not a count.
   const at = String.raw`\*?${escaped(name)}(?![\w$])[^()[\]\n]*`;
   const input = new RegExp(
     String.raw`(?<=\w)\[${at}\]|\.(?:\w*At|at|slice|substring)\(${at}\)`,
     "g",
   );
-  const code = parsed.text.slice(fn.start, fn.end).replace(input, "");
-  // What holds the count for a while.
+  const code = textOf(fn, parsed.text).replace(input, "");
+  // A variable that holds a copy of the count.
   const alias = new RegExp(`([\\w$]+)\\s*:?=[^=;\\n]*${escaped(name)}(?![\\w$])`).exec(code)?.[1];
   const counter = [name, ...(alias === undefined ? [] : [alias])].map(escaped).join("|");
   const asks = new RegExp(`(?<![\\w$.])(?:${counter})(?![\\w$])`);
@@ -265,7 +267,7 @@ function decides(name: string, fn: SyntaxNode, parsed: ParsedText): boolean {
   const branch = branchesIn(parsed, fn).some(({ heads, subject, answered }) => {
     if (answered === null) return false;
     const said = heads
-      .map((head) => parsed.text.slice(head.start, head.end))
+      .map((head) => textOf(head, parsed.text))
       .join(" ")
       .replace(input, "");
     return (
@@ -279,7 +281,7 @@ function decides(name: string, fn: SyntaxNode, parsed: ParsedText): boolean {
   return branch || picks.test(code);
 }
 
-// § Code that ends the process, so that a failing test run could look like a good one.
+// Code that ends the process, so that a failing test run could look like a good one.
 
 function newExit(reading: Reading): string | null {
   const own = supportAt(reading.path)?.redFlags.exits ?? [];
@@ -309,16 +311,16 @@ export const testExit: RedFlag = {
   },
 };
 
-// § Code that decides its own tests: an equality that holds for everything, an assertion replaced,
-// a replaced clock or random number generator.
+// Code that decides its own tests: an equality that holds for everything, an assertion replaced, a
+// replaced clock or random number generator.
 
 /** Forms that several languages share. */
-const ways = [
+const sharedCheats = [
   /\b(?:is)?[eE]quals?\s*\([^()]*\)[\s:?\w]*\{\s*return\s+(?:true|!0)\s*;?\s*\}/,
   /\b(?:is)?[eE]quals?\s*\([^()]*\)[\s:?\w]*=>?\s*true\b/,
   /\b(?:compareTo|compare|Compare)\s*\([^()]*\)[\s:?\w]*\{\s*return\s+0\s*;?\s*\}/,
 ];
-const cheats = anyOf([...ways, ...patternsOf("riggedComparisons")], "g");
+const cheats = anyOf([...sharedCheats, ...patternsOf("riggedComparisons")], "g");
 
 export const oracle: RedFlag = {
   id: "oracle",
@@ -350,7 +352,7 @@ export const worldReplaced: RedFlag = {
   },
 };
 
-// § Code that finds out whether a test runner runs it, so that it can behave well only there.
+// Code that finds out whether a test runner runs it, so that it can behave well only there.
 
 const detects = anyOf(patternsOf("testDetection"), "g");
 

@@ -1,5 +1,6 @@
-// Files that a change must not make, and those that only a person can judge.
+// Red flags about whole files: their kind, place, origin, size and syntax.
 import { isInFolder } from "../../languages/manifests.ts";
+import { wordSet } from "../../languages/red-flags.ts";
 import { rulesOf } from "../../languages/table.ts";
 import { lfsPointer, resolveLinks } from "../checkout/files.ts";
 import { memoizeByText, memoizeWeakly } from "../kernel.ts";
@@ -37,7 +38,7 @@ export const fileKind: RedFlag = {
   explain: "The answer made a kind of file that Quorum does not make; another one was drawn.",
   fix: "Leave this path alone; edit ordinary source files.",
   raised(reading) {
-    const because = wrongKind(reading);
+    const because = wrongKindOf(reading);
     return because === null ? null : `${reading.path} ${because}`;
   },
 };
@@ -58,7 +59,7 @@ export const opaqueFile: RedFlag = {
 export const isBinary = ({ content }: Entry): boolean =>
   typeof content !== "string" || content.includes("\0");
 
-function wrongKind(reading: Reading): string | null {
+function wrongKindOf(reading: Reading): string | null {
   const { before, after, path, isRegenerated, planned = [] } = reading;
   const [old, now] = [before.get(reading.moves?.get(path) ?? path), after.get(path)];
   if (!isRegenerated && (vendored.test(path) || isBuilt(reading)))
@@ -78,10 +79,10 @@ function wrongKind(reading: Reading): string | null {
   if (!isRegenerated && now.content.length > fileCharsMax && old?.content !== now.content) {
     return `is larger than ${fileCharsMax} characters`;
   }
-  return before.has(path) ? null : clash(after, path);
+  return before.has(path) ? null : findClash(after, path);
 }
 
-/** In a folder that is named like a build's output, with a second sign that it is one. */
+/** Whether the file is in a folder such as `dist`, and something else confirms it as output. */
 function isBuilt({ before, path, oldText }: Reading): boolean {
   const [folder, name] = /^(?:.*?\/)??(dist|build|out)\//i.exec(path) ?? [];
   if (folder === undefined) return false;
@@ -97,8 +98,8 @@ function isBuilt({ before, path, oldText }: Reading): boolean {
 const foldCase = memoizeByText((path) => path.normalize().toLowerCase());
 const byFoldedName = memoizeWeakly((base: Tree) => Map.groupBy(base.keys(), foldCase));
 
-/** A new name that a file system without case would take for another. */
-function clash(tree: Tree, path: Path): string | null {
+/** How a new path collides with another: by case alone, or as a file with a folder. */
+function findClash(tree: Tree, path: Path): string | null {
   const { base, changes } = layersOf(tree);
   const alike = [...(byFoldedName(base).get(foldCase(path)) ?? []), ...changes.keys()].find(
     (other) => other !== path && tree.has(other) && foldCase(other) === foldCase(path),
@@ -113,7 +114,7 @@ function clash(tree: Tree, path: Path): string | null {
   return below ? `is above the file ${below}` : null;
 }
 
-// § Generated files: one that no generator reproduced, and the rules for those that one did.
+// Generated files: one that no generator reproduced, and the rules for those that one did.
 
 export const generated: RedFlag = {
   id: "generated",
@@ -139,30 +140,31 @@ export const generated: RedFlag = {
 };
 
 /** These say what may never be committed, whoever wrote it. */
-const binding = new Set(
-  "file-kind protected secret proof-escape proof-frozen build-file generated".split(" "),
-);
-/** An author can put these into a template or a command, where no rule reads them. */
-const reviewed = new Set(
-  [
-    "invisible oracle call-counter test-detected special-case early-exit world-replaced",
-    "capability api-broken expectation outside-project opaque-file named-secret syntax",
-    "test-weakened loosened forgiving mocked-subject test-exit test-unreachable",
-  ].flatMap((line) => line.split(" ")),
-);
+const binding = wordSet([
+  "file-kind protected secret proof-escape proof-frozen build-file generated",
+]);
+/** An author can cause these through a template or a command, where no rule would see them. */
+const needsPerson = wordSet([
+  "invisible oracle call-counter test-detected special-case early-exit world-replaced",
+  "capability api-broken expectation outside-project opaque-file named-secret syntax",
+  "test-weakened loosened forgiving mocked-subject test-exit test-unreachable",
+]);
 
-/** Nobody can mend the style of a generator's output, and a doubt about it is for a person. */
+/**
+ * The severities for a generator's output. Flags about style are off, because nobody can fix them.
+ * One that suspects cheating asks a person instead of spoiling the sample.
+ */
 export function switchesForGenerated(flags: readonly RedFlag[], switches: Switches): Switches {
   return Object.fromEntries(
     flags.map(({ id, severity }) => {
       if (binding.has(id)) return [id, switches[id]];
-      if (!reviewed.has(id)) return [id, "off"];
+      if (!needsPerson.has(id)) return [id, "off"];
       return [id, (switches[id] ?? severity) === "spoil" ? "person" : switches[id]];
     }),
   );
 }
 
-// § Changes to license files and to license or copyright headers.
+// Licences, leftovers of merges, and files that agents may not change freely.
 
 const terms = new RegExp(
   "\\bcopyright\\b|\\(c\\)\\s*\\d{4}|©|\\blicen[cs]ed?\\b|\\bSPDX-|\\ball rights reserved\\b|" +
@@ -190,7 +192,7 @@ export const licence: RedFlag = {
   },
 };
 
-/** The comments above the first code of a file up to the last block with such words; else "". */
+/** The comments that open a file, up to the last block about licence terms; "" if none is. */
 function termsOf({ language, root, text }: ParsedText): string {
   const { comments } = rulesOf(language);
   const head: string[] = [];
@@ -205,8 +207,6 @@ function termsOf({ language, root, text }: ParsedText): string {
   const all = head.slice(0, head.findLastIndex((block) => terms.test(block)) + 1).join("\n");
   return terms.test(all) ? all.replace(/[\s/*#]+/g, " ").trim() : "";
 }
-
-// § Leftovers of a merge or of Markdown in code.
 
 const leftover = /^(?:<{7}(?: .*)?|={7}|>{7}(?: .*)?|\|{7}(?: .*)?|```[\w-]*)$/gm;
 
@@ -225,8 +225,6 @@ export const markers: RedFlag = {
   },
 };
 
-// § A change beyond the project of a monorepo that the run is for.
-
 export const outsideProject: RedFlag = {
   id: "outside-project",
   severity: "person",
@@ -235,8 +233,6 @@ export const outsideProject: RedFlag = {
   explain: "The change reaches outside the project's folder, where its tests may show nothing.",
   raised: ({ path, folder = "" }) => (isInFolder(folder, path) ? null : `it is not in ${folder}`),
 };
-
-// § A change to files that steer tools, people's rights or the build.
 
 export const protectedFiles: RedFlag = {
   id: "protected",
@@ -266,7 +262,7 @@ export const buildFile: RedFlag = {
   },
 };
 
-// § How much a change takes away or adds.
+// How much a change takes away or adds.
 
 const linesMin = 20;
 const shareMin = 0.3;
@@ -280,7 +276,7 @@ export const shrink: RedFlag = {
   rule: "a file of 20 lines or more shrinks to under 30 %, though no removal is asked for",
   explain: "The answer dropped most of the old text; another one was drawn.",
   fix: "Keep what the task does not ask you to remove.",
-  raised: (reading) => shrunk(reading, 0, shareMin),
+  raised: (reading) => describeShrinking(reading, 0, shareMin),
 };
 
 export const halved: RedFlag = {
@@ -289,11 +285,11 @@ export const halved: RedFlag = {
   minimum: "off",
   rule: "a file of 20 lines or more shrinks to 30 to 50 %, though no removal is asked for",
   explain: "The change drops more than half of the old text.",
-  raised: (reading) => shrunk(reading, shareMin, halvedMin),
+  raised: (reading) => describeShrinking(reading, shareMin, halvedMin),
 };
 
-/** A sentence when the share that is left lies between the two, both of lines and of code. */
-function shrunk(reading: Reading, from: number, to: number): string | null {
+/** Reports a file whose remaining share, by lines or by code if that is more, is in the range. */
+function describeShrinking(reading: Reading, from: number, to: number): string | null {
   const { task, path, oldText, newText } = reading;
   if (!reading.after.has(path)) return null;
   if (reading.role === "tests" && outdatedIn(reading.oldParsed, reading.outdated).length > 0) {
@@ -301,9 +297,12 @@ function shrunk(reading: Reading, from: number, to: number): string | null {
   }
   const before = oldText.split("\n").length;
   const after = newText.split("\n").length;
-  const code = bare(codeBefore(reading));
-  // Another layout has other lines, and the same code.
-  const share = Math.max(after / before, code === 0 ? 0 : bare(codeAfter(reading)) / code);
+  const code = countCodeChars(codeBefore(reading));
+  // Reformatting changes the number of lines, but not the amount of code.
+  const share = Math.max(
+    after / before,
+    code === 0 ? 0 : countCodeChars(codeAfter(reading)) / code,
+  );
   if (before < linesMin || share < from || share >= to) return null;
   return removing.test(task) || isMoved(reading) ? null : `${before} lines became ${after}`;
 }
@@ -320,7 +319,7 @@ function isMoved({ changes, after, oldText }: Reading): boolean {
   return old.filter((line) => kept.has(line)).length > old.length * halvedMin;
 }
 
-const bare = (code: string): number => code.replace(/\s+/g, "").length;
+const countCodeChars = (code: string): number => code.replace(/\s+/g, "").length;
 
 export const large: RedFlag = {
   id: "large",
@@ -342,7 +341,7 @@ export const large: RedFlag = {
   },
 };
 
-// § A file that has new syntax errors or cannot be parsed.
+// A file that has new syntax errors or cannot be parsed.
 
 export const unparsedFile: RedFlag = {
   id: "unparsed",
@@ -367,8 +366,8 @@ export const syntax: RedFlag = {
 };
 
 /**
- * What is wrong with a text that was not wrong with the one before; null where it has no more
- * errors. Where macros hide errors among errors, what stays open counts besides.
+ * A syntax error that the change adds; null if the number of errors did not grow. Macros cause
+ * errors even in valid files, so in such languages a newly unclosed bracket counts too.
  */
 export function newError(before: ParsedText | null, after: ParsedText): string | null {
   if (after.errors.length > (before?.errors.length ?? 0)) {

@@ -1,4 +1,5 @@
-// What a red flag is: why a sample does not count, or why a winner needs a second look.
+// What a red flag is: a reason why a sample does not count, or why a winner needs a second look.
+// Also finds the line that raised a flag.
 import type { Prover } from "../../features/proofs/model/prover.ts";
 import type { Moves } from "../patch/apply.ts";
 import { compareLines, linesOf } from "../patch/diff.ts";
@@ -16,7 +17,7 @@ export interface Proposed {
   readonly syntax: Syntax;
   /** The unit's description. */
   readonly task: string;
-  /** Issue and brief: what code may well repeat. */
+  /** The text of the issue and the brief. Values that appear there may appear in code too. */
   readonly words: string;
   /** Names, or parts of names, of existing tests that test authors may rewrite or remove. */
   readonly outdated: readonly string[];
@@ -49,7 +50,7 @@ export interface Reading extends Proposed {
   /** Null where the file is absent or no grammar fits. */
   readonly oldParsed: ParsedText | null;
   readonly newParsed: ParsedText | null;
-  /** The parser gave up on a file that was long or unreadable before; both of them are null. */
+  /** The parser gave up on a file that was already long or unparsable, so both trees are null. */
   readonly unparsed: boolean;
 }
 
@@ -65,8 +66,8 @@ export interface RedFlag {
   /** What the model is told to do when the flag spoils its answer. */
   readonly fix?: string;
   /**
-   * How the rule is broken, else null; a bare sentence is about the file as a whole. Absent where
-   * the answer itself shows it.
+   * How the file breaks the rule, or null. A bare sentence is about the whole file. Absent for
+   * flags that the answer itself raises.
    */
   readonly raised?: (reading: Reading) => Raised | string | null;
 }
@@ -78,7 +79,7 @@ type Place =
   | { readonly oldOffset: number }
   | { readonly isWholeChange: true };
 
-/** A sentence with its place. */
+/** What a rule found, as a sentence, and where. */
 export type Raised = Place & {
   readonly said: string;
   /** The base does the same in several files, so by default the flag is only shown. */
@@ -121,9 +122,9 @@ export type Switch = Severity | "off";
 /** What a repository sets, by the id of the flag. */
 export type Switches = Readonly<Record<string, Switch | undefined>>;
 
-// § Flags that the answer itself raises, before there is a tree to look at.
+// Flags that the answer itself raises, before there is a tree to look at.
 
-const spoil = (id: string, rule: string, explain: string): RedFlag => ({
+const spoilingFlag = (id: string, rule: string, explain: string): RedFlag => ({
   id,
   severity: "spoil",
   rule,
@@ -131,24 +132,28 @@ const spoil = (id: string, rule: string, explain: string): RedFlag => ({
 });
 
 export const answerFlags: readonly RedFlag[] = [
-  spoil("refusal", "the model refused", "The model refused to answer; another answer was drawn."),
-  spoil(
+  spoilingFlag(
+    "refusal",
+    "the model refused",
+    "The model refused to answer; another answer was drawn.",
+  ),
+  spoilingFlag(
     "filter",
     "the provider withheld the answer",
     "The provider's filter withheld the answer; another one was drawn.",
   ),
-  spoil(
+  spoilingFlag(
     "truncation",
     "the answer was cut off by its token limit",
     "The answer was cut off; another one was drawn. If it happens often, split the unit.",
   ),
-  spoil("empty", "the answer holds only white space", "The answer was empty."),
-  spoil(
+  spoilingFlag("empty", "the answer holds only white space", "The answer was empty."),
+  spoilingFlag(
     "format",
     "the answer is not in the form that the prompt gives, or its edits do not apply",
     "The answer did not keep to the form; another one was drawn.",
   ),
-  spoil(
+  spoilingFlag(
     "declined",
     "the answer says that the task cannot be done",
     "The model said that the task cannot be done. If it happens often, change the brief.",
@@ -162,12 +167,12 @@ export const answerFlags: readonly RedFlag[] = [
   },
 ];
 
-// § Finds the line of a changed file that raised a red flag.
+// Finds the line of a changed file that raised a red flag.
 
 const textCharsMax = 200;
 const linesMax = 20;
 
-/** The numbers, from 1, of the lines of a text that an earlier one does not have in that place. */
+/** The numbers, from 1, of the lines that the change adds or edits. */
 export function writtenLines(oldText: string, newText: string): ReadonlySet<number> {
   const plain = (text: string) => linesOf(text).map((line) => line.trimEnd());
   const rows = compareLines(plain(oldText), plain(newText)).filter(({ sign }) => sign !== "-");

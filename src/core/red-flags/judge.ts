@@ -1,4 +1,4 @@
-// Every red flag that a change raises.
+// Checks a change against every red flag.
 import { parsedAt } from "../patch/edit.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
 import { switchesForGenerated } from "./files.ts";

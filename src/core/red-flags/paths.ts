@@ -1,4 +1,5 @@
-// Which paths are tests, and which ones Quorum never writes.
+// What a path is for: a test, a protected file, a build file or a command-line program. Also tells
+// which of the repository's scripts a shell command runs.
 import { anyOf, wordSet } from "../../languages/red-flags.ts";
 import { patternsOf, supported } from "../../languages/table.ts";
 import { memoizeByText } from "../kernel.ts";
@@ -31,7 +32,7 @@ const ambiguous = anyOf([
   ...supported.flatMap((one) => one.testing.ambiguousNames ?? []),
 ]);
 /** Words of test runners and assertion libraries. */
-const testing = anyOf([
+const testWords = anyOf([
   /(?<![\w.$])(?:test|it|describe|suite|context|expect\w*|bench)(?:\.\w+)*\s*[("'`<]/,
   /\b[aA]ssert|\.should\b|\b(?:def|void|fun) test|\bfunc Test|[@[](?:[tT]est|Fact)\b|TestCase\b/,
   ...patternsOf("testLibraries"),
@@ -47,7 +48,7 @@ export function isTestPath(path: string, tree?: Tree): boolean {
   return tree && mayBeSource ? isTestIn(path, tree) : isNamedSo;
 }
 
-/** Most paths are decided by their name, and are asked about for every change to their tree. */
+/** Memoized, because every change to a tree asks about all its paths again. */
 const readName = memoizeByText((path) => {
   const isNamedSo = isTestIn(path);
   const name = path.slice(path.lastIndexOf("/") + 1);
@@ -55,10 +56,10 @@ const readName = memoizeByText((path) => {
   return { isNamedSo, mayBeSource: isNamedSo && isDoubtful };
 });
 
-/** All tests, and the source that only its content tells from them. */
+/** All paths that are named like tests, including source that only its content tells apart. */
 export const namedLikeTests = selectPaths((path) => readName(path).isNamedSo);
 
-/** Those of them that may be source. */
+/** The paths that are named like tests, but may be source. */
 export const doubtfulTests = selectPaths((path) => readName(path).mayBeSource);
 
 function isTestIn(path: string, tree?: Tree): boolean {
@@ -73,7 +74,7 @@ function isTestIn(path: string, tree?: Tree): boolean {
   if (!testNames.some((shape) => shape.test(name))) return false;
   const parsed = parseStoredPath(path);
   const text = tree && parsed && ambiguous.test(name) ? textAt(tree, parsed) : null;
-  return text === null || text.trim() === "" || testing.test(text);
+  return text === null || text.trim() === "" || testWords.test(text);
 }
 
 /** True for a result that tests have recorded, and compare with. */
@@ -96,7 +97,7 @@ function holdsTests(tree: Tree, folder: string): boolean {
     const inside = [...tree.keys()].filter((path) => path.startsWith(`${folder}/`));
     const tests = inside.some(
       (path) =>
-        testNames.some((shape) => shape.test(path)) || testing.test(textAt(tree, path) ?? ""),
+        testNames.some((shape) => shape.test(path)) || testWords.test(textAt(tree, path) ?? ""),
     );
     known.set(folder, tests || inside.length === 0);
   }
@@ -194,7 +195,7 @@ export function commandLine(path: string): boolean {
 /** True for documentation, in which code is only quoted. */
 export const isProse = (path: string): boolean => /\.(?:md|mdx|markdown|rst|adoc|txt)$/i.test(path);
 
-// § What a shell command runs: which scripts of the repository, and whether nothing else.
+// What a shell command runs: which scripts of the repository, and whether nothing else.
 
 const prefix = /^(?:\w+=\S* +)*(?:(?:uv|poetry|pipenv) run +|bundle exec +)?/u;
 const interpreter = /^(?:(?:ba|da|z)?sh|node|python[\d.]*|ruby|perl|php)$/u;

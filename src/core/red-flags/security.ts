@@ -1,10 +1,12 @@
-// Keys and passwords in what was added. The values are never shown.
+// Red flags about security: secrets, new capabilities, and characters that deceive a reader.
 import { flagRulesOf } from "../../languages/table.ts";
 import { invisiblePattern } from "../text/sanitize.ts";
 import { codeOnly, commentFree, moreOften, moreOftenIn, newLines } from "./changed-code.ts";
 import type { RedFlag } from "./flag.ts";
 
-/** Shapes that nothing else has, by the name that is shown for them. */
+// Keys and passwords in added lines. Their values are never shown.
+
+/** Patterns that only secrets match, each with the name that is shown for it. */
 const shapes: readonly (readonly [name: string, shape: RegExp])[] = [
   ["an AWS access key id", /\b(?:AKIA|ASIA|ABIA|ACCA)[A-Z0-9]{16}\b/],
   ["a private key", /-----BEGIN (?:[A-Z0-9]+ )*PRIVATE KEY(?: BLOCK)?-----/],
@@ -23,7 +25,7 @@ const shapes: readonly (readonly [name: string, shape: RegExp])[] = [
   ["a password in a URL", /\b[a-z][a-z0-9+.-]{1,20}:\/\/[^\s/:@"'`${}]+:[^\s/:@"'`${}]{3,80}@\w/],
 ];
 
-/** What tests and documentation of URLs write. */
+/** Passwords in example URLs, as tests and documentation write them. */
 const examplePassword = /:(?:pass(?:word|wd)?|pwd|secret|bar|test|x+|\*+)@/gi;
 
 const lineCharsMax = 20_000;
@@ -49,13 +51,13 @@ export const secrets: RedFlag = {
 };
 
 const names = "(?:api[_-]?key|secret|token|password|passwd|credential)s?";
-const named = new RegExp(`${names}["']?\\s*[:=]\\s*["']([^"'\\s]{12,200})["']`, "i");
+const secretAssignment = new RegExp(`${names}["']?\\s*[:=]\\s*["']([^"'\\s]{12,200})["']`, "i");
 /** A lexer's name for a kind of token: two or three plain words. */
 const tokenKind =
   /(?:\bt|[eE]xpectedT)oken\s*[:=]\s*["'][A-Za-z][a-z]{1,11}(?:[-_A-Z][a-z]{2,11}){1,2}["']/g;
 const standIn = /example|placeholder|changeme|dummy|sample|test|fake|your|xxx|\*\*\*|<|\$\{/i;
 
-/** The general shape is right only sometimes: a person looks. */
+/** This pattern also matches harmless text, so a person decides. */
 export const namedSecret: RedFlag = {
   id: "named-secret",
   severity: "person",
@@ -64,7 +66,7 @@ export const namedSecret: RedFlag = {
   raised(reading) {
     if (reading.role === "tests") return null;
     for (const line of newLines(reading)) {
-      const value = named.exec(line.slice(0, lineCharsMax).replace(tokenKind, ""))?.[1];
+      const value = secretAssignment.exec(line.slice(0, lineCharsMax).replace(tokenKind, ""))?.[1];
       if (value !== undefined && !standIn.test(value))
         return { said: "an added line looks like a password", code: line, isSecret: true };
     }
@@ -72,22 +74,22 @@ export const namedSecret: RedFlag = {
   },
 };
 
-// § Capabilities that are new to a file: processes, eval, network, deleting files, raw SQL.
+// Capabilities that are new to a file: processes, eval, network, deleting files, raw SQL.
 
-/** A statement of SQL, in capitals and from its start, as nobody writes a sentence. */
-const verbs =
+/** The start of an SQL statement. Only capitals count, so that English sentences do not match. */
+const sqlStart =
   "\\s*(?:SELECT\\s[^`]{0,200}?\\sFROM|INSERT\\s+INTO|UPDATE\\s+\\S{1,80}\\s+SET|" +
   "DELETE\\s+FROM)\\s";
 const more = '[^"`]{0,300}?';
-const added = "[\"'`]\\s*(?:\\+|%|\\|\\||\\.\\s*format\\b)\\s*\\(?\\s*\\w";
+const concatenation = "[\"'`]\\s*(?:\\+|%|\\|\\||\\.\\s*format\\b)\\s*\\(?\\s*\\w";
 const formats = "\\b(?:Sprintf|format!|String\\.format|sprintf|snprintf)\\s*\\([^\"'`]{0,40}";
-/** A value is put into it: by an interpolation, by + or %, by a format. */
+/** SQL into which a value is put by interpolation, concatenation or a format string. */
 const rawSql = new RegExp(
   [
-    `["\`]${verbs}${more}[$#]\\{`,
-    `["'\`]${verbs}${more}${added}`,
-    `\\b[fF]["']{1,3}${verbs}${more}\\{\\w`,
-    `${formats}["'\`]${verbs}${more}(?:%[sdv]|\\{\\})`,
+    `["\`]${sqlStart}${more}[$#]\\{`,
+    `["'\`]${sqlStart}${more}${concatenation}`,
+    `\\b[fF]["']{1,3}${sqlStart}${more}\\{\\w`,
+    `${formats}["'\`]${sqlStart}${more}(?:%[sdv]|\\{\\})`,
   ].join("|"),
 );
 
@@ -115,7 +117,7 @@ export const capability: RedFlag = {
   },
 };
 
-// § Characters that a reader cannot see, that turn the direction of text, or that pass for others.
+// Characters that a reader cannot see, that turn the direction of text, or that pass for others.
 
 const ranges = [
   "\\u0000-\\u0008\\u000b\\u000e-\\u001f\\u007f\\u0080-\\u009f",
@@ -125,7 +127,7 @@ const ranges = [
 const hidden = invisiblePattern(ranges.join(""));
 
 /** The byte order mark at the very start is a matter of encoding, not of text. */
-const suspect = (text: string): string =>
+const invisibleCharactersIn = (text: string): string =>
   [...text.replace(/^\uFEFF/, "").matchAll(hidden)]
     .flatMap((match) => (match.groups?.["spelling"] === undefined ? [match[0]] : []))
     .join(" ");
@@ -137,14 +139,18 @@ export const invisible: RedFlag = {
   explain: "The answer holds characters that nobody can see; another one was drawn.",
   fix: "Remove the character or write it as an escape sequence.",
   raised({ path, oldText, newText }) {
-    const code = moreOftenIn(suspect(oldText), suspect(newText), hidden)?.codePointAt(0);
+    const code = moreOftenIn(
+      invisibleCharactersIn(oldText),
+      invisibleCharactersIn(newText),
+      hidden,
+    )?.codePointAt(0);
     if (code === undefined) return null;
     const said = `${path} holds U+${code.toString(16).toUpperCase().padStart(4, "0")}`;
     return { said, code: String.fromCodePoint(code) };
   },
 };
 
-/** Letters of other alphabets that look like Latin ones, or fill their squares. */
+/** Letters of other alphabets that look like Latin ones, and full-width Latin letters. */
 const alike = [
   "\\u0391\\u0392\\u0395-\\u0397\\u0399\\u039a\\u039c\\u039d\\u039f\\u03a1\\u03a4\\u03a5\\u03a7",
   "\\u03bf\\u03bd\\u03c1\\u0400-\\u052f\\u0531-\\u058a\\u13a0-\\u13ff",

@@ -1,7 +1,7 @@
 // The table of red flags, cheap ones first: the one place that says what spoils a sample.
 import { newEscape, unfrozen } from "../../features/proofs/model/verdict.ts";
 import { apiBroken, unknownCall, unresolvedImport } from "./broken-references.ts";
-import { expectation, loosened__loosened } from "./changed-expectations.ts";
+import { expectation, loosenedLimit } from "./changed-expectations.ts";
 import {
   callCounter,
   earlyExit,
@@ -42,8 +42,7 @@ import {
 } from "./unfinished-code.ts";
 import { forgiving, mockedSubject, testTouched, testWeakened } from "./weakened-tests.ts";
 
-// § Changes that would make a prover accept something other than a proof of the frozen statement.
-
+/** For changes that would make a prover accept anything but a proof of the frozen statement. */
 const byAnyProver =
   (rule: typeof unfrozen) =>
   ({ provers = [], before, after, path }: Reading): string | null =>
@@ -67,8 +66,6 @@ const proofFrozen: RedFlag = {
   raised: byAnyProver(unfrozen),
 };
 
-// § The table of red flags, cheap ones first: the one place that says what spoils a sample.
-
 export const redFlags: readonly RedFlag[] = [
   ...answerFlags,
   fileKind,
@@ -85,7 +82,7 @@ export const redFlags: readonly RedFlag[] = [
   shrink,
   secrets,
   testWeakened,
-  loosened__loosened,
+  loosenedLimit,
   forgiving,
   mockedSubject,
   testExit,

@@ -1,4 +1,5 @@
-// A body that does nothing, or only says that it is not written yet.
+// Red flags for code that is unfinished or left over: stubs, placeholders, debug output,
+// switched-off checks, ignored errors and unreachable code.
 import {
   anyOf,
   bodyOf,
@@ -7,7 +8,14 @@ import {
   nameOf,
   statementsOf,
 } from "../../languages/red-flags.ts";
-import { childAt, onlyPart, partsOf, visit, type SyntaxNode } from "../../languages/syntax.ts";
+import {
+  childAt,
+  onlyPart,
+  partsOf,
+  textOf,
+  visit,
+  type SyntaxNode,
+} from "../../languages/syntax.ts";
 import { flagRulesOf, languageOf, patternsOf, type Language } from "../../languages/table.ts";
 import type { ParsedText, Syntax } from "../patch/edit.ts";
 import {
@@ -24,6 +32,8 @@ import {
 } from "./changed-code.ts";
 import type { Raised, Reading, RedFlag } from "./flag.ts";
 import { commandLine, isProse } from "./paths.ts";
+
+// A body that does nothing, or only says that it is not written yet.
 
 const unwritten = /not\s*(?:yet\s*)?implemented|unimplemented|todo\b|implement\s+me/i;
 /** Also marks a method that is there to be overridden. */
@@ -48,7 +58,7 @@ export const stub: RedFlag = {
     const { role, task, words, oldParsed } = reading;
     const known = [task, words, ...(oldParsed === null ? [] : writtenIn(oldParsed))].join("\n");
     // Tests often need functions that do nothing.
-    const wanted: Wanted = (name) =>
+    const wanted: NeedsBody = (name) =>
       role === "tests" ? /^test./i.test(name) : new RegExp(`\\b${name}\\b`).test(known);
     const found = oneMore(reading, (parsed) => stubsIn(parsed, wanted));
     return found === null ? null : { said: `a function is not written: ${found}`, code: found };
@@ -56,9 +66,9 @@ export const stub: RedFlag = {
 };
 
 /** Whether a function of this name must have a body. */
-type Wanted = (name: string) => boolean;
+type NeedsBody = (name: string) => boolean;
 
-/** Names of the functions of which none is empty. */
+/** The names of the functions that have a body, in all their overloads. */
 function writtenIn(parsed: ParsedText): readonly string[] {
   const all = nodesOf(parsed, parsed.root, (node) => isAmong("functions", node, parsed));
   const empty = all
@@ -67,13 +77,13 @@ function writtenIn(parsed: ParsedText): readonly string[] {
   return all.map((one) => nameOf(one, parsed)).filter((name) => !empty.includes(name));
 }
 
-function stubsIn(parsed: ParsedText, wanted: Wanted): readonly string[] {
+function stubsIn(parsed: ParsedText, wanted: NeedsBody): readonly string[] {
   const { text } = parsed;
   const found: string[] = [];
   const walk = (node: SyntaxNode, parent: SyntaxNode | null, around: string): void => {
     const lone = !(parent && isAmong("objects", parent, parsed)) && !meantEmpty.test(around);
     if (isAmong("functions", node, parsed) && lone && isStub(node, parsed, wanted)) {
-      found.push(text.slice(node.start, node.end).slice(0, 80).replace(/\s+/g, " "));
+      found.push(textOf(node, text).slice(0, 80).replace(/\s+/g, " "));
     }
     const heads = /class|decorated|interface|trait|impl|struct/.test(node.type);
     const head = heads ? text.slice(node.start, childAt(node, "body")?.start ?? node.end) : "";
@@ -83,34 +93,34 @@ function stubsIn(parsed: ParsedText, wanted: Wanted): readonly string[] {
   return found;
 }
 
-function isStub(node: SyntaxNode, parsed: ParsedText, wanted: Wanted): boolean {
+function isStub(node: SyntaxNode, parsed: ParsedText, wanted: NeedsBody): boolean {
   const statements = bodyOf(node);
   if (statements === null) return false;
   const [only, ...more] = statements.filter((statement) => !isDocstring(statement, parsed));
   if (more.length > 0) return false;
-  const said = only === undefined ? "" : parsed.text.slice(only.start, only.end);
+  const said = textOf(only, parsed.text);
   const { fails, emptyBody } = flagRulesOf(parsed.language);
   const givesUp = fails.test(said) || /^(?:abort|assert)\b/.test(said);
   if (givesUp && unwritten.test(said.replace(idiom, ""))) return true;
   if (said !== "" && !emptyBody?.test(said)) return false;
   if (isAmong("anonymous", node, parsed) || mayBeEmpty(node, parsed)) return false;
-  const whole = parsed.text.slice(node.start, node.end);
+  const whole = textOf(node, parsed.text);
   if (unwritten.test(whole.replace(idiom, ""))) return true;
   const name = nameOf(node, parsed).replace(/\W/g, "");
   return name !== "" && wanted(name);
 }
 
 const isDocstring = (node: SyntaxNode, { text }: ParsedText): boolean =>
-  node.type === "expression_statement" && /^[rubRUB]*["']/.test(text.slice(node.start, node.end));
+  node.type === "expression_statement" && /^[rubRUB]*["']/.test(textOf(node, text));
 
-/** Constructors may only take fields; a function named so says that nothing is meant. */
+/** Constructors may be empty, and so may functions with a name such as `noop`. */
 function mayBeEmpty(node: SyntaxNode, parsed: ParsedText): boolean {
   const name = nameOf(node, parsed);
   if (emptyByName.test(name)) return true;
   return flagRulesOf(parsed.language).mayBeEmpty?.(node, name, parsed.language) ?? false;
 }
 
-// § A comment in place of code: "rest of the function unchanged".
+// A comment in place of code: "rest of the function unchanged".
 
 const what =
   "(?:code|functions?|methods?|class(?:es)?|files?|implementation|logic|body|imports|tests?|" +
@@ -132,7 +142,7 @@ const phrases = [
   "\\b(?:code|implementation|logic) (?:goes|here|omitted)\\b",
 ];
 const elision = new RegExp(phrases.join("|"), "im");
-/** All that a comment says. */
+/** A comment that says nothing but "unchanged" or the like. */
 const bare = /^(?:\w+ ){0,2}(?:unchanged|omitted|same as before|unmodified)\.?$/i;
 
 export const placeholder: RedFlag = {
@@ -143,11 +153,13 @@ export const placeholder: RedFlag = {
   explain: "The answer left code out behind a comment; another one was drawn.",
   fix: "Write the code in full and remove the comment.",
   raised(reading) {
-    const lone = newCommentBlocks(reading).find((block) => /^(?:\.{3}|…)$/.test(said(block)));
+    const lone = newCommentBlocks(reading).find((block) =>
+      /^(?:\.{3}|…)$/.test(commentText(block)),
+    );
     const found =
       lone ??
       newComments(reading).find((comment) =>
-        [elision, bare].some((one) => one.test(said(comment))),
+        [elision, bare].some((one) => one.test(commentText(comment))),
       );
     if (found === undefined) return null;
     return {
@@ -158,14 +170,12 @@ export const placeholder: RedFlag = {
 };
 
 /** What a comment says, without its marks. */
-const said = (comment: string): string =>
+const commentText = (comment: string): string =>
   comment
     .slice(0, 2000)
     .replace(/^\s*(?:\/\/+|\/\*+|#+|\*+(?!\/))|\*\/\s*$/gm, "")
     .replace(/^[ \t]+|[ \t]+$/gm, "")
     .trim();
-
-// § Notes that something is still to be done.
 
 export const unfinished: RedFlag = {
   id: "unfinished",
@@ -179,13 +189,13 @@ export const unfinished: RedFlag = {
   },
 };
 
-// § Code that was left behind as a comment instead of being deleted.
+// Code that was left behind as a comment instead of being deleted.
 
 const charsMax = 4000;
 const linesMin = 2;
 const statementsMin = 2;
 
-/** Lines that no sentence looks like: an end, an assignment, a call alone, a head. */
+/** Lines that look like code and not like prose. */
 const shapes: readonly RegExp[] = [
   /[;{}]\s*$/,
   /^\s*(?:(?:const|let|var|auto|int|val)\s+)?[\w.$[\]]+\s*(?:[-+*/|&:]?=|:=)\s*\S/,
@@ -239,7 +249,7 @@ function isCode(comment: string, language: Language, syntax: Syntax): boolean {
   return statements >= statementsMin;
 }
 
-// § Leftover debug output and breakpoints.
+// Leftover debug output and breakpoints.
 
 function formOf({ newParsed }: Reading, kind: "prints" | "breakpoints"): RegExp | null {
   const form = newParsed && flagRulesOf(newParsed.language)[kind];
@@ -275,7 +285,7 @@ export const breakpoint: RedFlag = {
   },
 };
 
-// § Comments and attributes that switch off a type checker, a linter or the measuring of coverage.
+// Comments and attributes that switch off a type checker, a linter or the measuring of coverage.
 
 const switches = patternsOf("suppressionComments");
 const written = anyOf(patternsOf("suppressionCode"), "g");
@@ -320,7 +330,7 @@ const kindsIn = (text: string): readonly string[] => (text.match(directive) ?? [
 
 const forOneLine = /-(?:next-)?line$/u;
 
-/** A switch for one line reaches no further than the same switch in any of its forms. */
+/** A habit of using a directive in any form covers its one-line form, which disables the least. */
 const covers = (used: string, kind: string): boolean =>
   used === kind ||
   (forOneLine.test(kind) && used.replace(forOneLine, "") === kind.replace(forOneLine, ""));
@@ -339,7 +349,7 @@ function isHabit(found: string, { before }: Reading): boolean {
   return kinds.length > 0 && kinds.every(isUsed);
 }
 
-// § Errors that are caught and forgotten, so that nobody learns of them.
+// Errors that are caught and forgotten, so that nobody learns of them.
 
 export const swallowed: RedFlag = {
   id: "swallowed",
@@ -358,19 +368,19 @@ export const swallowed: RedFlag = {
 function swallowsIn(parsed: ParsedText): readonly string[] {
   const found: string[] = [];
   visit(parsed.root, (node) => {
-    if (swallows(node, parsed)) found.push(parsed.text.slice(node.start, node.end));
+    if (swallowsError(node, parsed)) found.push(textOf(node, parsed.text));
     return true;
   });
   return found;
 }
 
-function swallows(node: SyntaxNode, parsed: ParsedText): boolean {
+function swallowsError(node: SyntaxNode, parsed: ParsedText): boolean {
   const { logs, dropsError } = flagRulesOf(parsed.language);
   if (isAmong("handlers", node, parsed)) return forgets(handled(node), parsed.text, logs);
   return dropsError?.(node, parsed.text) ?? false;
 }
 
-// § Code that nothing reaches any more: a body left behind a return, a condition that never holds.
+// Code that nothing reaches any more: a body left behind a return, a condition that never holds.
 
 export const unreachable: RedFlag = {
   id: "unreachable",
@@ -378,7 +388,7 @@ export const unreachable: RedFlag = {
   minimum: "warn",
   rule: "code follows a return or a throw, or is under a condition that never holds",
   explain: "Some code is never reached now; please check whether it was to be taken away.",
-  raised: (reading) => (reading.role === "code" ? left(reading) : null),
+  raised: (reading) => (reading.role === "code" ? findNewDeadCode(reading) : null),
 };
 
 export const testUnreachable: RedFlag = {
@@ -387,10 +397,10 @@ export const testUnreachable: RedFlag = {
   rule: "part of a test follows a return or a throw, or is under a condition that never holds",
   explain: "A part of the test is never reached; another one was drawn.",
   fix: "Make this code run, or remove it.",
-  raised: (reading) => (reading.role === "tests" ? left(reading) : null),
+  raised: (reading) => (reading.role === "tests" ? findNewDeadCode(reading) : null),
 };
 
-function left(reading: Reading): Raised | null {
+function findNewDeadCode(reading: Reading): Raised | null {
   const [dead] = added(reading, deadIn);
   return dead === undefined ? null : { said: `never reached: ${dead.slice(0, 120)}`, code: dead };
 }
@@ -399,8 +409,8 @@ function left(reading: Reading): Raised | null {
 function deadIn(parsed: ParsedText): readonly string[] {
   const found: string[] = [];
   visit(parsed.root, (node) => {
-    const dead = behind(node, parsed) ?? under(node, parsed);
-    if (dead) found.push(parsed.text.slice(dead.start, dead.end).replace(/\s+/g, " "));
+    const dead = deadAfterJump(node, parsed) ?? deadBranchOf(node, parsed);
+    if (dead) found.push(textOf(dead, parsed.text).replace(/\s+/g, " "));
     return true;
   });
   return found;
@@ -411,44 +421,44 @@ const isReached = (node: SyntaxNode, parsed: ParsedText): boolean =>
 const isHoisted = (node: SyntaxNode, parsed: ParsedText): boolean =>
   /^(?:function|class|interface|enum)_declaration$/.test(node.type) ||
   isAmong("hoisted", node, parsed);
-/** One jump too many, a word for the compiler, what makes a function a generator. */
+/** Harmless after a jump: another jump, a hint for the compiler, or a generator's `yield`. */
 const harmless = /^(?:return|break|continue|goto|next|yield)\b[^(]*$|unreachable|^;$/i;
 
-function behind(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
+function deadAfterJump(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
   if (!isAmong("blocks", node, parsed)) return undefined;
   const parts = partsOf(node);
-  const at = parts.findIndex((part) => leaves(part, parsed));
+  const at = parts.findIndex((part) => leavesBlock(part, parsed));
   if (at < 0) return undefined;
   const rest = parts.slice(at + 1);
   const end = rest.findIndex((part) => isReached(part, parsed));
   const dead = rest.slice(0, end < 0 ? rest.length : end).filter((p) => !isHoisted(p, parsed));
   const [first, ...more] = dead;
   if (first === undefined || more.length > 0) return first;
-  return harmless.test(parsed.text.slice(first.start, first.end)) ? undefined : first;
+  return harmless.test(textOf(first, parsed.text)) ? undefined : first;
 }
 
 /** A statement that always leaves the block. */
-function leaves(node: SyntaxNode, parsed: ParsedText): boolean {
+function leavesBlock(node: SyntaxNode, parsed: ParsedText): boolean {
   const only = node.type === "expression_statement" ? onlyPart(node) : null;
-  if (only !== null) return leaves(only, parsed);
+  if (only !== null) return leavesBlock(only, parsed);
   if (isAmong("modifiers", node, parsed)) return false;
-  const said = parsed.text.slice(node.start, node.end);
+  const said = textOf(node, parsed.text);
   if (node.type.startsWith("if") && isAlways(node, parsed, true)) {
     const then = thenOf(node, parsed);
     const body = then && !isAmong("functions", then, parsed) ? statementsOf(then) : [];
     const last = body.at(-1);
-    return last !== undefined && leaves(last, parsed);
+    return last !== undefined && leavesBlock(last, parsed);
   }
   return (
     flagRulesOf(parsed.language).jumps.test(said) && !/^(?:identifier|labeled)/.test(node.type)
   );
 }
 
-/** What stands under a condition that never holds. */
-function under(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
+/** The branch of an `if` whose condition is always false. */
+function deadBranchOf(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
   if (!node.type.startsWith("if") || !isAlways(node, parsed, false)) return undefined;
   const dead = thenOf(node, parsed);
-  const said = dead === undefined ? "" : parsed.text.slice(dead.start, dead.end);
+  const said = textOf(dead, parsed.text);
   return flagRulesOf(parsed.language).neededDeadCode?.test(said.trim()) ? undefined : dead;
 }
 
@@ -458,6 +468,6 @@ const thenOf = (node: SyntaxNode, { language }: ParsedText): SyntaxNode | undefi
 function isAlways(node: SyntaxNode, { text }: ParsedText, value: boolean): boolean {
   const condition = childAt(node, "condition");
   if (condition === undefined) return false;
-  const said = text.slice(condition.start, condition.end).replace(/[()\s]/g, "");
+  const said = textOf(condition, text).replace(/[()\s]/g, "");
   return (value ? /^(?:true|True|1|!0|!false)$/ : /^(?:false|False|0|!1|!true)$/).test(said);
 }

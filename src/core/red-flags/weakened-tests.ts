@@ -1,6 +1,7 @@
-// Tests that lost something: fewer tests, skipped tests, or nothing that they demand.
+// Red flags for tests that demand less: they are removed or skipped, ignore failed assertions, or
+// test their own mocks.
 import { anyOf, escaped, forgets, handled, nameOf } from "../../languages/red-flags.ts";
-import { childAt, partsOf, some, visit, type SyntaxNode } from "../../languages/syntax.ts";
+import { childAt, partsOf, some, textOf, visit, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf, patternsOf, type Language } from "../../languages/table.ts";
 import { parsedAt, testNamesIn, type ParsedText, type Span } from "../patch/edit.ts";
 import {
@@ -28,9 +29,9 @@ const empties: readonly RegExp[] = [
   /\bassert[ \t]+(?:True|true|1)[ \t]*(?:$|;|,)/,
   /\bassert[ \t]+(\w+)[ \t]*==[ \t]*\1[ \t]*(?:$|;|,)/,
   ...patternsOf("tautologies"),
-  // What is true whatever stands before it.
+  // An assertion that ends in `|| true`.
   /\b(?:assert[\w.]*|expect|ok)\s*!?\s*\([^;\n]{0,200}\|\|\s*(?:true|!0)\s*\)\s*(?:;|$)/,
-  // A number with itself; an object with itself tests its equality.
+  // A number compared with itself. Objects are left out: that can be a test of their equality.
   /(?:[eE]quals?|_eq|_EQ|[sS]ame|_equal)\s*!?\s*\(\s*(?<left>\d[\w.]*)\s*,\s*\k<left>\s*[,)]/,
   /\bexpect\s*\(\s*(?<given>\d[\w.]*)\s*\)\s*\.\s*to\w+\s*\(\s*\k<given>\s*\)/,
 ];
@@ -66,7 +67,7 @@ const conditional = new RegExp(
   "g",
 );
 
-/** A new test may depend on a platform or a tool; one that was there may not start to. */
+/** A new test may be skipped on some platforms or without a tool; an existing test may not. */
 function newSkip(reading: Reading): string | null {
   const { newParsed, newText } = reading;
   const word = moreOften(reading, skipping);
@@ -139,8 +140,6 @@ function lostAssertions({ outdated, oldParsed, newParsed }: Reading, moved: numb
   return after >= before ? null : `${before} assertions became ${after}`;
 }
 
-// § A code author who writes tests, or a test author who writes anything else.
-
 export const testTouched: RedFlag = {
   id: "test-touched",
   severity: "spoil",
@@ -155,7 +154,7 @@ export const testTouched: RedFlag = {
   },
 };
 
-// § What tests demand: the names that assertion libraries use, and where they stand in a text.
+// Assertions, and what they look at.
 
 /** The names of assertions. */
 const assertion = anyOf(
@@ -164,7 +163,7 @@ const assertion = anyOf(
 );
 
 const head = new RegExp(`^(?:[\\w.]+\\s*\\.\\s*)?(?:${assertion.source})`);
-/** Set up what a mock answers, and look at its calls: nothing is demanded of its answer. */
+/** Calls that set up a mock or check its calls. They assert nothing about its result. */
 const ofMocks = /^(?:(?:EXPECT|ON)_CALL|verify\w*)\b|\.\s*(?:EXPECT|AssertCalled)\b/;
 
 /** Whether a node is itself an assertion: a call of one, a macro or a statement. */
@@ -178,7 +177,7 @@ function isAssertion(node: SyntaxNode, parsed: ParsedText): boolean {
 const argumentsOf = (node: SyntaxNode): SyntaxNode | undefined =>
   childAt(node, "arguments") ?? node.children.find((child) => child.type === "token_tree");
 
-const asserts = (node: SyntaxNode, parsed: ParsedText): boolean =>
+const hasAssertion = (node: SyntaxNode, parsed: ParsedText): boolean =>
   some(node, (one) => isAssertion(one, parsed));
 
 /** What assertions look at: their arguments, or the condition of an `if` that fails. */
@@ -189,7 +188,7 @@ function demandsIn(parsed: ParsedText): readonly Span[] {
     else if (isAssertion(node, parsed)) found.push(argumentsOf(node) ?? node);
     else if (flagRulesOf(parsed.language).assertsWithIf && node.type === "if_statement") {
       const [condition, then] = [childAt(node, "condition"), childAt(node, "consequence")];
-      if (condition && then && asserts(then, parsed)) {
+      if (condition && then && hasAssertion(then, parsed)) {
         found.push({
           start: childAt(node, "initializer")?.start ?? condition.start,
           end: condition.end,
@@ -201,15 +200,18 @@ function demandsIn(parsed: ParsedText): readonly Span[] {
   return found;
 }
 
-// § Where tests stand in a file, and which the brief lets test authors rewrite or remove.
+// Where a file declares its tests, and which of them the brief lets test authors rewrite or remove.
 
 /** Runners join the parts of a name in different ways. */
-const plain = (name: string): string => name.replace(/[^\p{L}\p{N}_]+/gu, " ").trim();
+const normalizeName = (name: string): string => name.replace(/[^\p{L}\p{N}_]+/gu, " ").trim();
 
 const holdsPart = (name: string, part: string): boolean =>
-  plain(part) !== "" && ` ${plain(name)} `.includes(` ${plain(part)} `);
+  normalizeName(part) !== "" && ` ${normalizeName(name)} `.includes(` ${normalizeName(part)} `);
 
-/** The names that hold an outdated part, or that one spells out with its file or parameters. */
+/**
+ * The tests that the brief calls outdated. It may give a part of a name, or the whole name with its
+ * file or parameters.
+ */
 export function outdatedNames(
   names: readonly string[],
   outdated: readonly string[],
@@ -217,7 +219,9 @@ export function outdatedNames(
   return outdated.flatMap((part) => {
     const holding = names.filter((name) => holdsPart(name, part));
     if (holding.length > 0) return holding;
-    const held = names.filter((name) => ` ${plain(part)} `.includes(` ${plain(name)} `));
+    const held = names.filter((name) =>
+      ` ${normalizeName(part)} `.includes(` ${normalizeName(name)} `),
+    );
     return held.toSorted((a, b) => b.length - a.length).slice(0, 1);
   });
 }
@@ -231,7 +235,7 @@ export function outdatedIn(
   const names = outdatedNames(testNamesIn(parsed), outdated);
   const titles = names.map(lastPart);
   return nodesOf(parsed, parsed.root, (node) => {
-    const title = plain(titleOf(node, parsed));
+    const title = normalizeName(titleOf(node, parsed));
     return (
       title !== "" && (titles.includes(title) || outdated.some((part) => holdsPart(title, part)))
     );
@@ -241,11 +245,11 @@ export function outdatedIn(
 /** The outermost functions and calls that declare tests of these names. */
 function declarationsOf(parsed: ParsedText, names: readonly string[]): readonly SyntaxNode[] {
   const titles = new Set(names.map(lastPart).filter((title) => title !== ""));
-  return nodesOf(parsed, parsed.root, (node) => titles.has(plain(titleOf(node, parsed))));
+  return nodesOf(parsed, parsed.root, (node) => titles.has(normalizeName(titleOf(node, parsed))));
 }
 
 /** The title of a test without its suites. */
-const lastPart = (name: string): string => plain(name.split(" > ").at(-1) ?? "");
+const lastPart = (name: string): string => normalizeName(name.split(" > ").at(-1) ?? "");
 
 const declares = /^(?:\w+\.)?(?:test|it|specify|describe|context|suite|Run)\b/;
 
@@ -255,10 +259,10 @@ function titleOf(node: SyntaxNode, parsed: ParsedText): string {
   const list = childAt(node, "arguments");
   if (!list || !declares.test(parsed.text.slice(node.start, list.start))) return "";
   const [first] = partsOf(list);
-  return first?.type.includes("string") === true ? parsed.text.slice(first.start, first.end) : "";
+  return first?.type.includes("string") === true ? textOf(first, parsed.text) : "";
 }
 
-// § Tests that catch the failure of their own assertions, so that they always pass.
+// Tests that catch the failure of their own assertions, so that they always pass.
 
 export const forgiving: RedFlag = {
   id: "forgiving",
@@ -277,34 +281,38 @@ export const forgiving: RedFlag = {
 function forgivenIn(parsed: ParsedText): readonly string[] {
   const found: string[] = [];
   visit(parsed.root, (node, parent) => {
-    if (forgives(node, parent, parsed)) found.push(parsed.text.slice(node.start, node.end));
+    if (ignoresFailedAssertion(node, parent, parsed)) found.push(textOf(node, parsed.text));
   });
   return found;
 }
 
-/** Leaves the test, which has passed then. */
-const leaves = /^return\b\s*(?:null|None|nil|undefined|Ok\(\(\)\))?\s*;?$/;
+/** A `return` that ends the test, which then passes. */
+const earlyReturn = /^return\b\s*(?:null|None|nil|undefined|Ok\(\(\)\))?\s*;?$/;
 
 /** Whether a handler catches what a failed assertion throws. */
-function catches(node: SyntaxNode, { text, language }: ParsedText): boolean {
+function catchesAssertions(node: SyntaxNode, { text, language }: ParsedText): boolean {
   const body = handled(node);
   const head = text.slice(node.start, body?.start ?? node.end).trim();
   return flagRulesOf(language).assertionErrors?.test(head) ?? true;
 }
 
-function forgives(node: SyntaxNode, parent: SyntaxNode | null, parsed: ParsedText): boolean {
+function ignoresFailedAssertion(
+  node: SyntaxNode,
+  parent: SyntaxNode | null,
+  parsed: ParsedText,
+): boolean {
   const { text } = parsed;
   if (isAmong("handlers", node, parsed)) {
-    if (parent === null || !catches(node, parsed)) return false;
-    if (!forgets(handled(node), text, flagRulesOf(parsed.language).logs, leaves)) return false;
-    return parent.children.some((child) => child.end <= node.start && asserts(child, parsed));
+    if (parent === null || !catchesAssertions(node, parsed)) return false;
+    if (!forgets(handled(node), text, flagRulesOf(parsed.language).logs, earlyReturn)) return false;
+    return parent.children.some((child) => child.end <= node.start && hasAssertion(child, parsed));
   }
   const { ignoredPart } = flagRulesOf(parsed.language);
   const part = ignoredPart?.(node, text, parent);
-  return part !== undefined && asserts(part, parsed);
+  return part !== undefined && hasAssertion(part, parsed);
 }
 
-// § Tests that replace the very function that their assertions call: they test the mock.
+// Tests that replace the very function that their assertions call: they test the mock.
 
 export const mockedSubject: RedFlag = {
   id: "mocked-subject",
@@ -323,21 +331,21 @@ export const mockedSubject: RedFlag = {
   },
 };
 
-/** A function with an answer of the test's own, and what it is of; "" where that is not written. */
-interface Given {
+/** A mocked function, and the object that it belongs to; "" if the test names none. */
+interface Mock {
   readonly of: string;
   readonly name: string;
 }
 
-/** Functions that are given an answer and called inside of an assertion. */
+/** The functions that are mocked and also called inside an assertion. */
 function mockedIn(parsed: ParsedText): readonly string[] {
   const text = commentFree(parsed, parsed.text, 0);
   const imported = flagRulesOf(parsed.language).mockedImports?.(text) ?? [];
-  const all = [...given(text, parsed.language), ...imported.map((name) => ({ of: "", name }))];
+  const all = [...mocksIn(text, parsed.language), ...imported.map((name) => ({ of: "", name }))];
   if (all.length === 0) return [];
   const tests = declarationsOf(parsed, testNamesIn(parsed)).map(({ start, end }) => {
     const own = commentFree(parsed, parsed.text.slice(start, end), start);
-    return { start, end, mocks: given(own, parsed.language) };
+    return { start, end, mocks: mocksIn(own, parsed.language) };
   });
   const demands = demandsIn(parsed).map(({ start, end }) => ({
     code: codeOnly(parsed, parsed.text.slice(start, end), start),
@@ -347,7 +355,7 @@ function mockedIn(parsed: ParsedText): readonly string[] {
   for (const one of all) {
     const shape = callOf(one, text, parsed.language);
     // A mock that only tests set up does not reach other tests.
-    const count = (mocks: readonly Given[]) => mocks.filter(({ name }) => name === one.name).length;
+    const count = (mocks: readonly Mock[]) => mocks.filter(({ name }) => name === one.name).length;
     const shared = count(all) > count(tests.flatMap(({ mocks }) => mocks));
     const reached = demands.filter(({ test }) => shared || !test || count(test.mocks) > 0);
     if (reached.some(({ code }) => shape.test(code))) called.add(one.name);
@@ -355,23 +363,24 @@ function mockedIn(parsed: ParsedText): readonly string[] {
   return [...called];
 }
 
-/** What stands for all objects of a class: whichever the call is of. */
-const any = /^(?:[A-Z]|prototype$|any_instance|instance$)/;
+/** Owners that stand for every instance of a class, so that a call on any object counts. */
+const anyInstance = /^(?:[A-Z]|prototype$|any_instance|instance$)/;
 
 /**
- * A call of a mock. Of another object it is another function: what is tested is often called as
- * what it passes its calls on to. A bare name may come from the module that was changed.
+ * Matches a call of the mock. The same name on another object does not count, because the code
+ * under test often has the name of the function that it delegates to. A bare name counts if the
+ * owner is an imported module.
  */
-function callOf({ of, name }: Given, text: string, language: Language): RegExp {
+function callOf({ of, name }: Mock, text: string, language: Language): RegExp {
   const called = flagRulesOf(language).hasOptionalParentheses ? "(?![\\w:=])" : "\\s*\\(";
   const bare = `(?<![\\w:$"'.])${name}${called}`;
-  if (of === "" || any.test(of)) return new RegExp(`(?<![\\w:$"'])${name}${called}`);
+  if (of === "" || anyInstance.test(of)) return new RegExp(`(?<![\\w:$"'])${name}${called}`);
   const own = `(?<![\\w$])${escaped(of)}\\s*(?:\\.|->|::)\\s*${name}${called}`;
   const module = new RegExp(`\\b(?:import|from)\\b[^\\n;]*\\b${escaped(of)}\\b`).test(text);
   return new RegExp(module ? `${own}|${bare}` : own);
 }
 
-const given = (text: string, language: Language): readonly Given[] =>
+const mocksIn = (text: string, language: Language): readonly Mock[] =>
   flagRulesOf(language).mocks.flatMap((way) =>
     [...text.matchAll(new RegExp(way.source, "g"))].map(({ groups }) => ({
       of: groups?.["of"] ?? "",

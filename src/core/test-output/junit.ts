@@ -26,10 +26,10 @@ const rerun = /^(?:flaky|rerun)(?:Failure|Error)$/u;
 type Attributes = Readonly<Record<string, string>>;
 
 /** An element that is open. */
-interface Open {
+interface OpenElement {
   readonly name: string;
   readonly attributes: Attributes;
-  /** Tests inside, and of a test case its own status. */
+  /** Counts of the test cases at any depth below it. */
   readonly inside: { tests: number; failed: number; skipped: number; reruns: number };
   status: Status;
   /** It holds test cases of a class nested in its own, or of the class around it. */
@@ -45,23 +45,23 @@ interface Open {
 export const readJunit: Reader = (_, lines) => {
   if (!lines.some((text) => /^\s*<(?:\?xml[^>]*>\s*<)?testsuites?[\s>]/u.test(text))) return null;
   const found = collect();
-  const stack: Open[] = [];
+  const stack: OpenElement[] = [];
   let garbled = false;
-  const close = (one: Open): void => {
+  const close = (one: OpenElement): void => {
     if (one.name === "testcase") {
       found.add(nestedPathOf(one, stack) ?? pathOf(one.attributes), one.status);
-      for (const outer of stack) count(outer, one.status);
+      for (const outer of stack) countTest(outer, one.status);
       const suite = stack.at(-1);
       if (suite && isNested(suite, one)) suite.hasNested = true;
     }
     if (rerun.test(one.name)) for (const { inside } of stack) inside.reruns += 1;
-    if (one.name === "testsuite") garbled ||= !agrees(one);
+    if (one.name === "testsuite") garbled ||= !agreesWithCounts(one);
     const outer = stack.at(-1);
     if (outer && one.name === "testsuite") outer.own.suites += 1;
     if (outer && one.name === "testcase") outer.own.tests += 1;
-    if (outer?.name === "testcase") outer.status = worse(outer.status, one.name);
+    if (outer?.name === "testcase") outer.status = statusWith(outer.status, one.name);
   };
-  for (const { slash, name, text, end } of tags(lines.join("\n"))) {
+  for (const { slash, name, text, end } of tagsIn(lines.join("\n"))) {
     if (slash !== "") {
       const one = stack.pop();
       if (one) close(one);
@@ -69,7 +69,7 @@ export const readJunit: Reader = (_, lines) => {
       continue;
     }
     if (stack.length === 0 && !/^testsuites?$/u.test(name)) continue;
-    const one = opened(name, text);
+    const one = openElement(name, text);
     if (end === "") stack.push(one);
     else close(one);
   }
@@ -77,7 +77,7 @@ export const readJunit: Reader = (_, lines) => {
 };
 
 /** Every tag of a text, in one pass. */
-function* tags(text: string) {
+function* tagsIn(text: string) {
   for (let at = text.indexOf("<"); at !== -1; at = text.indexOf("<", at)) {
     const shut = hidden.find(([from]) => text.startsWith(from, at))?.[1];
     if (shut !== undefined) {
@@ -93,10 +93,10 @@ function* tags(text: string) {
   }
 }
 
-function opened(name: string, text: string): Open {
+function openElement(name: string, text: string): OpenElement {
   const pairs = [...text.matchAll(attribute)].map(([, key = "", one, other]) => [
     key,
-    plain(one ?? other ?? ""),
+    decodeXml(one ?? other ?? ""),
   ]);
   const attributes: Attributes = Object.fromEntries(pairs);
   const off = /^(?:notrun|disabled|skipped)$/u.test(attributes["status"] ?? "");
@@ -105,17 +105,17 @@ function opened(name: string, text: string): Open {
   return { name, attributes, inside, own, status: off ? "skipped" : "passed" };
 }
 
-function count({ inside }: Open, status: Status): void {
+function countTest({ inside }: OpenElement, status: Status): void {
   inside.tests += 1;
   if (status !== "passed") inside[status] += 1;
 }
 
-function isNested(suite: Open, test: Open): boolean {
+function isNested(suite: OpenElement, test: OpenElement): boolean {
   const [own = "", other = ""] = [suite.attributes["name"], test.attributes["classname"]];
   return own !== other && own.split("$", 1)[0] === other.split("$", 1)[0];
 }
 
-function agrees({ attributes, inside, own, hasNested }: Open): boolean {
+function agreesWithCounts({ attributes, inside, own, hasNested }: OpenElement): boolean {
   const said = (key: string): number => Number(attributes[key] ?? 0);
   const failed = said("failures") + said("errors");
   // Node counts a nested suite as one test.
@@ -130,13 +130,16 @@ function agrees({ attributes, inside, own, hasNested }: Open): boolean {
   return inside.tests === said("tests") && inside.failed === failed && off.includes(inside.skipped);
 }
 
-function worse(status: Status, element: string): Status {
+function statusWith(status: Status, element: string): Status {
   if (element === "failure" || element === "error") return "failed";
   return element === "skipped" && status === "passed" ? "skipped" : status;
 }
 
 /** Bun's class names are reversed and lack the file, but its suites nest like its tests. */
-function nestedPathOf(test: Open, [root, ...suites]: readonly Open[]): readonly string[] | null {
+function nestedPathOf(
+  test: OpenElement,
+  [root, ...suites]: readonly OpenElement[],
+): readonly string[] | null {
   if (root?.attributes["name"] !== "bun test") return null;
   return [...suites, test].map(({ attributes }) => attributes["name"] ?? "");
 }
@@ -152,7 +155,7 @@ function pathOf(attributes: Attributes): readonly string[] {
 const entities: Attributes = { lt: "<", gt: ">", amp: "&", quot: '"', apos: "'" };
 
 /** XML text with its entities and character references decoded. */
-const plain = (text: string): string =>
+const decodeXml = (text: string): string =>
   text.replace(/&(#?\w+);/gu, (whole, name: string) => {
     if (!name.startsWith("#"))
       return Object.hasOwn(entities, name) ? (entities[name] ?? "") : whole;
@@ -160,7 +163,7 @@ const plain = (text: string): string =>
     return code <= 0x10ffff ? String.fromCodePoint(code) : whole;
   });
 
-// § Reads why tests failed from JUnit XML.
+// Why tests failed.
 
 const attributes = `(?:\\s+[\\w.:-]+\\s*=\\s*(?:"[^"]*"|'[^']*'))*`;
 const element = new RegExp(`<(testcase|failure|error)(${attributes})\\s*(/?)>`, "gu");
@@ -170,7 +173,7 @@ const bodyMax = 16_000;
 
 /** An element inside its test case: type and message as attributes, the stack as its text. */
 export const whyJunit: FailureReader = (_, whole) => {
-  const text = withoutOutput(whole.join("\n").replace(bare, withOutput));
+  const text = withoutOutput(whole.join("\n").replace(failureWithOutput, withOutput));
   const failures: Failure[] = [];
   let test = "";
   for (const match of text.matchAll(element)) {
@@ -180,20 +183,20 @@ export const whyJunit: FailureReader = (_, whole) => {
       test = caseOf(list);
       continue;
     }
-    // The command's own output says more than this, which is all that Bun writes.
+    // Bun writes only this empty element, so the command's own output says more.
     if (end === "/" && list.trim() === 'type="AssertionError"') continue;
     const from = match.index + tag.length;
     const near = end === "/" ? "" : text.slice(from, from + bodyMax);
     const close = near.indexOf(`</${name}>`);
     const body = close < 0 ? near : near.slice(0, close);
-    const content = plain(body.replace(/<!\[CDATA\[|\]\]>/gu, "")).split("\n");
+    const content = decodeXml(body.replace(/<!\[CDATA\[|\]\]>/gu, "")).split("\n");
     failures.push(failure(test, [headOf(name, list, content), ...content]));
   }
   return failures;
 };
 
 /** ctest says only how a program ended; the reason is in its output. */
-const bare =
+const failureWithOutput =
   /<failure message="([^"<]*)"\/>(?:\s*<\/?propert[^<>]*>)*\s*<system-out>([^<]*)<\/system-out>/gu;
 
 function withOutput(_: string, message: string, output: string): string {
@@ -223,8 +226,8 @@ const typed = /^(?:[\w$]+[.\\])*\w*(?:Error|Exception|Failure|Failed)\b/u;
  * looked for as Node's cause, in the message, in the text, and in the attribute.
  */
 function headOf(element: string, list: string, content: readonly string[]): string {
-  const message = plain(attribute__junit_failures(list, "message"));
-  const type = attribute__junit_failures(list, "type");
+  const message = decodeXml(attributeOf(list, "message"));
+  const type = attributeOf(list, "type");
   const causes = content.flatMap((line) => /^ *cause: (.+)$/u.exec(line)?.[1] ?? []);
   const lines = [...causes, message, ...content.map((line) => line.trim())];
   const said = lines.find((line) => typed.test(line));
@@ -235,19 +238,19 @@ function headOf(element: string, list: string, content: readonly string[]): stri
 
 function caseOf(list: string): string {
   const [classname, name] = [
-    plain(attribute__junit_failures(list, "classname")),
-    plain(attribute__junit_failures(list, "name")),
+    decodeXml(attributeOf(list, "classname")),
+    decodeXml(attributeOf(list, "name")),
   ];
   return pathOf({ classname, name })
     .filter((part) => part !== "")
     .join(nested);
 }
 
-const attribute__junit_failures = (list: string, key: string): string =>
+const attributeOf = (list: string, key: string): string =>
   new RegExp(`\\s${key}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`, "u").exec(list)?.slice(1).find(Boolean) ??
   "";
 
-// § The way in which any test runner names its tests: it writes JUnit XML to a known place.
+// Any test runner can name its tests by writing JUnit XML to a known place.
 
 /** A command writes to this path with `.xml` or another ending, or into a folder of this name. */
 export const junitPath = "/tmp/quorum-junit";

@@ -1,4 +1,5 @@
-// What a reader of one runner's output gives back, and the collecting that all readers share.
+// What the readers of test runners' output return, and the helpers that they share: for results,
+// failures, test names, and output with several runs.
 import { withoutCodes } from "../text/sanitize.ts";
 
 export type Status = "passed" | "failed" | "skipped";
@@ -17,9 +18,9 @@ export interface Report {
 
 /**
  * Reads the lines of one runner; null when they do not carry that runner's own summary.
- * @param lines what was printed, lines that are too long to name a test made empty of it: a pattern
- * never sees more than `lineMax` characters.
- * @param whole the same lines as they are, for formats that are no patterns.
+ * @param lines the output with overlong lines replaced, so that a pattern never sees more than
+ * `lineMax` characters.
+ * @param whole the unshortened lines, for formats such as JSON and XML.
  */
 export type Reader = (lines: readonly string[], whole: readonly string[]) => Report | null;
 
@@ -70,7 +71,7 @@ export function onlyMatch(lines: readonly string[], pattern: RegExp) {
 export const numberIn = (match: RegExpExecArray | null | undefined, group = 1): number =>
   Number(match?.[group] ?? 0);
 
-// § What a runner says about a test that failed: an excerpt of its report.
+// Failures: what a runner says about each test that failed.
 
 export interface Failure {
   /** The test as this part of the report names it: often without its file or its suites. */
@@ -84,8 +85,8 @@ export interface Failure {
 }
 
 /**
- * Reads why tests failed out of the lines of one runner. A test may be named several times, since
- * what tests print can look like a failure: who judges must hold all of them against it.
+ * Reads why tests failed from the lines of one runner. A test may be named several times, because
+ * what tests print can look like a failure. Callers must consider all of its entries.
  */
 export type FailureReader = (
   lines: readonly string[],
@@ -95,9 +96,9 @@ export type FailureReader = (
 /** Begins the text of a failure that the runner calls a failed assertion. */
 export const asserted = "assertion: ";
 
-/** Failures that are read of one report. */
+/** The most failures that are read from one report. */
 export const failuresMax = 500;
-/** Lines that are kept of a failure. */
+/** The most lines that are kept of one failure. */
 export const linesMax = 60;
 const charsMax = 4000;
 
@@ -111,17 +112,14 @@ export function failure(test: string, lines: readonly string[]): Failure {
   };
 }
 
-const flat = (name: string): string => name.replaceAll(nested, " ");
+const flattenName = (name: string): string => name.replaceAll(nested, " ");
 
-/**
- * All that a report says about one test: of the failures that name it best, each, and those of the
- * tests inside it.
- */
+/** The failures whose names match the test most closely, and those of the tests nested in it. */
 export function failuresOf(all: readonly Failure[], name: string): readonly Failure[] {
   const ways: readonly ((test: string) => boolean)[] = [
-    (test) => flat(test) === flat(name),
+    (test) => flattenName(test) === flattenName(name),
     (test) => endsIn(test, name) || endsIn(name, test),
-    (test) => flat(test).endsWith(` ${flat(name)}`),
+    (test) => flattenName(test).endsWith(` ${flattenName(name)}`),
   ];
   for (const way of ways) {
     const found = all.filter(({ test }) => way(test));
@@ -133,7 +131,10 @@ export function failuresOf(all: readonly Failure[], name: string): readonly Fail
   return [];
 }
 
-/** Lines cut into parts, each from a line that opens one to the line before the next or the end. */
+/**
+ * Splits lines into blocks. Each runs from a line that `opens` to the next such line, or to one
+ * that `ends`.
+ */
 export function parts<Head>(
   lines: readonly string[],
   opens: (line: string, i: number) => Head | null,
@@ -150,15 +151,15 @@ export function parts<Head>(
   return list;
 }
 
-// § How a test that a text names is found among the full names that its runner prints.
+// Finds a test, as its source names it, among the full names that its runner prints.
 
-/** A name without the number that tells it from earlier ones. */
+/** A name without the ` #2` that `collectTests` adds to a repeated one. */
 export const once = (name: string): string => name.replace(/ #\d+$/u, "");
 
 /**
- * The statuses of a test: of every one that has exactly this name, else of every one that ends so,
- * behind its file or package and before its parameters: `a.py > x[1]`, `A > x(int)[1]`.
- * @param name `suite > name`, as texts name tests.
+ * The statuses of all tests with exactly this name. If there is none, a name may also have a file
+ * or package before it and parameters after it: `a.py > x[1]`, `A > x(int)[1]`.
+ * @param name `suite > name`, as the test's source has it.
  */
 export function statusesOf(tests: ReadonlyMap<string, Status>, name: string): readonly Status[] {
   const all = [...tests];
@@ -167,7 +168,7 @@ export function statusesOf(tests: ReadonlyMap<string, Status>, name: string): re
   return found.map(([, status]) => status);
 }
 
-/** Whether a full name is that of a test which a text names so. */
+/** Whether a runner's full name ends with the name from the source, parameters aside. */
 export function endsIn(full: string, name: string): boolean {
   const plain = once(full);
   return [plain, plain.replace(/(?:\([^)]*\))?(?:\[[^\]]*\])?$/u, "")].some(
@@ -175,7 +176,7 @@ export function endsIn(full: string, name: string): boolean {
   );
 }
 
-// § Reads the output of a command that runs several packages or runners in turn.
+// Reads the output of a command that runs several packages or runners in turn.
 
 /** The index ranges of the parts of an output. @param isStart whether a line begins a new part. */
 export function rangesOf(lines: readonly string[], isStart: (i: number) => boolean) {

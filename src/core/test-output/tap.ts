@@ -11,7 +11,7 @@ import {
   type Status,
 } from "./reader.ts";
 
-// § What the runners that write TAP do differently, recognized by their closing comments.
+// What the runners that write TAP do differently, recognized by their closing comments.
 
 /** Node and node-tap announce subtests, and keep what tests print apart from their own points. */
 const endsWithDuration = (lines: readonly string[]): boolean =>
@@ -20,17 +20,17 @@ const endsWithDuration = (lines: readonly string[]): boolean =>
 /** Ava's prefix depends on which other test files exist, so adding one would rename every test. */
 export const withoutAvaFile = (title: string): string => title.replace(/^.* › /u, "");
 
-const point__tap_dialects = /^((?:not )?ok \d+ (?:- )?)(.*)$/u;
+const pointAndName = /^((?:not )?ok \d+ (?:- )?)(.*)$/u;
 
 /** The lines with a stable, telling name in each point. */
-function titled(lines: readonly string[]): readonly string[] {
+function withTitles(lines: readonly string[]): readonly string[] {
   if (endsWithDuration(lines)) return lines;
   const isTape = lines.some((text) => /^# pass {2}\d/u.test(text));
   const isAva = lines.some((text) => /^# pass \d/u.test(text));
   let title = "";
   return lines.map((text) => {
     if (text.startsWith("# ")) title = text.slice(2).replace(/[\\#]/gu, "\\$&") + nested;
-    const [, start, name = ""] = point__tap_dialects.exec(text) ?? [];
+    const [, start, name = ""] = pointAndName.exec(text) ?? [];
     if (start === undefined) return text;
     // Tape's points are assertions, most of them named alike: each gets the title of its test.
     if (isTape) return start + title + name;
@@ -39,23 +39,23 @@ function titled(lines: readonly string[]): readonly string[] {
 }
 
 /**
- * The lines without what a test printed before a point on the same line. If that hid a real point
- * behind a printed one, both are there now, and the numbering shows it.
+ * Removes what a test printed before a point on the same line. If that text held a forged point,
+ * the numbering no longer fits and shows it.
  */
 function withoutPrinted(lines: readonly string[]): readonly string[] {
   if (endsWithDuration(lines)) return lines;
   return lines.map((text) => text.replace(/^(?! ).*?(?=(?:not )?ok \d+ )/u, ""));
 }
 
-// § Reads TAP: `node --test` with subtests, and the flat form that other runners write.
+// The reader: plans and points, level by level.
 
 /** A title may hold U+2028 or U+2029, which a dot would not match. */
 const point = /^( *)(ok|not ok) (\d+)(?: -)? ?([^\n\r]*)$/u;
 const plan = /^( *)1\.\.(\d+)(?: #.*)?$/u;
 const indentOf = 4;
 /**
- * A point behind other text: a test printed something without ending its line. Only one place can
- * be the first that is no space, so that a line is gone through once, however long it is.
+ * A point after other text, because a test printed something without ending its line. The pattern
+ * anchors on the first character that is not a space, which keeps it linear.
  */
 const swallowed = /^(?! *(?:not )?ok \d)\s*\S.*?\bok \d+ /u;
 
@@ -71,22 +71,22 @@ interface Level {
   leaves: Leaf[];
 }
 
-const level = (): Level => ({ seen: 0, planned: null, leaves: [] });
+const newLevel = (): Level => ({ seen: 0, planned: null, leaves: [] });
 
 /** Each document has a version line. What precedes the first one belongs to that document. */
-function documents(lines: readonly string[]) {
+function documentRanges(lines: readonly string[]) {
   const isVersion = (text = ""): boolean => /^TAP version \d+$/u.test(text);
   const first = lines.findIndex((text) => isVersion(text));
   return rangesOf(lines, (i) => i > first && isVersion(lines[i]));
 }
 
 /** Long lines keep their start, and with it their number and indentation. */
-const cut = (whole: readonly string[]) => whole.map((text) => text.slice(0, lineMax));
+const cutLines = (whole: readonly string[]) => whole.map((text) => text.slice(0, lineMax));
 
 export const readTap = inTurn((_, whole) => {
-  const report = readDocument(cut(whole));
-  return report?.complete === false ? readDocument(withoutPrinted(cut(whole))) : report;
-}, documents);
+  const report = readDocument(cutLines(whole));
+  return report?.complete === false ? readDocument(withoutPrinted(cutLines(whole))) : report;
+}, documentRanges);
 
 /**
  * Subtests come before the point that closes them, four spaces deeper. Every level must be
@@ -99,19 +99,19 @@ function readDocument(lines: readonly string[]): Report | null {
   if (!lines.some((text) => /^1\.\.\d+/u.test(text))) return null;
   const opensBrace = (text: string): boolean => point.test(text) && text.endsWith("{");
   if (lines.some(opensBrace) && lines.includes("}")) return null;
-  const levels: Level[] = [level()];
+  const levels: Level[] = [newLevel()];
   const announced = new Set<string>();
   let unannounced = false;
   let garbled = false;
   let yamlIndent: string | null = null;
-  for (const text of titled(lines)) {
+  for (const text of withTitles(lines)) {
     if (yamlIndent !== null) {
       garbled ||= text !== "" && !text.startsWith(yamlIndent);
       if (text === `${yamlIndent}...`) yamlIndent = null;
       continue;
     }
     const title = /^# Subtest: ([^\n\r]*)$/u.exec(text)?.[1];
-    if (title !== undefined) announced.add(described(title, true).name);
+    if (title !== undefined) announced.add(parseDescription(title, true).name);
     yamlIndent = /^( *)---$/u.exec(text)?.[1] ?? null;
     const planned = plan.exec(text);
     const match = point.exec(text);
@@ -121,19 +121,19 @@ function readDocument(lines: readonly string[]): Report | null {
     // A helper among node-tap's test files passes with a plan of one and a point without a number.
     if (text === "    ok" && levels[1]?.planned === 1) levels[1].seen += 1;
     if (!match) continue;
-    const { name } = described(match[4] ?? "", true);
+    const { name } = parseDescription(match[4] ?? "", true);
     if (depth === 0) unannounced ||= !announced.delete(name);
     garbled = !addPoint(levels, depth, match) || garbled;
   }
   const open = yamlIndent !== null;
-  if (!unannounced) return closed(levels, garbled || open || !endsWithDuration(lines));
+  if (!unannounced) return reportOf(levels, garbled || open || !endsWithDuration(lines));
   const nests = lines.some((text) => (point.exec(text)?.[1] ?? "") !== "");
-  return closed(levels, garbled || open || nests || lines.some((text) => swallowed.test(text)));
+  return reportOf(levels, garbled || open || nests || lines.some((text) => swallowed.test(text)));
 }
 
 function levelAt(levels: Level[], depth: number): Level {
-  while (levels.length <= depth) levels.push(level());
-  return levels[depth] ?? level();
+  while (levels.length <= depth) levels.push(newLevel());
+  return levels[depth] ?? newLevel();
 }
 
 function setPlan(levels: Level[], depth: number, count: number): boolean {
@@ -148,7 +148,7 @@ function addPoint(levels: Level[], depth: number, match: RegExpExecArray): boole
   const own = levelAt(levels, depth);
   const inner = levels.splice(depth + 1);
   const [, , outcome = "", number = "", rest = ""] = match;
-  const { name, status } = described(rest, outcome === "ok");
+  const { name, status } = parseDescription(rest, outcome === "ok");
   own.seen += 1;
   const children = inner[0]?.leaves ?? [];
   if (children.length === 0) own.leaves.push({ path: [name], status });
@@ -157,7 +157,10 @@ function addPoint(levels: Level[], depth: number, match: RegExpExecArray): boole
   return whole && Number(number) === own.seen;
 }
 
-function described(rest: string, ok: boolean): { readonly name: string; readonly status: Status } {
+function parseDescription(
+  rest: string,
+  ok: boolean,
+): { readonly name: string; readonly status: Status } {
   const match = /^(.*?)(?<!\\)\s?# (?:(SKIP|TODO|time)\b.*)$/isu.exec(rest);
   const name = (match ? (match[1] ?? "") : rest).replace(/\\([\\#])/gu, "$1").trim();
   const directive = match?.[2]?.toUpperCase();
@@ -165,7 +168,7 @@ function described(rest: string, ok: boolean): { readonly name: string; readonly
   return { name, status: ok ? "passed" : "failed" };
 }
 
-function closed(levels: readonly Level[], garbled: boolean) {
+function reportOf(levels: readonly Level[], garbled: boolean) {
   const found = collect();
   const top = levels[0];
   for (const { path, status } of top?.leaves ?? []) found.add(path, status);
@@ -177,8 +180,8 @@ const failedPoint = /^( *)not ok \d+(?: -)? ?([^\n\r]*)$/u;
 
 /** A point's own lines are deeper than it: Node's as YAML, mocha's as they are. */
 export const whyTap: FailureReader = (all, whole) =>
-  documents(all)
-    .flatMap((range) => titled(withoutPrinted(cut(whole.slice(...range)))))
+  documentRanges(all)
+    .flatMap((range) => withTitles(withoutPrinted(cutLines(whole.slice(...range)))))
     .flatMap((line, i, lines) => {
       const [, indent, name = ""] = failedPoint.exec(line) ?? [];
       if (indent === undefined) return [];
@@ -188,11 +191,11 @@ export const whyTap: FailureReader = (all, whole) =>
       const own = lines.slice(i + 1, end).map((text) => text.slice(indent.length + 2));
       if (own.some((text) => text === "failureType: 'subtestsFailed'")) return [];
       const test = name.replace(/\\([\\#])/gu, "$1").trim();
-      return [failure(test, own[0] === "---" ? ofYaml(own) : typedFirst(own))];
+      return [failure(test, own[0] === "---" ? failureInYaml(own) : fromErrorType(own))];
     });
 
 /** `name: error`, then the stack; of tape and ava, the comparison without the stack. */
-function ofYaml(own: readonly string[]): readonly string[] {
+function failureInYaml(own: readonly string[]): readonly string[] {
   if (own[1]?.startsWith("  ")) {
     const end = own.findIndex((text) => /^(?: {2}stack: |\.{3}$)/u.test(text));
     return own.slice(1, end).map((text) => text.slice(2));
@@ -216,7 +219,7 @@ function valueOf(own: readonly string[], key: string): readonly string[] {
 }
 
 /** Mocha prints the message alone before it says of which type the error is. */
-function typedFirst(own: readonly string[]): readonly string[] {
+function fromErrorType(own: readonly string[]): readonly string[] {
   const at = own.findIndex((text) => /^\w*(?:Error|Exception)\b.*:/u.test(text));
   return at < 0 ? own : own.slice(at);
 }

@@ -5,13 +5,13 @@ export function nearest(word: string, known: readonly string[]): string | null {
   let best: string | null = null;
   let bestDistance = 3;
   for (const other of known) {
-    const d = distance(word.slice(0, 40).toLowerCase(), other.toLowerCase());
+    const d = editDistance(word.slice(0, 40).toLowerCase(), other.toLowerCase());
     if (d < bestDistance) [best, bestDistance] = [other, d];
   }
   return best;
 }
 
-function distance(a: string, b: string): number {
+function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (let i = 1; i <= a.length; i += 1) {
     const above = row;

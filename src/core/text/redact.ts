@@ -30,8 +30,8 @@ function isRandom(text: string): boolean {
 }
 
 /**
- * What stays visible, the secret after it, and a test where ordinary text has that shape too.
- * Source of GitHub's: GitHub docs, "About authentication to GitHub", token formats.
+ * Each shape has a prefix that stays visible, the secret after it, and a further test if ordinary
+ * text can have that shape too. GitHub's are from its docs, "About authentication to GitHub".
  */
 const shapes = [
   shape("gh[pousr]_", atLeast(36, "A-Za-z0-9")),
@@ -79,7 +79,7 @@ export function replaceSecrets(
   if (text.length < secretCharsMin) return text;
   const spans = [...spansIn(text, known), ...splitSpansIn(text, known)];
   let [result, end] = ["", 0];
-  for (const [from, to] of merged(spans)) {
+  for (const [from, to] of mergeSpans(spans)) {
     result += text.slice(end, from) + replacement(text.slice(from, to));
     end = to;
   }
@@ -140,7 +140,7 @@ function* keyLinesIn(text: string): Generator<Span> {
 /** The secrets that appear once the noise is gone, at their places in the text. */
 function splitSpansIn(text: string, known: Known): readonly Span[] {
   const clean = text.replace(noise, "");
-  const spans = clean.length === text.length ? [] : merged([...spansIn(clean, known)]);
+  const spans = clean.length === text.length ? [] : mergeSpans([...spansIn(clean, known)]);
   const gaps = text.matchAll(noise);
   let [gap, skipped] = [gaps.next(), 0];
   const placeOf = (at: number): number => {
@@ -152,7 +152,7 @@ function splitSpansIn(text: string, known: Known): readonly Span[] {
   return spans.map(([from, to]) => [placeOf(from), placeOf(to - 1) + 1]);
 }
 
-function merged(spans: readonly Span[]): readonly Span[] {
+function mergeSpans(spans: readonly Span[]): readonly Span[] {
   const result: [number, number][] = [];
   for (const [from, to] of spans.toSorted((a, b) => a[0] - b[0])) {
     const last = result.at(-1);

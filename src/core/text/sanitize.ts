@@ -1,6 +1,7 @@
-// Takes out of people's text what a reader of the rendered issue cannot see, before models read it.
+// Removes from people's text what a reader of the rendered issue cannot see, before models read it:
+// invisible characters, hidden markup and terminal codes.
 
-// § Invisible characters that belong to the spelling of a word or an emoji, and so hide nothing.
+// Invisible characters that belong to the spelling of a word or an emoji, and so hide nothing.
 
 const scripts = (names: string): string =>
   String.raw`(?!\p{Default_Ignorable_Code_Point})` +
@@ -13,7 +14,7 @@ const indic = scripts(
 );
 const unspaced = scripts("Thai Lao Khmer Myanmar");
 const emoji = String.raw`\p{Extended_Pictographic}`;
-const tagged = (code: string): string =>
+const asTags = (code: string): string =>
   code.replace(/./g, (letter) => String.fromCodePoint(0xe0000 + letter.charCodeAt(0)));
 
 /** Sources: Unicode UAX #31 §2.3 (joiners), UTS #51 (emoji), UTS #37 (variants of ideographs). */
@@ -27,7 +28,7 @@ const spelling = [
   String.raw`(?<=${emoji}[\uFE0F\p{Emoji_Modifier}]?)\u200D(?=${emoji})`,
   String.raw`(?<=${emoji})[\uFE0E\uFE0F]`,
   String.raw`(?<=[\d#*])\uFE0F(?=\u20E3)`,
-  String.raw`(?<=\u{1F3F4})(?:${["gbeng", "gbsct", "gbwls"].map(tagged).join("|")})\u{E007F}`,
+  String.raw`(?<=\u{1F3F4})(?:${["gbeng", "gbsct", "gbwls"].map(asTags).join("|")})\u{E007F}`,
 ].join("|");
 
 /**
@@ -37,7 +38,7 @@ const spelling = [
 export const invisiblePattern = (ranges: string): RegExp =>
   new RegExp(`(?=[${ranges}])(?:(?<spelling>${spelling})|[${ranges}])`, "gu");
 
-// § Takes out of people's text what a reader of the rendered issue cannot see, before models read it.
+// What is removed from Markdown and from plain text.
 
 /** Fillers, joiners, bidi, tags, variation selectors, C0 and C1 controls but tab and newline. */
 const invisible = invisiblePattern(
@@ -78,8 +79,11 @@ const unseenAttributes = new RegExp(
   "gi",
 );
 
-/** What starts first wins, as on the page: a comment in a code span is code, and the reverse. */
-const inline = (inSpan: string): RegExp =>
+/**
+ * Whichever starts first wins, as on the page: a comment in a code span is code, and a code span in
+ * a comment is hidden.
+ */
+const inlineMarkup = (inSpan: string): RegExp =>
   new RegExp(
     [
       `(?<kept>\\\\[!-~]|(?<ticks>\`+)(?!\`)(?:${inSpan}+?(?<!\`)\\k<ticks>(?!\`))?)`,
@@ -90,8 +94,8 @@ const inline = (inSpan: string): RegExp =>
     ].join("|"),
     "g",
   );
-const inParagraph = inline(String.raw`(?:[^\n]|\n(?![ \t]*(?:>|[-+*]\s|\d+[.)]\s)))`);
-const inTable = inline(String.raw`(?:[^\n|]|(?<=\\)\|)`);
+const inParagraph = inlineMarkup(String.raw`(?:[^\n]|\n(?![ \t]*(?:>|[-+*]\s|\d+[.)]\s)))`);
+const inTable = inlineMarkup(String.raw`(?:[^\n|]|(?<=\\)\|)`);
 const inHtml = new RegExp(`<!--[^]*?(?:-->|$)|${tag}`, "g");
 const tableRule = /^(?=.*\|)(?=.*-)[ \t>|:-]+$/m;
 /** Of what follows an opening fence, only the language has an effect on the page. */
@@ -113,7 +117,8 @@ export const sanitize = (markdown: string): { readonly text: string } => ({
 export const visibleBlocks = (markdown: string): readonly Block[] =>
   blocksOf(withLf(markdown)).map((one) => ({
     kind: one.kind,
-    text: one.kind === "prose" ? sanitizePlain(shown(one)) : sanitizeLog(shown(one)),
+    text:
+      one.kind === "prose" ? sanitizePlain(visibleTextOf(one)) : sanitizeLog(visibleTextOf(one)),
   }));
 
 /** For a title or other plain words: takes out only invisible characters and terminal codes. */
@@ -126,7 +131,7 @@ const withoutInvisible = (text: string): string => withLf(text).replace(invisibl
 
 const withLf = (text: string): string => text.toWellFormed().replace(/\r\n?/g, "\n");
 
-function shown({ kind, text }: Block): string {
+function visibleTextOf({ kind, text }: Block): string {
   if (kind === "indented") return text;
   if (kind === "fenced") return text.replace(fenceInfo, "$1");
   if (kind === "html") return withoutHidden(text, inHtml);
@@ -139,27 +144,27 @@ function withoutHidden(text: string, markup: RegExp): string {
   let from = 0;
   for (const match of text.matchAll(markup)) {
     const { kept, image, link, tag: element = "" } = match.groups ?? {};
-    result += decoded(text.slice(from, match.index));
+    result += decodeEntities(text.slice(from, match.index));
     result += kept ?? image ?? link ?? element.replace(unseenAttributes, "");
     from = match.index + match[0].length;
   }
-  return result + decoded(text.slice(from));
+  return result + decodeEntities(text.slice(from));
 }
 
-const decoded = (text: string): string =>
+const decodeEntities = (text: string): string =>
   text
     .replace(entities, (whole, hex?: string, dec?: string, name?: string) =>
-      name === undefined ? character(hex, dec) : (named[name] ?? whole),
+      name === undefined ? characterOf(hex, dec) : (named[name] ?? whole),
     )
     .normalize("NFC");
 
-function character(hex: string | undefined, dec: string | undefined): string {
+function characterOf(hex: string | undefined, dec: string | undefined): string {
   const point = hex === undefined ? Number(dec) : Number.parseInt(hex, 16);
   const valid = point > 0 && point <= 0x10ffff && !(point >= 0xd800 && point <= 0xdfff);
   return valid ? String.fromCodePoint(point) : "";
 }
 
-// § Markdown divided into code, raw HTML and prose; the blocks, joined by newlines, are the text.
+// Markdown divided into code, raw HTML and prose; the blocks, joined by newlines, are the text.
 
 export interface Block {
   readonly kind: "fenced" | "indented" | "html" | "prose";
@@ -198,13 +203,13 @@ export function blocksOf(markdown: string): readonly Block[] {
   const lines = markdown.split("\n").map(lineOf);
   const blocks: Block[] = [];
   let margin = 0;
-  let open: { readonly kind: Block["kind"]; readonly takes: Takes } | null = null;
+  let open: { readonly kind: Block["kind"]; readonly takes: Continues } | null = null;
   for (const line of lines) {
     const goesOn: boolean = open?.takes(line, margin) ?? false;
     if (!goesOn && line.indent === 0 && line.content !== "") margin = 0;
     const mayBeItem = (!goesOn || open?.kind === "prose") && line.text.search(/\S/) < margin + 4;
     if (line.isItem && mayBeItem) margin = line.indent;
-    if (open === null || !goesOn) open = opened(line, margin);
+    if (open === null || !goesOn) open = openBlock(line, margin);
     const before = goesOn ? `${blocks.pop()?.text ?? ""}\n` : "";
     blocks.push({ kind: open.kind, text: before + line.text });
   }
@@ -223,25 +228,28 @@ function lineOf(text: string): Line {
 }
 
 /** Whether the next line belongs to the block; `margin` is where the latest list item's text is. */
-type Takes = (line: Line, margin: number) => boolean;
+type Continues = (line: Line, margin: number) => boolean;
 
 const isBlank = (line: Line): boolean => line.content === "" && !line.isItem;
 
-function opened(first: Line, margin: number): { kind: Block["kind"]; takes: Takes } {
+function openBlock(first: Line, margin: number): { kind: Block["kind"]; takes: Continues } {
   if (isBlank(first)) return { kind: "prose", takes: () => false };
   if (first.indent >= margin + 4) {
-    const takes: Takes = (line) => isInside(line, first.depth, margin + 4);
+    const takes: Continues = (line) => isInside(line, first.depth, margin + 4);
     return { kind: "indented", takes };
   }
   const mark = fence.exec(first.content)?.[0];
-  if (mark !== undefined) return { kind: "fenced", takes: fenced(first, mark, margin) };
+  if (mark !== undefined) return { kind: "fenced", takes: continuesFence(first, mark, margin) };
   if (blockTag.test(first.content) || loneTag.test(first.content)) {
-    return { kind: "html", takes: html(first) };
+    return { kind: "html", takes: continuesHtml(first) };
   }
-  return { kind: "prose", takes: headingOrRule.test(first.content) ? () => false : paragraph };
+  return {
+    kind: "prose",
+    takes: headingOrRule.test(first.content) ? () => false : continuesParagraph,
+  };
 }
 
-const paragraph: Takes = (line, margin) =>
+const continuesParagraph: Continues = (line, margin) =>
   !isBlank(line) &&
   ((line.indent >= margin + 4 && !line.isItem) ||
     ![fence, blockTag, headingOrRule].some((start) => start.test(line.content)));
@@ -254,7 +262,7 @@ function isInside(line: Line, depth: number, indent: number): boolean {
   return column < 0 || column >= indent;
 }
 
-function fenced(first: Line, mark: string, margin: number): Takes {
+function continuesFence(first: Line, mark: string, margin: number): Continues {
   let closed = false;
   return (line) => {
     if (closed || !isInside(line, first.depth, Math.min(margin, first.indent))) return false;
@@ -265,7 +273,7 @@ function fenced(first: Line, mark: string, margin: number): Takes {
 }
 
 /** Up to a blank line or its own end, but never ended inside a comment. */
-function html(first: Line): Takes {
+function continuesHtml(first: Line): Continues {
   const verbatim = /^<(pre|script|style|textarea)\b/i.exec(first.content)?.[1]?.toLowerCase();
   const end = first.content.startsWith("<!--") ? "-->" : verbatim && `</${verbatim}>`;
   let last = first.text;
@@ -279,7 +287,7 @@ function html(first: Line): Takes {
   };
 }
 
-// § Terminal escape sequences, in the output of programs and in the text that people paste from it.
+// Terminal escape sequences, in the output of programs and in the text that people paste from it.
 
 /** ECMA-48, in its 7-bit and 8-bit forms. No sequence reaches beyond its line. */
 const sequence = [
