@@ -1,4 +1,5 @@
-// What the dashboard reads besides the journals: the inbox, the shared limits and the workers.
+// What the dashboard reads besides the journals: the inbox, the shared limits, the workers, and who
+// is signed in.
 import type { Instant } from "../core/kernel.ts";
 import type { Sum } from "../core/run/spend.ts";
 import type { DayLimits } from "./budget/ledger.ts";
@@ -70,9 +71,10 @@ export const slotUses = (all: readonly Slots[]): readonly LimitUse[] =>
       return { name: what, used, limit, unit: "slots", waiting, pausedMs };
     });
 
-// § The port through which the dashboard learns who a person is and which repositories they may see.
-
-/** The asynchronous methods reject with OutsideError. */
+/**
+ * Tells who a person is and which repositories they may see. The asynchronous methods reject with
+ * OutsideError.
+ */
 export interface SignIn {
   /** Where a person agrees to sign in. They come back to `back` with a code and the state. */
   address(back: string, state: string): string;

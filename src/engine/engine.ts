@@ -64,7 +64,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   }
 
   /**
-   * Appends and folds everything that was noted in this turn, then starts what became due.
+   * Appends and folds everything that was noted since the last time, then starts what became due.
    * @returns false when the run is not ours any more; then nothing was recorded.
    */
   function drain(loaded: LoadedRun): boolean {
@@ -87,12 +87,11 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     mark(loaded, event, before);
     loaded.conversations.removeAnswered(event);
     if (watch) watch(event, loaded.run, before);
-    const above = loaded.run.started.parent?.run;
-    const moved = loaded.run.phase.kind !== before.phase.kind;
-    if (moved) abortIfStopped(loaded, runs);
-    if (!above || !concernsParent(event, before, loaded.run)) return;
-    const parent = runs.get(above);
-    if (!parent) return dormant.wake(above, requestChildPolls);
+    const parentId = loaded.run.started.parent?.run;
+    if (loaded.run.phase.kind !== before.phase.kind) abortIfStopped(loaded, runs);
+    if (!parentId || !concernsParent(event, before, loaded.run)) return;
+    const parent = runs.get(parentId);
+    if (!parent) return dormant.wake(parentId, requestChildPolls);
     requestPoll(parent, loaded.run);
     queueMicrotask(() => drain(parent));
   }
@@ -191,8 +190,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   }
 
   function retire(loaded: LoadedRun): void {
-    const moving = allDue(loaded.run).some((one) => one.due < Infinity);
-    if (loaded.inFlight.size > 0 || moving) return;
+    const hasWork = allDue(loaded.run).some((one) => one.due < Infinity);
+    if (loaded.inFlight.size > 0 || hasWork) return;
     unload(loaded);
     const [run, phase] = [loaded.run.started.run, loaded.run.phase.kind];
     recovery.guarded(() => {
@@ -209,13 +208,13 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     loaded.steps.set(action, null);
     heartbeat.start();
     running.begin(action, loaded.run.started.run, key);
-    const held = actions[action.kind].access === "compute" && awaitsStop(loaded.run, runs);
-    (held ? Promise.resolve([]) : perform(loaded, action)).then(
-      (events) => finished(loaded, action, key, events),
+    const isHeld = actions[action.kind].access === "compute" && awaitsStop(loaded.run, runs);
+    (isHeld ? Promise.resolve([]) : perform(loaded, action)).then(
+      (events) => finishAction(loaded, action, key, events),
       (error: unknown) =>
         error instanceof Aborted
-          ? finished(loaded, action, key, [])
-          : finished(loaded, action, key, [failure(loaded.run, key, error, clock.now(), log)]),
+          ? finishAction(loaded, action, key, [])
+          : finishAction(loaded, action, key, [failure(loaded.run, key, error, clock.now(), log)]),
     );
   }
 
@@ -228,7 +227,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   };
   const perform = openPerformer(ports, agents, spending, { start, read, tell });
 
-  function finished(
+  function finishAction(
     loaded: LoadedRun,
     action: Action,
     key: string,
@@ -251,7 +250,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   }
 
   /** Loads the run from the journal if needed; the outcomes of its earlier actions are unknown. */
-  function take(id: RunId): LoadedRun | null {
+  function loadRun(id: RunId): LoadedRun | null {
     const known = runs.get(id);
     if (known) return known;
     const folded = foldOpen(id);
@@ -272,7 +271,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   }
 
   function resumeRun(id: RunId): void {
-    const loaded = take(id);
+    const loaded = loadRun(id);
     if (loaded) queueMicrotask(() => drain(loaded));
   }
 
@@ -319,7 +318,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
 
   async function tell(id: RunId, event: Event): Promise<boolean> {
     const run = read(id);
-    const loaded = run === null || isOver(run) ? null : take(id);
+    const loaded = run === null || isOver(run) ? null : loadRun(id);
     if (loaded === null) return false;
     loaded.noted.push(event);
     if (!drain(loaded)) throw notRecorded();
@@ -360,10 +359,10 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
         loaded.cancelTimer();
         abort(loaded);
       }
-      const whole = await running.settled();
+      const isSettled = await running.settled();
       for (const loaded of runs.values()) if (loaded.noted.length > 0) drain(loaded);
       await ports.journal.flush();
-      if (!whole) unloadAll();
+      if (!isSettled) unloadAll();
     },
   };
 }

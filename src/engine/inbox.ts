@@ -54,32 +54,31 @@ export interface Inbox {
   figures(): Figures | Promise<Figures>;
 }
 
-// § The order in which waiting deliveries are handled: repositories in turn, each by due time.
-
 export interface Queued {
   /** 0 for a delivery about the app or an installation. */
   readonly repository: number;
   readonly due: Instant;
 }
 
+/** A fair queue of waiting deliveries: one repository after the other, and each by due time. */
 export class InboxQueue<T extends Queued> {
-  /** In the order of their turns. */
-  readonly #lines = new Map<number, T[]>();
+  /** By repository; the one that is served next comes first. */
+  readonly #queues = new Map<number, T[]>();
 
   add(one: T): void {
-    const line = this.#lines.get(one.repository) ?? [];
-    line.splice(line.findLastIndex(({ due }) => due <= one.due) + 1, 0, one);
-    this.#lines.set(one.repository, line);
+    const queue = this.#queues.get(one.repository) ?? [];
+    queue.splice(queue.findLastIndex(({ due }) => due <= one.due) + 1, 0, one);
+    this.#queues.set(one.repository, queue);
   }
 
-  /** Removes the next one that is due; its repository's next turn comes after all others'. */
+  /** Removes the next one that is due; its repository then goes behind all others. */
   take(now: Instant): T | null {
-    for (const [repository, line] of this.#lines) {
-      const [first] = line;
+    for (const [repository, queue] of this.#queues) {
+      const [first] = queue;
       if (!first || first.due > now) continue;
-      line.shift();
-      this.#lines.delete(repository);
-      if (line.length > 0) this.#lines.set(repository, line);
+      queue.shift();
+      this.#queues.delete(repository);
+      if (queue.length > 0) this.#queues.set(repository, queue);
       return first;
     }
     return null;
@@ -87,14 +86,15 @@ export class InboxQueue<T extends Queued> {
 
   dueAt(): Instant | null {
     let soonest = Infinity;
-    for (const [first] of this.#lines.values()) soonest = Math.min(soonest, first?.due ?? Infinity);
+    for (const [first] of this.#queues.values())
+      soonest = Math.min(soonest, first?.due ?? Infinity);
     return soonest === Infinity ? null : soonest;
   }
 
   /** @returns what waited for the repositories. */
   remove(wanted: (repository: number) => boolean): T[] {
-    const lines = [...this.#lines].filter(([repository]) => wanted(repository));
-    for (const [repository] of lines) this.#lines.delete(repository);
-    return lines.flatMap(([, line]) => line);
+    const queues = [...this.#queues].filter(([repository]) => wanted(repository));
+    for (const [repository] of queues) this.#queues.delete(repository);
+    return queues.flatMap(([, queue]) => queue);
   }
 }

@@ -24,6 +24,68 @@ import type { Around } from "./log.ts";
 import { redact } from "./secrets.ts";
 import type { DayStore, Learned } from "./stores.ts";
 
+export interface Ports {
+  readonly clock: Clock;
+  readonly journal: Journal;
+  readonly model: Model;
+  /** Null where nothing may be executed: then only CI verifies. */
+  readonly sandbox: Sandbox | null;
+  repository(ref: RepositoryRef): Repository;
+  /** What repositories spend on each day; absent: counted until the process ends. */
+  readonly days?: DayStore;
+  /** For a command whose journal has no earlier runs; absent: those of the journal. */
+  readonly setups?: KnownSetups | undefined;
+  /** How many repositories are worked on, and how many polled, at once; absent: all. */
+  readonly repositoriesAtOnce?: number;
+  /** Idle runs beyond so many leave memory until they are due; absent: all open runs are loaded. */
+  readonly loadedMax?: number;
+  /** For metrics and traces. */
+  readonly around?: Around | undefined;
+}
+
+/**
+ * An external service failed. It is recorded as an event, and the run's state decides on a retry.
+ */
+export class OutsideError extends Error {
+  override readonly name = "OutsideError";
+  /** `none` = certainly not done; `unknown` = it may have been done: look before doing it again. */
+  readonly outcome: "none" | "unknown";
+  /** What the other side asked us to wait, in milliseconds. */
+  readonly retryAfterMs: number | null;
+  /** True when trying again cannot help before a person acts (permission, archived, gone). */
+  readonly lasting: boolean;
+  /** The run's model that said so, by its index, when others may be asked in its place. */
+  readonly model: number | null;
+  /** The unit that alone is concerned, by its index. */
+  readonly unit: number | null;
+  /** The limit of the run that a model call would exceed. */
+  readonly budget: BudgetLimit | null;
+
+  constructor(
+    message: string,
+    more: {
+      readonly outcome: "none" | "unknown";
+      readonly retryAfterMs?: number | null;
+      readonly lasting?: boolean;
+      readonly model?: number;
+      readonly unit?: number | null;
+      readonly budget?: BudgetLimit;
+      readonly cause?: unknown;
+    },
+  ) {
+    super(redact(message), { cause: more.cause });
+    this.outcome = more.outcome;
+    this.retryAfterMs = more.retryAfterMs ?? null;
+    this.lasting = more.lasting ?? false;
+    this.model = more.model ?? null;
+    this.unit = more.unit ?? null;
+    this.budget = more.budget ?? null;
+  }
+}
+
+/** GitHub refused a push because of the workflow files in it. */
+export class WorkflowRefused extends OutsideError {}
+
 export interface Clock {
   now(): Instant;
   /** Calls `wake` once at or after the instant. @returns a function that cancels it. */
@@ -81,8 +143,8 @@ export interface Journal {
   /** Every run, newest first. A store may leave out those that the caller does not need. */
   all(needed?: { readonly repositoryId?: number; readonly countMax?: number }): readonly RunId[];
   /**
-   * The runs of one issue, newest first, and whether each was ended. Costs what the issue has of
-   * them, however many runs the journal holds: every label and every comment asks.
+   * The runs of one issue, newest first, and whether each was ended. Every label and every comment
+   * asks for them, so the cost must not grow with the number of runs in the journal.
    */
   ofIssue(repositoryId: number, issue: number): readonly RunKept[];
 }
@@ -90,7 +152,7 @@ export interface Journal {
 export interface Model {
   /**
    * One answer. Never rejects: what went wrong is a Sample too. Never retries by itself.
-   * @param ended once it is aborted, nobody waits for the answer: failed, then, at once.
+   * @param ended once it is aborted, the call returns a failed Sample at once.
    */
   sample(prompt: Prompt, draw: Draw, ended?: AbortSignal): Promise<Sample>;
   /** The most that one sample of this prompt can cost, in millionths of a dollar. */
@@ -109,6 +171,14 @@ export interface Thinking {
   readonly reservedTokens: number;
   /** What it may take on top. Calls run concurrently only while budgets have room for that. */
   readonly headroom: Sum;
+}
+
+/** What setup agents have found out about one repository. */
+export interface KnownSetups {
+  /** Newest first. */
+  read(): Promise<readonly Setup[]>;
+  /** Never throws. */
+  keep(setup: Setup): void;
 }
 
 export interface CommitDraft {
@@ -284,76 +354,6 @@ export interface Repository {
   readonly advisories?: (query: AdvisoryQuery) => Promise<readonly Advisory[]>;
 }
 
-/** What setup agents have found out about one repository. */
-export interface KnownSetups {
-  /** Newest first. */
-  read(): Promise<readonly Setup[]>;
-  /** Never throws. */
-  keep(setup: Setup): void;
-}
-
-export interface Ports {
-  readonly clock: Clock;
-  readonly journal: Journal;
-  readonly model: Model;
-  /** Null where nothing may be executed: then only CI verifies. */
-  readonly sandbox: Sandbox | null;
-  repository(ref: RepositoryRef): Repository;
-  /** What repositories spend on each day; absent: counted until the process ends. */
-  readonly days?: DayStore;
-  /** For a command whose journal has no earlier runs; absent: those of the journal. */
-  readonly setups?: KnownSetups | undefined;
-  /** How many repositories are worked on, and how many polled, at once; absent: all. */
-  readonly repositoriesAtOnce?: number;
-  /** Idle runs beyond so many leave memory until they are due; absent: all open runs are loaded. */
-  readonly loadedMax?: number;
-  /** For metrics and traces. */
-  readonly around?: Around | undefined;
-}
-
-/**
- * An external service failed. It is recorded as an event, and the run's state decides on a retry.
- */
-export class OutsideError extends Error {
-  override readonly name = "OutsideError";
-  /** `none` = certainly not done; `unknown` = it may have been done: look before doing it again. */
-  readonly outcome: "none" | "unknown";
-  /** What the other side asked us to wait, in milliseconds. */
-  readonly retryAfterMs: number | null;
-  /** True when trying again cannot help before a person acts (permission, archived, gone). */
-  readonly lasting: boolean;
-  /** The run's model that said so, by its index, when others may be asked in its place. */
-  readonly model: number | null;
-  /** The unit that alone is concerned, by its index. */
-  readonly unit: number | null;
-  /** The limit of the run that a model call would exceed. */
-  readonly budget: BudgetLimit | null;
-
-  constructor(
-    message: string,
-    more: {
-      readonly outcome: "none" | "unknown";
-      readonly retryAfterMs?: number | null;
-      readonly lasting?: boolean;
-      readonly model?: number;
-      readonly unit?: number | null;
-      readonly budget?: BudgetLimit;
-      readonly cause?: unknown;
-    },
-  ) {
-    super(redact(message), { cause: more.cause });
-    this.outcome = more.outcome;
-    this.retryAfterMs = more.retryAfterMs ?? null;
-    this.lasting = more.lasting ?? false;
-    this.model = more.model ?? null;
-    this.unit = more.unit ?? null;
-    this.budget = more.budget ?? null;
-  }
-}
-
-/** GitHub refused a push because of the workflow files in it. */
-export class WorkflowRefused extends OutsideError {}
-
 /** For repositories that have no branch rules and no merge queue. */
 export const unruled = {
   rules: () => Promise.resolve(noRules),
@@ -362,7 +362,7 @@ export const unruled = {
   openPulls: () => Promise.resolve([]),
 } satisfies Partial<Repository>;
 
-// § The parts of the Repository port that tell what is wrong with a pull request.
+// The parts of `Repository` that tell what is wrong with a pull request.
 
 interface WorkflowRun extends WorkflowAttempt {
   /** The id of its check suite. */
@@ -405,7 +405,7 @@ export interface RemarkPort {
   reply(pull: number, thread: number, marker: string, body: string): Promise<void>;
 }
 
-// § The port through which a repository's past commits are read.
+// The part of `Repository` that reads past commits.
 
 interface Bounds {
   /** Of what one call holds in memory. */
@@ -427,7 +427,7 @@ export interface PastReader {
   files(ids: readonly string[], bounds: Bounds): Promise<ReadonlyMap<string, Uint8Array> | null>;
 }
 
-// § The port through which a run reads what its issue refers to.
+// The part of `Repository` that reads what an issue refers to.
 
 /** Why a file was not read, as a clause in lowercase. */
 interface Miss {
@@ -442,7 +442,7 @@ export type Bytes = Result<Uint8Array, Miss>;
 export interface Trust {
   /** The author of the run's issue; null for an issue file, or if the account is gone. */
   readonly author: Actor | null;
-  /** Who set the run off has not seen what was written or edited later. */
+  /** The person who started the run has not seen what was written or edited later. */
   readonly until: Instant;
 }
 

@@ -1,8 +1,9 @@
-// Where the money spent on each day is kept, and which day an instant belongs to.
+// The ports for what is kept beside the journal: daily spending, takeovers, welcomes, and what
+// several processes share.
 import type { Instant } from "../core/kernel.ts";
 
 /**
- * Where the sums are kept. The changes of one process to one day apply in the order of their
+ * What is spent on each day. The changes of one process to one day apply in the order of their
  * calls, and are durable when they resolve. Every method fails with OutsideError.
  */
 export interface DayStore {
@@ -61,18 +62,20 @@ export function memoryDays(days = new Map<string, number>()): DayStore {
   };
 }
 
-// § Where the App keeps what it knows of each repository that it took over from the Action.
-
-/** Calls are synchronous and throw OutsideError. A write is durable before the next to GitHub. */
+/**
+ * What the App knows of each repository that it took over from the Action. Calls are synchronous
+ * and throw OutsideError. A write is durable before the next to GitHub.
+ */
 export interface TakeoverStore {
   /** JSON; null for a repository that was never taken over. */
   read(repository: number): string | null;
   write(repository: number, json: string): void;
 }
 
-// § Where the App keeps the repositories that wait for their labels or welcome issue.
-
-/** Calls are synchronous and throw if they fail. A write is durable before the next to GitHub. */
+/**
+ * The repositories that wait for their labels or welcome issue. Calls are synchronous and throw if
+ * they fail. A write is durable before the next to GitHub.
+ */
 export interface WelcomeStore {
   /** JSON, one for each repository that waits. */
   waiting(): readonly string[];
@@ -82,8 +85,7 @@ export interface WelcomeStore {
   end(repository: number, isWelcomed: boolean): void;
 }
 
-// § The repositories that this process works on, where several processes divide them.
-
+/** The repositories that this process works on, where several processes divide them. */
 export interface Share {
   /**
    * Does the job if this process owns the repository, and keeps the repository until it is done.
@@ -97,14 +99,13 @@ export interface Share {
 /** The share of a process that is alone. */
 export const everything: Share = { ifOwned: (_, job) => job(), announce: () => {} };
 
-// § What a model client has found out about a server, which the clients of several workers share.
-
 /** The thinking that one answer was billed for beyond its output limit. */
 export interface Thought {
   readonly at: Instant;
   readonly tokens: number;
 }
 
+/** What a model client has found out about a server. The clients of all workers share it. */
 export interface Learned {
   /** Fields of a request that the server refuses. */
   readonly unsupported: readonly string[];

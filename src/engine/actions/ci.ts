@@ -19,7 +19,7 @@ import { actionsApp } from "../../core/run/workflow-token.ts";
 import { triage, type Polled } from "../../features/red-ci/engine.ts";
 import type { GitHubContext } from "./context.ts";
 
-interface Asked {
+interface CiQuery {
   readonly head: Sha;
   /** The branch of the pull request. */
   readonly branch: string;
@@ -39,38 +39,42 @@ const looksForFirstReport = 5;
 const bySandbox = { ci: "green", because: "the sandbox gates this unit", failed: [] } as const;
 
 /** Red only for a failure of the change itself. Throws OutsideError when GitHub cannot be read. */
-export async function pollCi(asked: Asked, context: GitHubContext): Promise<Polled> {
-  const { head } = asked;
-  const last = asked.last?.head === head ? asked.last : null;
-  const found = await read({ ...asked, last }, context);
+export async function pollCi(query: CiQuery, context: GitHubContext): Promise<Polled> {
+  const { head } = query;
+  const last = query.last?.head === head ? query.last : null;
+  const found = await readChecks({ ...query, last }, context);
   return found.ci === "red" ? await triage(found.failed, { head, last }, context) : found;
 }
 
-async function read(asked: Asked, context: GitHubContext): Promise<Polled> {
+async function readChecks(query: CiQuery, context: GitHubContext): Promise<Polled> {
   const { run, github } = context;
   const { config, otherCi } = run.started;
-  const { last } = asked;
-  const checks = await github.checks(asked.head);
+  const { last } = query;
+  const checks = await github.checks(query.head);
   const verdict = readCi(checks, config.checks.required);
   const because = ciSummary(verdict);
   if (verdict.kind === "red") return { ci: "red", because, failed: verdict.failed };
-  if (!asked.demanded && !otherCi) return bySandbox;
+  if (!query.demanded && !otherCi) return bySandbox;
   const { required } = config.checks;
   const counts = required.length === 0 ? isCi : (one: Checks[number]) => isNamed(one, required);
-  const isAbsent = !asked.demanded && usesSandbox(run) && !checks.some(counts);
-  if (isAbsent) return firstReport([], last, context, () => bySandbox);
-  if (asked.isIdle && last?.ci === "green" && last.because === because) {
+  const isAbsent = !query.demanded && usesSandbox(run) && !checks.some(counts);
+  if (isAbsent) return holdForFirstReport([], last, context, () => bySandbox);
+  if (query.isIdle && last?.ci === "green" && last.because === because) {
     return { ci: "green", because, failed: [] };
   }
-  return await settle(checks, asked, context);
+  return await readDemandedChecks(checks, query, context);
 }
 
 const isNamed = (check: Checks[number], names: readonly { readonly name: string }[]): boolean =>
   names.some(({ name }) => name === check.name);
 
-/** The reading of a commit whose CI must pass. */
-async function settle(first: Checks, asked: Asked, context: GitHubContext): Promise<Polled> {
-  const { head, branch, last, isReused, demanded } = asked;
+/** Reads the checks of a commit whose CI must pass, and asks GitHub whether more will come. */
+async function readDemandedChecks(
+  first: Checks,
+  query: CiQuery,
+  context: GitHubContext,
+): Promise<Polled> {
+  const { head, branch, last, isReused, demanded } = query;
   const { run, github, now } = context;
   const { config, pace } = run.started;
   const { required } = config.checks;
@@ -85,24 +89,24 @@ async function settle(first: Checks, asked: Asked, context: GitHubContext): Prom
   const soon = Math.ceil(pace.lookMs / 4);
   // No event tells a job that GitHub has created the runs since, so it looks once more.
   if (mayBeHeld && !certain && last === null) {
-    return { ...pending(ciSummary(early)), confirmAt: now() + soon };
+    return { ...pendingReading(ciSummary(early)), confirmAt: now() + soon };
   }
   // A workflow that ended between the two reads must not hide its last check.
   const checks = asks && running.length === 0 ? await github.checks(head) : first;
   const verdict = readCi(checks, required, running);
   const because = ciSummary(verdict);
   if (verdict.kind === "red") return { ci: "red", because, failed: verdict.failed };
-  if (verdict.kind === "pending") return pending(because, verdict.awaited);
+  if (verdict.kind === "pending") return pendingReading(because, verdict.awaited);
   const ran = verdict.passed.filter((one) => required.length > 0 || isCi(one));
   const hasSuccess = ran.some(({ conclusion }) => conclusion === "success");
   if (!usesSandbox(run) && !hasSuccess) {
-    return pending(`no check has run the code, and there is no sandbox (${because})`);
+    return pendingReading(`no check has run the code, and there is no sandbox (${because})`);
   }
   if (run.findings?.test.part && ciRunsTheRest(run) && !hasSuccess) {
-    return pending(`no check has run the tests that the sandbox left out (${because})`);
+    return pendingReading(`no check has run the tests that the sandbox left out (${because})`);
   }
   if (demanded && mayLackPushJobs(run, verdict.passed)) {
-    return pending(
+    return pendingReading(
       `no job has succeeded, and a workflow's token starts none by a push (${because})`,
     );
   }
@@ -110,7 +114,7 @@ async function settle(first: Checks, asked: Asked, context: GitHubContext): Prom
     ...(certain && !isReused ? { ci: "green", because } : confirm(because, last, now(), soon)),
     failed: [],
   });
-  return required.length > 0 ? passed() : firstReport(checks, last, context, passed);
+  return required.length > 0 ? passed() : holdForFirstReport(checks, last, context, passed);
 }
 
 /** Whether the checks that are missing could be those of workflow runs that wait for approval. */
@@ -125,7 +129,7 @@ function mayAwaitApproval(checks: Checks, last: CiReading | null, { started }: R
 }
 
 const awaitingApproval = (unapproved: readonly Unapproved[]): Polled => ({
-  ...pending(`approval is needed to run ${unapproved.map(({ name }) => name).join(", ")}`),
+  ...pendingReading(`approval is needed to run ${unapproved.map(({ name }) => name).join(", ")}`),
   unapproved,
 });
 
@@ -137,7 +141,7 @@ function mayLackPushJobs({ started }: Run, passed: Checks): boolean {
   return !counted.some(({ conclusion }) => conclusion === "success");
 }
 
-const pending = (because: string, awaited?: readonly string[]): Polled => ({
+const pendingReading = (because: string, awaited?: readonly string[]): Polled => ({
   ci: "pending",
   because,
   ...(awaited && { awaited }),
@@ -145,7 +149,7 @@ const pending = (because: string, awaited?: readonly string[]): Polled => ({
 });
 
 /** Holds `otherwise` back for a while if an expected CI system has posted none of the checks. */
-function firstReport(
+function holdForFirstReport(
   checks: Checks,
   last: CiReading | null,
   { run, now }: GitHubContext,
@@ -157,5 +161,5 @@ function firstReport(
   const because = `waiting for a first report from ${silent.join(", ")}`;
   const waitMs = Math.min(looksForFirstReport * pace.lookMs, config.limits.ciMinutes * 60_000);
   const confirmAt = (last?.because === because ? last.confirmAt : undefined) ?? now() + waitMs;
-  return now() < confirmAt ? { ...pending(because), confirmAt } : { ...otherwise(), silent };
+  return now() < confirmAt ? { ...pendingReading(because), confirmAt } : { ...otherwise(), silent };
 }

@@ -1,4 +1,5 @@
-// The actions of an election: drawing a sample and observing a version of the code.
+// The actions of an election, which draw a sample or observe a version of the code, and the paid
+// model calls through which an agent works.
 import { thinkingUsedUp } from "../../core/prompts/tools.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { replacementsFor } from "../../core/run/models.ts";
@@ -69,9 +70,10 @@ export async function observe(
   return [{ kind: "observed", at: now(), unit, attempt, observation }];
 }
 
-// § The model calls of one agent in a run: which model it asks, and how each call is paid for.
-
-/** Whether none of the run's models is configured any more. The action must then start again. */
+/**
+ * Records replacements if none of the run's models is configured any more.
+ * @returns whether that is so; the action must then start again.
+ */
 export function replacesModels({ loaded, ports, agents, spending }: ActionContext): boolean {
   const names = replacementsFor(loaded.run, agents.models);
   // All samples that are due get here, and start again once the first has recorded it.
@@ -81,7 +83,8 @@ export function replacesModels({ loaded, ports, agents, spending }: ActionContex
 }
 
 /**
- * `blind` collects the models that took no images.
+ * Chooses an agent's model and pays for each of its calls. `blind` collects the models that took no
+ * images.
  * @param conversation its name, such as "ballot 2", where the action has several.
  */
 export function openCalls(
@@ -98,7 +101,7 @@ export function openCalls(
   const paidCall: Call = async (prompt) => {
     signal.throwIfAborted();
     const sent = () => (loaded.raisedLimits.has(drawn.model) ? withRaisedLimit(prompt) : prompt);
-    // Nothing is awaited between this check and the reservation in `call`.
+    // Nothing is awaited between this check and the reservation in `callModel`.
     while (mustWait(sent(), drawn.how, unit, loaded, ports)) {
       await loaded.headroom.released(signal);
       signal.throwIfAborted();

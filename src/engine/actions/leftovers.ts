@@ -54,11 +54,10 @@ const unitBranchesOf = (run: Run, runs: Runs): readonly MergedBranch[] =>
     return [...(inner ? unitBranchesOf(inner, runs) : []), own];
   });
 
-// § Closes a pull request of a closed issue, for live runs and for those that have ended.
-
 /**
- * One with somebody else's commits stays open: an issue's author can close the issue without any
- * permission, and must not discard a maintainer's work that way. Throws OutsideError.
+ * Closes a pull request of a closed issue. One with somebody else's commits stays open: an issue's
+ * author can close the issue without any permission, and must not discard a maintainer's work that
+ * way. Throws OutsideError.
  * @returns whether it is closed without a merge now.
  */
 export async function closeUntouchedPull(github: Repository, number: number): Promise<boolean> {

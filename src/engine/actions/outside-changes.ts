@@ -1,5 +1,5 @@
 // Turns changes that others made to branches and pull requests into events.
-import { assert, type Instant, type Sha } from "../../core/kernel.ts";
+import { assert, type Instant, type Sha, shortSha } from "../../core/kernel.ts";
 import { keyOf, type Action } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -7,16 +7,16 @@ import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { OutsideError, type PullState } from "../ports.ts";
 import type { GitHubContext } from "./context.ts";
 
-/** What was found, as far as nothing larger explains it. */
-type Found = Pick<EventOf<"displaced">, "because" | "detail">;
+/** What seems to have happened to a unit. A deleted branch can be the real cause. */
+type Symptom = Pick<EventOf<"displaced">, "because" | "detail">;
 
 /**
- * Looks for the cause behind what was found: the run branch is gone, the unit's branch is gone, or
- * a person did exactly that. Throws OutsideError when GitHub cannot say.
+ * The event for a unit whose branch or pull request is not as Quorum left it. If the run branch or
+ * the unit's branch was deleted, it reports that instead of the symptom. Throws OutsideError.
  */
 export async function displaced(
   unit: number,
-  found: Found,
+  symptom: Symptom,
   { run, github, now }: GitHubContext,
 ): Promise<EventOf<"displaced" | "lineMoved">> {
   const target = await github.head(run.branch.name);
@@ -26,7 +26,7 @@ export async function displaced(
   const branch = branchOf(run, unit);
   const head = await github.head(branch);
   const what = { kind: "displaced", at: now(), unit, attempt: state.attempt, head } as const;
-  if (head !== null) return { ...what, ...found };
+  if (head !== null) return { ...what, ...symptom };
   const detail = `somebody deleted ${branch}; \`/quorum retry\` pushes it again`;
   return { ...what, because: "branch gone", detail };
 }
@@ -38,7 +38,7 @@ export function pushedTo(
   head: Sha,
   now: Instant,
 ): EventOf<"displaced"> {
-  const detail = `somebody pushed ${head.slice(0, 12)}; \`/quorum retry\` builds on top of it`;
+  const detail = `somebody pushed ${shortSha(head)}; \`/quorum retry\` builds on top of it`;
   return { kind: "displaced", at: now, unit, attempt, because: "branch moved", detail, head };
 }
 
@@ -87,7 +87,10 @@ export async function adopted(
   return [{ kind: "merged", at: now(), unit, head: pull.head, commit, line: seen }];
 }
 
-/** For a state that GitHub passes through on its way to another: it counts only on a retry. */
+/**
+ * Makes the action's first try fail, for a state that GitHub may only be passing through. If the
+ * retry still sees that state, it is believed.
+ */
 export function lookTwice(run: Run, action: Action, because: string): void {
   if (run.retries.has(keyOf(action))) return;
   throw new OutsideError(because, { outcome: "none", retryAfterMs: run.started.pace.quietMs / 4 });

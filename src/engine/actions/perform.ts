@@ -111,13 +111,13 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
         return (github ??= ports.repository(repository));
       },
     };
-    const perform = () => performers[action.kind](action, context);
-    return actions[action.kind].readsChildRuns ? loading(perform) : perform();
+    const work = () => performers[action.kind](action, context);
+    return actions[action.kind].readsChildRuns ? loading(work) : work();
   };
   const { around } = ports;
-  const open = () => openRepositorySlots(ports.repositoriesAtOnce ?? Infinity, ports.clock);
+  const openSlots = () => openRepositorySlots(ports.repositoriesAtOnce ?? Infinity, ports.clock);
   // After a downtime every poll is due, and commands would wait behind their requests.
-  const slots = { compute: open(), poll: open(), read: null, write: null };
+  const slots = { compute: openSlots(), poll: openSlots(), read: null, write: null };
   return (loaded: LoadedRun, action: Action) => {
     const [{ run }, { signal }] = [loaded, loaded.work];
     const own = () => perform(loaded, action, { run, signal });

@@ -1,4 +1,4 @@
-// The actions on a unit's branch and pull request, from the push to the gate's check.
+// The actions on a unit's branch and pull request, from the push to the merge.
 import type { Sha } from "../../core/kernel.ts";
 import { gateCheck } from "../../core/report/gate.ts";
 import { commitMessage, unitPull } from "../../core/report/pull-request.ts";
@@ -62,7 +62,7 @@ export async function push(action: ActionOf<"push">, context: TreeContext): Outc
   if (head === state.branch) {
     throw new OutsideError(`GitHub does not show yet where ${branch} moved`, { outcome: "none" });
   }
-  const earlier = await unrecordedPush(unit, head, context);
+  const earlier = await recognizeOwnPush(unit, head, context);
   if (earlier) return [earlier];
   const detail = `somebody else moved ${branch}; \`/quorum retry\` builds on top of it`;
   return [await displaced(unit, { because: "branch moved", detail }, context)];
@@ -74,6 +74,40 @@ async function parentsOf({ branch, manual }: UnitState, onto: Sha, { github }: G
   const isCurrent = !manual && (await github.compare(onto, branch)).base === onto;
   return isCurrent ? ([branch] as const) : ([branch, onto] as const);
 }
+
+/**
+ * A push can succeed while its response is lost. If the target branch moves before the retry, that
+ * push is never repeated, and its commit would be mistaken for somebody else's.
+ * @returns the missing event, if `head` is exactly the unit's change on a known head of the target.
+ */
+async function recognizeOwnPush(
+  unit: number,
+  head: Sha | null,
+  { run, github, trees, now }: TreeContext,
+): Promise<EventOf<"pushed"> | null> {
+  const state = run.units[unit];
+  const { head: target, heads } = run.branch;
+  if (state?.phase.kind !== "elected" || !head || !target || head === state.branch) return null;
+  const found = await github.compare(target, head).catch((error: unknown) => {
+    // An unrelated history can never be compared, and must not block the whole run.
+    const isRepeated = [...run.retries].some(
+      ([key, { times }]) => key.split("/")[1] === String(unit) && times >= 2,
+    );
+    if (error instanceof OutsideError && (error.lasting || isRepeated)) return null;
+    throw error;
+  });
+  const { push } = state.phase;
+  const newer = push ? heads.slice(0, heads.indexOf(push.onto)) : heads;
+  if (!found || found.commits.length > 0 || !newer.includes(found.base)) return null;
+  const built = await trees.built(run, unit, found.base);
+  if (!built.ok || changesBetween(built.value.tree, await trees.at(run, head)).length > 0)
+    return null;
+  return { kind: "pushed", at: now(), unit, attempt: state.attempt, head, onto: found.base };
+}
+
+/** Call it before an attempt is given up: the next one would not recognize this one's commit. */
+export const pushToRemember = async (unit: number, context: TreeContext) =>
+  await recognizeOwnPush(unit, await context.github.head(branchOf(context.run, unit)), context);
 
 const pullDraft = (run: Run, unit: number): PullDraft => ({
   ...unitPull(run, unit),
@@ -132,7 +166,7 @@ export async function pollPull(
         outcome: "none",
       });
     }
-    const own = await unrecordedPush(unit, pull.head, context);
+    const own = await recognizeOwnPush(unit, pull.head, context);
     return [own ?? pushedTo(unit, attempt, pull.head, now())];
   }
   const last = state.phase.kind === "elected" ? state.phase.status : null;
@@ -186,7 +220,7 @@ export async function postGate(
   const planUnit = run.plan.units[unit];
   if (!planUnit) return [];
   const pull = run.units[unit]?.pull;
-  // Now a person is really asked, so it is no longer a draft.
+  // The gate asks a person to review the pull request, so it must not stay a draft.
   if (pull && conclusion === "action_required" && draftsInto(run, run.branch.name)) {
     await github.describe(pull, pullDraft(run, unit));
   }
@@ -201,43 +235,8 @@ export async function postGate(
   return [{ kind: "gatePosted", at: now(), unit, head, conclusion }];
 }
 
-// § A push can succeed while its response is lost. If the target branch moves before the retry, the
-// same push is never repeated, and its commit would be mistaken for somebody else's.
-
-/** The missing event, if `head` is exactly the unit's change on a known head of the target. */
-async function unrecordedPush(
-  unit: number,
-  head: Sha | null,
-  { run, github, trees, now }: TreeContext,
-): Promise<EventOf<"pushed"> | null> {
-  const state = run.units[unit];
-  const { head: target, heads } = run.branch;
-  if (state?.phase.kind !== "elected" || !head || !target || head === state.branch) return null;
-  const found = await github.compare(target, head).catch((error: unknown) => {
-    // An unrelated history can never be compared, and must not block the whole run.
-    const isRepeated = [...run.retries].some(
-      ([key, { times }]) => key.split("/")[1] === String(unit) && times >= 2,
-    );
-    if (error instanceof OutsideError && (error.lasting || isRepeated)) return null;
-    throw error;
-  });
-  const { push } = state.phase;
-  const newer = push ? heads.slice(0, heads.indexOf(push.onto)) : heads;
-  if (!found || found.commits.length > 0 || !newer.includes(found.base)) return null;
-  const built = await trees.built(run, unit, found.base);
-  if (!built.ok || changesBetween(built.value.tree, await trees.at(run, head)).length > 0)
-    return null;
-  return { kind: "pushed", at: now(), unit, attempt: state.attempt, head, onto: found.base };
-}
-
-/** The same before an attempt is given up: the next one would not recognize this one's commit. */
-export const pushToRemember = async (unit: number, context: TreeContext) =>
-  await unrecordedPush(unit, await context.github.head(branchOf(context.run, unit)), context);
-
-// § Merges a unit that has passed the gate, or takes it out of the merge queue.
-
 /** Only a run that starts with a workflow's token finds out which workflows that cannot start. */
-const tokenChanged =
+const tokenChangedText =
   "this run began with an App's token. With the workflow's token, `push` workflows may not have " +
   "run, so nothing is merged into the base branch. Give Quorum the App's token again";
 
@@ -247,7 +246,7 @@ export async function merge(action: ActionOf<"merge">, context: TreeContext): Ou
   const state = run.units[unit];
   if (!state || verdictOf(run, unit).kind !== "open") return [];
   if (github.usesWorkflowToken && !run.started.workflowToken && !isOwnBranch(pass.target)) {
-    throw new OutsideError(tokenChanged, { outcome: "none", lasting: true });
+    throw new OutsideError(tokenChangedText, { outcome: "none", lasting: true });
   }
   const target = await github.head(run.branch.name);
   // A merge queue brings the pull request up to date itself, and its base is seldom still.
@@ -270,7 +269,7 @@ export async function merge(action: ActionOf<"merge">, context: TreeContext): Ou
   if (typeof done.error === "object") {
     return [{ kind: "mergeDeferred", at: now(), unit, head: pass.head, ...done.error }];
   }
-  if (done.error === "head moved") return whichMoved(action, context);
+  if (done.error === "head moved") return findMovedBranch(action, context);
   const latest = await github.head(run.branch.name);
   if (latest !== null && latest !== pass.onto && !run.branch.heads.includes(latest)) {
     return [{ kind: "lineMoved", at: now(), head: latest }];
@@ -285,7 +284,7 @@ export async function merge(action: ActionOf<"merge">, context: TreeContext): Ou
 }
 
 /** Finds out whether the unit's branch or the target branch moved during a merge. */
-async function whichMoved(action: ActionOf<"merge">, context: TreeContext): Outcome<"merge"> {
+async function findMovedBranch(action: ActionOf<"merge">, context: TreeContext): Outcome<"merge"> {
   const { run, github, now } = context;
   const { unit, pass } = action;
   const events = await pollPull({ kind: "pollPull", unit, head: pass.head }, context);

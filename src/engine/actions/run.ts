@@ -24,29 +24,29 @@ export async function openBranch(
   const { base, config } = run.started;
   if (run.single || config.merge.into === "base") {
     const head = await github.head(base.branch);
-    if (head === null) throw gone(base.branch);
+    if (head === null) throw branchGoneError(base.branch);
     return [{ kind: "lineOpened", at: now(), head }];
   }
-  const made = await github.createBranch(run.branch.name, await startOf(action.at, context));
+  const made = await github.createBranch(run.branch.name, await branchStartOf(action.at, context));
   if (made.ok) return [{ kind: "lineOpened", at: now(), head: made.value }];
   const head = await github.head(run.branch.name);
-  if (head === null) throw gone(run.branch.name);
+  if (head === null) throw branchGoneError(run.branch.name);
   return [{ kind: "lineOpened", at: now(), head }];
 }
 
-const workflows = (tree: Tree): Tree =>
+const workflowFilesOf = (tree: Tree): Tree =>
   new Map([...tree].filter(([path]) => path.startsWith(".github/workflows/")));
 
 /**
  * Where a new run branch starts: at the base's current head if the workflows have changed since the
  * run began, because GitHub would require `workflows: write` for a branch with the old ones.
  */
-async function startOf(at: Sha, { run, github, trees }: TreeContext): Promise<Sha> {
+async function branchStartOf(at: Sha, { run, github, trees }: TreeContext): Promise<Sha> {
   if (run.branch.head !== null || run.started.parent) return at;
   const head = await github.head(run.started.base.branch);
   if (head === null || head === at) return at;
   const [before, after] = [await trees.at(run, at), await trees.at(run, head)];
-  return changesBetween(workflows(before), workflows(after)).length > 0 ? head : at;
+  return changesBetween(workflowFilesOf(before), workflowFilesOf(after)).length > 0 ? head : at;
 }
 
 export async function pollBranch(
@@ -76,7 +76,7 @@ export async function openFinal(
 ): Outcome<"openFinal"> {
   const { run, github, now } = context;
   const { draft } = action;
-  // What is proposed is what was verified and measured.
+  // Only the head that was verified and measured may be proposed.
   const elsewhere = draft && !run.branchMeasured ? null : await branchElsewhere(context);
   if (elsewhere !== null) return [elsewhere];
   const { title, body } = finalPull(run, draft);
@@ -94,19 +94,21 @@ export async function openFinal(
   const made = await github.propose(wanted);
   if (!made.ok) {
     if ((await github.head(head)) === null) return [missingBranch(run, now())];
-    if ((await github.head(wanted.base)) === null) throw gone(wanted.base);
+    if ((await github.head(wanted.base)) === null) throw branchGoneError(wanted.base);
     const message = `GitHub refused the final pull request: ${made.error.because}`;
     throw new OutsideError(message, { outcome: "none", lasting: !made.error.mayLag });
   }
   if (run.final !== null && !draft) await github.describe(made.value, wanted);
   const isGated = run.phase.kind === "closing";
   if (isGated) await postFinalGate(action, context);
-  if (!draft) await closeMerged(action, context);
+  if (!draft) await closeMergedUnits(action, context);
   const gated = isGated && draft && { gated: action.head };
   return [{ kind: "finalOpened", at: now(), pull: made.value, draft, ...gated }];
 }
 
-/** The head is the last unit's too, whose passed gate must not stand for the whole. */
+/**
+ * The last unit has the same head, and its passed gate must not count for the final pull request.
+ */
 async function postFinalGate({ head, draft }: ActionOf<"openFinal">, context: GitHubContext) {
   const { run, github } = context;
   const { parent, run: id } = run.started;
@@ -116,7 +118,7 @@ async function postFinalGate({ head, draft }: ActionOf<"openFinal">, context: Gi
 }
 
 /** Closes the units that GitHub did not mark as merged. */
-async function closeMerged(action: ActionOf<"openFinal">, { run, github }: GitHubContext) {
+async function closeMergedUnits(action: ActionOf<"openFinal">, { run, github }: GitHubContext) {
   const left = (await github.openPulls(run.branch.name)).filter((open) =>
     run.units.some(
       ({ pull, phase }) =>
@@ -138,22 +140,23 @@ export async function publish(
   }
   const { issue, run: id } = run.started;
   const comment = await github.comment(issue.number, statusMarker(id), statusComment(run));
-  return [{ kind: "published", at: now(), revision, comment, ...(await notify(context, comment)) }];
+  return [
+    { kind: "published", at: now(), revision, comment, ...(await postNotices(context, comment)) },
+  ];
 }
 
-const gone = (branch: string): OutsideError =>
+const branchGoneError = (branch: string): OutsideError =>
   new OutsideError(`the branch ${branch} does not exist; create it again, then \`/quorum retry\``, {
     outcome: "none",
     lasting: true,
   });
 
-// § Writes the comments that notify people, after the status comment that they link to.
-
 /**
- * Throws OutsideError; a retry finds what was written by its marker.
- * @param status the id of the status comment. @returns the fields for the `published` event.
+ * Writes the comments that notify people. Throws OutsideError; a retry finds them by their markers.
+ * @param status the id of the status comment, to which they link.
+ * @returns the fields for the `published` event.
  */
-async function notify({ run, github }: GitHubContext, status: number) {
+async function postNotices({ run, github }: GitHubContext, status: number) {
   const { number } = run.started.issue;
   const page = github.url ? `${github.url}/issues/${number}` : "";
   const notices = noticesOf(run, `${page}#issuecomment-${status}`);

@@ -50,7 +50,7 @@ async function endUnit(run: Run, unit: number, context: ActionContext): Promise<
   const { github, runs, now } = context;
   const state = run.units[unit];
   if (!state) return null;
-  for (const { pull } of state.dropped) await close(pull, github);
+  for (const { pull } of state.dropped) await closeWithReason(pull, github);
   const child = childOf(run, unit, runs);
   let pull = state.pull ?? child?.final?.pull ?? null;
   const pushed = state.phase.kind === "elected" && state.phase.push !== null;
@@ -63,7 +63,7 @@ async function endUnit(run: Run, unit: number, context: ActionContext): Promise<
     // Recorded before it is closed, so that it is not proposed again after a crash.
     if (pull !== null) await runs.tell(run.started.run, { kind: "opened", at: now(), unit, pull });
   }
-  const after = pull === null ? null : await close(pull, github);
+  const after = pull === null ? null : await closeWithReason(pull, github);
   if (child) {
     for (const inner of child.active) await endUnit(child, inner, context);
     const because = `Quorum was updated; the run of #${run.started.issue.number} plans this again`;
@@ -72,7 +72,7 @@ async function endUnit(run: Run, unit: number, context: ActionContext): Promise<
   return after;
 }
 
-async function close(pull: number, github: Repository): Promise<PullState> {
+async function closeWithReason(pull: number, github: Repository): Promise<PullState> {
   const before = await github.pull(pull);
   if (before.state !== "open") return before;
   await github.comment(pull, marker, `${marker}\n${reason}`);

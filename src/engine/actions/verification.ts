@@ -85,14 +85,48 @@ export async function testBase(
   throw new OutsideError(result.because, { outcome: "none" });
 }
 
+/**
+ * What a run gives its setup agent: the earlier results, and model calls within the run's budget. A
+ * child run gets nothing, because it has its parent's recipe.
+ */
+export function setupMeansOf(
+  action: ActionOf<"testBase" | "checkPull">,
+  context: ActionContext,
+): SetupMeans | undefined {
+  const { run, loaded, ports, setups, signal } = context;
+  const { repository, parent, hasSetupAgent, seed, imported } = run.started;
+  const { sandbox } = ports;
+  if (parent || repository === null || sandbox === null) return undefined;
+  if (!hasSetupAgent && !ports.setups) return undefined;
+  async function open(box: Sandbox): Promise<SetupAgent> {
+    if (signal.aborted || replacesModels(context)) throw new Aborted();
+    return {
+      ...openCalls(action, context),
+      seed: `${seed} ${run.started.run}`,
+      sandbox: { ...box, run: (job) => runJob(box, { ...job, signal }) },
+      isShortOfMoney() {
+        const { spent: microUsd, tokens } = loaded.run.spend;
+        return hasSpentShare({ microUsd, tokens }, budgetOf(loaded.run));
+      },
+    };
+  }
+  const known = setups.of(repository.id);
+  return {
+    // Anybody with write access can have chosen the base and the settings of an imported run.
+    known: imported ? { ...known, keep() {} } : known,
+    agent: hasSetupAgent && { budget: budgetOf(run), open: () => open(sandbox) },
+    inTurn: (work) => setups.inTurn(repository.id, work),
+  };
+}
+
 export async function verify(
   action: ActionOf<"verify">,
   context: ActionContext,
 ): Outcome<"verify"> {
   const judged = await judgeUnit(action, context);
   const hasFailed = judged.verdict === "failed";
-  const own = hasFailed ? await earlierPush(action.unit, context) : [];
-  const change = hasFailed ? await outsideChange(action.unit, own[0]?.head, context) : null;
+  const own = hasFailed ? await findEarlierPush(action.unit, context) : [];
+  const change = hasFailed ? await findOutsideChange(action.unit, own[0]?.head, context) : null;
   if (isOutdated(action.unit, context)) return [];
   return change ?? [...own, { ...action, kind: "verified", at: context.now(), ...judged }];
 }
@@ -101,7 +135,7 @@ export async function measure(
   action: ActionOf<"measure">,
   context: ActionContext,
 ): Outcome<"measure"> {
-  const measured = await measureUnit(action, context);
+  const measured = await readUnitMeasures(action, context);
   if (isOutdated(action.unit, context)) return [];
   return [{ ...action, kind: "measured", at: context.now(), ...measured }];
 }
@@ -122,7 +156,7 @@ export async function measureBranch(
   const isKnown = ({ requirement }: Pick<Reading, "requirement">): boolean =>
     known.some((one) => one.requirement === requirement);
   const missing = branchMeasures(run).filter((one) => !isKnown(one));
-  const found = [...known, ...(await readings(tree, missing, context))];
+  const found = [...known, ...(await takeReadings(tree, missing, context))];
   return [{ kind: "lineMeasured", at: now(), head, found }];
 }
 
@@ -135,7 +169,8 @@ async function judgeUnit(
   const built = await trees.built(run, unit, onto);
   if (!built.ok) return said("failed", `the edits no longer apply: ${built.error}`, 0);
   const { tree, changes } = built.value;
-  // The merge that it completes fails or conflicts, so only the base can be compared with.
+  // An amendment completes a merge that fails or conflicts, so it can only be compared with the
+  // base.
   const merges = run.amendments?.merges;
   if (merges) return await judgeFinal(tree, merges.base, { run, trees, sandbox });
   // Without a starter's files, there are no tests to compare with.
@@ -187,7 +222,7 @@ function reviewedBuildFiles(run: Run, i: number, changes: readonly Change[]): re
 }
 
 /** Only a unit that has passed on an earlier head can have been pushed without a record. */
-async function earlierPush(unit: number, context: ActionContext) {
+async function findEarlierPush(unit: number, context: ActionContext) {
   const { run } = context;
   const phase = run.units[unit]?.phase;
   if (phase?.kind !== "elected" || phase.verifiedOnto === null || isAmendment(run, unit)) return [];
@@ -199,7 +234,7 @@ async function earlierPush(unit: number, context: ActionContext) {
  * A unit that fails is not replaced if it is already merged, or somebody pushed to it.
  * @param own a commit of Quorum's that the journal does not have yet.
  */
-async function outsideChange(unit: number, own: Sha | undefined, context: ActionContext) {
+async function findOutsideChange(unit: number, own: Sha | undefined, context: ActionContext) {
   const state = context.run.units[unit];
   if (!state || state.pull === null) return null;
   const pull = await context.github.pull(state.pull);
@@ -208,11 +243,11 @@ async function outsideChange(unit: number, own: Sha | undefined, context: Action
   return moved ? [pushedTo(unit, state.attempt, pull.head, context.now())] : null;
 }
 
-/** A takeover changed the unit's tree while the sandbox ran the earlier one. */
+/** Whether manual commits changed the unit's tree while the sandbox ran the earlier one. */
 const isOutdated = (unit: number, { run, loaded }: ActionContext): boolean =>
   run.units[unit]?.manual?.head !== loaded.run.units[unit]?.manual?.head;
 
-async function measureUnit({ unit: i, onto }: ActionOf<"measure">, context: ActionContext) {
+async function readUnitMeasures({ unit: i, onto }: ActionOf<"measure">, context: ActionContext) {
   const { run, trees } = context;
   const state = run.units[i];
   if (state?.phase.kind !== "elected") return { found: [] };
@@ -223,12 +258,12 @@ async function measureUnit({ unit: i, onto }: ActionOf<"measure">, context: Acti
   const reviewed = reviewedBuildFiles(run, i, built.value.changes);
   const trusted = withChanges(withFiles(base, preparedFiles(run, i)), reviewed);
   const { tree } = protect(trusted, built.value.tree, paths);
-  const found = await readings(tree, measuresOf(run, i), context);
+  const found = await takeReadings(tree, measuresOf(run, i), context);
   return { tree: treeDigest(tree), found };
 }
 
 /** Runs each command on the tree and reads the number that it printed. */
-async function readings(
+async function takeReadings(
   tree: Tree,
   of: readonly Measuring[],
   { run, ports, trees, signal }: ActionContext,
@@ -276,37 +311,4 @@ function readingOf(
   }
   const read = readMeasure(outcome.output, metric);
   return "value" in read ? { ...read, because: "" } : { value: null, ...read };
-}
-
-// § What a run gives its setup agent: the earlier results, and model calls within the run's budget.
-
-/** Nothing for a child run, which has its parent's recipe. */
-export function setupMeansOf(
-  action: ActionOf<"testBase" | "checkPull">,
-  context: ActionContext,
-): SetupMeans | undefined {
-  const { run, loaded, ports, setups, signal } = context;
-  const { repository, parent, hasSetupAgent, seed, imported } = run.started;
-  const { sandbox } = ports;
-  if (parent || repository === null || sandbox === null) return undefined;
-  if (!hasSetupAgent && !ports.setups) return undefined;
-  async function open(box: Sandbox): Promise<SetupAgent> {
-    if (signal.aborted || replacesModels(context)) throw new Aborted();
-    return {
-      ...openCalls(action, context),
-      seed: `${seed} ${run.started.run}`,
-      sandbox: { ...box, run: (job) => runJob(box, { ...job, signal }) },
-      isShortOfMoney() {
-        const { spent: microUsd, tokens } = loaded.run.spend;
-        return hasSpentShare({ microUsd, tokens }, budgetOf(loaded.run));
-      },
-    };
-  }
-  const known = setups.of(repository.id);
-  return {
-    // Anybody with write access can have chosen the base and the settings of an imported run.
-    known: imported ? { ...known, keep() {} } : known,
-    agent: hasSetupAgent && { budget: budgetOf(run), open: () => open(sandbox) },
-    inTurn: (work) => setups.inTurn(repository.id, work),
-  };
 }

@@ -37,9 +37,9 @@ export class DayLedger {
   readonly #repository: number | null;
   /** What is left of the blocks, by store key: counted there, but not reserved for any call. */
   readonly #unused = new Map<string, number>();
-  /** Reservations take turns, so that calls that arrive together share one block. */
-  #turn: Promise<unknown> | null = null;
-  /** What the reservations that wait for their turn ask for. */
+  /** Reservations are made one at a time, so that calls that arrive together share one block. */
+  #lock: Promise<unknown> | null = null;
+  /** What the reservations that wait for the lock ask for. */
   readonly #queued = new Set<{ readonly most: Sum }>();
   readonly #writes = new Set<Promise<unknown>>();
 
@@ -66,11 +66,11 @@ export class DayLedger {
   async reserve(most: Sum): Promise<Reservation | OverLimit> {
     const place = { most };
     this.#queued.add(place);
-    while (this.#turn) await this.#turn;
+    while (this.#lock) await this.#lock;
     this.#queued.delete(place);
     const reserving = this.#reserve(most);
-    const next = (): null => (this.#turn = null);
-    this.#turn = reserving.then(next, next);
+    const next = (): null => (this.#lock = null);
+    this.#lock = reserving.then(next, next);
     return await reserving;
   }
 

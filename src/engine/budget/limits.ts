@@ -28,7 +28,7 @@ export function checkLimits(loaded: LoadedRun, unit: number | null, call: Sum): 
   const budget = budgetOf(run);
   const tokens = (whose: string) => (limit: number, spent: number) =>
     [`${whose} budget of ${limit} tokens`, `${spent} taken`] as const;
-  within({
+  requireWithinLimit({
     limit: budget.runTokens,
     spent: run.spend.tokens + run.spend.granted.tokens,
     promised: loaded.promised.tokens,
@@ -40,7 +40,7 @@ export function checkLimits(loaded: LoadedRun, unit: number | null, call: Sum): 
   const state = unit === null ? undefined : run.units[unit];
   if (unit === null || !state) return;
   const promised = loaded.promisedOf.get(unit) ?? call;
-  within({
+  requireWithinLimit({
     limit: budget.unitUsd === null ? null : budget.unitUsd * 1e6,
     spent: state.spend.microUsd,
     promised: promised.microUsd,
@@ -49,7 +49,7 @@ export function checkLimits(loaded: LoadedRun, unit: number | null, call: Sum): 
     describe: (limit, spent) => [`the unit's budget of $${usd(limit)}`, `$${usd(spent)} spent`],
     key: "unitUsd",
   });
-  within({
+  requireWithinLimit({
     limit: budget.unitTokens,
     spent: state.spend.tokens,
     promised: promised.tokens,
@@ -81,7 +81,7 @@ export function hasRoom(loaded: LoadedRun, unit: number | null, need: Sum, ports
   return ledger === null || headroom.allows(need, ledger.left());
 }
 
-function within({ limit, spent, promised, call, unit, describe, key }: Account): void {
+function requireWithinLimit({ limit, spent, promised, call, unit, describe, key }: Account): void {
   if (limit === null || spent + promised <= limit) return;
   const [name, sum] = describe(limit, spent);
   throw overBudget(promised - call >= 1, name, sum, key, unit);

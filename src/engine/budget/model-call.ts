@@ -31,7 +31,7 @@ export async function call(
   spending: Spending,
   signal: AbortSignal,
 ): Promise<Answered> {
-  const most = mostOf(prompt, how, ports);
+  const most = maxCostOf(prompt, how, ports);
   const thinking = ports.model.thinking?.(how);
   const release = thinking && loaded.headroom.hold(thinking.headroom, unit);
   promise(loaded, unit, most);
@@ -39,7 +39,7 @@ export async function call(
   let settle: (taken: Sum) => void = () => {};
   try {
     checkLimits(loaded, unit, most);
-    if (most.microUsd > 0) cover(loaded, most.microUsd, spending);
+    if (most.microUsd > 0) reserveRunBudget(loaded, most.microUsd, spending);
     settle = await reserveDay(loaded, most, ports);
     if (most.microUsd > 0) await (loaded.covered ??= ports.journal.flush());
     signal.throwIfAborted();
@@ -68,7 +68,7 @@ export async function call(
   }
 }
 
-const mostOf = (prompt: Prompt, how: Draw, { model }: Ports): Sum => ({
+const maxCostOf = (prompt: Prompt, how: Draw, { model }: Ports): Sum => ({
   microUsd: model.costMax(prompt, how),
   tokens: tokensMax(prompt) + (model.thinking?.(how).reservedTokens ?? 0),
 });
@@ -83,15 +83,15 @@ export function mustWait(
 ) {
   const thinking = ports.model.thinking?.(how);
   if (!thinking) return false;
-  return !hasRoom(loaded, unit, plus(mostOf(prompt, how, ports), thinking.headroom), ports);
+  return !hasRoom(loaded, unit, plus(maxCostOf(prompt, how, ports), thinking.headroom), ports);
 }
 
 /**
- * Sets more aside when what is promised, this call's cost included, exceeds what is free. Calls
- * that were in flight when a process died may have been billed unrecorded: by so much at most can
- * the bill exceed the cap.
+ * Reserves more of the run's budget when what is promised, this call's cost included, exceeds what
+ * is reserved and not spent. Calls that were in flight when a process died may have been billed
+ * without a record; the reservation limits how far that can take the bill beyond the budget.
  */
-function cover(loaded: LoadedRun, cost: number, spending: Spending): void {
+function reserveRunBudget(loaded: LoadedRun, cost: number, spending: Spending): void {
   const { spend } = loaded.run;
   const lacking = loaded.promised.microUsd - (spend.reserved - spend.spent);
   if (lacking <= 0) return;
@@ -108,7 +108,7 @@ function cover(loaded: LoadedRun, cost: number, spending: Spending): void {
   spending.reserve(loaded, Math.max(lacking, Math.min(left, cost * blockCalls)));
 }
 
-// § The most tokens that a prompt and its answer can have, whatever the tokenizer.
+// The most tokens that a prompt and its answer can have, whatever the tokenizer.
 
 /** Tokens that a chat template may add around one message. */
 const templateTokens = 32;
@@ -154,7 +154,7 @@ export function inputTokensMax(prompt: Prompt): number {
 export const tokensMax = (prompt: Prompt): number =>
   inputTokensMax(prompt) + prompt.outputTokensMax;
 
-/** Usage as budgets count it. */
+/** A call's usage as budgets count it. */
 export const sumOf = ({ microUsd, inputTokens, outputTokens }: Usage): Sum => ({
   microUsd,
   tokens: inputTokens + outputTokens,

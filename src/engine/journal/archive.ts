@@ -1,4 +1,4 @@
-// Read access to the journals of all runs, whichever process owns them.
+// Reads the journals of all runs, whichever process owns them, and chooses the runs to forget.
 import type { Instant } from "../../core/kernel.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { RunId } from "../../core/run/names.ts";
@@ -21,8 +21,6 @@ export interface Archive {
 
 /** The events of one stored record. */
 export const parseRecord = (body: string): readonly Event[] => JSON.parse(body) as readonly Event[];
-
-// § Who started runs lately, read from the first events of the newest journals.
 
 /** When a person started runs after an instant, newest first. Child runs do not count. */
 export function startedBy(
@@ -52,7 +50,7 @@ function firstEvent(journal: Pick<Journal, "read">, id: RunId) {
   }
 }
 
-// § Chooses the runs to forget. A parent and its children are always forgotten together.
+// Forgetting runs. A parent and its children are always forgotten together.
 
 /** Whose data; all of it where neither is given. */
 export interface Scope {
@@ -83,10 +81,10 @@ export interface Eraser extends RunEraser {
    */
   eraseDeliveries(scope: Scope, before: Instant | null, isDry: boolean): Promise<number>;
   /** Deletes whatever else holds text of the scope, or of these repositories in it. */
-  eraseTexts(scope: Scope, repositories: readonly Named[]): Promise<void>;
+  eraseTexts(scope: Scope, repositories: readonly NamedRepository[]): Promise<void>;
 }
 
-interface Named {
+interface NamedRepository {
   readonly id: number;
   /** `owner/name` as a run knew it; empty where none says it. */
   readonly name: string;
@@ -94,7 +92,7 @@ interface Named {
 
 interface RunFacts {
   readonly run: RunId;
-  readonly repository: Named;
+  readonly repository: NamedRepository;
   readonly ended: boolean;
   readonly installation: number | null;
   readonly parent: RunId | null;

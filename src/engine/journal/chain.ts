@@ -1,4 +1,5 @@
-// The hash chain of a run's journal. Stores keep these hashes, so the formula must not change.
+// The hash chain of a run's journal, and how a stored run is checked against it. Stores keep these
+// hashes, so the formula must not change.
 import { hash } from "node:crypto";
 import type { Instant } from "../../core/kernel.ts";
 import type { RunId } from "../../core/run/names.ts";
@@ -15,20 +16,20 @@ export const chained = (previous: string, run: string, version: number, body: st
   hash("sha256", `${previous}\n${run}\n${version}\n${body}`);
 
 /** Events that were written without hashes, and when they got them. */
-interface Late {
+interface LateEvents {
   readonly from: number;
   readonly to: number;
   readonly at: number;
 }
 
 /** One line, which ends in a checksum. */
-export function lateNote(run: string, { from, to, at }: Late): string {
+export function lateNote(run: string, { from, to, at }: LateEvents): string {
   const note = `${from} ${to} ${at}`;
   return `${note} ${hash("sha256", `${run} ${note}`).slice(0, 16)}\n`;
 }
 
 /** @returns null if the text is not made of the run's notes. */
-function parseLate(run: string, text: string): readonly Late[] | null {
+function parseLate(run: string, text: string): readonly LateEvents[] | null {
   const notes = text
     .split("\n")
     .slice(0, -1)
@@ -38,8 +39,6 @@ function parseLate(run: string, text: string): readonly Late[] | null {
     });
   return notes.map((note) => lateNote(run, note)).join("") === text ? notes : null;
 }
-
-// § A run as a store holds it, byte for byte, with its hashes. Nothing in it has been verified.
 
 export interface StoredRecord {
   /** How many events the run has with this record. */
@@ -58,6 +57,7 @@ export interface ChainEnd {
   readonly forgottenAt: Instant | null;
 }
 
+/** A run as a store holds it, byte for byte, with its hashes. Nothing in it has been verified. */
 export interface StoredRun {
   readonly run: RunId;
   /** 0 for a run that was forgotten. */
@@ -75,15 +75,13 @@ export interface StoredRuns {
   stored(run: RunId): Promise<StoredRun | null>;
 }
 
-// § Compares a stored run with its hash chain, and finds the first event that does not fit.
-
-interface Intact {
+interface IntactChain {
   readonly kind: "intact";
   /** One for each record, computed from its bytes. */
   readonly hashes: readonly { readonly version: Version; readonly hash: string }[];
   /** How many events the stored hashes cover. An older version of Quorum wrote the rest. */
   readonly chainedTo: Version;
-  readonly late: readonly Late[];
+  readonly late: readonly LateEvents[];
 }
 
 export interface Changed {
@@ -93,14 +91,14 @@ export interface Changed {
   readonly because: string;
 }
 
-interface Forgotten {
+interface ForgottenChain {
   readonly kind: "forgotten";
   readonly at: Instant;
   readonly version: Version;
   readonly hash: string;
 }
 
-export type Verdict = Intact | Changed | Forgotten;
+export type Verdict = IntactChain | Changed | ForgottenChain;
 
 export const changed = (event: number, because: string): Changed => ({
   kind: "changed",
@@ -108,20 +106,21 @@ export const changed = (event: number, because: string): Changed => ({
   because,
 });
 
+/** Compares a stored run with its hash chain, and finds the first event that does not fit. */
 export function verify({ run, version, chain, records }: StoredRun): Verdict {
   if (chain && chain.forgottenAt !== null) {
     if (version > 0 || records.length > 0) return changed(1, "it is marked as forgotten");
     return { kind: "forgotten", at: chain.forgottenAt, version: chain.version, hash: chain.hash };
   }
   const end = chain ?? { version: 0, hash: chainStart, late: "" };
-  const hashes: Intact["hashes"][number][] = [];
+  const hashes: IntactChain["hashes"][number][] = [];
   let last = { version: 0, hash: chainStart };
   let lastChained = last;
   for (const record of records) {
     const hash = chained(last.hash, run, record.version, record.body);
     const isChained = record.version <= end.version;
     if (record.hash !== (isChained ? hash : "")) {
-      return changed(last.version + 1, mismatch(last.version + 1, record.version, isChained));
+      return changed(last.version + 1, mismatchText(last.version + 1, record.version, isChained));
     }
     last = { version: record.version, hash };
     hashes.push(last);
@@ -142,7 +141,7 @@ export function verify({ run, version, chain, records }: StoredRun): Verdict {
   return { kind: "intact", hashes, chainedTo: end.version, late };
 }
 
-function mismatch(from: number, to: number, isChained: boolean): string {
+function mismatchText(from: number, to: number, isChained: boolean): string {
   if (!isChained) return "its record has a hash, but lies beyond the end of the chain";
   return to > from
     ? `the record that ends with event ${to} does not match its hash, or one before it is missing`

@@ -6,7 +6,7 @@ import type { RunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { OutsideError, type Journal, type Version } from "../ports.ts";
 
-interface Folded {
+interface FoldedRun {
   /** Null for a run that the journal does not know, or whose first event cannot be read. */
   readonly run: Run | null;
   readonly version: Version;
@@ -21,7 +21,7 @@ interface Folded {
 export type Visitor = (event: Stored, run: Run) => void;
 
 /** Throws OutsideError when the store as a whole cannot be read now. */
-export function fold(journal: Pick<Journal, "read">, id: RunId, visit?: Visitor): Folded {
+export function fold(journal: Pick<Journal, "read">, id: RunId, visit?: Visitor): FoldedRun {
   let run: Run | null = null;
   let version = 0;
   try {
@@ -45,11 +45,14 @@ export function fold(journal: Pick<Journal, "read">, id: RunId, visit?: Visitor)
   }
 }
 
-/** A command reads a dormant run several times and then loads it, all in one turn and one fold. */
+/**
+ * A command reads a dormant run several times and then loads it, without awaiting anything between.
+ * The fold is kept until the next microtask, so that these reads share it.
+ */
 export function openFolds(journal: Pick<Journal, "read">, isDormant: (id: RunId) => boolean) {
-  const known = new Map<RunId, Folded>();
+  const known = new Map<RunId, FoldedRun>();
   return {
-    read(id: RunId): Folded {
+    read(id: RunId): FoldedRun {
       if (!isDormant(id)) return fold(journal, id);
       if (known.size === 0) queueMicrotask(() => known.clear());
       const folded = known.get(id) ?? fold(journal, id);
@@ -57,15 +60,13 @@ export function openFolds(journal: Pick<Journal, "read">, isDormant: (id: RunId)
       return folded;
     },
     /** For a run that is about to change. */
-    take(id: RunId): Folded {
+    take(id: RunId): FoldedRun {
       const folded = known.get(id) ?? fold(journal, id);
       known.delete(id);
       return folded;
     },
   };
 }
-
-// § Reads of runs from a journal that has to fetch them first.
 
 /** The journal has begun to load the run, so the same read succeeds once `loaded` resolves. */
 export class NotLoaded extends OutsideError {

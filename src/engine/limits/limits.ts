@@ -1,4 +1,5 @@
-// The port for limits on model calls and GitHub writes. Waiting repositories are served in turn.
+// The port for limits on model calls and GitHub writes, and the arithmetic of their rates and
+// pauses. Repositories wait in a fair queue.
 import type { Instant } from "../../core/kernel.ts";
 
 /** At most `max` starts in any `ms` milliseconds. */
@@ -85,8 +86,7 @@ export function limitsOf(make: Limits["open"]): Limits {
   };
 }
 
-// § The arithmetic of a limit's rates and pauses, on a state that can be stored as JSON.
-
+/** What a limit has counted, in a form that can be stored as JSON. */
 export interface PaceState {
   at: Instant;
   /** What was taken from each budget and had not been refilled by `at`. */

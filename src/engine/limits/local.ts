@@ -1,4 +1,5 @@
-// Limits that hold within one process.
+// Limits that hold within one process, and the queue in which a process's callers wait for any
+// limit.
 import type { Instant } from "../../core/kernel.ts";
 import type { Clock } from "../ports.ts";
 import {
@@ -31,15 +32,15 @@ function localLimit(name: string, rule: Rule, clock: Clock): Limit {
     const leave = (used = tokens): void => {
       if (!held.delete(id)) return;
       pace().giveBack(tokens, used);
-      move();
+      admitWaiters();
     };
     return { kind: "slot", id, leave };
   }
 
-  function move(): void {
+  function admitWaiters(): void {
     cancelWake?.();
     const { admitted, refused, againAt } = waiting.decide(rule, pace(), held.size);
-    cancelWake = againAt < Infinity ? clock.at(againAt, move) : null;
+    cancelWake = againAt < Infinity ? clock.at(againAt, admitWaiters) : null;
     for (const { waiter, waitMs } of refused) waiting.dismiss(waiter, { kind: "tooFar", waitMs });
     for (const waiter of admitted) {
       waiting.serve(waiter);
@@ -52,13 +53,11 @@ function localLimit(name: string, rule: Rule, clock: Clock): Limit {
     enter: (ask) =>
       ask.slot !== undefined && held.delete(ask.slot)
         ? Promise.resolve(slotFor(ask.tokens))
-        : waiting.wait(ask, 0, move),
+        : waiting.wait(ask, 0, admitWaiters),
     pause: (ms) => pace().pause(ms),
     view: () => ({ name, running: held.size, waiting: waiting.size, ...pace().view() }),
   };
 }
-
-// § The callers of one process that wait for a limit, and the decision which of them start.
 
 export interface Waiter extends Ask {
   readonly resolve: (entry: Entry) => void;
@@ -67,7 +66,7 @@ export interface Waiter extends Ask {
 interface Decision {
   readonly admitted: Waiter[];
   readonly refused: { readonly waiter: Waiter; readonly waitMs: number }[];
-  /** Since when the repository that is next has waited for its turn; null if none is next. */
+  /** Since when the repository that is next has waited; null if none is next. */
   since: Instant | null;
   /** When time alone may change the decision; Infinity if it cannot. */
   againAt: Instant;
@@ -75,6 +74,7 @@ interface Decision {
 
 const stopped: Entry = { kind: "ended", because: "the call was stopped while it waited" };
 
+/** The callers of one process that wait for a limit. It decides which of them start. */
 export class Waiting extends Turns__turns<Waiter> {
   /** @param changed is called when the caller has joined the queue, and if it gives up. */
   wait(ask: Ask, now: Instant, changed: () => void): Promise<Entry> {

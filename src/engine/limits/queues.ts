@@ -1,11 +1,12 @@
-// One at a time per key: jobs with the same key wait for each other, all others run at once.
+// Two ways to wait by key: a lock for each key, and a queue that is fair to all keys.
 
-export type Turns = <T>(key: string, job: () => Promise<T>) => Promise<T>;
+/** Work with the same key runs one at a time; work with different keys runs at once. */
+export type Turns = <T>(key: string, work: () => Promise<T>) => Promise<T>;
 
 export function makeTurns(): Turns {
   const tails = new Map<string, Promise<unknown>>();
-  return (key, job) => {
-    const mine = (tails.get(key) ?? Promise.resolve()).then(job);
+  return (key, work) => {
+    const mine = (tails.get(key) ?? Promise.resolve()).then(work);
     const tail = mine
       .catch(() => undefined)
       .finally(() => {
@@ -16,12 +17,11 @@ export function makeTurns(): Turns {
   };
 }
 
-// § A queue that serves its keys in turn, and the items of one key in order.
-
 type Key = string | number | undefined;
 
+/** Serves one key after the other, and the items of one key in order. */
 export class Turns__turns<T> {
-  /** In the order of their turns. `since` is when a key arrived or was last served. */
+  /** The key that is served next comes first. `since` is when it arrived or was last served. */
   readonly #lines = new Map<Key, { readonly items: Set<T>; readonly since: number }>();
   readonly #keys = new Map<T, Key>();
 
@@ -36,7 +36,7 @@ export class Turns__turns<T> {
     this.#keys.set(item, key);
   }
 
-  /** Removes an item without using its key's turn. @returns whether it was there. */
+  /** Removes an item and leaves its key in its place. @returns whether it was there. */
   remove(item: T): boolean {
     const key = this.#keys.get(item);
     const items = this.#lines.get(key)?.items;

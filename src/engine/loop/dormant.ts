@@ -17,7 +17,7 @@ interface DormantRun {
   cancelTimer(): void;
 }
 
-interface Parts {
+interface DormantRunsOptions {
   readonly clock: Clock;
   readonly runs: ReadonlyMap<RunId, LoadedRun>;
   /** Idle runs beyond so many become dormant. */
@@ -30,23 +30,23 @@ interface Parts {
 }
 
 /** Runs with their owners: the repository or installation behind whose backlog they would wait. */
-type Owned = Map<RunId, number>;
+type OwnersByRun = Map<RunId, number>;
 
-/** Due runs of one kind, which are loaded in turn so that few are busy at once. */
+/** Due runs of one kind, which are loaded one after the other, so that few are busy at once. */
 interface Queue {
   /** Those that a webhook or a child run concerns get every other place. */
-  readonly woken: Owned;
-  readonly due: Owned;
+  readonly woken: OwnersByRun;
+  readonly due: OwnersByRun;
   /** Loaded from this queue, and still busy. */
-  readonly admitted: Owned;
+  readonly admitted: OwnersByRun;
   readonly admittedMax: number;
-  turns: number;
+  loads: number;
   isBusy(loaded: LoadedRun): boolean;
 }
 
 /** A later version of Quorum may find work in a run that its snapshot does not show. */
 const dormantMsMax = 86_400_000;
-/** Webhooks and requests get their turn between so many loads. */
+/** After so many loads, the event loop gets time for webhooks and requests. */
 const loadsPerRound = 10;
 const roundMs = 10;
 
@@ -59,7 +59,7 @@ const ownerOf = ({ id, computes, repository }: RunSnapshot): number =>
   computes ? repositoryIn(id) : (repository?.installation ?? 0);
 
 /** The first whose repository has no place yet, or else the first. No owner gets over half. */
-function pickFairly(waiting: Owned, { admitted, admittedMax }: Queue) {
+function pickFairly(waiting: OwnersByRun, { admitted, admittedMax }: Queue) {
   const served = new Set([...admitted.keys()].map(repositoryIn));
   const held = Map.groupBy(admitted.values(), (owner) => owner);
   let first: readonly [RunId, number] | undefined;
@@ -71,7 +71,14 @@ function pickFairly(waiting: Owned, { admitted, admittedMax }: Queue) {
   return first;
 }
 
-export function openDormantRuns({ clock, runs, loadedMax, resume, unload, pause }: Parts) {
+export function openDormantRuns({
+  clock,
+  runs,
+  loadedMax,
+  resume,
+  unload,
+  pause,
+}: DormantRunsOptions) {
   const byRepository = new Map<number, Map<RunId, DormantRun>>();
   const fetching = new Set<RunId>();
   const openQueue = (share: number, isBusy: Queue["isBusy"]): Queue => ({
@@ -79,7 +86,7 @@ export function openDormantRuns({ clock, runs, loadedMax, resume, unload, pause 
     due: new Map(),
     admitted: new Map(),
     admittedMax: Math.max(1, Math.floor(loadedMax * share)),
-    turns: 0,
+    loads: 0,
     isBusy,
   });
   // Work can hold its place for hours, so polls and comments have places of their own.
@@ -143,7 +150,7 @@ export function openDormantRuns({ clock, runs, loadedMax, resume, unload, pause 
     }
   }
 
-  /** @returns whether it stopped only to let other work have its turn. */
+  /** @returns whether it stopped only to give the event loop time for other work. */
   function admit(queue: Queue): boolean {
     const { woken, due, admitted, admittedMax, isBusy } = queue;
     for (const id of admitted.keys()) {
@@ -151,14 +158,14 @@ export function openDormantRuns({ clock, runs, loadedMax, resume, unload, pause 
       if (!fetching.has(id) && !(loaded && isBusy(loaded))) admitted.delete(id);
     }
     for (let loads = 0; admitted.size < admittedMax; loads += 1) {
-      const [first, second] = queue.turns % 2 === 0 ? [due, woken] : [woken, due];
+      const [first, second] = queue.loads % 2 === 0 ? [due, woken] : [woken, due];
       const next = pickFairly(first, queue) ?? pickFairly(second, queue);
       if (!next) return false;
       if (loads === loadsPerRound) return true;
       const [id, owner] = next;
       [woken, due].forEach((one) => one.delete(id));
       admitted.set(id, owner);
-      queue.turns += 1;
+      queue.loads += 1;
       load(id);
     }
     return false;
@@ -211,7 +218,10 @@ export function openDormantRuns({ clock, runs, loadedMax, resume, unload, pause 
   };
 }
 
-/** What webhooks said is in no journal. It is made here so that it holds on to no state. */
+/**
+ * Gives a run back what webhooks told it, which is in no journal. The closure is made out here so
+ * that it does not keep the unloaded run's state in memory.
+ */
 const restoreNews =
   (pollAt: LoadedRun["pollAt"], passed: LoadedRun["passed"]) =>
   (loaded: LoadedRun): void => {

@@ -1,4 +1,5 @@
-// A run that this process has loaded: its state and its actions in progress.
+// A run that this process has loaded: its state, which of its actions are due, and how those in
+// progress are aborted or fail.
 import type { Instant } from "../../core/kernel.ts";
 import { actions, keyOf, laneOf, type Action, type Due } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
@@ -32,9 +33,9 @@ export interface LoadedRun {
   /** The same for each unit that has samples in progress. */
   readonly promisedOf: Map<number, Sum>;
   readonly headroom: Headroom;
-  /** Resolves once everything that was set aside is durable; null while nobody has seen to it. */
+  /** Resolves once all reservations are durable; null until a call asks for that flush. */
   covered: Promise<void> | null;
-  /** Facts that were noted in this turn and are not yet appended. */
+  /** Facts that were noted and are not yet appended. */
   noted: Event[];
   draining: boolean;
   /** Places whose actions must be asked for again. */
@@ -171,9 +172,10 @@ export function requestPoll(parent: LoadedRun, { started }: Run): void {
   parent.dirty.add(unit);
 }
 
-// § Which work is aborted when a run stops. Aborted work records its cost and no failure.
-
-/** Ends an action whose result nobody waits for; it starts again when it is due. */
+/**
+ * Ends an action whose result nobody waits for. Its cost is recorded, but no failure, and it starts
+ * again when it is due.
+ */
 export class Aborted extends Error {}
 
 /** Aborts the run's queued and running model calls and sandbox jobs, but none that start later. */
@@ -204,9 +206,10 @@ export function awaitsStop({ started }: Run, runs: ReadonlyMap<RunId, LoadedRun>
   return childOrders(parent).some(([action]) => stops(action)) || awaitsStop(parent, runs);
 }
 
-// § Turns an action's error into an event: an outside error is retried, a bug fails the run.
-
-/** The event to record for an action that threw; logged as what it is. */
+/**
+ * Logs an action's error and turns it into an event: an outside error is retried, a bug fails the
+ * run.
+ */
 export function failure(run: Run, key: string, error: unknown, at: Instant, log: Log): Event {
   const id = run.started.run;
   if (error instanceof OutsideError) {

@@ -1,10 +1,9 @@
-// Limits how many repositories are worked on at once, since work in progress holds their trees in
-// memory. One slot serves all runs of a repository, which share most of their files.
+// Two limits on concurrent work: repositories that are worked on, and samples that are in flight.
 import type { Clock } from "../ports.ts";
 import type { LoadedRun } from "./loaded-run.ts";
 
 /** After this long in its slot, a repository's further work waits behind other repositories. */
-const turnMs = 300_000;
+const timeSliceMs = 300_000;
 
 interface Slot {
   users: number;
@@ -12,8 +11,10 @@ interface Slot {
 }
 
 /**
- * @returns a function that does work when its repository has a slot, at once if one is free.
- * While it waits, it rejects with the signal's reason.
+ * Limits how many repositories are worked on at once, since work in progress holds their trees in
+ * memory. One slot serves all runs of a repository, which share most of their files.
+ * @returns a function that does work when its repository has a slot, at once if one is free. While
+ * it waits, it rejects with the signal's reason.
  */
 export function openRepositorySlots(count: number, clock: Pick<Clock, "now" | "at">) {
   const taken = new Map<number, Slot>();
@@ -23,7 +24,7 @@ export function openRepositorySlots(count: number, clock: Pick<Clock, "now" | "a
   function enter(repository: number): Slot | null {
     const own = taken.get(repository);
     const mustYield = own
-      ? clock.now() - own.since > turnMs && waiting.size > 0
+      ? clock.now() - own.since > timeSliceMs && waiting.size > 0
       : taken.size >= count;
     if (mustYield) return null;
     const slot = own ?? { users: 0, since: clock.now() };
@@ -70,34 +71,35 @@ export function openRepositorySlots(count: number, clock: Pick<Clock, "now" | "a
   };
 }
 
-// § The limit on samples in flight, which a run shares with all of its descendants.
-
 interface Pool {
   used: number;
   /** Runs that were refused a slot, longest waiting first. */
   readonly waiting: Set<LoadedRun>;
 }
 
-const treeOf = ({ run: { started } }: LoadedRun): string =>
+const topRunOf = ({ run: { started } }: LoadedRun): string =>
   started.parent?.top?.run ?? started.parent?.run ?? started.run;
 
 const limitOf = ({ run }: LoadedRun): number => run.started.config.limits.samplesInFlightMax;
 
-/** @param restart starts what is due in a run for which a slot has become free. */
+/**
+ * Limits the samples in flight. A run shares the limit with all of its descendants.
+ * @param restart starts what is due in a run for which a slot has become free.
+ */
 export function openSampleSlots(restart: (loaded: LoadedRun) => void) {
   const pools = new Map<string, Pool>();
   return {
     /** False if none is free. */
     take(loaded: LoadedRun): boolean {
-      const pool = pools.get(treeOf(loaded)) ?? { used: 0, waiting: new Set() };
-      pools.set(treeOf(loaded), pool);
+      const pool = pools.get(topRunOf(loaded)) ?? { used: 0, waiting: new Set() };
+      pools.set(topRunOf(loaded), pool);
       const isFree = pool.used < limitOf(loaded);
       if (isFree) pool.used += 1;
       else pool.waiting.add(loaded);
       return isFree;
     },
     release(loaded: LoadedRun): void {
-      const pool = pools.get(treeOf(loaded));
+      const pool = pools.get(topRunOf(loaded));
       if (!pool) return;
       pool.used -= 1;
       for (const next of pool.waiting) {
@@ -107,7 +109,7 @@ export function openSampleSlots(restart: (loaded: LoadedRun) => void) {
         // The releasing run continues by itself, once the sample's result is recorded.
         if (next !== loaded) restart(next);
       }
-      if (pool.used === 0) pools.delete(treeOf(loaded));
+      if (pool.used === 0) pools.delete(topRunOf(loaded));
     },
   };
 }

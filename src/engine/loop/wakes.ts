@@ -1,4 +1,4 @@
-// Schedules the polls that webhooks ask for: a burst shares one, and each repository has a limit.
+// When the engine wakes: the polls that webhooks ask for, and a clock that never goes back.
 import type { Instant } from "../../core/kernel.ts";
 import { actions, laneOf } from "../../core/run/action.ts";
 import { dueIn } from "../../core/run/next.ts";
@@ -6,27 +6,30 @@ import { mayChange, placesOf, type News } from "../../core/run/snapshot.ts";
 import type { Clock } from "../ports.ts";
 import type { LoadedRun } from "./loaded-run.ts";
 
-/** Polls of one repository that need not wait for their turn. */
+/** Polls of one repository that may start without being spaced out. */
 const burstMax = 30;
 /**
- * With GitHub's pace, turns are 30 s apart. That is two polls for each unit that the write limit
+ * With GitHub's pace, polls are 30 s apart. That is two polls for each unit that the write limit
  * allows, and keeps a flood of events within a third of an installation's 5,000 requests an hour.
  */
-const turnsPerLook = 4;
+const pollsPerLook = 4;
 /** With GitHub's pace, a poll waits 2 s for the rest of a burst. */
 const settlesPerLook = 60;
 
-/** @returns a function that sets when the polls that the news concerns are due; false for none. */
+/**
+ * A burst of webhooks shares one poll, and each repository has a limited rate of polls.
+ * @returns a function that sets when the polls that the news concerns are due; false for none.
+ */
 export function openWakes(): (loaded: LoadedRun, news: News, now: Instant) => boolean {
-  /** By repository: when all turns taken so far will have been earned. */
+  /** By repository: when its rate will have paid for all polls that were granted so far. */
   const paidAt = new Map<number, Instant>();
 
-  const nextTurn = ({ run: { started } }: LoadedRun, now: Instant): Instant => {
+  const nextPollAt = ({ run: { started } }: LoadedRun, now: Instant): Instant => {
     const [repository, { lookMs }] = [started.repository?.id ?? 0, started.pace];
-    const turnMs = lookMs / turnsPerLook;
-    const paid = Math.max(paidAt.get(repository) ?? now, now) + turnMs;
+    const gapMs = lookMs / pollsPerLook;
+    const paid = Math.max(paidAt.get(repository) ?? now, now) + gapMs;
     paidAt.set(repository, paid);
-    return Math.ceil(Math.max(now + lookMs / settlesPerLook, paid - burstMax * turnMs));
+    return Math.ceil(Math.max(now + lookMs / settlesPerLook, paid - burstMax * gapMs));
   };
 
   return (loaded, news, now) => {
@@ -39,7 +42,7 @@ export function openWakes(): (loaded: LoadedRun, news: News, now: Instant) => bo
         // A poll in progress is about to replace the last reading, and may have missed the event.
         const isPolling = loaded.inFlight.has(laneOf(action, key));
         if (!isPolling && !mayChange(run, place, news, (one) => passed.has(idOf(one)))) continue;
-        pollAt.set(key, nextTurn(loaded, now));
+        pollAt.set(key, nextPollAt(loaded, now));
         loaded.dirty.add(place);
       }
     }
@@ -47,14 +50,15 @@ export function openWakes(): (loaded: LoadedRun, news: News, now: Instant) => bo
   };
 }
 
-// § Time that never goes back: a machine's clock may be set back, and no wait may grow by that.
-
 interface MonotonicClock extends Clock {
   /** Ensures that the clock never returns a time before this one, which a journal recorded. */
   notBefore(instant: Instant): void;
 }
 
-/** Wraps a clock and compensates for every backward jump. */
+/**
+ * Compensates for every backward jump: a machine's clock may be set back, and no wait may grow by
+ * that.
+ */
 export function monotonic(clock: Clock): MonotonicClock {
   let ahead = 0;
   let last = Number.NEGATIVE_INFINITY;

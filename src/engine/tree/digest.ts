@@ -1,4 +1,5 @@
-// Digests of files and fingerprints of trees, the same for content held as text or as bytes.
+// Digests of files and fingerprints of trees, the same for content held as text or as bytes, and
+// the limits within which a tree is read.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
 import { memoizeWeakly } from "../../core/kernel.ts";
@@ -60,7 +61,7 @@ export const publicFingerprint = openFingerprints("");
 /** Nobody can make two trees agree in it, since its key never leaves this process. */
 export const secretFingerprint = openFingerprints(bytesToHex(randomBytes(16)));
 
-// § How much of a tree a Repository reads, and which files count as text.
+// How much of a tree a Repository reads, and which files count as text.
 
 export interface TreeLimits {
   readonly entriesMax: number;

@@ -1,4 +1,5 @@
-// Indexes of the trees that the engine works on: a text is read once, whatever commits hold it.
+// Indexes and parses the trees that the engine works on, in time slices that do not block the event
+// loop. A text is read once, whatever commits hold it.
 import {
   bytesOf,
   factsOf,
@@ -16,31 +17,53 @@ import { languageOf, supportAt, type Language } from "../../languages/table.ts";
 
 /** Facts of about 35,000 files. */
 const bytesMaxUsual = 64 * 1024 * 1024;
-/** Of one tree, half a minute's work: of the files beyond it nothing but the path is known. */
-const charsMaxUsual = 100_000_000;
+/** Half a minute's work for one tree. Of the files beyond that, only the paths are known. */
+const treeCharsMax = 100_000_000;
+
+/** When to yield to the event loop. It is passed in, because the engine reads no real clock. */
+export interface Turns {
+  /** True when others have waited for long, 20 ms or so. */
+  due(): boolean;
+  /** Resolves after everything else that waits has run. */
+  pass(): Promise<void>;
+}
+
+/** Where nobody else waits. */
+export const alone: Turns = { due: () => false, pass: () => Promise.resolve() };
+
+/** A text that the parser gives up on takes about as long as a megabyte of ordinary code. */
+const charsGivenUp = 1_000_000;
 
 export interface Indexes {
   /** Costs about 0.3 s a megabyte that was never seen, and milliseconds where all were. */
   of(tree: Tree): Promise<Index>;
 }
 
+interface FileFacts {
+  readonly language: Language | null;
+  readonly facts: Facts;
+}
+
+/** What is kept of a file that is not read: nothing but its path. */
+const unreadFacts: Facts = wordsOf("");
+
 /**
- * @param turns when others have their turn: reading continues in pieces.
- * @param bytesMax what is kept of blobs beyond the trees that are alive, in bytes.
- * @param charsMax what is read of a tree, in its own order.
+ * @param slices when to pause for other work.
+ * @param bytesMax how much is cached of files that no live tree holds.
+ * @param charsMax how much of a tree is read, in the order of its files.
  */
 export function openIndexes(
   syntax: Syntax,
-  turns: Turns,
+  slices: Turns,
   bytesMax = bytesMaxUsual,
-  charsMax = charsMaxUsual,
+  charsMax = treeCharsMax,
 ): Indexes {
   const built = new WeakMap<Tree, Promise<Index>>();
-  const seen = new WeakMap<Entry, Seen>();
+  const seen = new WeakMap<Entry, FileFacts>();
   const byBlob = new Map<string, Facts>();
   let bytes = 0;
 
-  /** By content and language: the same text is other facts under another ending. */
+  /** Cached by content and language, since the same text has other facts in another language. */
   function factsAt(path: Path, entry: Entry, text: string): { facts: Facts; givenUp: boolean } {
     const language = languageOf(path);
     const known = seen.get(entry);
@@ -70,7 +93,7 @@ export function openIndexes(
     let left = charsMax;
     let unread = 0;
     for (const [path, entry] of tree) {
-      if (turns.due()) await turns.pass();
+      if (slices.due()) await slices.pass();
       const text = isVendored(path) ? null : textAt(tree, path);
       const wanted = text !== null && !isMinified(text);
       if (wanted && text.length <= left) {
@@ -80,7 +103,7 @@ export function openIndexes(
         continue;
       }
       if (wanted) unread += 1;
-      files.push([path, empty]);
+      files.push([path, unreadFacts]);
     }
     return indexOf(files, unread);
   }
@@ -91,38 +114,15 @@ export function openIndexes(
       if (known) return known;
       const index = build(tree);
       built.set(tree, index);
-      // Whoever asked is told; whoever asks again has it read again.
+      // A failure is not cached, so the next caller has the tree read again.
       index.catch(() => built.delete(tree));
       return index;
     },
   };
 }
 
-interface Seen {
-  readonly language: Language | null;
-  readonly facts: Facts;
-}
-
-/** What is kept of a file that is not read: nothing but its path. */
-const empty: Facts = wordsOf("");
-
-// § Parses large amounts of code in slices, up to a limit, so that the event loop is not blocked.
-
-/** When to yield to the event loop. It is passed in, because the engine reads no real clock. */
-export interface Turns {
-  /** True when others have waited for long, 20 ms or so. */
-  due(): boolean;
-  /** Resolves after everything else that waits had its turn. */
-  pass(): Promise<void>;
-}
-
-/** Where nobody else waits. */
-export const alone: Turns = { due: () => false, pass: () => Promise.resolve() };
-
-/** A text that the parser gives up on takes about as long as a megabyte of ordinary code. */
-const charsGivenUp = 1_000_000;
 /** All code that one prompt is made from; reading it takes a second, or ten where it is hostile. */
-const charsMaxUsual__turns = 4_000_000;
+const promptCharsMax = 4_000_000;
 
 /**
  * Calls `make`, which must be pure, with a caching parser. Whenever it is time to yield, the result
@@ -131,9 +131,9 @@ const charsMaxUsual__turns = 4_000_000;
  */
 export async function inTurns<Made>(
   syntax: Syntax,
-  turns: Turns,
+  slices: Turns,
   make: (syntax: Syntax) => Made,
-  charsMax = charsMaxUsual__turns,
+  charsMax = promptCharsMax,
 ): Promise<Made> {
   const read = new Map<string, Map<Language, Skim | null>>();
   let left = charsMax;
@@ -144,7 +144,7 @@ export async function inTurns<Made>(
       const known = read.get(text) ?? new Map<Language, Skim | null>();
       const found = known.get(language);
       if (found !== undefined || stopped) return found ?? null;
-      stopped = begun && turns.due();
+      stopped = begun && slices.due();
       if (stopped) return null;
       begun = true;
       const fits = text.length <= left;
@@ -155,6 +155,6 @@ export async function inTurns<Made>(
     };
     const made = make({ ...syntax, skim });
     if (!stopped) return made;
-    await turns.pass();
+    await slices.pass();
   }
 }

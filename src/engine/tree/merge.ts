@@ -1,4 +1,4 @@
-// A three-way merge of trees. It follows no renames: a moved file that both changed conflicts.
+// Merges and rebases trees. Neither follows renames: a moved file that both changed conflicts.
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { mergeText } from "../../core/patch/diff.ts";
 import { withChanges, type Change, type Entry, type Path, type Tree } from "../../core/tree.ts";
@@ -11,7 +11,7 @@ export interface Merged {
   readonly conflicts: readonly { readonly path: Path; readonly isText: boolean }[];
 }
 
-const alike = (a: Entry | undefined, b: Entry | undefined): boolean =>
+export const isSameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =>
   a === b ||
   (!!a && !!b && ((a.mode === b.mode && a.content === b.content) || digestOf(a) === digestOf(b)));
 
@@ -22,15 +22,15 @@ export function mergeTrees(common: Tree, ours: Tree, theirs: Tree): Merged {
   const conflicts: { path: Path; isText: boolean }[] = [];
   for (const path of new Set([...common.keys(), ...ours.keys()])) {
     const [before, own, other] = [common.get(path), ours.get(path), theirs.get(path)];
-    if (alike(before, own) || alike(own, other)) continue;
-    const merged = alike(before, other)
+    if (isSameEntry(before, own) || isSameEntry(own, other)) continue;
+    const merged = isSameEntry(before, other)
       ? { entry: own ?? null, isClean: true }
       : mergeEntry(before, own, other);
     if (merged) changes.push({ path, entry: merged.entry });
     if (!merged?.isClean) conflicts.push({ path, isText: merged !== null });
   }
   const tree = withChanges(theirs, changes);
-  const clashes = clashing(tree, changes).map((path) => ({ path, isText: false }));
+  const clashes = clashingPaths(tree, changes).map((path) => ({ path, isText: false }));
   return { tree, conflicts: [...conflicts, ...clashes] };
 }
 
@@ -47,7 +47,7 @@ function mergeEntry(before: Entry | undefined, own: Entry | undefined, other: En
 }
 
 /** Written paths that are a file on one side and a folder on the other. */
-function clashing(tree: Tree, changes: readonly Change[]): readonly Path[] {
+function clashingPaths(tree: Tree, changes: readonly Change[]): readonly Path[] {
   const foldersOf = (path: string): readonly string[] =>
     [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
   const files = new Set<string>(tree.keys());
@@ -57,28 +57,18 @@ function clashing(tree: Tree, changes: readonly Change[]): readonly Path[] {
   );
 }
 
-// § What a child run or a person changed, applied to the target branch: exactly or not at all.
-
-type Same = (a: Entry, b: Entry) => boolean;
-
 /**
- * @param base the tree that the branch began on. @param made the tree that it came to.
- * @returns the changes against `onto`; an error when a file that it wrote was changed there
- * in another way meanwhile.
+ * Applies what a child run or a person changed to the target branch, exactly or not at all.
+ * @param base the tree that their branch began with.
+ * @param made the tree that it has now.
+ * @returns the changes against `onto`; an error if a file was changed differently there.
  */
-export function rebased(
-  base: Tree,
-  made: Tree,
-  onto: Tree,
-  same: Same,
-): Result<readonly Change[], string> {
-  const alike = (a: Entry | undefined, b: Entry | undefined): boolean =>
-    a === undefined || b === undefined ? a === b : a === b || same(a, b);
+export function rebased(base: Tree, made: Tree, onto: Tree): Result<readonly Change[], string> {
   const changes: Change[] = [];
   for (const path of new Set([...base.keys(), ...made.keys()])) {
     const [before, after, there] = [base.get(path), made.get(path), onto.get(path)];
-    if (alike(before, after) || alike(there, after)) continue;
-    if (!alike(there, before)) {
+    if (isSameEntry(before, after) || isSameEntry(there, after)) continue;
+    if (!isSameEntry(there, before)) {
       return no(`${path} was changed on both branches`);
     }
     changes.push({ path, entry: after ?? null });

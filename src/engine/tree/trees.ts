@@ -1,20 +1,14 @@
-// Trees that the engine works on: read once per commit, patched by elected texts, kept while hot.
+// The trees that the engine works on: commits, which are read once and cached, and what a unit's
+// edits and prepared files make of them.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { isChild } from "../../core/brief/brief.ts";
 import type { Won } from "../../core/election/winner.ts";
-import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
+import { assert, memoizeWeakly, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Ahead } from "../../core/run/unit/state.ts";
-import {
-  pathsReplaced,
-  withChanges,
-  type Change,
-  type Entry,
-  type Path,
-  type Tree,
-} from "../../core/tree.ts";
+import { pathsReplaced, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import type { Merge } from "../../features/final-pull-request/run/state.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
@@ -23,7 +17,7 @@ import type { PreparedFile } from "../../features/new-packages/model.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
 import type { Ports } from "../ports.ts";
 import { digestOf } from "./digest.ts";
-import { mergeTrees, rebased, type Merged } from "./merge.ts";
+import { isSameEntry, type Merged, mergeTrees, rebased } from "./merge.ts";
 
 const treesMax = 6;
 /** Each of the parts that work at the same time reads its own base and head. */
@@ -140,7 +134,7 @@ export function openTrees(ports: Pick<Ports, "repository">): Trees {
     const head = child?.view?.head ?? null;
     if (!child?.base || head === null) return no("its child run made nothing");
     const [before, made] = [await trees.at(run, child.base), await trees.at(run, head)];
-    return rebased(before, made, onto, same);
+    return rebased(before, made, onto);
   }
 
   return trees;
@@ -160,41 +154,30 @@ async function withManual(
   const [before, after] = [await elected(base), await elected(target)];
   // Elected edits still apply to a file that changed elsewhere, so only manual changes conflict.
   const [from, to] = before.ok && after.ok ? [before.value.tree, after.value.tree] : [base, target];
-  const changes = rebased(from, made, to, same);
+  const changes = rebased(from, made, to);
   return changes.ok ? ok(withChanges(to, changes.value)) : changes;
 }
-
-const same = (a: Entry, b: Entry): boolean =>
-  (a.mode === b.mode && a.content === b.content) || digestOf(a) === digestOf(b);
 
 /** The changes that turn one tree into the other. */
 export function changesBetween(before: Tree, after: Tree): readonly Change[] {
   return pathsReplaced(before, after).flatMap((path) => {
     const [old, entry = null] = [before.get(path), after.get(path)];
-    return old && entry && same(old, entry) ? [] : [{ path, entry }];
+    return old && entry && isSameEntry(old, entry) ? [] : [{ path, entry }];
   });
 }
 
-const treeDigests = new WeakMap<Tree, string>();
-
 /** A digest of a tree: equal digests mean the same files, modes and bytes. */
-export function treeDigest(tree: Tree): string {
-  const known = treeDigests.get(tree);
-  if (known) return known;
+export const treeDigest = memoizeWeakly((tree: Tree): string => {
   const lines = [...tree].map(([path, entry]) => `${path}\0${digestOf(entry)}\0`);
-  const digest = bytesToHex(sha256(new TextEncoder().encode(lines.sort().join(""))));
-  treeDigests.set(tree, digest);
-  return digest;
-}
-
-// § Trees with the files that Quorum prepared for a unit.
+  return bytesToHex(sha256(new TextEncoder().encode(lines.sort().join(""))));
+});
 
 export function digestAt(tree: Tree, path: Path): string | null {
   const entry = tree.get(path);
   return entry ? digestOf(entry) : null;
 }
 
-const holds = (tree: Tree, { path, entry }: PreparedFile): boolean =>
+const hasPreparedFile = (tree: Tree, { path, entry }: PreparedFile): boolean =>
   digestAt(tree, path) === digestOf(entry);
 
 /** The files that the tree lacks; an error if one would overwrite somebody else's change. */
@@ -203,19 +186,19 @@ export function preparedChanges(
   unit: number,
   tree: Tree,
 ): Result<readonly PreparedFile[], string> {
-  const files = preparedFiles(run, unit).filter((file) => !holds(tree, file));
+  const files = preparedFiles(run, unit).filter((file) => !hasPreparedFile(tree, file));
   const stale = files.find(({ path, replaces }) => digestAt(tree, path) !== replaces);
   return stale ? no(`${stale.path} has changed on ${run.branch.name}`) : ok(files);
 }
 
 /** Indexes are cached by the identity of a tree, so all samples of a unit get the same one. */
-const made = new WeakMap<Tree, WeakMap<readonly PreparedFile[], Tree>>();
+const preparedTrees = new WeakMap<Tree, WeakMap<readonly PreparedFile[], Tree>>();
 
 export function withFiles(tree: Tree, files: readonly PreparedFile[]): Tree {
   if (files.length === 0) return tree;
-  const known = made.get(tree) ?? new WeakMap<readonly PreparedFile[], Tree>();
+  const known = preparedTrees.get(tree) ?? new WeakMap<readonly PreparedFile[], Tree>();
   const after = known.get(files) ?? withChanges(tree, files);
-  made.set(tree, known.set(files, after));
+  preparedTrees.set(tree, known.set(files, after));
   return after;
 }
 
@@ -225,6 +208,8 @@ export function withFiles(tree: Tree, files: readonly PreparedFile[]): Tree {
  */
 export const manifestsFor = (run: Run, base: Tree, tree: Tree): Tree =>
   run.units
-    .flatMap(({ prepared }) => (prepared?.files.some((file) => holds(tree, file)) ? prepared : []))
+    .flatMap(({ prepared }) =>
+      prepared?.files.some((file) => hasPreparedFile(tree, file)) ? prepared : [],
+    )
     .sort((a, b) => a.at - b.at)
     .reduce((all, { files }) => withFiles(all, files), base);

@@ -42,7 +42,7 @@ export interface SetupMeans {
   /** Absent where no model may be called. */
   readonly agent?:
     { readonly budget: Budget; readonly open: () => Promise<SetupAgent> } | undefined;
-  /** Makes others wait who would pay for the same. */
+  /** A lock, so that runs of one repository do not each pay an agent for the same recipe. */
   readonly inTurn?: <T>(work: () => Promise<T>) => Promise<T>;
 }
 
@@ -78,8 +78,8 @@ export async function findTests(
   const isDecided = settings.recipe !== undefined || project.install.enabled === false;
   if (!means || isDecided) return (await inspectStated(bench, progress)).result;
 
-  const { paid, inVain, accepted, fresh } = await recall(bench, means);
-  const earlier = accepted && (await tryEarlier(accepted, paid, bench, progress));
+  const { paid, inVain, accepted, fresh } = await recallSetups(bench, means);
+  const earlier = accepted && (await tryEarlierRecipe(accepted, paid, bench, progress));
   if (earlier?.result.kind === "unavailable") return earlier.result;
   if (accepted && earlier?.result.kind === "found") {
     const { test, counts } = earlier.result.findings;
@@ -95,8 +95,8 @@ export async function findTests(
   }
 
   const detected = await inspectStated(bench, progress);
-  const tried = earlier && isBetter(earlier, detected) ? earlier : detected;
-  const shortfall = shortfallOf(tried, bench) ?? (tried === earlier ? outdated : null);
+  const tried = earlier && isEarlierBetter(earlier, detected) ? earlier : detected;
+  const shortfall = shortfallOf(tried, bench) ?? (tried === earlier ? outdatedRecipeText : null);
   if (shortfall === null || detected.result.kind === "unavailable") return detected.result;
   const known = paid ?? (isUsable(tried.result) ? inVain : undefined);
   if (known) return { ...withFailure(tried.result, known), setup: known };
@@ -108,7 +108,7 @@ export async function findTests(
   if (!agent) return { ...tried.result, shortfall };
 
   const result = await inTurn(async () => {
-    if ((await recall(bench, means)).paid) return null;
+    if ((await recallSetups(bench, means)).paid) return null;
     // The notes are in the report of what was run.
     const [cause = shortfall] = shortfall.split(". Note: ");
     progress.settingUp?.(cause);
@@ -116,14 +116,18 @@ export async function findTests(
     const outworn = accepted && tried === earlier ? proposalOf(accepted) : null;
     const recipe = statedRecipe(project.base.tree, settings);
     const assignment = { shortfall: cause, recipe, tried, toBeat, earlier: outworn };
-    const own = await setUp(agent, bench, assignment, { ...fresh, ...(accepted && { accepted }) });
+    const own = await runSetupAgent(agent, bench, assignment, {
+      ...fresh,
+      ...(accepted && { accepted }),
+    });
     means.known.keep(own.setup);
     return own;
   });
   return result ?? findTests(bench, progress, means);
 }
 
-const outdated = "the recipe that an agent found earlier runs fewer of the tests than it did";
+const outdatedRecipeText =
+  "the recipe that an agent found earlier runs fewer of the tests than it did";
 
 /** No recipe makes tests faster, or gives them a server that the machine cannot provide. */
 const isBeyondRecipes = ({ result, lacksServices }: Tried): boolean =>
@@ -135,10 +139,11 @@ const isUsable = (result: Inspection): boolean =>
 const budgetText = ({ runUsd, runTokens }: Budget): string => `${runUsd} ${runTokens}`;
 
 /**
- * @returns what was paid for with these very inputs, the last agent's failure to improve usable
- * tests under these workflows, and the recipe to try first.
+ * Looks up earlier results. `paid` is an agent's result for these very inputs, `inVain` the last
+ * agent's failure to improve usable tests under these workflows, and `accepted` the recipe to try
+ * first. `fresh` is the key for a new result.
  */
-async function recall({ project, settings }: Bench, { known, agent }: SetupMeans) {
+async function recallSetups({ project, settings }: Bench, { known, agent }: SetupMeans) {
   const fresh = { folder: project.folder ?? "", inputs: setupInputsOf(project, settings) };
   const all = (await known.read()).filter(({ folder }) => folder === fresh.folder);
   const valid = all.filter(
@@ -156,7 +161,7 @@ function proposalOf({ recipe, test }: Accepted): Proposal {
 }
 
 /** With the same inputs, the command that was chosen then is the only one to run. */
-async function tryEarlier(
+async function tryEarlierRecipe(
   accepted: Accepted,
   paid: Setup | undefined,
   bench: Bench,
@@ -170,7 +175,7 @@ async function tryEarlier(
 }
 
 /** Where neither works, the recipe's problem is the real one: detection never worked here. */
-function isBetter({ result: earlier }: Tried, { result: detected }: Tried): boolean {
+function isEarlierBetter({ result: earlier }: Tried, { result: detected }: Tried): boolean {
   if (detected.kind !== "found") return true;
   return earlier.kind === "found" && isImprovement(earlier.findings, detected.findings);
 }
@@ -193,7 +198,7 @@ function shortfallOf({ result, hasInstallFailed, larger }: Tried, bench: Bench):
 }
 
 /** Pays for the agent. @param before what is recorded besides a failure. */
-async function setUp(
+async function runSetupAgent(
   { budget: limits, open }: NonNullable<SetupMeans["agent"]>,
   bench: Bench,
   assignment: Assignment,
@@ -234,10 +239,11 @@ function withFailure(result: Inspection, { failure, budget, workflows }: Setup):
   return { ...result, because };
 }
 
-// § Runs the tests under the recipe that the repository states. Nobody asked for the services and
-// variables of a workflow, so they never stop tests that work without them.
-
-/** The findings hold the recipe that worked. */
+/**
+ * Runs the tests under the recipe that the repository states. Nobody asked for the services and
+ * variables of a workflow, so they never stop tests that work without them. The findings hold the
+ * recipe that worked.
+ */
 export async function inspectStated(bench: Bench, progress: Progress = {}): Promise<Tried> {
   const stated = statedRecipe(bench.project.base.tree, bench.settings);
   const first = await inspectWith(stated, bench, progress);
@@ -273,7 +279,7 @@ async function tryWithoutVariables(
   const { result } = tried;
   if (!env || bench.settings.recipe?.env || !mayImprove(result, bench)) return tried;
   const plain = await inspectWith(recipe, bench, progress);
-  if (!isBetter__stated(plain.result, result)) return tried;
+  if (!isBetterWithoutVariables(plain.result, result)) return tried;
   const names = listed(Object.keys(env));
   const warning = `Tests do better without the workflow's variables, so these are unset: ${names}.`;
   return { ...plain, result: withNotes(plain.result, [warning]) };
@@ -287,7 +293,7 @@ function mayImprove(result: Inspection, { settings }: Bench): boolean {
   return result.findings.counts.failed > 0 && isWorthRepeating(result.trial);
 }
 
-function isBetter__stated(plain: Inspection, stated: Inspection): boolean {
+function isBetterWithoutVariables(plain: Inspection, stated: Inspection): boolean {
   if (plain.kind !== "found") return false;
   const { test, counts } = plain.findings;
   // Tests that only the variables bring to light must not give way to none.

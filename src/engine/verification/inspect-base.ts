@@ -78,7 +78,7 @@ export interface Progress {
   tried?(trial: Trial): void;
 }
 
-const nothing: Prepared = { lines: [], warnings: [] };
+const nothingPrepared: Prepared = { lines: [], warnings: [] };
 const limitsMax = 2;
 /** A suite that took longer is not run again only to see whether a few red tests turn green. */
 const repeatMsMax = 60_000;
@@ -99,7 +99,7 @@ export async function inspect(
     if (isEmpty) return { kind: "empty", because: noCommand };
     if (!isUntested([], search)) return { kind: "unusable", because: noCommand };
   }
-  const prepared = (await sandbox.prepare?.(project)) ?? ok(nothing);
+  const prepared = (await sandbox.prepare?.(project)) ?? ok(nothingPrepared);
   if (prepared.ok) {
     const given = {
       ...prepared.value,
@@ -125,7 +125,7 @@ export async function inspect(
   const rest = { ...search, project: lasting ? project : withoutInstall(project) };
   const styled = await withStyle({ lines: [], warnings: [because] }, rest);
   const result = await tryAll(candidates.slice(0, 2), styled, rest);
-  const suffices = settings.test === null ? isGreen : works;
+  const suffices = settings.test === null ? isGreen : hasPassingTests;
   if (result.kind === "found" && !result.trial.test.isBuildOnly && suffices(result.trial)) {
     return lasting ? result : { ...result, findings: { ...result.findings, withoutInstall: true } };
   }
@@ -139,10 +139,13 @@ interface Search {
   readonly progress: Progress;
 }
 
-type Styled = Pick<Findings, "lines" | "warnings" | "style">;
+type PreparedStyle = Pick<Findings, "lines" | "warnings" | "style">;
 
 /** Adds the formatters and linters. */
-async function withStyle(given: Prepared, { project, settings, sandbox }: Search): Promise<Styled> {
+async function withStyle(
+  given: Prepared,
+  { project, settings, sandbox }: Search,
+): Promise<PreparedStyle> {
   const job = { project, setup: settings.setup, limitMs: commandLimitMs(settings.limits) };
   const execute: Execute = async (tree, command) => {
     const probe = { ...job, tree, command };
@@ -164,8 +167,9 @@ async function withStyle(given: Prepared, { project, settings, sandbox }: Search
 
 const ownTree = ({ base, folder = "" }: Project) => subtree(base.tree, folder);
 
-const works = ({ problem, counts }: Trial): boolean => problem === null && counts.passed > 0;
-const isGreen = (trial: Trial): boolean => works(trial) && trial.counts.failed === 0;
+const hasPassingTests = ({ problem, counts }: Trial): boolean =>
+  problem === null && counts.passed > 0;
+const isGreen = (trial: Trial): boolean => hasPassingTests(trial) && trial.counts.failed === 0;
 
 const suiteOf = ({ command }: TestCommand, { folder }: Project) => ({ command, folder });
 
@@ -183,9 +187,9 @@ function jobOf(test: TestCommand, { project, settings }: Search): SandboxJob {
   };
 }
 
-type Failed = Exclude<Inspection, { readonly kind: "found" }>;
+type FailedInspection = Exclude<Inspection, { readonly kind: "found" }>;
 
-async function tryCommand(test: TestCommand, search: Search): Promise<Trial | Failed> {
+async function tryCommand(test: TestCommand, search: Search): Promise<Trial | FailedInspection> {
   search.progress.trying?.(test);
   const outcome = await search.sandbox.run(jobOf(test, search));
   if (outcome.kind !== "unavailable") return trialOf(test, outcome);
@@ -194,7 +198,7 @@ async function tryCommand(test: TestCommand, search: Search): Promise<Trial | Fa
 }
 
 /** A detected suite that was still passing tests at a written limit is run again with more time. */
-async function tryCandidate(test: TestCommand, search: Search): Promise<Trial | Failed> {
+async function tryCandidate(test: TestCommand, search: Search): Promise<Trial | FailedInspection> {
   const { settings } = search;
   const trial = await tryCommand(test, search);
   if ("kind" in trial || settings.limits.testSeconds === undefined) return trial;
@@ -208,28 +212,30 @@ const isTimedOut = ({ outcome }: Trial): boolean =>
 
 async function tryAll(
   candidates: readonly TestCommand[],
-  styled: Styled | Promise<Styled>,
+  styled: PreparedStyle | Promise<PreparedStyle>,
   search: Search,
 ): Promise<Inspection> {
-  const trials = await tryInTurn(candidates, search);
+  const trials = await tryInOrder(candidates, search);
   if ("kind" in trials) return trials;
-  const named = chosen(trials, search);
+  const named = chooseTrial(trials, search);
   const hidesTests = named?.counts.passed === 0 && hasTestFiles(ownTree(search.project));
   const weaker = named === undefined || hidesTests ? await tryWeaker(trials, search) : null;
   if (weaker && "kind" in weaker) return weaker;
   const [trial, prepared] = [weaker?.problem === null ? weaker : named, await styled];
-  if (trial === undefined) return refusal(weaker, trials, prepared);
+  if (trial === undefined) return explainUnusable(weaker, trials, prepared);
   const findings = findingsOf(withTime(trial, search), trials, prepared);
   return { kind: "found", findings, trial, job: jobOf(trial.test, search) };
 }
 
-async function tryInTurn(candidates: readonly TestCommand[], search: Search) {
+async function tryInOrder(candidates: readonly TestCommand[], search: Search) {
   const trials: Trial[] = [];
   const queue = [...candidates];
   let verbose: readonly TestCommand[] = [];
   for (const [i, test] of queue.entries()) {
     const isVerbose = verbose.includes(test);
-    const isSettled = trials.some((one) => works(one) && (isGreen(one) || one === trials.at(-1)));
+    const isSettled = trials.some(
+      (one) => hasPassingTests(one) && (isGreen(one) || one === trials.at(-1)),
+    );
     if (isVerbose ? isSettled : !isWorthTrying(test, trials, search.settings)) continue;
     if (test.isSecondary && hasMainSuite(trials, search)) continue;
     const trial = await tryCandidate(test, search);
@@ -246,11 +252,14 @@ async function tryInTurn(candidates: readonly TestCommand[], search: Search) {
 }
 
 /** Where no whole suite names its tests: a part of one, an exit code, or else the build. */
-async function tryWeaker(trials: readonly Trial[], search: Search): Promise<Trial | Failed | null> {
+async function tryWeaker(
+  trials: readonly Trial[],
+  search: Search,
+): Promise<Trial | FailedInspection | null> {
   const late = trials.find(isTimedOut);
   const part = late ? await tryPart(late, search) : null;
-  if (part && ("kind" in part || works(part))) return part;
-  let plain: Trial | Failed | null = null;
+  if (part && ("kind" in part || hasPassingTests(part))) return part;
+  let plain: Trial | FailedInspection | null = null;
   for (const trial of trials.filter((one) => mayCountByExitCode(one, trials, search))) {
     plain = await tryPlantedFault(trial, search);
     if ("kind" in plain || plain.problem === null) return plain;
@@ -259,7 +268,7 @@ async function tryWeaker(trials: readonly Trial[], search: Search): Promise<Tria
 }
 
 /** A sample of the test files shows whether parts work, and how many files fit into one. */
-async function tryPart(whole: Trial, search: Search): Promise<Trial | Failed | null> {
+async function tryPart(whole: Trial, search: Search): Promise<Trial | FailedInspection | null> {
   const { project, settings } = search;
   const { tree } = project.base;
   const { files, deletions } = samplePart(tree, suiteOf(whole.test, project));
@@ -272,7 +281,7 @@ async function tryPart(whole: Trial, search: Search): Promise<Trial | Failed | n
   };
   const trial = await tryCommand({ ...whole.test, part }, search);
   if ("kind" in trial || trial.problem !== null) return trial;
-  if (!works(trial)) return null;
+  if (!hasPassingTests(trial)) return null;
   const partMs = Math.min(partMsMax, jobOf(whole.test, search).limitMs / 3);
   const bySample = (charsIn(tree, files) * partMs) / Math.max(1, trial.outcome.ms);
   // The sample may be quicker than the rest, which is known to need at least the whole limit.
@@ -310,7 +319,7 @@ function mayCountByExitCode(trial: Trial, all: readonly Trial[], search: Search)
 }
 
 /** The command must fail on broken code, or it could never show a new test failing. */
-async function tryPlantedFault(trial: Trial, search: Search): Promise<Trial | Failed> {
+async function tryPlantedFault(trial: Trial, search: Search): Promise<Trial | FailedInspection> {
   const { project, sandbox } = search;
   const tree = withPlantedFault(project.base.tree, trial.test.command);
   const usual = jobOf(trial.test, search);
@@ -332,7 +341,10 @@ function isUntested(trials: readonly Trial[], { project, settings }: Search): bo
 }
 
 /** The checks that pass on the base. One that fails there could only refuse every change. */
-async function tryChecks(trials: readonly Trial[], search: Search): Promise<Trial | Failed> {
+async function tryChecks(
+  trials: readonly Trial[],
+  search: Search,
+): Promise<Trial | FailedInspection> {
   const checks = checksOf(search.project.base.tree, search.settings, trials);
   const all = await tryCommand(joinChecks(checks), search);
   if ("kind" in all || isGreen(all) || checks.length === 0) return all;
@@ -349,7 +361,11 @@ async function tryChecks(trials: readonly Trial[], search: Search): Promise<Tria
   return "kind" in rest ? rest : { ...rest, warnings: leftOut };
 }
 
-function refusal(weaker: Trial | null, trials: readonly Trial[], prepared: Styled): Inspection {
+function explainUnusable(
+  weaker: Trial | null,
+  trials: readonly Trial[],
+  prepared: PreparedStyle,
+): Inspection {
   const failed = trials.filter(({ problem }) => problem !== null);
   const late = failed.find(isTimedOut);
   const telling = late ?? weaker ?? failed.find(({ report }) => report.tests.size > 0) ?? failed[0];
@@ -389,7 +405,7 @@ function hasMainSuite(trials: readonly Trial[], { project, settings }: Search): 
 
 export function isWorthRepeating(trial: Trial): boolean {
   const { passed, failed } = trial.counts;
-  return !works(trial) || trial.outcome.ms <= repeatMsMax || 10 * failed >= passed;
+  return !hasPassingTests(trial) || trial.outcome.ms <= repeatMsMax || 10 * failed >= passed;
 }
 
 function isWorthTrying(
@@ -400,7 +416,7 @@ function isWorthTrying(
   const last = trials.at(-1);
   if (last === undefined) return true;
   // A red test may have ended the command early, or lack a build step: one more is tried.
-  if (isGreen(last) || trials.slice(0, -1).some(works)) return false;
+  if (isGreen(last) || trials.slice(0, -1).some(hasPassingTests)) return false;
   if (!isWorthRepeating(last)) return false;
   if (trials.filter(({ outcome }) => outcome.kind === "limit").length >= limitsMax) return false;
   // The same command is repeated only with a build step, which may fix an error or produce tests.
@@ -430,9 +446,9 @@ function replacesMainSuite(trial: Trial, trials: readonly Trial[], search: Searc
   );
 }
 
-function chosen(trials: readonly Trial[], search: Search): Trial | undefined {
+function chooseTrial(trials: readonly Trial[], search: Search): Trial | undefined {
   const [first, second] = trials.filter(
-    (one) => works(one) && !replacesMainSuite(one, trials, search),
+    (one) => hasPassingTests(one) && !replacesMainSuite(one, trials, search),
   );
   if (first) {
     const isSameSuite = second?.report.runner === first.report.runner;
@@ -445,7 +461,11 @@ function chosen(trials: readonly Trial[], search: Search): Trial | undefined {
     .find(({ problem }) => problem === null);
 }
 
-function findingsOf(trial: Trial, [first = trial]: readonly Trial[], prepared: Styled): Findings {
+function findingsOf(
+  trial: Trial,
+  [first = trial]: readonly Trial[],
+  prepared: PreparedStyle,
+): Findings {
   const { test, counts, report, outcome } = trial;
   const isReplaced =
     first.problem !== null && first.test.command !== test.command && !test.isBuildOnly;

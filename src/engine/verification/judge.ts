@@ -75,6 +75,46 @@ export const said = (verdict: Said["verdict"], because: string, tests: number): 
   tests,
 });
 
+/** Runs the test command on a tree, for the first time (1) or again. */
+export type Tests = (tree: Tree, time: number, scope?: Scope) => Promise<Tested>;
+
+/** The same tests without some of their files; null where none is deleted. */
+const testsWithout = (tests: Tests, deletions: readonly Change[] = []): Tests | null =>
+  deletions.length === 0
+    ? null
+    : (tree, time) => tests(withoutCases(tree, deletions), time, "part");
+
+interface SuiteRun {
+  readonly kind: "ran";
+  readonly ran: Ran;
+  readonly output: string;
+}
+
+type SuiteOutcome =
+  | SuiteRun
+  | { readonly kind: "limit"; readonly because: string }
+  | Extract<SandboxOutcome, { readonly kind: "unavailable" }>;
+
+async function runSuite(tests: Tests, tree: Tree, time: number): Promise<SuiteOutcome> {
+  const outcome = await tests(tree, time);
+  switch (outcome.kind) {
+    case "unavailable":
+      return outcome;
+    case "limit":
+      return { kind: "limit", because: limitText(outcome) };
+    case "finished": {
+      const ran = { ...readOutcome(outcome, outcome.byExitCode), code: outcome.code };
+      return { kind: "ran", ran, output: outcome.output };
+    }
+  }
+}
+
+interface ComparedRuns {
+  readonly before: SuiteRun;
+  readonly after: SuiteRun;
+  readonly baseline: Baseline;
+}
+
 /**
  * Judges a candidate by the base's tests and its own elected ones; protected files come from the
  * base. The tests that it can touch run first, and can only refuse it: a pass needs the whole
@@ -87,28 +127,30 @@ export async function judge(candidate: Candidate, given: Tests): Promise<Judged>
   const trusted = prepared.length === 0 ? base : withChanges(base, prepared);
   const { tree, restored } = protect(trusted, candidate.tree, candidate.elected.paths);
   const tests: Tests = (of, time) => given(of, time, of === base ? "base" : "change");
-  const before = await attempt(tests, base, 1);
+  const before = await runSuite(tests, base, 1);
   if (before.kind !== "ran") return said("inconclusive", `on the base, ${before.because}`, 0);
   const unaffected = restored.length > 0 ? [] : (deletions?.unaffected ?? []);
-  // They run twice, here and as the control, which saves nothing where they are most of the suite.
-  const near = 3 * unaffected.length < caseFilesIn(tree).length ? null : without(given, unaffected);
-  const early = near && (await failsEarly(candidate, tree, before, near));
+  // The affected tests run twice, here and as the control, which saves nothing if they are most of
+  // the suite.
+  const near =
+    3 * unaffected.length < caseFilesIn(tree).length ? null : testsWithout(given, unaffected);
+  const early = near && (await findEarlyFailure(candidate, tree, before, near));
   if (early) return early;
-  const runs = await compare(candidate, tree, before, tests);
+  const runs = await compareWithBase(candidate, tree, before, tests);
   const missed = (judged: Said): Judged =>
     unaffected.length > 0 && judged.verdict === "failed" ? { ...judged, missed: true } : judged;
   if ("verdict" in runs) return missed(runs);
   const { after, baseline, result } = runs;
-  if (restored.length > 0) return touched(restored, result, after);
+  if (restored.length > 0) return refuseProtectedFiles(restored, result, after);
   const named = before.ran.tests.size + after.ran.tests.size + candidate.elected.paths.length;
-  if (named === 0 && after.ran.complete) return withoutTests(candidate, tree, runs);
-  if (result.kind !== "passed") return missed(refused(result, baseline, after));
+  if (named === 0 && after.ran.complete) return judgeWithoutTests(candidate, tree, runs);
+  if (result.kind !== "passed") return missed(explainRefusal(result, baseline, after));
   const { fresh } = casesOf(baseline, after.ran);
-  const own = without(given, deletions?.others);
-  const unsteady = await repeat(candidate, tree, fresh, tests, own);
+  const own = testsWithout(given, deletions?.others);
+  const unsteady = await repeatNewTests(candidate, tree, fresh, tests, own);
   if (unsteady)
     return { ...unsteady, tests: unsteady.verdict === "failed" ? after.ran.tests.size : 0 };
-  const control = controlled(base, tree, runs, tests, near && { near, unaffected });
+  const control = runControl(base, tree, runs, tests, near && { near, unaffected });
   const script = candidate.script && brokenStep(candidate.script, base, tree);
   // They run side by side. Both end before one decides, so that no job outlives the verification.
   await Promise.allSettled([control, script]);
@@ -121,13 +163,20 @@ export async function judge(candidate: Candidate, given: Tests): Promise<Judged>
   );
   return {
     ...all,
-    ...(fresh.length > 0 && { own: { names: bounded(fresh), runs: candidate.runs } }),
-    ...(red.length > 0 && { red: bounded(red) }),
+    ...(fresh.length > 0 && { own: { names: limitNames(fresh), runs: candidate.runs } }),
+    ...(red.length > 0 && { red: limitNames(red) }),
   };
 }
 
-/** No other solution of a unit without tests would make a test run. The command may still build. */
-async function withoutTests(candidate: Candidate, tree: Tree, { before, after }: Runs) {
+/**
+ * Judges a change for which no test ran. Another solution would not make one run either, so it
+ * fails only if the command or the test script breaks.
+ */
+async function judgeWithoutTests(
+  candidate: Candidate,
+  tree: Tree,
+  { before, after }: ComparedRuns,
+) {
   if (!candidate.mayLackTests)
     return said("inconclusive", "`test:` runs no tests, and this change brings none", 0);
   if (after.ran.code !== 0 && after.ran.code !== before.ran.code) {
@@ -139,42 +188,42 @@ async function withoutTests(candidate: Candidate, tree: Tree, { before, after }:
 }
 
 /** If the comparison fails, the base is run again to exclude flaky tests. */
-async function compare(
+async function compareWithBase(
   candidate: Candidate,
   tree: Tree,
-  before: Attempt,
+  before: SuiteRun,
   tests: Tests,
-): Promise<Said | (Runs & { readonly result: Verdict })> {
-  const after = await attempt(tests, tree, 1);
+): Promise<Said | (ComparedRuns & { readonly result: Verdict })> {
+  const after = await runSuite(tests, tree, 1);
   if (after.kind === "limit") return said("failed", after.because, 0);
   if (after.kind === "unavailable") return said("inconclusive", after.because, 0);
   const first = { before, after, baseline: baselineOf(before.ran) };
-  const result = compared(candidate, first.baseline, after);
+  const result = verdictAgainst(candidate, first.baseline, after);
   if (result.kind === "passed" || !before.ran.complete) return { ...first, result };
-  const again = await attempt(tests, candidate.base, 2);
+  const again = await runSuite(tests, candidate.base, 2);
   if (again.kind !== "ran") return said("inconclusive", `on the base, ${again.because}`, 0);
   const steady = { ...first, baseline: steadyBaseline(before.ran, again.ran) };
-  const baseline = await recheck(candidate.base, tree, steady, tests);
+  const baseline = await excuseFlakyTests(candidate.base, tree, steady, tests);
   if ("verdict" in baseline) return baseline;
-  return { ...first, baseline, result: compared(candidate, baseline, after) };
+  return { ...first, baseline, result: verdictAgainst(candidate, baseline, after) };
 }
 
 /** Refuses a change that breaks a test which passes on the base, with and without the others. */
-async function failsEarly(candidate: Candidate, tree: Tree, whole: Attempt, near: Tests) {
-  const first = await attempt(near, tree, 1);
-  const breaks = ({ tests }: Ran, { ran }: Attempt): boolean =>
+async function findEarlyFailure(candidate: Candidate, tree: Tree, whole: SuiteRun, near: Tests) {
+  const first = await runSuite(near, tree, 1);
+  const breaks = ({ tests }: Ran, { ran }: SuiteRun): boolean =>
     [...ran.tests].some(([name, is]) => is === "failed" && tests.get(name) === "passed");
   if (first.kind !== "ran" || !breaks(whole.ran, first)) return null;
-  const before = await attempt(near, candidate.base, 1);
+  const before = await runSuite(near, candidate.base, 1);
   if (before.kind !== "ran") return null;
-  const runs = await compare(candidate, tree, before, near);
+  const runs = await compareWithBase(candidate, tree, before, near);
   if ("verdict" in runs || runs.result.kind !== "failed") return null;
   const { result, baseline, after } = runs;
-  return breaks({ ...baseline, code: 0 }, after) ? refused(result, baseline, after) : null;
+  return breaks({ ...baseline, code: 0 }, after) ? explainRefusal(result, baseline, after) : null;
 }
 
 /** Runs the new tests again: only their files, where they pass without the others. */
-async function repeat(
+async function repeatNewTests(
   { runs }: Candidate,
   tree: Tree,
   fresh: readonly string[],
@@ -182,11 +231,11 @@ async function repeat(
   own: Tests | null,
 ): Promise<Said | null> {
   if (fresh.length === 0 || runs < 2) return null;
-  const failingIn = ({ ran }: Attempt) => fresh.filter((name) => ran.tests.get(name) !== "passed");
-  const alone = own && (await attempt(own, tree, 1));
+  const failingIn = ({ ran }: SuiteRun) => fresh.filter((name) => ran.tests.get(name) !== "passed");
+  const alone = own && (await runSuite(own, tree, 1));
   const tests = own && alone?.kind === "ran" && failingIn(alone).length === 0 ? own : whole;
   for (let time = 2; time <= runs; time += 1) {
-    const next = await attempt(tests, tree, time);
+    const next = await runSuite(tests, tree, time);
     if (next.kind !== "ran") return said("inconclusive", `in run ${time}, ${next.because}`, 0);
     const differing = listed(failingIn(next));
     if (differing !== "")
@@ -202,16 +251,21 @@ const baseRunsMax = 6;
  * is excused only when it also fails on the base. One that failed once in five runs of the change
  * leaves the verification inconclusive, which repeats it.
  */
-async function recheck(base: Tree, tree: Tree, runs: Runs, tests: Tests): Promise<Baseline | Said> {
+async function excuseFlakyTests(
+  base: Tree,
+  tree: Tree,
+  runs: ComparedRuns,
+  tests: Tests,
+): Promise<Baseline | Said> {
   let { baseline } = runs;
   const suspects = maybeFlaky(baseline, runs.after.ran);
   const passIn = async (time: number): Promise<boolean> => {
-    const next = await attempt(tests, tree, time);
+    const next = await runSuite(tests, tree, time);
     return next.kind === "ran" && suspects.every((name) => next.ran.tests.get(name) === "passed");
   };
   if (suspects.length === 0 || !(await passIn(2))) return baseline;
   for (let time = 3; time <= baseRunsMax; time += 1) {
-    const next = await attempt(tests, base, time);
+    const next = await runSuite(tests, base, time);
     if (next.kind !== "ran" || !next.ran.complete) break;
     baseline = steadyBaseline(baseline, next.ran);
     if (maybeFlaky(baseline, runs.after.ran).length === 0) return baseline;
@@ -222,15 +276,19 @@ async function recheck(base: Tree, tree: Tree, runs: Runs, tests: Tests): Promis
 
 const namesMax = 60;
 
-/** Keeps the evidence for each requirement of a specification, which a name cites at its end. */
-const bounded = (names: readonly string[]): readonly string[] =>
+/** Limits the names, but keeps one for each requirement that a name cites at its end. */
+const limitNames = (names: readonly string[]): readonly string[] =>
   [...new Set([...names.slice(0, namesMax), ...firstCiting(names).slice(0, 500)])].map((name) =>
     citedIn(name).length > citedIn(name.slice(0, 200)).length
       ? `…${name.slice(-199)}`
       : name.slice(0, 200),
   );
 
-function compared({ elected, outdated }: Candidate, base: Baseline, { ran }: Attempt): Verdict {
+function verdictAgainst(
+  { elected, outdated }: Candidate,
+  base: Baseline,
+  { ran }: SuiteRun,
+): Verdict {
   const retired = elected.paths.length === 0 ? [] : retiredIn(base, ran, outdated);
   return verdict(base, ran, elected.names, retired);
 }
@@ -242,7 +300,7 @@ const flakyNote = ({ flaky }: Baseline): string =>
 
 type Refusal = Exclude<Verdict, { readonly kind: "passed" }>;
 
-function refused(result: Refusal, base: Baseline, after: Attempt): Said {
+function explainRefusal(result: Refusal, base: Baseline, after: SuiteRun): Said {
   const because = result.because + flakyNote(base);
   return result.kind === "failed"
     ? said("failed", `${because}\n${failureText(base, after)}`, after.ran.tests.size)
@@ -250,23 +308,17 @@ function refused(result: Refusal, base: Baseline, after: Attempt): Said {
 }
 
 /** The end of the output, unless that may be about a test which fails on the base too. */
-function failureText(base: Baseline, { ran, output }: Attempt): string {
+function failureText(base: Baseline, { ran, output }: SuiteRun): string {
   const own = [...base.tests.values()].includes("failed") ? casesOf(base, ran).failed : [];
   const errors = errorsOf(ran, output, own.slice(0, 2)).map(({ error }) => error);
   return errors.join("\n") || tailOf(output, 1200);
 }
 
-/** What is judged must be what is pushed: a change of protected files never passes. */
-function touched(restored: readonly Path[], result: Verdict, { ran }: Attempt): Said {
+/** A change of protected files never passes, because what was tested is not what is pushed. */
+function refuseProtectedFiles(restored: readonly Path[], result: Verdict, { ran }: SuiteRun): Said {
   const so = result.kind === "passed" ? "it passed" : result.because;
   const because = `the change writes protected files (${listed(restored)}); without that, ${so}`;
   return said("failed", because, ran.tests.size);
-}
-
-interface Runs {
-  readonly before: Attempt;
-  readonly after: Attempt;
-  readonly baseline: Baseline;
 }
 
 /** The tests that a change can touch, and the deletions that leave only those. */
@@ -275,11 +327,11 @@ interface Affected {
   readonly unaffected: readonly Change[];
 }
 
-/** The control: a report that stays the same whatever the tests are does not come from them. */
-async function controlled(
+/** Runs the suite with failing tests added. A report that stays the same is forged. */
+async function runControl(
   base: Tree,
   tree: Tree,
-  runs: Runs,
+  runs: ComparedRuns,
   tests: Tests,
   affected: Affected | null,
 ): Promise<Said> {
@@ -292,12 +344,12 @@ async function controlled(
   if (affected && (await isControlledIn(affected, tree, after))) return passed;
   const control = controlTree(tree);
   if (control === null) return passed;
-  const own = await attempt(tests, control, 1);
+  const own = await runSuite(tests, control, 1);
   if (own.kind === "unavailable") return said("inconclusive", own.because, 0);
   if (own.kind === "limit" || seesFailure(after.ran, own.ran)) return passed;
   // The test command may not run the files that were added to: then the base shows the same.
   const baseControl = controlTree(base);
-  const other = baseControl === null ? null : await attempt(tests, baseControl, 1);
+  const other = baseControl === null ? null : await runSuite(tests, baseControl, 1);
   if (other?.kind === "unavailable") return said("inconclusive", other.because, 0);
   if (other?.kind === "ran" && !seesFailure(before.ran, other.ran)) return passed;
   const because = "its report is the same when failing tests are added: it does not come from them";
@@ -308,57 +360,26 @@ async function controlled(
  * The affected tests suffice if they report a true part of the whole. Fewer do not: code may forge
  * the report only when the test that it breaks calls it.
  */
-async function isControlledIn({ near, unaffected }: Affected, tree: Tree, { ran: whole }: Attempt) {
+async function isControlledIn(
+  { near, unaffected }: Affected,
+  tree: Tree,
+  { ran: whole }: SuiteRun,
+) {
   const control = controlTree(withoutCases(tree, unaffected));
   if (control === null) return false;
-  const part = await attempt(near, tree, 1);
+  const part = await runSuite(near, tree, 1);
   if (part.kind !== "ran" || !part.ran.complete) return false;
   const { tests } = part.ran;
   const agrees = [...tests].every(([name, status]) => whole.tests.get(name) === status);
   if (!agrees || tests.size === 0 || tests.size >= whole.tests.size) return false;
-  const failing = await attempt(near, control, 1);
+  const failing = await runSuite(near, control, 1);
   return failing.kind === "ran" && seesFailure(part.ran, failing.ran);
 }
 
-// § One run of the test command for a verification, and what its report says.
-
-/** Runs the test command on a tree, for the first time (1) or again. */
-export type Tests = (tree: Tree, time: number, scope?: Scope) => Promise<Tested>;
-
-/** The same tests without some of their files; null where none is deleted. */
-const without = (tests: Tests, deletions: readonly Change[] = []): Tests | null =>
-  deletions.length === 0
-    ? null
-    : (tree, time) => tests(withoutCases(tree, deletions), time, "part");
-
-interface Attempt {
-  readonly kind: "ran";
-  readonly ran: Ran;
-  readonly output: string;
-}
-
-type Attempted =
-  | Attempt
-  | { readonly kind: "limit"; readonly because: string }
-  | Extract<SandboxOutcome, { readonly kind: "unavailable" }>;
-
-async function attempt(tests: Tests, tree: Tree, time: number): Promise<Attempted> {
-  const outcome = await tests(tree, time);
-  switch (outcome.kind) {
-    case "unavailable":
-      return outcome;
-    case "limit":
-      return { kind: "limit", because: limitText(outcome) };
-    case "finished": {
-      const ran = { ...readOutcome(outcome, outcome.byExitCode), code: outcome.code };
-      return { kind: "ran", ran, output: outcome.output };
-    }
-  }
-}
-
-// § Runs only the tests near a change, where the whole suite is too long.
-
-/** Null where the whole suite runs. @param affected test files; null where any may be. */
+/**
+ * The tests near a change, where the whole suite is too long; null where the whole suite runs.
+ * @param affected test files; null where any may be.
+ */
 export function partOf(
   { findings, started }: Run,
   { base, tree }: { readonly base: Tree; readonly tree: Tree },

@@ -6,10 +6,10 @@ import { causeIn } from "../../core/verify/trial.ts";
 import { listed } from "../../core/verify/verdict.ts";
 import { OutsideError } from "../ports.ts";
 
-type Ended = Exclude<SandboxOutcome, { readonly kind: "unavailable" }>;
+type EndedOutcome = Exclude<SandboxOutcome, { readonly kind: "unavailable" }>;
 
 /** A run of the tests, and how to repeat it. Neither function returns a remembered outcome. */
-interface Doubted {
+interface DoubtedRun {
   readonly outcome: SandboxOutcome;
   readonly limitMs: number;
   readonly byExitCode: boolean;
@@ -23,20 +23,20 @@ interface Doubted {
 
 /** A change that is run again gets at least a minute. */
 const retryMsMin = 60_000;
-const killed = 137;
+const killedExitCode = 137;
 const exhausted =
   /\b(?:ENOMEM|ENOSPC|EMFILE|EAGAIN)\b|No space left|Cannot allocate mem|temporarily unavailable/u;
 const timedOut =
   /\btimed out\b|\bTimeout(?:Error|Expired|Exception)\b|\bTimeout (?:of |\(?>)|exceeded timeout/iu;
 /** A test of a timeout fails with an ordinary assertion when the machine is too slow for it. */
-const isTimed = /time[_ ]?out(?!put)/iu;
+const timeoutTestName = /time[_ ]?out(?!put)/iu;
 
 /**
  * The outcome that may be held against the tree. One that looks like the machine's doing is
  * repeated, after the base has shown what the machine can do just now.
  * Throws a lasting OutsideError, which pauses the run, if the base fails in the same way.
  */
-export async function withoutMachineFaults(doubted: Doubted): Promise<SandboxOutcome> {
+export async function withoutMachineFaults(doubted: DoubtedRun): Promise<SandboxOutcome> {
   const { outcome, limitMs, byExitCode, base } = doubted;
   if (outcome.kind === "unavailable" || (outcome.kind === "finished" && outcome.code === 0))
     return outcome;
@@ -63,7 +63,7 @@ export async function withoutMachineFaults(doubted: Doubted): Promise<SandboxOut
 }
 
 /** What in an outcome a busy or small machine can cause, beyond what a known one shows too. */
-function strainIn(outcome: Ended, known: Ended, byExitCode: boolean): string | null {
+function strainIn(outcome: EndedOutcome, known: EndedOutcome, byExitCode: boolean): string | null {
   if (outcome.kind === "limit") {
     return outcome.which === "wall"
       ? `did not end in ${patience} times their time limit`
@@ -71,7 +71,7 @@ function strainIn(outcome: Ended, known: Ended, byExitCode: boolean): string | n
   }
   const { code, output } = outcome;
   if (code === 0) return null;
-  if (code === killed) return "were killed, as happens when memory runs out";
+  if (code === killedExitCode) return "were killed, as happens when memory runs out";
   const report = readOutcome(outcome, byExitCode);
   const cause = report.complete ? "" : causeIn(output);
   if (exhausted.test(cause)) return `ended with: ${cause}`;
@@ -81,7 +81,8 @@ function strainIn(outcome: Ended, known: Ended, byExitCode: boolean): string | n
   );
   const starved = errorsOf(report, output, broken.slice(0, 50))
     .filter(
-      ({ name, error }) => isTimed.test(name) || timedOut.test(error) || exhausted.test(error),
+      ({ name, error }) =>
+        timeoutTestName.test(name) || timedOut.test(error) || exhausted.test(error),
     )
     .map(({ name }) => name);
   return starved.length === 0 ? null : `ran out of time or resources in ${listed(starved)}`;

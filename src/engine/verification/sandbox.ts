@@ -1,4 +1,5 @@
-// The sandbox as one run uses it; a command that ran on a tree is not run there again.
+// The sandbox as one run uses it, and the project that decides a job's toolchains and dependencies.
+// A command that ran on a tree is not run there again.
 import { installSettings, type Config } from "../../core/config/config.ts";
 import { assert, ok } from "../../core/kernel.ts";
 import type { Started } from "../../core/run/started.ts";
@@ -26,7 +27,7 @@ import { withoutMachineFaults } from "./machine-faults.ts";
 /** The whole suite on a commit or on a change of it, or a part of the suite on either. */
 export type Scope = "base" | "change" | "part";
 
-interface Use extends Pick<Kept, "owner"> {
+interface JobUse extends Pick<KeptOutcome, "owner"> {
   readonly scope: Scope;
   readonly tested: () => void;
 }
@@ -102,9 +103,14 @@ export function openRunSandboxes(
   const outcomes = openOutcomes();
 
   /** Repositories whose base needed more than its time on this machine. */
-  const slow = new Set<Use["owner"]>();
+  const slow = new Set<JobUse["owner"]>();
 
-  function once(job: SandboxJob, time: number, use: Use, start = runJob): Promise<SandboxOutcome> {
+  function runOnce(
+    job: SandboxJob,
+    time: number,
+    use: JobUse,
+    start = runJob,
+  ): Promise<SandboxOutcome> {
     if (sandbox === null) return Promise.reject(noSandbox());
     if (job.signal?.aborted) return Promise.reject(new Aborted());
     const [key, isBase] = [`${time} ${ownKey(job)}`, use.scope === "base"];
@@ -112,7 +118,7 @@ export function openRunSandboxes(
     if (known) {
       // The job may belong to another run, whose stop does not concern this one.
       return known.catch((error: unknown) => {
-        if (error instanceof Aborted) return once(job, time, use, start);
+        if (error instanceof Aborted) return runOnce(job, time, use, start);
         throw error;
       });
     }
@@ -122,10 +128,10 @@ export function openRunSandboxes(
     return outcome;
   }
 
-  /** Like `once`, but what is remembered is the outcome without faults of the machine. */
-  function fairly(suite: Suite, time: number, use: Use): Promise<SandboxOutcome> {
+  /** Like `runOnce`, but what is remembered is the outcome without faults of the machine. */
+  function runFairly(suite: Suite, time: number, use: JobUse): Promise<SandboxOutcome> {
     const { job, base, byExitCode, limitMs: usualMs } = suite;
-    return once(job, time, use, async (box) => {
+    return runOnce(job, time, use, async (box) => {
       const again = (limitMs: number) => runJob(box, { ...job, limitMs });
       const baseAgain = async (limitMs: number) => {
         const outcome = await runJob(box, { ...base, limitMs });
@@ -134,7 +140,7 @@ export function openRunSandboxes(
         return outcome;
       };
       const known = () =>
-        fairly({ ...suite, job: base }, 1, {
+        runFairly({ ...suite, job: base }, 1, {
           ...use,
           scope: use.scope === "part" ? "part" : "base",
         });
@@ -151,7 +157,7 @@ export function openRunSandboxes(
 
   return (run, tested, signal) => {
     const owner = run.started.repository?.id ?? null;
-    const of = (scope: Scope): Use => ({ owner, scope, tested });
+    const of = (scope: Scope): JobUse => ({ owner, scope, tested });
     const { test: command, setup } = commandsOf(run);
     const { limits } = run.started.config;
     const test = run.findings?.test;
@@ -168,7 +174,7 @@ export function openRunSandboxes(
       async tests(tree, time, scope = "change", base) {
         if (command === null) throw noSandbox();
         const jobOn = async (one: Tree) => ({
-          ...(await shared(scope === "part" ? one : withinLimit(one, run))),
+          ...(await shared(scope === "part" ? one : withSampledSuite(one, run))),
           command,
           limitMs: test?.time?.limitMs ?? testMs,
           // If the suite is too long, no run of the whole follows to show a broken build.
@@ -176,8 +182,12 @@ export function openRunSandboxes(
         });
         const [job, byExitCode] = [await jobOn(tree), test?.byExitCode ?? false];
         const outcome = await (base
-          ? fairly({ job, base: await jobOn(base), byExitCode, limitMs: testMs }, time, of(scope))
-          : once(job, time, of(scope)));
+          ? runFairly(
+              { job, base: await jobOn(base), byExitCode, limitMs: testMs },
+              time,
+              of(scope),
+            )
+          : runOnce(job, time, of(scope)));
         return byExitCode ? { ...outcome, byExitCode } : outcome;
       },
       async command({ isUnbuilt, ...job }, time, isPatient) {
@@ -189,21 +199,21 @@ export function openRunSandboxes(
           ...(isUnbuilt === undefined && { buildsOnDemand: true }),
           limitMs,
         };
-        return once({ ...job, ...(await shared(job.tree)), ...terms }, time, of("part"));
+        return runOnce({ ...job, ...(await shared(job.tree)), ...terms }, time, of("part"));
       },
       async step(command, tree, time, base) {
         // The base's time says nothing about what its script does besides the tests.
         const limitMs = Math.max(testMs, commandMs);
         const terms = { command, setup: run.started.config.setup, limitMs };
         const jobOn = async (one: Tree) => ({ ...(await shared(one)), ...terms });
-        if (!base) return once(await jobOn(tree), time, of("part"));
+        if (!base) return runOnce(await jobOn(tree), time, of("part"));
         const suite = {
           job: await jobOn(tree),
           base: await jobOn(base),
           byExitCode: true,
           limitMs,
         };
-        return fairly(suite, time, of("part"));
+        return runFairly(suite, time, of("part"));
       },
       async shell(name, tree, text, start) {
         if (sandbox === null) throw noSandbox();
@@ -214,12 +224,12 @@ export function openRunSandboxes(
       async generate({ isBase, time = 1, ...job }) {
         const whole = { ...(await shared(job.tree)), ...job, workspace: { name: null } };
         const use = { ...of(isBase ? "base" : "part"), tested: () => {} };
-        return once({ ...whole, limitMs: commandMs }, time, use);
+        return runOnce({ ...whole, limitMs: commandMs }, time, use);
       },
-      prove: (job) => once({ ...job, signal }, 1, of("part")),
+      prove: (job) => runOnce({ ...job, signal }, 1, of("part")),
       trials: {
-        run: (job) => once({ ...job, signal }, 1, of("base")),
-        probe: (job) => once({ ...job, signal }, 1, of("part")),
+        run: (job) => runOnce({ ...job, signal }, 1, of("base")),
+        probe: (job) => runOnce({ ...job, signal }, 1, of("part")),
         prepare: async (project) =>
           (await sandbox?.prepare?.(project, signal)) ?? ok({ lines: [], warnings: [] }),
       },
@@ -229,7 +239,7 @@ export function openRunSandboxes(
 }
 
 /** Where the whole suite is too long, its sample stands in for it. */
-function withinLimit(tree: Tree, { findings, started }: Run): Tree {
+function withSampledSuite(tree: Tree, { findings, started }: Run): Tree {
   if (!findings?.test.part) return tree;
   const suite = { command: findings.test.command, folder: started.project?.path };
   return withChanges(tree, samplePart(tree, suite).deletions);
@@ -282,9 +292,7 @@ export function ran(outcome: SandboxOutcome): Exclude<SandboxOutcome, { kind: "u
   throw new OutsideError(outcome.because, { outcome: "none", lasting: outcome.lasting ?? false });
 }
 
-// § Outcomes of recent sandbox jobs. Those of base commits are kept apart: no try pushes them out.
-
-interface Kept {
+interface KeptOutcome {
   readonly outcome: Promise<SandboxOutcome>;
   /** The id of the repository that the job belongs to. */
   readonly owner: number | null;
@@ -294,12 +302,16 @@ const othersMax = 128;
 const basesMax = 4096;
 const baseCharsMax = 32_000_000;
 
-/** The least recently used go first. A job that threw or had no sandbox is not kept. */
+/**
+ * The outcomes of recent jobs; the least recently used go first. Those of base commits are kept
+ * apart, so that no number of changes pushes them out. A job that threw or had no sandbox is not
+ * kept.
+ */
 function openOutcomes() {
-  const [bases, others] = [new Map<string, Kept>(), new Map<string, Kept>()];
-  const chars = new WeakMap<Kept, number>();
+  const [bases, others] = [new Map<string, KeptOutcome>(), new Map<string, KeptOutcome>()];
+  const chars = new WeakMap<KeptOutcome, number>();
 
-  function drop(key: string, kept: Kept): void {
+  function drop(key: string, kept: KeptOutcome): void {
     for (const shelf of [bases, others]) if (shelf.get(key) === kept) shelf.delete(key);
   }
 
@@ -313,7 +325,7 @@ function openOutcomes() {
     }
   }
 
-  function touch(key: string, kept: Kept, isBase: boolean): void {
+  function touch(key: string, kept: KeptOutcome, isBase: boolean): void {
     const shelf = isBase || bases.has(key) ? bases : others;
     drop(key, kept);
     shelf.set(key, kept);
@@ -321,12 +333,12 @@ function openOutcomes() {
 
   return {
     /** A change that was merged is asked for as a base, and is kept as one from then on. */
-    find(key: string, isBase: boolean): Kept["outcome"] | undefined {
+    find(key: string, isBase: boolean): KeptOutcome["outcome"] | undefined {
       const kept = bases.get(key) ?? others.get(key);
       if (kept) touch(key, kept, isBase);
       return kept?.outcome;
     },
-    keep(key: string, kept: Kept, isBase: boolean): void {
+    keep(key: string, kept: KeptOutcome, isBase: boolean): void {
       touch(key, kept, isBase);
       const ended = (outcome: SandboxOutcome): void => {
         if (outcome.kind === "unavailable") return drop(key, kept);
@@ -335,13 +347,11 @@ function openOutcomes() {
       };
       kept.outcome.then(ended, () => drop(key, kept));
     },
-    forget(owner: Kept["owner"]): void {
+    forget(owner: KeptOutcome["owner"]): void {
       for (const [key, kept] of [...bases, ...others]) if (kept.owner === owner) drop(key, kept);
     },
   };
 }
-
-// § The project of a sandbox job, which decides its toolchains and dependencies.
 
 /** The project of every job that a run starts on a tree. */
 export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<Project> {

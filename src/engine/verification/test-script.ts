@@ -12,7 +12,7 @@ export interface ScriptCheck extends TestScript {
   readonly run: (command: string, tree: Tree, time: number, base?: Tree) => Promise<SandboxOutcome>;
 }
 
-const succeeded = (outcome: SandboxOutcome): boolean =>
+const hasSucceeded = (outcome: SandboxOutcome): boolean =>
   outcome.kind === "finished" && outcome.code === 0;
 
 /**
@@ -25,28 +25,28 @@ export async function brokenStep(
   tree: Tree,
 ): Promise<string | null> {
   const { builds, run } = script;
-  const broken = await firstBroken(script, base, tree);
+  const broken = await findFirstBroken(script, base, tree);
   if (broken !== null || builds === undefined) return broken;
   const changes = changesBetween(base, tree);
   // The folders start at the project, which may lie below the top of the tree.
   const steps = builds.steps.filter(({ folder }) =>
     changes.some(({ path }) => `/${path}`.includes(`/${folder}`)),
   );
-  return firstBroken({ whole: builds.whole, steps, run }, base, tree);
+  return findFirstBroken({ whole: builds.whole, steps, run }, base, tree);
 }
 
 /** The whole decides if it passes on either tree; otherwise each step does. */
-async function firstBroken({ whole, steps, run }: ScriptCheck, base: Tree, tree: Tree) {
+async function findFirstBroken({ whole, steps, run }: ScriptCheck, base: Tree, tree: Tree) {
   for (const step of whole ? [whole, ...steps] : steps) {
     let after = ran(await run(step.command, tree, 1));
-    if (!succeeded(after) && !succeeded(ran(await run(step.command, base, 1)))) continue;
+    if (!hasSucceeded(after) && !hasSucceeded(ran(await run(step.command, base, 1)))) continue;
     // The script includes the tests, of which one may be flaky.
-    if (!succeeded(after)) after = ran(await run(step.command, tree, 2, base));
-    if (!succeeded(after)) return refusal(step, after.output);
+    if (!hasSucceeded(after)) after = ran(await run(step.command, tree, 2, base));
+    if (!hasSucceeded(after)) return brokenStepText(step, after.output);
     if (step === whole) break;
   }
   return null;
 }
 
-const refusal = (step: Found, output: string): string =>
+const brokenStepText = (step: Found, output: string): string =>
   `\`${shown(step)}\` passes on the base and fails with the change\n${tailOf(output, 1200)}`;

@@ -26,7 +26,7 @@ export async function findVerifiers(
   const provers = proversOf(settings);
   if (provers.length === 0) return findTests(bench, progress, means);
   const execute = (job: SandboxJob) => sandbox.probe?.(job) ?? sandbox.run(job);
-  const tried = await inspectProvers(provers, project.base.tree, execute).catch(unavailable);
+  const tried = await inspectProvers(provers, project.base.tree, execute).catch(inspectionOfError);
   if ("kind" in tried) return tried;
   const { lines, because } = tried;
   progress.proving?.(lines);
@@ -46,7 +46,7 @@ export async function findVerifiers(
   return { kind: "proofs", lines: [...lines, note] };
 }
 
-function unavailable(error: unknown): Inspection {
+function inspectionOfError(error: unknown): Inspection {
   if (!(error instanceof OutsideError)) throw error;
   return { kind: error.lasting ? "unusable" : "unavailable", because: error.message };
 }

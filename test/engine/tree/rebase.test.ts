@@ -1,20 +1,18 @@
 // What a child run changed, carried onto a line that moved on meanwhile.
 import { describe, expect, it } from "vitest";
 import { electedPhase } from "../../../src/core/run/unit/state.ts";
-import type { Entry } from "../../../src/core/tree.ts";
 import { electedTests } from "../../../src/engine/actions/verification.ts";
 import { rebased } from "../../../src/engine/tree/merge.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { elect, opened, planOf, plus, stateOf, unit } from "../../core/run/facts.ts";
 
-const same = (a: Entry, b: Entry): boolean => a.content === b.content;
 const base = treeOf({ "a.js": "a", "b.js": "b", "c.js": "c" });
 const made = treeOf({ "a.js": "A", "c.js": "c", "d.js": "d" });
 
 describe("what a child made", () => {
   it("is its own changes on top of everybody else's", () => {
     const onto = treeOf({ "a.js": "a", "b.js": "b", "c.js": "C", "e.js": "e" });
-    const result = rebased(base, made, onto, same);
+    const result = rebased(base, made, onto);
     const shown = result.ok && result.value.map(({ path, entry }) => [path, entry?.content]);
     expect(shown).toEqual([
       ["a.js", "A"],
@@ -28,12 +26,12 @@ describe("what a child made", () => {
     ["deleted", { "b.js": "b", "c.js": "c" }, "a.js"],
     ["made", { "a.js": "a", "b.js": "b", "c.js": "c", "d.js": "other" }, "d.js"],
   ])("is refused where a file of it was %s otherwise", (_how, onto, path) => {
-    const result = rebased(base, made, treeOf(onto), same);
+    const result = rebased(base, made, treeOf(onto));
     expect(result.ok || result.error).toBe(`${path} was changed on both branches`);
   });
 
   it("is nothing where the run branch has it already", () => {
-    expect(rebased(base, made, made, same)).toEqual({ ok: true, value: [] });
+    expect(rebased(base, made, made)).toEqual({ ok: true, value: [] });
   });
 
   it("is judged by the tests that it wrote", () => {
