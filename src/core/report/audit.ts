@@ -20,8 +20,8 @@ export function auditFiles(run: Run, steps: readonly Step[]): ReadonlyMap<string
     return diff ? [[diffName(i), `${diff.trimEnd()}\n`] as const] : [];
   });
   return new Map([
-    ["report.md", report(run, steps)],
-    ["summary.json", `${JSON.stringify(summary(run), null, 2)}\n`],
+    ["report.md", reportMarkdown(run, steps)],
+    ["summary.json", `${JSON.stringify(summaryOf(run), null, 2)}\n`],
     ["events.jsonl", steps.map(({ event }) => `${JSON.stringify(event)}\n`).join("")],
     ...diffs,
   ]);
@@ -29,7 +29,7 @@ export function auditFiles(run: Run, steps: readonly Step[]): ReadonlyMap<string
 
 const diffName = (i: number): string => `unit-${i + 1}.diff`;
 
-function report(run: Run, steps: readonly Step[]): string {
+function reportMarkdown(run: Run, steps: readonly Step[]): string {
   const { run: id, issue, by } = run.started;
   const history = steps.flatMap(({ time, line }) =>
     line === null ? [] : `- ${time} ${neutral(line, 400)}`,
@@ -47,7 +47,7 @@ function report(run: Run, steps: readonly Step[]): string {
   return `${parts.join("\n\n")}\n`;
 }
 
-function summary(run: Run) {
+function summaryOf(run: Run) {
   const { started, phase, requirements, plan, units, final, spend } = run;
   return {
     run: started.run,

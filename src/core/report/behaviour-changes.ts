@@ -1,4 +1,5 @@
-// What changes for callers, as Markdown for pull requests and as plain text for a terminal.
+// What changes for callers: which rows a person sees first, and those rows as Markdown for pull
+// requests and as plain text for a terminal.
 import { isProofUnit } from "../../features/proofs/run.ts";
 import {
   isAboutReadme,
@@ -32,6 +33,17 @@ const choicesMax = 6;
 const setupCharsMax = 800;
 const setupHeading = "The calls rely on";
 
+/** Headings that GitHub and the terminal share. */
+const headings = {
+  all: "What changes for callers",
+  disputed: "Check these first",
+  asked: "As the issue asks",
+  also: "Also changes (not asked for, judged acceptable)",
+  added: "Examples of the new code",
+  open: "Left open by the issue, and decided here",
+  caught: "Caught in other versions, and avoided in this one",
+} as const;
+
 /** Blocks of Markdown, at most 25,000 characters in all; none without an overview. */
 export function changesMarkdown(view: Overview | null): readonly string[] {
   if (view === null) return [];
@@ -43,21 +55,23 @@ export function changesMarkdown(view: Overview | null): readonly string[] {
   };
   const titled = (title: string, blocks: readonly string[]): readonly string[] =>
     blocks.length === 0 ? [] : [`**${title}**`, ...blocks];
-  const first = [...table(disputed, 8000, reason), ...bullets(objections, 2000)];
+  const first = [...tableBlocks(disputed, 8000, reason), ...bulletBlocks(objections, 2000)];
   const setupBlock = (rows: readonly Pick<ChangedRow, "setup">[]): readonly string[] =>
     setupOf(rows) === "" ? [] : [`${setupHeading}:\n${fenced(setupOf(rows), setupCharsMax)}`];
   return [
     `### ${headings.all}`,
     ...titled(`⚠️ ${headings.disputed}`, first),
-    ...(first.length > 0 ? titled(headings.asked, table(asked, 2800)) : table(asked, 2800)),
-    ...titled(headings.also, table(also, 2800)),
-    ...titled(headings.added, table(added, 1400)),
-    ...titled(headings.open, bullets(choiceLines(view), 1600)),
+    ...(first.length > 0
+      ? titled(headings.asked, tableBlocks(asked, 2800))
+      : tableBlocks(asked, 2800)),
+    ...titled(headings.also, tableBlocks(also, 2800)),
+    ...titled(headings.added, tableBlocks(added, 1400)),
+    ...titled(headings.open, bulletBlocks(choiceLines(view), 1600)),
     ...setupBlock(shownRows(view)),
-    ...table(rest, added.length > 0 ? 2400 : 3800, origin).map((body) =>
+    ...tableBlocks(rest, added.length > 0 ? 2400 : 3800, origin).map((body) =>
       folded(restSummary(rest), [body, ...setupBlock(rest)].join("\n\n")),
     ),
-    ...bullets(caught, 1200).map((body) => folded(headings.caught, body)),
+    ...bulletBlocks(caught, 1200).map((body) => folded(headings.caught, body)),
     ...view.notes.map((note) => neutral(note)),
   ];
 }
@@ -104,7 +118,7 @@ function layoutOf(rows: readonly ChangedRow[]) {
   };
 }
 
-function table(
+function tableBlocks(
   rows: readonly ChangedRow[],
   charsMax: number,
   extra?: { readonly name: string; readonly of: (row: ChangedRow) => string },
@@ -125,7 +139,7 @@ function table(
   ];
 }
 
-function bullets(lines: readonly string[], charsMax: number): readonly string[] {
+function bulletBlocks(lines: readonly string[], charsMax: number): readonly string[] {
   const shown = lines.map((line) => `- ${sentence(capital(line), 500)}`);
   return lines.length === 0 ? [] : [fit(shown, charsMax, (n) => `- … and ${n} more.`).join("\n")];
 }
@@ -145,10 +159,10 @@ export function changesText(view: Overview | null, file: string): readonly strin
   const setup = clipped(setupOf(shownRows(view)), setupCharsMax);
   return [
     headings.all,
-    ...titled(headings.disputed, [...columns(disputed), ...list(objections)]),
-    ...titled(headings.asked, columns(asked)),
-    ...titled(headings.also, columns(also)),
-    ...titled(headings.added, columns(added)),
+    ...titled(headings.disputed, [...columnLines(disputed), ...list(objections)]),
+    ...titled(headings.asked, columnLines(asked)),
+    ...titled(headings.also, columnLines(also)),
+    ...titled(headings.added, columnLines(added)),
     ...titled(headings.open, list(firstOf(choiceLines(view), choicesMax))),
     ...titled(setupHeading, setup === "" ? [] : visible(setup).split("\n")),
     ...(notes.length > 0 ? [notes.map(exact).join("\n")] : []),
@@ -156,7 +170,7 @@ export function changesText(view: Overview | null, file: string): readonly strin
 }
 
 /** Aligned columns where they fit the terminal; otherwise the results stand below their call. */
-function columns(rows: readonly ChangedRow[]): readonly string[] {
+function columnLines(rows: readonly ChangedRow[]): readonly string[] {
   if (rows.length === 0) return [];
   const { head, textsOf } = layoutOf(rows);
   const cellsIn = (row: ChangedRow) => textsOf(row).map((c) => exact(c) || "(empty)");
@@ -203,7 +217,7 @@ export function allChangesText(run: Run): string {
     .join("\n");
 }
 
-// § What a change means for callers: which rows a person sees first, on GitHub and in a terminal.
+// Which rows a person sees first, on GitHub and in a terminal.
 
 const tellingMax = 6;
 /** As long as a script's label can be, because a shortened call cannot be pasted. */
@@ -238,15 +252,18 @@ export function overviewOf(run: Run, i?: number): Overview | null {
   // Nothing calls a proof.
   const isSilent = units.every(({ won, j }) => isProof(j) && !won?.read && !won?.objections.length);
   if (winners.length === 0 || isSilent) return null;
-  const rows = combined(winners);
+  const rows = combineRows(winners);
   const open = winners.flatMap((won) => won.open ?? []);
   const isOpen = (row: ChangedRow) => open.some((one) => one.input === row.input);
   const fresh = new Set(rows.filter((row) => isAdded(row) && isAccepted(row)));
   const of = (kind: ChangedRow["kind"]) => rows.filter((r) => r.kind === kind && !fresh.has(r));
   const unasked = of("also").filter((row) => !isOpen(row));
-  const added = varied([...fresh], Math.max(tellingMax / 2, tellingMax - rows.length + fresh.size));
-  const also = varied(unasked, Math.max(tellingMax / 2, tellingMax - of("asked").length));
-  const asked = varied(of("asked"), tellingMax - also.length);
+  const added = pickVariedRows(
+    [...fresh],
+    Math.max(tellingMax / 2, tellingMax - rows.length + fresh.size),
+  );
+  const also = pickVariedRows(unasked, Math.max(tellingMax / 2, tellingMax - of("asked").length));
+  const asked = pickVariedRows(of("asked"), tellingMax - also.length);
   const departures = winners.flatMap((won) => won.departures ?? []);
   const contradicted = departures.filter((one) => !isWrongGuess(one, run.started.issue));
   const unchanged = winners.reduce((sum, won) => sum + won.unchanged, 0);
@@ -258,7 +275,7 @@ export function overviewOf(run: Run, i?: number): Overview | null {
     ({ state, won, j }) =>
       !won && !state.skipped && !run.plan.units[j]?.starter && state.phase.kind === "merged",
   );
-  const which = read.length < units.length ? `The change of ${names(read)}` : "This change";
+  const which = read.length < units.length ? `The change of ${idsText(read)}` : "This change";
   return {
     disputed: [...of("refused"), ...of("doubted")],
     asked,
@@ -280,10 +297,10 @@ export function overviewOf(run: Run, i?: number): Overview | null {
       ...(winners.length === 1 ? unreachedNote(winners[0]?.unreached ?? []) : []),
       ...(read.length > 0 ? [`${which} was read, not run: no test or call shows its effect.`] : []),
       ...(texts.length > 0 && read.length < units.length
-        ? [`Read, not run: ${names(texts)}.`]
+        ? [`Read, not run: ${idsText(texts)}.`]
         : []),
       ...(omitted.length > 0
-        ? [`For the calls that ${names(omitted)} changed, see the pull request of each.`]
+        ? [`For the calls that ${idsText(omitted)} changed, see the pull request of each.`]
         : []),
     ],
   };
@@ -292,7 +309,7 @@ export function overviewOf(run: Run, i?: number): Overview | null {
 const departureLine = ({ call, today, result, expected }: Departure): string =>
   `\`${call}\` gives ${clipped(result, 160)}; the brief says ${clipped(expected || today, 160)}`;
 
-/** The error that a new module or function is missing is no result of today's code. */
+/** Marks the calls of new code: the error that it is missing today is no result worth showing. */
 export function withAdded(won: Won, run: Run, i: number): Won {
   const creates = Boolean(run.withoutCode || run.plan.units[i]?.creates?.length);
   const isNew = ({ input, setup = [], today }: ChangedRow): boolean =>
@@ -300,7 +317,7 @@ export function withAdded(won: Won, run: Run, i: number): Won {
   return { ...won, changed: won.changed.map((r) => (isNew(r) ? { ...r, today: noToday } : r)) };
 }
 
-const names = (all: readonly { readonly id: string }[]): string =>
+const idsText = (all: readonly { readonly id: string }[]): string =>
   clipped(all.map(({ id }) => id).join(", "), 120);
 
 function unchangedNote(unchanged: number, changed: number): readonly string[] {
@@ -315,7 +332,7 @@ const unreachedNote = (places: readonly string[]): readonly string[] =>
   places.length === 0 ? [] : [`No compared call ran ${clipped(places.join("; "), 300)}.`];
 
 /** Rows of all units, each once. An accepted row that another unit changes again is one row. */
-function combined(winners: readonly Won[]): readonly ChangedRow[] {
+function combineRows(winners: readonly Won[]): readonly ChangedRow[] {
   const rows = new Map<string, ChangedRow[]>();
   for (const { changed } of winners) {
     for (const row of changed) {
@@ -335,7 +352,7 @@ function combined(winners: readonly Won[]): readonly ChangedRow[] {
 const isAccepted = ({ kind }: ChangedRow): boolean => kind === "asked" || kind === "also";
 
 /** Up to `max` rows in their order: one of each function and shape of result before a second. */
-function varied(rows: readonly ChangedRow[], max: number): readonly ChangedRow[] {
+function pickVariedRows(rows: readonly ChangedRow[], max: number): readonly ChangedRow[] {
   const shape = (text: string): string =>
     text
       .slice(0, 200)
@@ -366,14 +383,3 @@ const cellsOf = ({ input, today, after }: ChangedRow, width: number): readonly s
 /** The ballots' objection to a disputed row; holds a model's words. */
 const objectionTo = ({ kind, why }: ChangedRow): string =>
   `${kind === "refused" ? "Refused by most agents" : "Doubted by an agent"}${why && `: ${why}`}`;
-
-/** Headings that GitHub and the terminal share. */
-const headings = {
-  all: "What changes for callers",
-  disputed: "Check these first",
-  asked: "As the issue asks",
-  also: "Also changes (not asked for, judged acceptable)",
-  added: "Examples of the new code",
-  open: "Left open by the issue, and decided here",
-  caught: "Caught in other versions, and avoided in this one",
-} as const;

@@ -1,4 +1,5 @@
-// What a person needs to unblock a run: the question that decides, and the best drafts.
+// What a person needs to unblock a run: the question that decides, the best drafts, a remedy for
+// red CI, and a higher budget.
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
@@ -43,7 +44,7 @@ export function questionBlock(run: Run, open: OpenQuestion, needsIds: boolean): 
   const { text, options, setup } = question;
   const own = unit === null || run.single ? "" : neutral(run.plan.units[unit]?.id ?? "", 12);
   const about = issue === run.started.issue.number ? own : `#${issue}`;
-  const lines = options.map((one, i) => `- **${letterOf(i)}** ${option(one)}`);
+  const lines = options.map((one, i) => `- **${letterOf(i)}** ${optionMarkdown(one)}`);
   return [
     `**Question${about && ` about ${about}`}:** ${prose(text, 800)}`,
     ...(setup ? [setupHeading, fenced(setup.join("\n"), setupCharsMax)] : []),
@@ -53,7 +54,7 @@ export function questionBlock(run: Run, open: OpenQuestion, needsIds: boolean): 
 }
 
 /** An option that is a call's result is code: two may differ in white space alone. */
-function option(text: string): string {
+function optionMarkdown(text: string): string {
   const votes = / \((?:as today; )?\d+ of \d+ agents\)$/u.exec(text);
   return votes ? `${code(text.slice(0, votes.index), 300)}${votes[0]}` : prose(text, 400);
 }
@@ -91,9 +92,9 @@ export function draftFolds(run: Run, charsMax: number): readonly string[] {
   return fit(folds, charsMax, (left) => `Drafts that do not fit here: ${left}.`);
 }
 
-// § Why a unit is blocked, and what helps where CI or the final pull request is the cause.
+// Why a unit is blocked, and what helps where CI or the final pull request is the cause.
 
-/** Journals keep causes as they were put together from sentences and the results of checks. */
+/** Smooths a stored cause, which was put together from sentences and the results of checks. */
 export const readable = (cause: string): string =>
   cause
     .replace(/(?<=answers failed because )The(?:re)? /u, (word) => word.toLowerCase())
@@ -132,9 +133,9 @@ export function problemRemedy({ branch, started }: Run, kind: Problem["kind"]): 
   }[kind];
 }
 
-// § Which budget blocks a run, and how a person raises it.
+// Which budget blocks a run, and how a person raises it.
 
-const kinds = {
+const limitFormats = {
   runUsd: { isMoney: true, suffix: "" },
   runTokens: { isMoney: false, suffix: " tokens" },
   unitUsd: { isMoney: true, suffix: " per unit" },
@@ -156,11 +157,11 @@ export function blockingBudget({ phase, active, units }: Run): BudgetLimit | nul
 
 /** `$10.00`, `5000 tokens per unit`. */
 export const budgetText = ({ limit, amount }: BudgetAmount): string =>
-  `${kinds[limit].isMoney ? dollars(amount * 1e6) : amount}${kinds[limit].suffix}`;
+  `${limitFormats[limit].isMoney ? dollars(amount * 1e6) : amount}${limitFormats[limit].suffix}`;
 
 /** What to type to double a limit, rounded up to a whole number. */
 export function doubled(run: Run, limit: BudgetLimit): string {
-  const { isMoney, suffix } = kinds[limit];
+  const { isMoney, suffix } = limitFormats[limit];
   const twice = Math.max(1, Math.ceil(2 * (budgetOf(run)[limit] ?? 0)));
   return `${Math.min(twice, isMoney ? usdMax : tokensMax)}${suffix}`;
 }
@@ -169,7 +170,7 @@ export function doubled(run: Run, limit: BudgetLimit): string {
 export function budgetAsk(run: Run, limit: BudgetLimit): string {
   const { parent } = run.started;
   const command = parent
-    ? `\`/quorum budget AMOUNT${kinds[limit].suffix}\` on #${parent.root ?? parent.issue}`
+    ? `\`/quorum budget AMOUNT${limitFormats[limit].suffix}\` on #${parent.root ?? parent.issue}`
     : `\`/quorum budget ${doubled(run, limit)}\``;
   return `Comment ${command} to raise the budget to that total; finished work is kept.`;
 }

@@ -1,4 +1,5 @@
-// The brief as people read it: what must change, what must stay, and the units that do it.
+// The brief as people read it: what must change, what must stay, the units that do it, and the
+// result for each requirement.
 import { contractItems } from "../../features/contracts/report.ts";
 import { reaches } from "../../features/measurements/model.ts";
 import { missedOnBranch, readingText } from "../../features/measurements/run/run-branch.ts";
@@ -133,14 +134,14 @@ export function decisionList(run: Run): readonly string[] {
   return [...droppedList(run), ...decided];
 }
 
-// § Results by requirement: which units answer for each requirement and what they showed.
+// Results by requirement: which units answer for each requirement and what they showed.
 
-interface Row {
+interface TraceRow {
   readonly id: string;
   readonly must: boolean;
   readonly units: readonly number[];
   readonly result: string;
-  /** Something was shown: what a person sees or a command measured counts as a test does. */
+  /** Whether it has a result. A person's review or a measurement counts like a test. */
   readonly shown: boolean;
 }
 
@@ -155,24 +156,24 @@ export function traceTable(run: Run, ids: readonly string[], charsMax: number): 
   if (rows.length === 0) return "There are no requirements.";
   const lines = rows.map(({ id, must, units, result }) => {
     const kind = must ? "must" : "stays";
-    const names = units.map((i) => named(run, i)).join(", ");
+    const names = units.map((i) => unitWithPull(run, i)).join(", ");
     return `| ${neutral(id, 20)} (${kind}) | ${names} | ${neutral(result, 200)} |`;
   });
   const head = ["| requirement | units | result |", "|---|---|---|"];
   const rest = (left: number): string => `| … | ${many(left, "more line")} | |`;
   const table = [...head, ...fit(lines, charsMax - 400, rest)].join("\n");
-  return `${table}\n\n${newTests(run, rows)}${coverage(rows)}`;
+  return `${table}\n\n${newTestsText(run, rows)}${coverageSentence(rows)}`;
 }
 
 /** Tests belong to units, not to requirements, so they are counted once. */
-function newTests({ units }: Run, rows: readonly Row[]): string {
+function newTestsText({ units }: Run, rows: readonly TraceRow[]): string {
   const states = units.filter((_, i) => rows.some((row) => row.units.includes(i)));
-  const proofs = states.flatMap((state) => proofOf(state) ?? []);
+  const proofs = states.flatMap((state) => testEvidenceOf(state) ?? []);
   const own = proofs.flatMap((proof) => proof.own).length;
   return proofs.length === 0 ? "" : `New tests: ${own || "none"}. `;
 }
 
-function coverage(rows: readonly Row[]): string {
+function coverageSentence(rows: readonly TraceRow[]): string {
   const open = rows.filter((row) => row.must && !row.shown).map((row) => row.id);
   if (open.length === 0) return "Every required behavior has a result.";
   const names = open.slice(0, 20).map((id) => neutral(id, 20));
@@ -180,24 +181,24 @@ function coverage(rows: readonly Row[]): string {
   return `No result yet for: ${names.join(", ")}${more}.`;
 }
 
-function named(run: Run, i: number): string {
+function unitWithPull(run: Run, i: number): string {
   const pull = run.units[i]?.pull ?? null;
   const id = neutral(run.plan.units[i]?.id ?? "", 12);
   return pull === null ? id : `${id} (#${pull})`;
 }
 
-function rowOf(run: Run, r: Requirement): Row {
+function rowOf(run: Run, r: Requirement): TraceRow {
   const units = run.plan.units.flatMap((u, i) => (u.requirements.includes(r.id) ? [i] : []));
   const states = units.flatMap((i) => run.units[i] ?? []).filter(({ skipped }) => !skipped);
   const read = r.read || (r.kind === "must" && states.some((state) => winnerOf(state)?.read));
-  const result = read || r.measure ? otherwise(run, r, states) : tested(run, states);
+  const result = read || r.measure ? untestedResult(run, r, states) : testedResult(run, states);
   return { id: r.id, must: r.kind === "must", units, ...result };
 }
 
-type Result = Pick<Row, "result" | "shown">;
+type TraceResult = Pick<TraceRow, "result" | "shown">;
 
-function tested(run: Run, states: readonly UnitState[]): Result {
-  const proofs = states.flatMap((state) => proofOf(state) ?? []);
+function testedResult(run: Run, states: readonly UnitState[]): TraceResult {
+  const proofs = states.flatMap((state) => testEvidenceOf(state) ?? []);
   if (proofs.length > 0 && proofs.length === states.length) {
     const onlyProofs = proofs.every(({ tests, own, provers }) =>
       provers?.some(({ proved }) => tests === 0 || (proved.length > 0 && own.length === 0)),
@@ -208,13 +209,13 @@ function tested(run: Run, states: readonly UnitState[]): Result {
   return { result: ciHasReported(run) ? "CI was green" : "merged", shown: true };
 }
 
-const proofOf = ({ phase }: UnitState): Proof | null =>
+const testEvidenceOf = ({ phase }: UnitState): Proof | null =>
   phase.kind === "elected" || phase.kind === "merged" ? phase.proof : null;
 
 const isMerged = ({ phase }: UnitState): boolean => phase.kind === "merged";
 
-/** By a command of the settings, or by a person. */
-function otherwise(run: Run, r: Requirement, states: readonly UnitState[]): Result {
+/** The result of a requirement that a command of the settings or a person checks. */
+function untestedResult(run: Run, r: Requirement, states: readonly UnitState[]): TraceResult {
   const merged = states.length > 0 && states.every(isMerged);
   const { measure } = r;
   const scripted = verifiesWhole(run) && measurements(run).find(({ id }) => id === r.id);
@@ -224,7 +225,7 @@ function otherwise(run: Run, r: Requirement, states: readonly UnitState[]): Resu
   }
   if (measure === null || measuringOf(run, r) === null) {
     if (run.single || !asksPeople(run)) return { result: "check during review", shown: true };
-    return { result: merged ? accepted : "awaiting review", shown: merged };
+    return { result: merged ? acceptedText : "awaiting review", shown: merged };
   }
   const bar = `${measure.metric} ${measure.op} ${measure.value}`;
   const onBranch = run.branchMeasured?.found.find((one) => one.requirement === r.id);
@@ -238,7 +239,7 @@ function otherwise(run: Run, r: Requirement, states: readonly UnitState[]): Resu
   const passedBy = run.branchMeasured?.passedBy ?? null;
   if (passedBy !== null) return { result: `${words}, ${passedBy} accepted it`, shown: true };
   const missed = !merged || missedOnBranch(run).some((line) => line.startsWith(`${r.id} `));
-  return { result: `${words}, ${missed ? "missed" : accepted}`, shown: !missed };
+  return { result: `${words}, ${missed ? "missed" : acceptedText}`, shown: !missed };
 }
 
-const accepted = "accepted by a person when its unit was merged";
+const acceptedText = "accepted by a person when its unit was merged";

@@ -10,7 +10,7 @@ import { unseenProblem } from "../../features/plan-edits/report.ts";
 import { planEdited } from "../../features/plan-edits/run/edits.ts";
 import { fixProblem } from "../../features/review-comments/report.ts";
 import { answerTo } from "../brief/brief.ts";
-import { unreachable, type Sha } from "../kernel.ts";
+import { type Sha, shortSha, unreachable } from "../kernel.ts";
 import type { Order } from "../run/control.ts";
 import type { CommandEvent, EventOf } from "../run/event.ts";
 import { shortName } from "../run/names.ts";
@@ -26,7 +26,7 @@ export function refusalOf(run: Run, event: CommandEvent): string | null {
   if (event.kind === "commandRefused") return event.reply;
   if (run.started.check) {
     const applies = !isOver(run) && ["stopped", "retried", "budgetRaised"].includes(event.kind);
-    if (!applies) return onlyChecked;
+    if (!applies) return onlyCheckedReply;
   }
   const unseen = unseenProblem(run, event);
   if (unseen !== null) return unseen;
@@ -54,7 +54,7 @@ export function refusalOf(run: Run, event: CommandEvent): string | null {
   return problem === null ? null : `Nothing was done: ${problem}.`;
 }
 
-const onlyChecked =
+const onlyCheckedReply =
   "Nothing was done: Quorum only checks this pull request. `/quorum check` checks it again, and " +
   "`/quorum fix`, alone or with a number, fixes what was found.";
 
@@ -68,7 +68,7 @@ function editProblem(run: Run, event: EventOf<"planEdited">): string | null {
 }
 
 function headProblem(run: Run, head: Sha): string | null {
-  const [unit, commit] = [unitAt(run, head), head.slice(0, 12)];
+  const [unit, commit] = [unitAt(run, head), shortSha(head)];
   if (unit === undefined) {
     return `Nothing was done: ${commit} is no longer the head of an open unit.`;
   }
@@ -82,7 +82,7 @@ export function whyInapplicable(run: Run, order: Order): string | null {
   if (isOver(run)) {
     return `Nothing was done: ${name} is over (${phase.kind}). \`/quorum run\` starts a new one.`;
   }
-  const because = objection(run, order);
+  const because = objectionTo(run, order);
   return because === null ? null : `Nothing was done: ${name} ${because}`;
 }
 
@@ -111,12 +111,12 @@ export function choiceProblem(run: Run, reply: string): string | null {
   return answerTo(asked.question, text) === null ? refused(noSuchOption(asked.question)) : null;
 }
 
-function objection(run: Run, order: Order): string | null {
+function objectionTo(run: Run, order: Order): string | null {
   switch (order) {
     case "approved":
-      return awaitsWaiver(run) ? null : unasked(run);
+      return awaitsWaiver(run) ? null : whyNoBriefWaits(run);
     case "rejected":
-      return unasked(run);
+      return whyNoBriefWaits(run);
     case "stopped":
       return run.phase.kind === "stopped"
         ? "is already stopped. `/quorum retry` resumes it."
@@ -131,7 +131,7 @@ function objection(run: Run, order: Order): string | null {
 }
 
 /** Why no brief waits for a person; null when one does. */
-function unasked(run: Run): string | null {
+function whyNoBriefWaits(run: Run): string | null {
   switch (run.phase.kind) {
     case "approval":
       return null;

@@ -65,15 +65,15 @@ export function partLines({ part }: Pick<Proof, "part">): readonly string[] {
   ];
 }
 
-// § What Quorum found out about a repository's tests, for the terminal and the status comment.
+// What Quorum found out about a repository's tests, for the terminal and the status comment.
 
-const sourced = (found: Found): string => `${shown(found)} (from ${found.source})`;
+const commandWithSource = (found: Found): string => `${shown(found)} (from ${found.source})`;
 
 export function commandLines(test: TestCommand): readonly string[] {
-  if (test.isBuildOnly) return shown(test) === "" ? [] : [`checks: ${sourced(test)}`];
+  if (test.isBuildOnly) return shown(test) === "" ? [] : [`checks: ${commandWithSource(test)}`];
   return [
-    ...(test.build ? [`build: ${sourced(test.build)}`] : []),
-    `test command: ${sourced(test)}`,
+    ...(test.build ? [`build: ${commandWithSource(test.build)}`] : []),
+    `test command: ${commandWithSource(test)}`,
   ];
 }
 

@@ -1,4 +1,5 @@
-// The check run `quorum/gate` in words: the verdict as a title, every condition as a line.
+// The check run `quorum/gate` in words: the verdict as a title, every condition as a line, the
+// meaning of red flags, and the buttons.
 import { advisoryList } from "../../features/new-packages/report.ts";
 import { lint } from "../election/election.ts";
 import { regression, type Won } from "../election/winner.ts";
@@ -28,12 +29,12 @@ export function gateCheck(run: Run, i: number) {
   return { ...(haltWords(run, i) ?? verdictWords(run, i)), buttons: buttonsOf(run, i) };
 }
 
-interface Words {
+interface CheckText {
   readonly title: string;
   readonly summary: string;
 }
 
-function haltWords({ phase, units }: Run, i: number): Words | null {
+function haltWords({ phase, units }: Run, i: number): CheckText | null {
   const halt = phase.kind === "stopped" ? phase : units[i]?.phase;
   if (halt?.kind !== "stopped" && halt?.kind !== "blocked") return null;
   const word = halt.kind === "stopped" ? "Stopped" : "Blocked";
@@ -44,7 +45,7 @@ function haltWords({ phase, units }: Run, i: number): Words | null {
   };
 }
 
-function verdictWords(run: Run, i: number): Words {
+function verdictWords(run: Run, i: number): CheckText {
   const verdict = verdictOf(run, i);
   const won = winnerOf(run.units[i]);
   const lines = verdict.conditions.map((c) => {
@@ -135,24 +136,6 @@ export function flagMeanings(
   });
 }
 
-/** The gate on commits that it does not judge, where a branch rule requires it all the same. */
-export const neutralGates = {
-  foreign: {
-    title: "Not a pull request from Quorum",
-    summary:
-      "A branch rule requires this check, but Quorum only judges its own pull requests. " +
-      "It did not verify this commit, and does not block it.",
-  },
-  unverified: {
-    title: "Quorum did not verify this commit",
-    summary:
-      "The run that opened this pull request is over, and Quorum did not verify this commit. " +
-      "Rely on your CI and your review.",
-  },
-} as const satisfies Record<string, Words>;
-
-// § Describes the red flags of elected code.
-
 /** One line on the flags that elected code carries; null when it carries none. */
 export function flagLine(run: Run): string | null {
   const ids = run.units.flatMap(({ phase }) =>
@@ -168,7 +151,23 @@ export function meanings(ids: readonly string[]): readonly string[] {
   return known.map(({ id, explain }) => `- \`${id}\`: ${explain}`);
 }
 
-// § The buttons of a unit's gate. Each stands for the command of its name.
+/** The gate on commits that it does not judge, where a branch rule requires it all the same. */
+export const neutralGates = {
+  foreign: {
+    title: "Not a pull request from Quorum",
+    summary:
+      "A branch rule requires this check, but Quorum only judges its own pull requests. " +
+      "It did not verify this commit, and does not block it.",
+  },
+  unverified: {
+    title: "Quorum did not verify this commit",
+    summary:
+      "The run that opened this pull request is over, and Quorum did not verify this commit. " +
+      "Rely on your CI and your review.",
+  },
+} as const satisfies Record<string, CheckText>;
+
+// The buttons of a unit's gate. Each stands for the command of its name.
 
 /** Source: GitHub docs, "Create a check run": at most 3, of at most 20, 40 and 20 characters. */
 export interface Button {

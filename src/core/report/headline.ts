@@ -12,7 +12,7 @@ import { awaitsProjectApproval } from "../../features/new-project/run.ts";
 import { finalExcuseAsks } from "../../features/red-ci/report.ts";
 import { readingProgress } from "../../features/specification/report.ts";
 import { retiredSettings } from "../config/config.ts";
-import { unreachable } from "../kernel.ts";
+import { shortSha, unreachable } from "../kernel.ts";
 import { stoppedByCommand } from "../run/control.ts";
 import { actualSpend } from "../run/spend.ts";
 import { isSettingUp, type Run } from "../run/state.ts";
@@ -66,7 +66,7 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
   const { phase } = run;
   switch (phase.kind) {
     case "briefing":
-      return { state: "working", doing: readingProgress(run) ?? briefing(run) };
+      return { state: "working", doing: readingProgress(run) ?? briefingText(run) };
     case "checking":
       return { state: "working", doing: "comparing the pull request with its merge base" };
     case "approval":
@@ -80,11 +80,14 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
       return { state: "working", doing: `${many(underWay.length, "unit")} in progress` };
     }
     case "closing":
-      return { state: asks(run).length > 0 ? "needs a person" : "working", doing: closing(run) };
+      return {
+        state: asks(run).length > 0 ? "needs a person" : "working",
+        doing: closingText(run),
+      };
     case "review":
       return reviewState(run);
     case "done":
-      return { state: "done", doing: done(run) };
+      return { state: "done", doing: doneText(run) };
     case "blocked":
       return { state: "needs a person", doing: phase.cause };
     case "stopped": {
@@ -99,7 +102,7 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
   }
 }
 
-function briefing(run: Run): string {
+function briefingText(run: Run): string {
   if (isSettingUp(run)) return "a setup agent is finding out how to run the tests";
   return run.baseTests === "due"
     ? "running the tests on the base branch"
@@ -109,20 +112,20 @@ function briefing(run: Run): string {
 const unapprovedOf = ({ branchCi, branch }: Run) =>
   branchCi?.head === branch.head ? branchCi?.unapproved : undefined;
 
-function closing(run: Run): string {
+function closingText(run: Run): string {
   const { branchCi, branch } = run;
   if (branch.head === null) return "opening the final pull request";
   const green = branchCi?.head === branch.head && branchCi.ci === "green";
   if (ciRouteOf(run) !== "line" || green) {
     return branchUnmeasured(run, branch.head)
-      ? `measuring the requirements on the run branch at ${branch.head.slice(0, 12)}`
+      ? `measuring the requirements on the run branch at ${shortSha(branch.head)}`
       : "opening the final pull request";
   }
   const seen = branchCi?.head === branch.head ? `: ${branchCi.because}` : "";
-  return `waiting for CI on the run branch at ${branch.head.slice(0, 12)}${seen}`;
+  return `waiting for CI on the run branch at ${shortSha(branch.head)}${seen}`;
 }
 
-function done(run: Run): string {
+function doneText(run: Run): string {
   if (run.started.check) return `the check has ended: ${run.checked?.verdict ?? "cancelled"}`;
   if (run.noChange?.kind === "answer") return "the issue is answered; it asks for no change";
   if (run.noChange) return "the code already does what the issue asks, so nothing was changed";

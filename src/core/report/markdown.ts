@@ -4,7 +4,7 @@ import { redactShapes } from "../text/redact.ts";
 import { withoutCodes } from "../text/sanitize.ts";
 
 /** Code points that a reader does not see: controls, format characters, fillers, selectors. */
-const unseen = /[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Default_Ignorable_Code_Point}\u2800]/gu;
+const invisibleCharacters = /[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Default_Ignorable_Code_Point}\u2800]/gu;
 
 /** A zero-width space: GitHub sees no mention, reference or link across it. */
 const gap = "&#8203;";
@@ -18,7 +18,7 @@ const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", 
 export function flat(given: string, max = 300): string {
   const text = redactShapes(withoutCodes(given));
   const near = text.slice(0, max * 4).toWellFormed();
-  const line = near.replace(/\s+/gu, " ").replace(unseen, "");
+  const line = near.replace(/\s+/gu, " ").replace(invisibleCharacters, "");
   const trimmed = line.replace(/ {2,}/g, " ").trim();
   const cut = trimmed.length > max || text.length > max * 4;
   return cut
@@ -30,7 +30,7 @@ export function flat(given: string, max = 300): string {
 }
 
 /** What sh, cmd, PowerShell and scripts that a title is put into act upon. */
-const shell = /[$;&|<>\\\s]+/gu;
+const shellCharacters = /[$;&|<>\\\s]+/gu;
 /** Their quotes, those that PowerShell takes for one included. */
 const quotes = /["'`\u2018-\u201F]/gu;
 const apostrophes = /(?<=\p{L})['\u2019](?=\p{L})/gu;
@@ -47,7 +47,7 @@ export function plain(text: string, max = 100): string {
   return flat(text, max)
     .replace(apostrophes, "\u02BC")
     .replace(quotes, "")
-    .replace(shell, " ")
+    .replace(shellCharacters, " ")
     .replace(/@(?=\w)/g, "@ ")
     .replace(/#(?=\d)/g, "# ")
     .replace(/\bGH-(?=\d)/gi, (found) => `${found.slice(0, 2)} `)
@@ -86,7 +86,7 @@ export function fenced(given: string, max = 1200, info = ""): string {
   const shown = cut
     .toWellFormed()
     .replace(/\r\n?/g, "\n")
-    .replace(unseen, named)
+    .replace(invisibleCharacters, codePointText)
     .replaceAll("<!--", "<! --")
     .replace(/^\/(?=[a-z])/gim, " /");
   const runs = shown.match(/`{3,}/g) ?? [];
@@ -95,9 +95,10 @@ export function fenced(given: string, max = 1200, info = ""): string {
 }
 
 /** Text for a terminal: nothing in it moves the cursor, hides itself or turns around. */
-export const visible = (text: string): string => text.toWellFormed().replace(unseen, named);
+export const visible = (text: string): string =>
+  text.toWellFormed().replace(invisibleCharacters, codePointText);
 
-function named(char: string): string {
+function codePointText(char: string): string {
   if (char === "\n" || char === "\t") return char;
   return `‹U+${(char.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}›`;
 }
@@ -122,7 +123,7 @@ export function fit(
   return kept;
 }
 
-// § Untrusted text that holds code: inert on GitHub, with the code exactly as it was written.
+// Untrusted text that holds code: inert on GitHub, with the code exactly as it was written.
 
 /** Code on one line. Spaces stay; line breaks and invisible characters are shown. */
 export const exact = (text: string): string =>
@@ -186,14 +187,14 @@ export function paragraphs(text: string, charsMax: number): string {
     const body = lines
       .slice(at + 1, end)
       .map((one) => (one.startsWith(indent) ? one.slice(indent.length) : one));
-    shown.push(fenced(body.join("\n"), charsMax, rendered.test(info ?? "") ? "" : info));
+    shown.push(fenced(body.join("\n"), charsMax, renderedLanguages.test(info ?? "") ? "" : info));
     at = end;
   }
   return fit(shown, charsMax, () => "…").join("\n");
 }
 
 /** Languages of code blocks that GitHub draws or acts on. */
-const rendered = /^(?:mermaid|math|geojson|topojson|stl|suggestion)/iu;
+const renderedLanguages = /^(?:mermaid|math|geojson|topojson|stl|suggestion)/iu;
 
 function paragraphLine(line: string, max: number): string {
   const [marker = ""] = /^ {0,6}(?:[-*+]|\d{1,3}[.)]) /u.exec(line) ?? [];

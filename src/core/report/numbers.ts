@@ -1,4 +1,4 @@
-// Formats money, durations, times of day, commits, votes.
+// Formats money, durations, times of day, votes and usage.
 import type { Won } from "../election/winner.ts";
 import type { Instant } from "../kernel.ts";
 import { actualSpend, allInterrupted, type Spend } from "../run/spend.ts";

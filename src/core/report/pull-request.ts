@@ -1,4 +1,5 @@
-// Titles and bodies of pull requests: a unit's evidence, and the final one that people review.
+// The texts of a change: a unit's pull request with its evidence, the final pull request that
+// people review, and commit messages.
 import { childIssues } from "../../features/child-runs/run/parent.ts";
 import { contractsMarkdown } from "../../features/contracts/report.ts";
 import { documentationLines, templateAbove } from "../../features/conventions/report.ts";
@@ -48,18 +49,18 @@ export function unitPull(run: Run, i: number): PullText {
   const { issue, base } = run.started;
   const requirements = requirementsOf(run, i);
   const opening = run.single
-    ? `${purpose(run)} Quorum does not merge this pull request into ` +
+    ? `${purposeText(run)} Quorum does not merge this pull request into ` +
       `${code(base.branch, 120)}. Review it, and merge it once \`quorum/gate\` has passed.`
-    : `${completes(run, i) ? purpose(run) : `Part of #${issue.number}.`} ` +
-      `${neutral(unit.title, 120)}: ${position(run, unit)}`;
-  // How the unit was to be built is either the opening, or superseded by its author's summary.
+    : `${completes(run, i) ? purposeText(run) : `Part of #${issue.number}.`} ` +
+      `${neutral(unit.title, 120)}: ${positionText(run, unit)}`;
+  // `does` is left out: the opening says it already, or the author's summary replaces it.
   const planned = unitLines({ ...unit, does: "" }).join("\n");
   const brief = [planned, ...requirementLists(run, requirements, 6000)];
   const risk = run.single ? riskMarkdown(run) : null;
   const details = [
     ...(risk?.folded ?? []),
-    ...traced(run, unit.requirements),
-    ...earlier(run, i),
+    ...traceBlocks(run, unit.requirements),
+    ...earlierAttemptBlocks(run, i),
     `**The gate**\n${conditionLine(run, i)}`,
     `**How to undo**\nRevert this pull request${run.single ? "" : ", and the units that need it"}.`,
   ];
@@ -67,7 +68,7 @@ export function unitPull(run: Run, i: number): PullText {
     opening,
     ...featureLines(run, i),
     ...changesMarkdown(overviewOf(run, run.single ? undefined : i)),
-    ...flagged(run, i),
+    ...flagBlocks(run, i),
     ...(unit.duty?.kind === "conformance" ? wholeMarkdown(run) : []),
     ...decisionList(run),
     ...(risk?.shown ?? []),
@@ -82,7 +83,7 @@ export function unitPull(run: Run, i: number): PullText {
     ...(run.single ? [costMarkdown(run)] : []),
     folded("Brief", brief.join("\n\n")),
     folded("Requirements, gate, how to undo", details.join("\n\n")),
-    folded("Machine-readable summary", record(run, i)),
+    folded("Machine-readable summary", unitRecord(run, i)),
     `Run ${run.started.run}. Comment \`/quorum why\` on #${issue.number} for its status.`,
   ];
   const prefix = run.single ? "" : `${plain(unit.id, 12)}: `;
@@ -105,29 +106,29 @@ function withSummary(template: string, summary: readonly string[]): string {
 }
 
 /** Where the unit stands in the DAG. */
-function position(run: Run, unit: Unit): string {
+function positionText(run: Run, unit: Unit): string {
   if (run.plan.units.length === 1) return "the only unit.";
   const place = `unit ${neutral(unit.id, 12)} of ${run.plan.units.length}`;
-  const before = unit.needs.slice(0, 12).map((id) => named(run, id));
+  const before = unit.needs.slice(0, 12).map((id) => unitWithPull(run, id));
   const after = run.plan.units.filter((u) => u.needs.includes(unit.id)).slice(0, 12);
   const needs =
     before.length > 0 ? ` It depends on ${before.join(", ")}.` : " It has no dependencies.";
-  const serves = after.map((u) => named(run, u.id)).join(", ");
+  const serves = after.map((u) => unitWithPull(run, u.id)).join(", ");
   return `${place}.${needs}${serves ? ` Needed by ${serves}.` : ""}`;
 }
 
 /** `u1 (#12)`, or the id alone while it has no pull request. */
-function named(run: Run, id: string): string {
+function unitWithPull(run: Run, id: string): string {
   const pull = run.units[run.plan.units.findIndex((u) => u.id === id)]?.pull ?? null;
   return pull === null ? neutral(id, 12) : `${neutral(id, 12)} (#${pull})`;
 }
 
-function traced(run: Run, ids: readonly string[]): string[] {
+function traceBlocks(run: Run, ids: readonly string[]): string[] {
   if (run.requirements.length === 0) return [];
   return [`**Results by requirement**\n\n${traceTable(run, ids, 4000)}`];
 }
 
-function flagged(run: Run, i: number): readonly string[] {
+function flagBlocks(run: Run, i: number): readonly string[] {
   const state = run.units[i];
   const raised = (kind: "flags" | "warned"): readonly string[] => [
     ...new Set([winnerOf(state), state?.manual].flatMap((one) => one?.[kind] ?? [])),
@@ -140,6 +141,26 @@ function flagged(run: Run, i: number): readonly string[] {
   return [
     ...list("Red flags that need your approval", raised("flags")),
     ...list("Red flags for your information", raised("warned")),
+  ];
+}
+
+/** How a unit's winner was elected. */
+function voteLines(run: Run, i: number): readonly string[] {
+  const won = winnerOf(run.units[i]);
+  if (won === null || won.samples === 0) return [];
+  const { unit, rules } = unitContext(run, i);
+  if (isDecidedByProver(run.started, unit)) {
+    const answers = many(won.samples, "answer");
+    return [`- The first proof that the prover and the ballots accepted won, of ${answers}.`];
+  }
+  const { unanimous, lead } = rules.rule;
+  return [
+    `- Elected ${score(won)} from ${many(won.samples, "solution")} ` +
+      `(${many(won.versions, "distinct version")}). Versions that behave alike vote together; ` +
+      `winning takes ${unanimous} unanimous votes, or a lead of ${lead} after dissent.`,
+    ...(won.repaired
+      ? ["- The best version was fixed once after review, then checked again."]
+      : []),
   ];
 }
 
@@ -190,19 +211,22 @@ function exitCodeLine(run: Run, i: number, where: string): string {
 }
 
 /** Why earlier attempts failed, such as a test that was elected and found wrong. */
-function earlier(run: Run, i: number): string[] {
+function earlierAttemptBlocks(run: Run, i: number): string[] {
   const lines = (run.units[i]?.evidence ?? []).map((one) => `- ${sentence(one, 500)}`);
   return lines.length === 0 ? [] : [`**Previous attempts**\n${lines.join("\n")}`];
 }
 
-/** Without their states: the body is not rewritten when they change. */
+/**
+ * Names the gate's conditions without their states, since the body is not rewritten when they
+ * change.
+ */
 function conditionLine(run: Run, i: number): string {
   const names = verdictOf(run, i).conditions.map((c) => conditionNames[c.kind]);
   return `The check \`quorum/gate\` shows the current state of: ${names.join("; ")}.`;
 }
 
 /** Escaped so that nothing inside can be read as a mention, a reference or HTML. */
-function record(run: Run, i: number): string {
+function unitRecord(run: Run, i: number): string {
   const unit = run.plan.units[i];
   const state = run.units[i];
   const won = winnerOf(state);
@@ -243,13 +267,13 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
       "Quorum marks it ready for review when every unit is merged.";
   const opening = draft
     ? `Part of #${issue.number}. ${early}`
-    : `${purpose(run)} Every unit was elected, verified and merged by the gate; ` +
+    : `${purposeText(run)} Every unit was elected, verified and merged by the gate; ` +
       `this brings them to ${neutral(base.branch, 120)} and is ` +
       (parent ? `merged by the gate of #${parent.issue}.` : "ready for your review.");
   const risk = draft ? null : riskMarkdown(run);
   const details = [
     ...(risk?.folded ?? []),
-    ...traced(
+    ...traceBlocks(
       run,
       run.requirements.map((r) => r.id),
     ),
@@ -289,7 +313,7 @@ function withCoverage(run: Run, parts: readonly string[], top: string): string {
 }
 
 /** Closes the run's issue and those of its child runs; a child's is closed with its parent's. */
-function purpose(run: Run): string {
+function purposeText(run: Run): string {
   const { issue, parent } = run.started;
   if (parent) return `Part of #${parent.issue}, all of #${issue.number}.`;
   const closed = [...(isPartial(run) ? [] : [issue.number]), ...childIssues(run)];
@@ -313,29 +337,6 @@ function finalRecord(run: Run): string {
   return fenced(JSON.stringify({ ...value, inputs: inputsDigest(run) }, null, 1), 2000, "json");
 }
 
-// § How a unit's winner was elected, for its pull request.
-
-function voteLines(run: Run, i: number): readonly string[] {
-  const won = winnerOf(run.units[i]);
-  if (won === null || won.samples === 0) return [];
-  const { unit, rules } = unitContext(run, i);
-  if (isDecidedByProver(run.started, unit)) {
-    const answers = many(won.samples, "answer");
-    return [`- The first proof that the prover and the ballots accepted won, of ${answers}.`];
-  }
-  const { unanimous, lead } = rules.rule;
-  return [
-    `- Elected ${score(won)} from ${many(won.samples, "solution")} ` +
-      `(${many(won.versions, "distinct version")}). Versions that behave alike vote together; ` +
-      `winning takes ${unanimous} unanimous votes, or a lead of ${lead} after dissent.`,
-    ...(won.repaired
-      ? ["- The best version was fixed once after review, then checked again."]
-      : []),
-  ];
-}
-
-// § The message of a unit's commit: what it does, which requirements it serves, and its trailers.
-
 const titleMax = 72;
 
 /**
@@ -356,7 +357,7 @@ export function commitMessage(run: Run, i: number): string {
   const later = laterSubject(run, i);
   const formed = formedTitle(run, later ?? subject(120), i);
   const lines = later === null ? served : [];
-  const body = formed === null ? lines : lines.map(wrapped);
+  const body = formed === null ? lines : lines.map(wrapLine);
   return [
     formed ?? later ?? subject(titleMax),
     body.join("\n"),
@@ -376,5 +377,5 @@ function laterSubject(run: Run, i: number): string | null {
 }
 
 /** commitlint limits the length of lines. Indented, no line can be taken for a trailer. */
-const wrapped = (line: string): string =>
+const wrapLine = (line: string): string =>
   line.match(/\S.{0,69}(?= |$)|\S{70}/gu)?.join("\n  ") ?? "";

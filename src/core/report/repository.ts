@@ -1,4 +1,5 @@
-// What the repository's branch rules mean for a run, in words, before any work is done.
+// What people read about their repository: its branch rules, the run's base branch and project, and
+// what a workflow's token cannot do.
 import type { Choice, ChosenProject, ProjectRefusal, Subject } from "../config/base-and-project.ts";
 import type { Config } from "../config/config.ts";
 import type { BranchRules, MergeMethod, RunRules } from "../gate/branch-rules.ts";
@@ -9,8 +10,6 @@ import { pullsSetting, type TokenTerms } from "../run/workflow-token.ts";
 import { nearest } from "../text/nearest.ts";
 import { code, neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
-
-const namesMax = 5;
 
 const methodNames: Readonly<Record<MergeMethod, string>> = {
   merge: "a merge commit",
@@ -54,10 +53,14 @@ export function rulesMarkdown({ started, phase }: Run): readonly string[] {
   ].filter((one) => typeof one === "string");
 }
 
-function listed(names: readonly string[]): string {
-  const shown = names.slice(0, namesMax).map((name) => code(name, 40));
-  const left = names.length - shown.length;
-  return shown.join(", ") + (left > 0 ? ` and ${left} more` : "");
+function listFirst(items: readonly string[], max: number): string {
+  const left = items.length - max;
+  return items.slice(0, max).join(", ") + (left > 0 ? ` and ${left} more` : "");
+}
+
+function namesMarkdown(names: readonly string[]): string {
+  const shown = names.map((name) => code(name, 40));
+  return listFirst(shown, 5);
 }
 
 export function needsOf(rules: BranchRules): readonly string[] {
@@ -67,8 +70,8 @@ export function needsOf(rules: BranchRules): readonly string[] {
     approvals > 0 && many(approvals, "approving review"),
     rules.codeOwners && "a code owner's approval",
     rules.conversations && "resolved conversations",
-    checks.length > 0 && `the ${checks.length === 1 ? "check" : "checks"} ${listed(checks)}`,
-    deployments.length > 0 && `a deployment to ${listed(deployments)}`,
+    checks.length > 0 && `the ${checks.length === 1 ? "check" : "checks"} ${namesMarkdown(checks)}`,
+    deployments.length > 0 && `a deployment to ${namesMarkdown(deployments)}`,
     rules.signatures && "signed commits (GitHub signs Quorum's)",
     rules.restrictsUpdates && "permission to bypass its rules",
     mergeQueue ? "the merge queue" : !methods.includes("merge") && method,
@@ -84,9 +87,9 @@ export const obstaclesOf = (rules: BranchRules): readonly string[] =>
     rules.linearHistory && "it cannot update a pull request with a merge commit",
   ].filter((one) => typeof one === "string");
 
-// § What people read about a run's base branch and project, and about a choice that is refused.
+// The run's base branch and project, and a choice that is refused.
 
-const reasons = {
+const choiceReasons = {
   line: "named in the issue",
   label: "chosen by a label",
   default: "the default",
@@ -101,12 +104,14 @@ export const targetMarkdown = (run: Run): readonly string[] =>
 
 function projectLine({ started: { project } }: Run): readonly string[] {
   if (!project) return [];
-  return [`**Project:** ${code(project.name)} in ${code(project.path)}, ${reasons[project.by]}.`];
+  return [
+    `**Project:** ${code(project.name)} in ${code(project.path)}, ${choiceReasons[project.by]}.`,
+  ];
 }
 
 /** For the terminal. */
 export const projectText = ({ name, path, by }: ChosenProject): string =>
-  `${name} in ${path}, ${reasons[by]}`;
+  `${name} in ${path}, ${choiceReasons[by]}`;
 
 function baseLine(run: Run): readonly string[] {
   const { base, baseChoice: choice } = run.started;
@@ -115,7 +120,7 @@ function baseLine(run: Run): readonly string[] {
     choice.needsApproval && run.phase.kind === "approval"
       ? " The plan needs approval, because nobody with write access added that label."
       : "";
-  const named = `**Base branch:** ${code(base.branch, 200)}, ${reasons[choice.by]}.`;
+  const named = `**Base branch:** ${code(base.branch, 200)}, ${choiceReasons[choice.by]}.`;
   const ignored = choice.ignored ? ` No branch is called ${code(choice.ignored, 100)}.` : "";
   return [named + ignored + waits + staysOpen(run)];
 }
@@ -164,18 +169,11 @@ export function projectRefusal(refusal: ProjectRefusal): string {
   }
 }
 
-// § What people must know and do because Quorum acts with a workflow's token.
+// What people must know and do because Quorum acts with a workflow's token.
 
-const namesMax__workflow_token = 3;
+const workflowsMax = 3;
 
 export const appInputs = "give Quorum a GitHub App's token (the inputs `app-id` and `private-key`)";
-
-function listed__workflow_token(items: readonly string[]): string {
-  const left = items.length - namesMax__workflow_token;
-  return (
-    items.slice(0, namesMax__workflow_token).join(", ") + (left > 0 ? ` and ${left} more` : "")
-  );
-}
 
 /** A link, if the address cannot end it early; otherwise the text alone. */
 const link = (text: string, url: string | null): string =>
@@ -186,7 +184,8 @@ export function approvalAsk(run: Run, pull: number | null, runs: readonly Unappr
   const root = run.started.workflowToken?.url;
   const place =
     pull === null ? "the pull request" : link(`#${pull}`, root ? `${root}/pull/${pull}` : null);
-  const names = listed__workflow_token(runs.map(({ name, url }) => link(neutral(name, 60), url)));
+  const links = runs.map(({ name, url }) => link(neutral(name, 60), url));
+  const names = listFirst(links, workflowsMax);
   return (
     `Open ${place} and select **Approve workflows to run** to start ${names} (or, ` +
     "without that button, **Re-run all jobs**). If Quorum has not continued two minutes after CI " +
@@ -208,7 +207,10 @@ export function settingAsk({ started: { workflowToken } }: Run, cause: string): 
 }
 
 export const workflowList = (paths: readonly string[]): string =>
-  listed__workflow_token(paths.map((path) => code(path, 80)));
+  listFirst(
+    paths.map((path) => code(path, 80)),
+    workflowsMax,
+  );
 
 /** A paragraph on the workflows that will not check the run's commits; none if all will. */
 export function unstartedNote({ started: { workflowToken, parent } }: Run): readonly string[] {

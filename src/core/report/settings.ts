@@ -1,28 +1,30 @@
-// What the check on a pull request says about the settings files that it changes.
+// Settings in words: the check on a pull request that changes them, and the reply to `/quorum
+// config`.
 import { defaultConfig, retiredKeys, retiredSettings } from "../config/config.ts";
 import type { InvalidSettings } from "../config/file.ts";
 import type { Settings } from "../config/shared.ts";
 import type { Result } from "../kernel.ts";
 import { code, fenced, flat, folded, noteMarkdown } from "./markdown.ts";
 
-type Checked = Result<Settings, InvalidSettings>;
+type ParsedSettings = Result<Settings, InvalidSettings>;
 
-const unread = "Shared settings are not read for a pull request from a fork, and may also apply.";
+const sharedUnreadNote =
+  "Shared settings are not read for a pull request from a fork, and may also apply.";
 
 /**
  * @param notes about changed files that are meant as settings and will not be read.
  * @param isAlone the account's shared settings were not read.
  */
 export function settingsReport(
-  results: readonly Checked[],
+  results: readonly ParsedSettings[],
   notes: readonly string[],
   isAlone: boolean,
 ) {
   const mistakes = results.flatMap((one) => (one.ok ? [] : one.error.mistakes));
   const summary = [
     ...notes.map(noteMarkdown),
-    ...results.map(section),
-    ...(isAlone ? [unread] : []),
+    ...results.map(resultMarkdown),
+    ...(isAlone ? [sharedUnreadNote] : []),
   ].join("\n\n");
   if (mistakes.length === 0 && notes.length > 0) {
     return { conclusion: "neutral", title: "A settings file will not be read", summary } as const;
@@ -44,21 +46,24 @@ export const mistakeList = (mistakes: readonly string[]): string =>
 
 const bullet = (mistake: string): string => `- ${flat(mistake, 300)}`;
 
-const named = (path: string): string => `\`${path.replace(/[^\w.:/-]/g, "?").slice(0, 120)}\``;
+const pathMarkdown = (path: string): string =>
+  `\`${path.replace(/[^\w.:/-]/g, "?").slice(0, 120)}\``;
 
-function section(result: Checked): string {
-  if (!result.ok) return `${named(result.error.path)}:\n\n${mistakeList(result.error.mistakes)}`;
+function resultMarkdown(result: ParsedSettings): string {
+  if (!result.ok)
+    return `${pathMarkdown(result.error.path)}:\n\n${mistakeList(result.error.mistakes)}`;
   const { config, sources } = result.value;
-  const from = sources.map(named).join(" on top of ") || "the default settings";
-  const retired = retiredSettings(config).map(named).join(", ");
+  const from = sources.map(pathMarkdown).join(" on top of ") || "the default settings";
+  const retired = retiredSettings(config).map(pathMarkdown).join(", ");
   const note = retired && ` These no longer do anything and can be removed: ${retired}.`;
   return `Once this is merged, new runs use ${from}.${note}`;
 }
 
-// § The reply to `/quorum config`: the settings that a new run would get, and where they come from.
-
 const charsMax = 12_000;
 
+/**
+ * The reply to `/quorum config`: the settings that a new run would get, and where they come from.
+ */
 export function settingsInEffect({ config, sources, notes = [] }: Settings): string {
   const [all, usual] = [linesOf(config), linesOf(defaultConfig)];
   const changed = all.filter((line) => !usual.includes(line));

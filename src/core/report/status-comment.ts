@@ -30,13 +30,13 @@ const asksMax = 3;
 export function statusComment(run: Run): string {
   return [
     statusMarker(run.started.run),
-    ...opening(run),
+    ...openingBlocks(run),
     ...targetMarkdown(run),
     ...rulesMarkdown(run),
     ...tokenNotes(run),
     ...fileNotes(run),
     ...findingsMarkdown(run),
-    ...work(run),
+    ...workBlocks(run),
     ...ciNotes(run),
     ...remarkList(run),
     ...manualList(run),
@@ -44,7 +44,7 @@ export function statusComment(run: Run): string {
     ...workflowOffer(run),
     ...retiredNote(run),
     ...modelNotes(run),
-    folded("Usage and run details", details(run)),
+    folded("Usage and run details", detailsMarkdown(run)),
   ].join("\n\n");
 }
 
@@ -56,22 +56,22 @@ export const pausedComment = (run: Run): string =>
       "comment `/quorum status`. To stop the run, comment `/quorum stop`.",
   );
 
-const opening = (run: Run): readonly string[] => [
-  summary(run),
-  ...(run.noChange ? [paragraphs(run.noChange.reply, 30_000), "---", otherwise] : []),
+const openingBlocks = (run: Run): readonly string[] => [
+  summaryLines(run),
+  ...(run.noChange ? [paragraphs(run.noChange.reply, 30_000), "---", changeAfterAllHint] : []),
   ...questionMarkdown(run),
-  ...needsYou(run),
+  ...askBlocks(run),
   ...planningNotes(run),
   ...materialNotes(run),
   ...draftFolds(run, 6000),
   ...(run.phase.kind === "approval" ? [] : partsMarkdown(run)),
 ];
 
-const otherwise =
+const changeAfterAllHint =
   "If something should change after all, say what in the issue and comment `/quorum run`.";
 
 /** The brief is expanded while it waits for approval; afterwards progress comes first. */
-function work(run: Run): readonly string[] {
+function workBlocks(run: Run): readonly string[] {
   if (run.plan.units.length === 0) return [];
   const estimate = estimateMarkdown(run);
   const graph = run.plan.units.some(({ needs }) => needs.length > 0)
@@ -101,10 +101,10 @@ function work(run: Run): readonly string[] {
 /** The answer to `/quorum status`: the line, what is asked of people, and the table. */
 export function status(run: Run): string {
   const table = run.plan.units.length > 0 ? [unitTable(run, 16_000)] : [];
-  return [...opening(run), ...table].join("\n\n");
+  return [...openingBlocks(run), ...table].join("\n\n");
 }
 
-function summary(run: Run): string {
+function summaryLines(run: Run): string {
   const { parent } = run.started;
   const of = parent ? `child run of #${parent.issue}, its ${neutral(parent.unit, 12)} · ` : "";
   const by = `${of}asked by ${neutral(run.started.by.login, 40)}`;
@@ -113,7 +113,7 @@ function summary(run: Run): string {
 }
 
 /** At most three bullets, each with the exact command. */
-function needsYou(run: Run): string[] {
+function askBlocks(run: Run): string[] {
   const list = asks(run);
   if (list.length === 0) return [];
   const bullets = list
@@ -121,7 +121,7 @@ function needsYou(run: Run): string[] {
     .map((a) => (a.because ? `- ${sentence(a.because, 600)} ${a.ask}` : `- ${a.ask}`));
   const left = list.length - asksMax;
   if (left > 0) bullets.push(`- … and ${left} more: comment \`/quorum why\`.`);
-  // Who stops a run or closes its pull request is not asked to undo that.
+  // A person who stopped the run or closed its pull request is not asked to undo that.
   const heading = run.phase.kind === "stopped" ? "To continue" : "Needs you";
   return [`**${heading}:**\n${bullets.join("\n")}`];
 }
@@ -136,7 +136,7 @@ const traceFold = (run: Run): string =>
     ),
   );
 
-function details(run: Run): string {
+function detailsMarkdown(run: Run): string {
   const spend = actualSpend(run.spend);
   const { started, rule, branch } = run;
   const flags = Object.entries(spend.spoiled).toSorted(([, a], [, b]) => b - a);

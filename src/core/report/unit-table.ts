@@ -36,7 +36,7 @@ export function unitTable(
       needs.join(", ") + more,
       stage(run, i),
       won ? score(won) : "",
-      evidence(run, state),
+      evidenceText(run, state),
       pull,
     ];
     return `| ${cells.join(" | ")} |`;
@@ -51,7 +51,7 @@ export function unitTable(
 }
 
 /** What CI, or the sandbox where CI does not gate units, said about the unit's head. */
-function evidence(run: Run, state: UnitState | undefined): string {
+function evidenceText(run: Run, state: UnitState | undefined): string {
   const phase = state?.phase;
   if (state?.skipped) return "";
   if (phase?.kind === "merged") return ciHasReported(run) ? "green" : "sandbox";
@@ -94,8 +94,7 @@ export function unitGraph(run: Run): string {
   return ["```mermaid", "graph LR", ...nodes, ...arrows, ...colours, "```"].join("\n");
 }
 
-// § Where a unit stands, in one or two words for a table.
-
+/** Where a unit stands, in one or two words for a table. */
 export function stage(run: Run, i: number): string {
   const phase = run.units[i]?.phase;
   if (isUnprepared(run, i)) return "new packages";

@@ -60,16 +60,16 @@ export function unitWait(run: Run, i: number): Wait {
   }
   switch (phase.kind) {
     case "waiting":
-      return waitingFor(run, i);
+      return needsWait(run, i);
     case "voting": {
-      if (isUnprepared(run, i)) return unprepared(run, i);
+      if (isUnprepared(run, i)) return packagesWait(run, i);
       const { on, what } = unitPending(run, i, phase.election);
       return wait(on, `is waiting for ${what}`);
     }
     case "child":
       return childWait(run, i, state);
     case "elected":
-      return elected(run, i, state, phase);
+      return electedWait(run, i, state, phase);
     case "merged":
       return wait("nothing", `is merged as ${shortSha(phase.commit)}`);
     case "briefing": {
@@ -83,7 +83,7 @@ export function unitWait(run: Run, i: number): Wait {
   }
 }
 
-function unprepared(run: Run, i: number): Wait {
+function packagesWait(run: Run, i: number): Wait {
   const open = unapproved(run, i);
   if (open.length > 0) {
     const listed = open.map((one) => `\`${packageText(one)}\``).join(", ");
@@ -151,7 +151,7 @@ function isHeld(run: Run, i: number): boolean {
   );
 }
 
-function waitingFor(run: Run, i: number): Wait {
+function needsWait(run: Run, i: number): Wait {
   const needs = run.plan.units[i]?.needs ?? [];
   const open = needs.filter((id) => {
     const need = run.plan.units.findIndex((unit) => unit.id === id);
@@ -161,7 +161,7 @@ function waitingFor(run: Run, i: number): Wait {
   return wait("units", `is waiting for ${open.join(", ")} to be merged`);
 }
 
-function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">): Wait {
+function electedWait(run: Run, i: number, state: UnitState, phase: Phase<"elected">): Wait {
   for (const { action } of dueIn(run, i)) {
     switch (action.kind) {
       case "verify":
@@ -189,7 +189,7 @@ function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">)
         return wait("GitHub", `is being merged at ${shortSha(action.pass.head)}`);
     }
   }
-  if (phase.push === null) return queued(run);
+  if (phase.push === null) return queuedWait(run);
   const deferred = deferralOf(state);
   if (deferred?.queued) return wait("GitHub", "is in the merge queue");
   const verdict = verdictOf(run, i);
@@ -209,19 +209,19 @@ function elected(run: Run, i: number, state: UnitState, phase: Phase<"elected">)
   }
   if (!open) return wait("units", `is waiting for its turn to merge${first}`);
   if (phase.push.onto !== run.branch.head && open.kind === "current") {
-    // What a person accepts is asked of the tree that it is rebuilt into.
+    // Acceptance and measurements are asked for only after the unit is rebased.
     const later = (c: Condition): boolean => c.kind === "acceptance" || c.kind === "measures";
     const waiting = verdict.conditions.filter((c) => c.state !== "holds" && !later(c));
     const others = waiting.find((c) => c !== open);
     if (others && !(others.kind === "ci" && phase.status?.unapproved))
-      return onCondition(run, state, phase.push.head, others);
+      return conditionWait(run, state, phase.push.head, others);
     return wait("units", `is waiting for its turn to be rebased on the run branch${first}`);
   }
-  return onCondition(run, state, phase.push.head, open);
+  return conditionWait(run, state, phase.push.head, open);
 }
 
 /** Why a unit is not pushed yet. */
-function queued(run: Run): Wait {
+function queuedWait(run: Run): Wait {
   const ahead = aheadOf(run);
   if (ahead !== null) {
     const on = unitWait(run, ahead).on === "person" ? "person" : "units";
@@ -238,7 +238,7 @@ function queued(run: Run): Wait {
   return wait(isFull ? "person" : "units", limit);
 }
 
-function onCondition(
+function conditionWait(
   run: Run,
   state: UnitState,
   head: Phase<"merged">["head"],
@@ -283,7 +283,7 @@ function onCondition(
   return wait("person", `cannot be merged: ${name}: ${open.detail}`, "Comment `/quorum why`.");
 }
 
-// § What an open election waits for, in a few words.
+// What an open election waits for, in a few words.
 
 /** What a sample of each role is called. */
 export const sampleNames: Readonly<Record<Role, string>> = {
@@ -298,7 +298,7 @@ export const sampleNames: Readonly<Record<Role, string>> = {
   amend: "test update",
 };
 
-function pending({ tasks, observing }: Open): string {
+function pendingText({ tasks, observing }: Open): string {
   const samples = [...Map.groupBy(tasks, ({ role }) => role)].map(([role, { length }]) =>
     many(length, sampleNames[role]),
   );
@@ -309,12 +309,12 @@ function pending({ tasks, observing }: Open): string {
 /** `2 ballots`: what the election of a brief waits for. */
 export function briefPending(run: Run, election: Election): string {
   const result = decideBrief(election, run.started.config.vote);
-  return result.kind === "open" ? pending(result) : "the count";
+  return result.kind === "open" ? pendingText(result) : "the count";
 }
 
 /** Who the election of unit `i` waits for, and for what: `3 solutions and 2 test suites`. */
 export function unitPending(run: Run, i: number, election: Election) {
   const result = resultOf(election, unitContext(run, i));
   if (result.kind !== "open") return { on: "agents", what: "the count" } as const;
-  return { on: result.tasks.length > 0 ? "agents" : "sandbox", what: pending(result) } as const;
+  return { on: result.tasks.length > 0 ? "agents" : "sandbox", what: pendingText(result) } as const;
 }

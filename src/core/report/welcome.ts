@@ -7,7 +7,7 @@ import type { Started } from "../run/started.ts";
 import { code, neutral, prose } from "./markdown.ts";
 import { exempt, needsOf, obstaclesOf, rulesRefusal } from "./repository.ts";
 
-interface Seen {
+interface RepositoryFacts {
   readonly branch: string;
   readonly config: Config;
   readonly settingsPath: string | null;
@@ -22,7 +22,7 @@ interface Seen {
 }
 
 /** The error is the Markdown with which a run would be refused. */
-export type Findings = Result<Seen, string>;
+export type Findings = Result<RepositoryFacts, string>;
 
 export const welcomeTitle = "Quorum is installed: what it found and how to start";
 
@@ -58,7 +58,7 @@ export function welcomeMarkdown(
 
 const bullets = (lines: readonly string[]): string => lines.map((one) => `- ${one}`).join("\n");
 
-function factsOf(seen: Seen): readonly string[] {
+function factsOf(seen: RepositoryFacts): readonly string[] {
   const { test, config, rules, settingsPath } = seen;
   const source = config.test === null ? neutral(test?.source ?? "") : "the settings";
   const ci = [
@@ -76,7 +76,13 @@ function factsOf(seen: Seen): readonly string[] {
   ];
 }
 
-function problemsOf({ test, hasSandbox, rules, config, notes }: Seen): readonly (string | false)[] {
+function problemsOf({
+  test,
+  hasSandbox,
+  rules,
+  config,
+  notes,
+}: RepositoryFacts): readonly (string | false)[] {
   const refusal = rulesRefusal(rules, config, false);
   const obstacles = obstaclesOf(rules.own).join("; ");
   return [

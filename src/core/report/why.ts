@@ -18,7 +18,7 @@ import { unitWait } from "./waits.ts";
  */
 export function explain(run: Run, now: Instant): string {
   const parts = [`**Quorum:** ${statusLine(run)}`, headlineSentence(run, 1200)];
-  const held = holds(run, "run", now);
+  const held = heldActionLines(run, "run", now);
   if (held.length > 0) parts.push(held.join("\n"));
   parts.push(...evidenceOf(run));
   const units = run.active.map((i) => unitParagraph(run, i, now));
@@ -63,7 +63,7 @@ function unitParagraph(run: Run, i: number, now: Instant): string {
   const id = neutral(run.plan.units[i]?.id ?? "", 12);
   const lines = [`- **${id}** ${prose(words, 900)}`];
   if (state && state.attempt > 1) lines.push(`  Attempt ${state.attempt}.`);
-  lines.push(...holds(run, i, now).map((line) => `  ${line}`));
+  lines.push(...heldActionLines(run, i, now).map((line) => `  ${line}`));
   const last = state?.evidence.at(-1);
   if (last !== undefined && !words.includes(last))
     lines.push(`  The previous attempt failed: ${sentence(last, 700)}`);
@@ -71,8 +71,8 @@ function unitParagraph(run: Run, i: number, now: Instant): string {
   return lines.join("\n");
 }
 
-/** Actions that are held back: by a failure, by the wait before an unknown outcome is looked up. */
-function holds(run: Run, place: Place, now: Instant): string[] {
+/** The actions that wait: for a retry, or for the time at which they are due. */
+function heldActionLines(run: Run, place: Place, now: Instant): string[] {
   const lines: string[] = [];
   for (const { action, key, due } of dueIn(run, place)) {
     const retry = run.retries.get(key);
@@ -84,9 +84,11 @@ function holds(run: Run, place: Place, now: Instant): string[] {
             ? `will retry at ${utc(due)}`
             : "retrying now";
       const because = newCause(run, retry.because);
-      lines.push(`${doing[action.kind]} failed ${many(retry.times, "time")}${because}; ${again}.`);
+      lines.push(
+        `${actionNames[action.kind]} failed ${many(retry.times, "time")}${because}; ${again}.`,
+      );
     } else if (due > now && action.kind !== "publish") {
-      lines.push(`${doing[action.kind]} is due at ${utc(due)}.`);
+      lines.push(`${actionNames[action.kind]} is due at ${utc(due)}.`);
     }
   }
   return lines.slice(0, 5);
@@ -97,7 +99,7 @@ const newCause = (run: Run, cause: string): string =>
   headline(run).doing.includes(cause) ? "" : `: ${neutral(cause, 400).replace(/\.$/, "")}`;
 
 /** What an action does, as the subject of a sentence. */
-const doing: Readonly<Record<ActionKind, string>> = {
+const actionNames: Readonly<Record<ActionKind, string>> = {
   sample: "The model call",
   prepareFiles: "Adding the approved packages",
   verify: "Verification in the sandbox",

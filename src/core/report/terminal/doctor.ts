@@ -48,14 +48,14 @@ const purposes = {
 export type Purpose = keyof typeof purposes;
 export const isPurpose = (text: string): text is Purpose => Object.hasOwn(purposes, text);
 
-interface Verdict {
+interface Readiness {
   readonly purpose: Purpose;
   readonly ready: boolean;
   readonly words: string;
 }
 
 /** One verdict for each purpose; a finding that is absent counts as not good. */
-export function verdicts(findings: readonly Finding[]): readonly Verdict[] {
+export function verdicts(findings: readonly Finding[]): readonly Readiness[] {
   const isGood = (name: Finding["name"]): boolean =>
     findings.some((one) => one.name === name && one.state === "good");
   return Object.entries(purposes).flatMap(([purpose, { call, needs }]) => {
@@ -94,7 +94,7 @@ export function readinessLines(findings: readonly Finding[]): readonly string[] 
   ];
 }
 
-// § The output of `doctor --repo`.
+// The output of `doctor --repo`.
 
 export interface Row {
   readonly name: string;
@@ -102,12 +102,12 @@ export interface Row {
 }
 
 const indent = 14;
-const wrapped = /\S.{0,84}(?= |$)|\S+/gu;
+const wrapPattern = /\S.{0,84}(?= |$)|\S+/gu;
 
 /** A row in two columns, wrapped at 100 characters. */
 export const rowText = ({ name, text }: Row): string =>
   `${flat(name, 30)} `.padEnd(indent) +
-  (flat(text, 1200).match(wrapped) ?? []).join(`\n${" ".repeat(indent)}`);
+  (flat(text, 1200).match(wrapPattern) ?? []).join(`\n${" ".repeat(indent)}`);
 
 /** A line of the form `subject: text`. */
 export function rowOf(line: string): Row {

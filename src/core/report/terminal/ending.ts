@@ -1,4 +1,4 @@
-// The summary that a local run prints when it ends.
+// The summary that a local run prints when it ends, and the approvals that its units wait for.
 import { partsText } from "../../../features/child-runs/report.ts";
 import { branchOf } from "../../../features/child-runs/run/parent.ts";
 import { contractsText } from "../../../features/contracts/report.ts";
@@ -28,7 +28,7 @@ import { exact, flat, visible } from "../markdown.ts";
 import { capital, interruptedCost, many, usage } from "../numbers.ts";
 import { unitWait } from "../waits.ts";
 
-interface Place {
+interface LocalRunPlace {
   /** The user's checkout, and the bare repository that was worked on. */
   readonly repo: string;
   readonly git: string;
@@ -50,7 +50,7 @@ const unitsMax = 10;
  * The outcome, the cause of any block, what Quorum did, and what the person can do
  * in this terminal. Text of models and repositories comes without control characters.
  */
-export function ending(run: Run, place: Place): string {
+export function ending(run: Run, place: LocalRunPlace): string {
   const parts = [
     `Quorum: ${statusLine(run)}\n${usage(run.spend)}${interruptedCost(run.spend)}`,
     ...summaryText(run),
@@ -64,17 +64,17 @@ export function ending(run: Run, place: Place): string {
     ...riskText(run),
     ...outcomeText(run),
     ...draftsOf(run).map(({ id }) => `Best draft of ${id}: ${draftFile(place.folder, id)}`),
-    ...approvals(run, place),
+    ...approvalParagraphs(run, place),
     ...nextSteps(run, place),
     "Your checkout was not changed.",
-    ...fetching(run, place),
+    ...fetchParagraphs(run, place),
     ...(workflowOf(run)
       ? [`To add CI, commit ${workflowFile(place.folder)} as ${workflowPath}`]
       : []),
   ];
   parts.push(
-    `To replay the run: npm run quorum -- replay --journal ${quoted(place.journal)}\n` +
-      `To repeat it with the same seed: QUORUM_SEED=${quoted(place.seed)} and the same command`,
+    `To replay the run: npm run quorum -- replay --journal ${quote(place.journal)}\n` +
+      `To repeat it with the same seed: QUORUM_SEED=${quote(place.seed)} and the same command`,
   );
   return parts.join("\n\n");
 }
@@ -98,10 +98,13 @@ export const workflowFile = (folder: string): string => `${folder}/test.yml`;
 
 /** How to read a change in the copy that a local run works on. */
 export const diffHint = ({ range }: Review, git: string): string =>
-  `To read the change: git -C ${quoted(git)} diff ${range}`;
+  `To read the change: git -C ${quote(git)} diff ${range}`;
 
-function approvals(run: Run, place: Place): readonly string[] {
-  const again = `run the same command with${place.kept ? "" : ` --keep ${quoted(place.folder)}`}`;
+const keepFlag = ({ kept, folder }: LocalRunPlace): string =>
+  kept ? "" : ` --keep ${quote(folder)}`;
+
+function approvalParagraphs(run: Run, place: LocalRunPlace): readonly string[] {
+  const again = `run the same command with${keepFlag(place)}`;
   if (awaitsProjectApproval(run)) {
     return [
       projectText(run),
@@ -114,9 +117,9 @@ function approvals(run: Run, place: Place): readonly string[] {
   );
 }
 
-function nextSteps(run: Run, place: Place): readonly string[] {
+function nextSteps(run: Run, place: LocalRunPlace): readonly string[] {
   if (run.phase.kind === "done") return [];
-  const keep = place.kept ? "" : ` --keep ${quoted(place.folder)}`;
+  const keep = keepFlag(place);
   const question = place.question ?? questionOf(run)?.question;
   if (question) {
     const letter = question.options.length > 0 ? " --choose A (or another letter), or" : "";
@@ -138,7 +141,7 @@ function nextSteps(run: Run, place: Place): readonly string[] {
   if (run.phase.kind === "failed") return [whatNext(run, place)];
   const limit = blockingBudget(run);
   if (limit) {
-    const flags = `${keep} --budget ${quoted(doubled(run, limit))}`;
+    const flags = `${keep} --budget ${quote(doubled(run, limit))}`;
     return [
       `Finished work is kept. To continue with a higher total: run the same command with${flags}`,
     ];
@@ -159,7 +162,7 @@ export function outcomeText(run: Run): readonly string[] {
   switch (phase.kind) {
     case "done":
       if (run.noChange) return [`${capital(headline(run).doing)}.`, visible(run.noChange.reply)];
-      return [`The change is verified and ready to merge from the branch ${resultOf(run)}.`];
+      return [`The change is verified and ready to merge from the branch ${resultBranchOf(run)}.`];
     case "failed":
       return [`The run failed: ${sentence(phase.because, 1200)}`];
     case "blocked":
@@ -190,7 +193,7 @@ function unitParagraph(run: Run, i: number): string {
 }
 
 /** What Quorum did about it, and what helps. */
-function whatNext(run: Run, place: Place): string {
+function whatNext(run: Run, place: LocalRunPlace): string {
   const { merged, spend } = run;
   const kept = merged === 0 ? "merged nothing" : `kept ${many(merged, "merged unit")}`;
   const again = place.kept
@@ -214,32 +217,33 @@ function whatNext(run: Run, place: Place): string {
   return `Quorum ${kept}. Clarify the issue or try other models, ${again}`;
 }
 
-/** A refspec with a star names whole refs, or git fetches nothing and does not say so. */
-function fetching(run: Run, { repo, git }: Place): readonly string[] {
+/**
+ * The commands that fetch the result. A refspec with a star must name whole refs, or git silently
+ * fetches nothing.
+ */
+function fetchParagraphs(run: Run, { repo, git }: LocalRunPlace): readonly string[] {
   const pushed = run.active.filter((i) => run.units[i]?.branch).map((i) => branchOf(run, i));
   const children = run.active.some((i) => run.units[i]?.child);
-  const branches = [...(run.merged > 0 ? [resultOf(run)] : []), ...pushed.slice(0, unitsMax)];
+  const branches = [...(run.merged > 0 ? [resultBranchOf(run)] : []), ...pushed.slice(0, unitsMax)];
   if (branches.length === 0 && !children) return [];
   const all = "refs/heads/quorum/*";
   const intoBase = run.started.config.merge.into === "base" && run.merged > 0;
-  const base = intoBase ? ` ${run.branch.name}:${resultOf(run)}` : "";
+  const base = intoBase ? ` ${run.branch.name}:${resultBranchOf(run)}` : "";
   const commands = [
-    `fetch ${quoted(git)} '${all}:${all}'${base}`,
+    `fetch ${quote(git)} '${all}:${all}'${base}`,
     ...branches.map((branch) => `diff HEAD...${branch}`),
-    ...(run.phase.kind === "done" ? [`merge ${resultOf(run)}`] : []),
+    ...(run.phase.kind === "done" ? [`merge ${resultBranchOf(run)}`] : []),
   ];
-  const lines = commands.map((command) => `  git -C ${quoted(repo)} ${command}`);
+  const lines = commands.map((command) => `  git -C ${quote(repo)} ${command}`);
   return [["To fetch the changes:", ...lines].join("\n")];
 }
 
 /** The branch that holds the run's work once it is fetched. */
-const resultOf = (run: Run): string => runBranch(run.started.run);
+const resultBranchOf = (run: Run): string => runBranch(run.started.run);
 
 /** A word for a POSIX shell. */
-const quoted = (word: string): string =>
+const quote = (word: string): string =>
   /^[\w./:@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
-
-// § The approving reviews that the units of a local run are waiting for.
 
 export interface Review {
   /** `u3`, or `u3.u2` for a unit of the child run of u3. */
@@ -254,7 +258,7 @@ export interface Review {
   readonly subject: string;
 }
 
-/** Those of the run and of its child runs. */
+/** The approving reviews that the units of a local run and of its child runs wait for. */
 export function reviewsOf(
   run: Run,
   read: (id: RunId) => Run | null,

@@ -1,4 +1,5 @@
-// One terminal line per event, with control characters removed from untrusted text.
+// The lines that a terminal shows while a run works: one for each event, and what is in progress
+// between them. Control characters are removed from untrusted text.
 import type { ChildEvent } from "../../../features/child-runs/run/event.ts";
 import { isAboutChild } from "../../../features/child-runs/run/parent.ts";
 import { reviewLine } from "../../../features/final-pull-request/report.ts";
@@ -44,7 +45,7 @@ export function localLine(event: Event, run: Run): string | null {
     case "pushed":
       return `${idOf(run, event.unit)} committed as ${shortSha(event.head)} in the local copy`;
     case "merged":
-      return `${merged(event, run)} in the local copy`;
+      return `${mergedLine(event, run)} in the local copy`;
     case "resumed":
       return "the run was resumed";
     case "lineOpened":
@@ -60,7 +61,7 @@ export function localLine(event: Event, run: Run): string | null {
   }
 }
 
-const silent = [
+const silentKinds = [
   "called",
   "tested",
   "reserved",
@@ -73,65 +74,65 @@ const silent = [
   "checked",
 ] as const;
 
-const isSilent = (event: Event): event is EventOf<(typeof silent)[number]> =>
-  silent.some((kind) => kind === event.kind);
+const isSilent = (event: Event): event is EventOf<(typeof silentKinds)[number]> =>
+  silentKinds.some((kind) => kind === event.kind);
 
 function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null {
   if (isSilent(event)) return null;
-  if (isCommand(event)) return commanded(event, run);
+  if (isCommand(event)) return commandLine(event, run);
   if (isAboutReview(event)) return reviewLine(event, run);
-  if (isAboutChild(event)) return `${idOf(run, event.unit)} ${ofChild(event)}`;
+  if (isAboutChild(event)) return `${idOf(run, event.unit)} ${childText(event)}`;
   switch (event.kind) {
     case "started":
-      return started(event);
+      return startedLine(event);
     case "answered":
       return answeredLine(event, run);
     case "specLoaded":
       return event.spec && `specification: ${event.spec.paths.join(", ")}`;
     case "rehearsed":
-      return baseTested(event, run);
+      return baseTestedLine(event, run);
     case "filesPrepared":
-      return `${idOf(run, event.unit)} ${prepared(event)}`;
+      return `${idOf(run, event.unit)} ${preparedText(event)}`;
     case "verified":
       return `${idOf(run, event.unit)} verification ${event.verdict}: ${event.because}`;
     case "measured":
     case "lineMeasured":
-      return measured(event, run);
+      return measuredLine(event, run);
     case "observed":
       return observedLine(event, run);
     case "baseRenamed":
     case "lineOpened":
     case "lineMoved":
     case "lineLooked":
-      return ofBranch(event, run);
+      return branchLine(event, run);
     case "pushed":
       return `${idOf(run, event.unit)} pushed ${shortSha(event.head)} onto ${shortSha(event.onto)}`;
     case "displaced":
       return `${idOf(run, event.unit)} cannot continue (${event.because}): ${event.detail}`;
     case "takenOver":
-      return `${idOf(run, event.unit)} resumes from ${event.head ? shortSha(event.head) : "scratch"}`;
+      return resumptionLine(event, run);
     case "opened":
       return `${idOf(run, event.unit)} pull request #${event.pull} opened`;
     case "looked":
-      return pullPolled(event, run);
+      return pullPolledLine(event, run);
     case "gatePosted":
       return `${idOf(run, event.unit)} gate on ${shortSha(event.head)}: ${event.conclusion}`;
     case "merged":
-      return merged(event, run);
+      return mergedLine(event, run);
     case "mergeDeferred":
       return `${idOf(run, event.unit)} is not merged yet: ${event.because}`;
     case "finalOpened":
       return `${event.draft ? "draft" : "final"} pull request #${event.pull} opened`;
     case "faltered":
-      return actionFailed(event, run);
+      return actionFailedLine(event, run);
     case "failed":
       return `failed: ${event.because}`;
     default:
-      return changedCircumstances(event, run);
+      return circumstanceLine(event, run);
   }
 }
 
-function changedCircumstances(
+function circumstanceLine(
   event: EventOf<"issueEdited" | "upgraded" | "modelsReplaced" | "resumed">,
   run: Run,
 ): string | null {
@@ -149,7 +150,7 @@ function changedCircumstances(
   }
 }
 
-function ofBranch(
+function branchLine(
   event: EventOf<"baseRenamed" | "lineOpened" | "lineMoved" | "lineLooked">,
   run: Run,
 ): string {
@@ -159,13 +160,13 @@ function ofBranch(
     case "lineOpened":
       return `branch ${run.branch.name} is at ${shortSha(event.head)}`;
     case "lineMoved":
-      return branchMoved(event, run);
+      return branchMovedLine(event, run);
     case "lineLooked":
       return `CI on the run branch at ${shortSha(event.head)}: ${event.ci} (${event.because})`;
   }
 }
 
-function commanded(event: CommandEvent, run: Run): string | null {
+function commandLine(event: CommandEvent, run: Run): string | null {
   switch (event.kind) {
     case "commandRefused":
       return null;
@@ -192,13 +193,16 @@ function commanded(event: CommandEvent, run: Run): string | null {
   }
 }
 
-const started = ({ run, issue, base }: EventOf<"started">): string =>
+const startedLine = ({ run, issue, base }: EventOf<"started">): string =>
   `run ${run}: “${issue.title}” on ${base.branch} at ${shortSha(base.head)}`;
 
-const prepared = ({ because, files }: EventOf<"filesPrepared">): string =>
+const resumptionLine = ({ unit, head }: EventOf<"takenOver">, run: Run): string =>
+  `${idOf(run, unit)} resumes from ${head ? shortSha(head) : "scratch"}`;
+
+const preparedText = ({ because, files }: EventOf<"filesPrepared">): string =>
   because ?? `has its packages; changed: ${files.map(({ path }) => path).join(", ") || "nothing"}`;
 
-function ofChild(event: ChildEvent): string {
+function childText(event: ChildEvent): string {
   switch (event.kind) {
     case "childNamed":
       return `is delegated to a child run on issue #${event.issue}`;
@@ -215,7 +219,7 @@ function ofChild(event: ChildEvent): string {
   }
 }
 
-function baseTested({ because, tests, findings }: EventOf<"rehearsed">, run: Run): string {
+function baseTestedLine({ because, tests, findings }: EventOf<"rehearsed">, run: Run): string {
   if (findings) return `tests on the base: ${resultText(findings)}`;
   if (run.proverLines) return run.proverLines.join("; ");
   if (run.withoutCode !== undefined) return noCodeText;
@@ -226,7 +230,7 @@ function baseTested({ because, tests, findings }: EventOf<"rehearsed">, run: Run
   return `the test command reports ${many(tests, "test")} on the base`;
 }
 
-function actionFailed({ key, because, retryAfterMs }: EventOf<"faltered">, run: Run): string {
+function actionFailedLine({ key, because, retryAfterMs }: EventOf<"faltered">, run: Run): string {
   const retry = run.retries.get(key);
   if (retry?.lasting) return `error: ${because}`;
   // Each process finds out anew what a server refuses, and then asks without it at once.
@@ -235,19 +239,19 @@ function actionFailed({ key, because, retryAfterMs }: EventOf<"faltered">, run: 
   return `error${times}, retrying: ${because}`;
 }
 
-function merged({ unit, commit }: EventOf<"merged">, run: Run): string {
+function mergedLine({ unit, commit }: EventOf<"merged">, run: Run): string {
   const progress = `${run.merged} of ${run.plan.units.length}`;
   return `${idOf(run, unit)} merged as ${shortSha(commit)} (${progress})`;
 }
 
-const branchMoved = ({ head }: EventOf<"lineMoved">, { branch }: Run): string =>
+const branchMovedLine = ({ head }: EventOf<"lineMoved">, { branch }: Run): string =>
   head === null
     ? `branch ${branch.name} is gone`
     : `branch ${branch.name} was moved to ${shortSha(head)} by somebody else`;
 
-const idOf = (run: Run, i: number): string => run.plan.units[i]?.id ?? `unit ${i}`;
+export const idOf = (run: Run, i: number): string => run.plan.units[i]?.id ?? `unit ${i}`;
 
-function measured(event: EventOf<"measured" | "lineMeasured">, run: Run): string {
+function measuredLine(event: EventOf<"measured" | "lineMeasured">, run: Run): string {
   const list = event.found.map(({ requirement, value, because }) => {
     const metric = run.requirements.find((r) => r.id === requirement)?.measure?.metric ?? "";
     return `${requirement} ${metric} ${value ?? because}`;
@@ -257,7 +261,7 @@ function measured(event: EventOf<"measured" | "lineMeasured">, run: Run): string
   return `${where} measured: ${list.join(", ") || "nothing"}`;
 }
 
-function pullPolled(event: EventOf<"looked">, run: Run): string {
+function pullPolledLine(event: EventOf<"looked">, run: Run): string {
   const people = [
     ...event.changesRequestedBy.map((login) => `${login} requested changes`),
     ...event.approvedBy.map((login) => `${login} approved`),
@@ -267,7 +271,7 @@ function pullPolled(event: EventOf<"looked">, run: Run): string {
   return `${idOf(run, event.unit)} CI on ${shortSha(event.head)}: ${ci}${reviews}`;
 }
 
-// § Live lines for what arrives in an election, and for what the election came to by it.
+// The events of an election, each with the result that it led to.
 
 /** `u1 solution 2: 14 changed lines`. @param run the run after the event. */
 function answeredLine(event: EventOf<"answered">, run: Run): string {
@@ -280,7 +284,7 @@ function answeredLine(event: EventOf<"answered">, run: Run): string {
   const name = isOfStructure ? "review of the structure" : `${sampleNames[role]} ${n + 1}${place}`;
   // Usable tests end no election, and may arrive after it has ended.
   const decides = role !== "tests" || answer.kind === "spoiled";
-  return line(event, run, `${name}: ${flat(answerSummary(answer), 160)}`, decides);
+  return electionLine(event, run, `${name}: ${flat(answerSummary(answer), 160)}`, decides);
 }
 
 /** `u1 ran version 3fa2c1d: 24 calls, 6 of 6 new tests pass`. */
@@ -289,10 +293,10 @@ function observedLine(event: EventOf<"observed">, run: Run): string {
   const passed = suites.reduce((sum, suite) => sum + suite.passed.length, 0);
   const all = passed + suites.flatMap(({ failed }) => failed).length;
   const tests = all === 0 ? "" : `, ${passed} of ${many(all, "new test")} passed`;
-  if (isBranchVersion(of)) return line(event, run, `checked the run branch${tests}`);
+  if (isBranchVersion(of)) return electionLine(event, run, `checked the run branch${tests}`);
   const what = of === today ? "today's code" : versionName(of);
-  if (cells.length === 0) return line(event, run, `checked ${what}${tests}`);
-  return line(event, run, `ran ${what}: ${many(cells.length, "call")}${tests}`);
+  if (cells.length === 0) return electionLine(event, run, `checked ${what}${tests}`);
+  return electionLine(event, run, `ran ${what}: ${many(cells.length, "call")}${tests}`);
 }
 
 const isConformance = (run: Run, unit: number | null): boolean =>
@@ -300,8 +304,13 @@ const isConformance = (run: Run, unit: number | null): boolean =>
 
 const versionName = (key: string): string => `version ${key.slice(-7)}`;
 
-function line({ unit, attempt }: ElectionRef, run: Run, words: string, decides = true): string {
-  const who = unit === null ? "brief" : (run.plan.units[unit]?.id ?? `unit ${unit}`);
+function electionLine(
+  { unit, attempt }: ElectionRef,
+  run: Run,
+  words: string,
+  decides = true,
+): string {
+  const who = unit === null ? "brief" : idOf(run, unit);
   const again = attempt > 1 ? ` (attempt ${attempt})` : "";
   const outcome = unit === null ? briefOutcome(run) : unitOutcome(run, unit, attempt);
   return `${who}${again} ${words}${decides && outcome ? ` → ${outcome}` : ""}`;
@@ -378,13 +387,13 @@ function unitOutcome(run: Run, i: number, attempt: number): string {
   return `elected ${score(phase.won)}${length > 0 ? `, changes ${many(length, "call")}` : ""}`;
 }
 
-// § The words for what a run is doing right now, between its events.
+// What a run is doing right now, between its events.
 
 const stepCharsMax = 100;
 /** So many activities fit into one line of a log. */
 const listedMax = 6;
 
-const doings: Readonly<Partial<Record<ActionKind, string>>> = {
+const activityNames: Readonly<Partial<Record<ActionKind, string>>> = {
   testBase: "installing any dependencies and testing the base",
   loadSpec: "reading the specification",
   learnRisk: "reading the history",
@@ -406,7 +415,7 @@ export function activityLine(run: Run, action: Action, step: string | null): str
   if (action.kind === "testBase" && step !== null)
     return `setup agent: ${flat(step, stepCharsMax)}`;
   const unit = "unit" in action ? action.unit : undefined;
-  const id = typeof unit === "number" ? (run.plan.units[unit]?.id ?? `unit ${unit}`) : null;
+  const id = typeof unit === "number" ? idOf(run, unit) : null;
   const subject = unit === null && action.kind === "sample" ? "brief" : id;
   const what = subject === null ? nameOf(action) : `${subject} ${nameOf(action)}`;
   return step === null ? what : `${what}: ${flat(step, stepCharsMax)}`;
@@ -416,10 +425,10 @@ function nameOf(action: Action): string {
   if (action.kind === "sample") return `${sampleNames[action.task.role]} ${action.task.n + 1}`;
   if (action.kind === "observe") {
     const key = action.observing.version?.key ?? today;
-    return key === today ? "running today's code" : `comparing version ${key.slice(-7)}`;
+    return key === today ? "running today's code" : `comparing ${versionName(key)}`;
   }
   const other = actions[action.kind].access === "compute" ? "checking" : "updating the repository";
-  return doings[action.kind] ?? other;
+  return activityNames[action.kind] ?? other;
 }
 
 /** `$0.12 spent`, with child runs; tokens where calls have no price. */

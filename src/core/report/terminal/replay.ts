@@ -2,7 +2,7 @@
 import type { OldSampled, Stored } from "../../run/format1/event.ts";
 import type { Run } from "../../run/state.ts";
 import { flat } from "../markdown.ts";
-import { oneLine } from "./live.ts";
+import { idOf, oneLine } from "./live.ts";
 
 const lineMax = 300;
 
@@ -13,31 +13,29 @@ export function storedLine(event: Stored, run: Run): string | null {
     case "started":
       return oneLine(run.started, run);
     case "sampled":
-      return event.votes.length === 0 ? null : line(sampled(event, run));
+      return event.votes.length === 0 ? null : line(sampledText(event, run));
     case "surveyed":
       return line(`the repository was searched for relevant ${event.of}`);
     case "probed":
       return line(`${idOf(run, event.unit)}: a test was run on the competing answers`);
     case "verified": {
       if (!("class" in event) || event.class === null) return oneLine(event, run);
-      const answer = `${idOf(run, event.unit)} step ${event.step + 1}: ${short(event.class)}`;
-      return line(`${answer} ${event.verdict}: ${event.because}`);
+      const step = `${idOf(run, event.unit)} step ${event.step + 1}`;
+      return line(`${step}: ${shortClass(event.class)} ${event.verdict}: ${event.because}`);
     }
     default:
       return oneLine(event, run);
   }
 }
 
-const idOf = (run: Run, unit: number): string => run.plan.units[unit]?.id ?? `unit ${unit}`;
-
 /** Names of classes begin alike and end with a digest. */
-const short = (name: string): string => name.slice(-8);
+const shortClass = (name: string): string => name.slice(-8);
 
-function sampled({ poll, votes }: OldSampled, run: Run): string {
+function sampledText({ poll, votes }: OldSampled, run: Run): string {
   const noun = poll.kind === "propose" ? "proposal" : "vote for";
   const words = votes
     .map(({ class: name, spoiled = [] }) =>
-      name === undefined ? `spoiled (${spoiled.join(", ")})` : `${noun} ${short(name)}`,
+      name === undefined ? `spoiled (${spoiled.join(", ")})` : `${noun} ${shortClass(name)}`,
     )
     .join(", ");
   if (poll.kind === "step") {
