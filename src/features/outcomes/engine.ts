@@ -47,7 +47,8 @@ const fileCharsMax = 2 * 1024 * 1024;
 const rowsMax = 2_000_000;
 
 /**
- * Rejects with OutsideError when the journals cannot be read. A history that cannot be is a gap.
+ * Rejects with OutsideError when the journals cannot be read. An unreadable history is only listed
+ * in `gaps`.
  * @param journals newest first.
  */
 export async function readOutcomes(
@@ -60,7 +61,7 @@ export async function readOutcomes(
   let damaged = 0;
   for (const read of journals.slice(0, runsMax)) {
     await pause();
-    const records = await recorded(read);
+    const records = await readRecord(read);
     if (records === null) damaged += 1;
     else runs.push(...records);
   }
@@ -73,7 +74,7 @@ export async function readOutcomes(
   const repository = runs[0]?.repository;
   const log = repository ? logs(repository) : null;
   for (const [branch, subjects] of Map.groupBy(subjectsOf(runs), ({ root }) => root.branch)) {
-    const reading = historyOf(log, branch, subjects, pause);
+    const reading = readHistory(log, branch, subjects, pause);
     const { commits, diffs } = await reading.catch((error: unknown) => {
       if (!(error instanceof OutsideError)) throw error;
       gaps.push(`Reverts and fixes on ${branch} are not known. ${error.message}`);
@@ -87,8 +88,11 @@ export async function readOutcomes(
   return { ...outcomesOf(runs, outcomes, now), gaps };
 }
 
-/** Anybody who can push can write the Action's journal, so any run may be damaged: null. */
-async function recorded(read: RunReader): Promise<readonly RunRecord[] | null> {
+/**
+ * Null for a damaged run. Any run may be, since anybody who can push can write the Action's
+ * journal.
+ */
+async function readRecord(read: RunReader): Promise<readonly RunRecord[] | null> {
   try {
     const events = await read();
     // The check of a pull request has no unit, and its cost is no unit's.
@@ -102,7 +106,7 @@ async function recorded(read: RunReader): Promise<readonly RunRecord[] | null> {
   }
 }
 
-async function historyOf(log: CommitLog | null, branch: string, all: Subject[], pause: Pause) {
+async function readHistory(log: CommitLog | null, branch: string, all: Subject[], pause: Pause) {
   if (log === null) throw new OutsideError("Give a checkout with --repo.", { outcome: "none" });
   const since = all.reduce((first, { run }) => Math.min(first, run.startedAt), Infinity);
   const paths = new Set(all.flatMap(({ unit }) => [...unit.diff.keys()]));

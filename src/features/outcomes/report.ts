@@ -1,4 +1,5 @@
 // The outcomes of a repository in words and tables, which the terminal and the dashboard share.
+import { shortSha } from "../../core/kernel.ts";
 import { flat } from "../../core/report/markdown.ts";
 import { dollars, many } from "../../core/report/numbers.ts";
 import {
@@ -13,7 +14,7 @@ import {
 import { windowDays } from "./run/record.ts";
 
 /** Plain text; names come from journals. The first column names a row. */
-interface Table {
+interface OutcomeTable {
   readonly title: string;
   readonly columns: readonly string[];
   readonly rows: readonly (readonly string[])[];
@@ -57,8 +58,13 @@ export function outcomeSummary({ runs, all, p }: Outcomes): readonly string[] {
   ].filter((line) => line !== false);
 }
 
-/** Those that have rows. */
-export function outcomeTables({ kinds, models, flags, flagCosts }: Outcomes): readonly Table[] {
+/** The tables that have rows. */
+export function outcomeTables({
+  kinds,
+  models,
+  flags,
+  flagCosts,
+}: Outcomes): readonly OutcomeTable[] {
   const dissent = models
     .filter(({ against }) => against.judged > 0)
     .map(
@@ -74,16 +80,16 @@ export function outcomeTables({ kinds, models, flags, flagCosts }: Outcomes): re
   ].filter(({ rows }) => rows.length > 0);
 }
 
-const counted = ["Units", "Asked", "Merged", "Reverted", "Fixed", "Corrected"];
+const countColumns = ["Units", "Asked", "Merged", "Reverted", "Fixed", "Corrected"];
 
 const groupTable = (
   title: string,
   first: string,
   groups: readonly Group[],
   notes: readonly string[],
-): Table => ({
+): OutcomeTable => ({
   title,
-  columns: [first, ...counted, "Promised", "Wrong", "Interval", "Errors"],
+  columns: [first, ...countColumns, "Promised", "Wrong", "Interval", "Errors"],
   rows: groups.map((one) => [
     flat(one.name, 60),
     ...[one.units, one.asked, one.merged, one.reverted, one.fixed, one.corrected].map(String),
@@ -92,7 +98,7 @@ const groupTable = (
   notes,
 });
 
-const costTable = (costs: readonly FlagCost[]): Table => ({
+const costTable = (costs: readonly FlagCost[]): OutcomeTable => ({
   title: "What red flags cost",
   columns: ["Flag", "Spoiled", "Est. cost", "Stopped", "Needless", "Caught", "Verdict"],
   rows: costs.map(({ flag, spoiled, microUsd, tokens, stopped, needless, caught, verdict }) => [
@@ -123,7 +129,7 @@ export const costlyFlags = ({ flagCosts }: Outcomes): readonly string[] =>
     });
 
 export function mistakeText({ kind, commit }: Mistake): string {
-  if (commit) return `${kind} by ${commit.sha.slice(0, 12)} ${flat(commit.title, 80)}`;
+  if (commit) return `${kind} by ${shortSha(commit.sha)} ${flat(commit.title, 80)}`;
   return `corrected ${kind === "a person's commit" ? "by" : "after"} ${kind}`;
 }
 
@@ -131,11 +137,9 @@ export const outcomeCaveat =
   "Wrong means reverted, fixed or corrected. Errors that nobody found are missing, and a change " +
   "of mind counts as an error. This report changes no setting.";
 
-// § What `odds --repo` prints about a repository's outcomes.
-
 const mistakesMax = 10;
 
-/** @returns paragraphs without a final line break. */
+/** What `odds --repo` prints about a repository's outcomes, without a final line break. */
 export function outcomesText(outcomes: Outcomes): string {
   const { mistakes, gaps } = outcomes;
   const listed = mistakes
@@ -156,7 +160,7 @@ export function outcomesText(outcomes: Outcomes): string {
     .join("\n\n");
 }
 
-function tableLines({ title, columns, rows, notes }: Table): readonly string[] {
+function tableLines({ title, columns, rows, notes }: OutcomeTable): readonly string[] {
   const all = [columns, ...rows];
   const widths = columns.map((_, i) => Math.max(...all.map((row) => row[i]?.length ?? 0)));
   const padded = (cell: string, i: number): string =>

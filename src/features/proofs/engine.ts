@@ -1,4 +1,4 @@
-// What agents are told about provers, and the provers' part of their tries.
+// Provers at work: what agents are told about them, and how they check tries, changes and the base.
 import { codePathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoiled } from "../../core/prompts/tools.ts";
@@ -6,6 +6,7 @@ import { isProse } from "../../core/red-flags/paths.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { clipped } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
 import { parseStoredPath, type Tree } from "../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import type { Checked, Context, UnitContext } from "../../engine/agents/assignment.ts";
@@ -24,19 +25,12 @@ import {
   theoremsNamed,
   unfrozen,
   withLines,
-  type Checked as Checked__verdict,
+  type Checked as ProverResult,
   type Refused,
 } from "./model/verdict.ts";
 import { hasProvers, isProofUnit, onlyProves, provedBy } from "./run.ts";
 
-const forBriefs =
-  "Statements and definitions in the prover's files are frozen: only proofs can be written. A " +
-  "unit of proofs names each theorem that it proves in `files:` as path#theorem, with the " +
-  "unproved theorems that it needs, and has `tests: none`. The prover checks its musts, so they " +
-  "need neither `call:` nor `check: read`. If the issue needs another statement or definition, " +
-  "write `kind: answer` and say that a maintainer has to commit it first.";
-
-const untested = " There is no test command: only proofs and documentation can change.";
+const prompts = openPrompts("src/features/proofs/engine.yaml");
 
 /** For those who write and approve briefs. */
 export function briefProofSection({ run, tree }: Context): Section {
@@ -48,7 +42,8 @@ export function briefProofSection({ run, tree }: Context): Section {
       .map(({ path, name }) => `${path}#${name.slice(name.lastIndexOf(".") + 1)}`),
   );
   const list = unfinished.length > 0 ? `\nUnfinished: ${clipped(unfinished.join(", "), 2000)}` : "";
-  return ["proofs", forBriefs + (onlyProves(run) ? untested : "") + list];
+  const untested = onlyProves(run) ? ` ${prompts("briefWithoutTests")}` : "";
+  return ["proofs", prompts("brief") + untested + list];
 }
 
 /** Takes tests out of the units that can have none. */
@@ -98,13 +93,10 @@ export function proofSection({ run, unit }: UnitContext): Section {
   return ["rules for proofs", lines.join("\n")];
 }
 
-/** For ballots, who cannot run a proof in their heads. */
+/** For the agents on a ballot, who cannot check a proof by reading it. */
 export const provedSection = ({ run, unit }: UnitContext): Section => [
   "proofs",
-  isProofUnit(run.started, unit)
-    ? "The prover has accepted the proofs of every version, and their statements are unchanged. " +
-      "Judge only whether a version proves the theorems that are asked for."
-    : "",
+  isProofUnit(run.started, unit) ? prompts("ballot") : "",
 ];
 
 /** Runs the provers on an answer that passed so far. Throws OutsideError if they cannot judge. */
@@ -132,11 +124,11 @@ export async function tryProofs(tried: Checked, context: UnitContext): Promise<C
   return isAllProof && proves.length > 0 ? { ...tried, answer: { ...answer, proves } } : tried;
 }
 
-// § Runs the provers on a base and on a change of it. No exit code counts, only their reports.
+// Runs the provers on a base and on a change of it. No exit code counts, only their reports.
 
 type Execute = (job: SandboxJob) => Promise<SandboxOutcome>;
 
-interface Change {
+interface ProofChange {
   readonly base: Tree;
   readonly tree: Tree;
   /** The unit's `files`, which may name theorems to prove. */
@@ -152,8 +144,12 @@ async function reportOn(prover: Prover, tree: Tree, asked: readonly Theorem[], e
     : `${prover.name} was stopped at the sandbox's ${outcome.which} limit`;
 }
 
-/** What the text alone shows. Agents' answers were checked for it, people's commits not. */
-function textRefusal(run: Run, provers: readonly Prover[], { base, tree }: Change): string | null {
+/** Refuses a change by its text. Agents' answers were checked for this, manual commits not. */
+function textRefusal(
+  run: Run,
+  provers: readonly Prover[],
+  { base, tree }: ProofChange,
+): string | null {
   for (const { path } of changesBetween(base, tree)) {
     const [problem] = provers.flatMap(
       (one) => newEscape(one, base, tree, path) ?? unfrozen(one, base, tree, path) ?? [],
@@ -168,15 +164,15 @@ function textRefusal(run: Run, provers: readonly Prover[], { base, tree }: Chang
 /** What the run has proved so far must stay proved. Throws OutsideError without a sandbox. */
 async function checkProofs(
   run: Run,
-  change: Change,
+  change: ProofChange,
   sandbox: RunSandbox,
-): Promise<Refused | { readonly kind: "passed"; readonly checked: readonly Checked__verdict[] }> {
+): Promise<Refused | { readonly kind: "passed"; readonly checked: readonly ProverResult[] }> {
   const { base, tree, refs } = change;
   const provers = proversOf(run.started.config);
   const because = textRefusal(run, provers, change);
   if (because !== null) return { kind: "failed", because };
   const execute: Execute = (job) => sandbox.prove(job);
-  const checked: Checked__verdict[] = [];
+  const checked: ProverResult[] = [];
   for (const prover of provers) {
     const theorems = prover.theorems(base);
     const before = await reportOn(prover, base, theorems, execute);
@@ -198,7 +194,7 @@ async function checkProofs(
 /** Proofs first, then the tests if there are any. A pass without `provers` has no report. */
 export async function judgeWithProofs(
   run: Run,
-  change: Change,
+  change: ProofChange,
   sandbox: RunSandbox,
   judgeTests: () => Promise<Judged>,
 ): Promise<Judged> {

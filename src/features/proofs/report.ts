@@ -6,7 +6,7 @@ import type { Feature } from "../feature.ts";
 import type { Checked, Proved } from "./model/verdict.ts";
 import { checkedIn } from "./run.ts";
 
-const scope =
+const scopeCaveat =
   "A proof shows its statement about the definitions in the prover's files, and nothing more. " +
   "If those are a model of other code, that code is not proved.";
 
@@ -28,15 +28,15 @@ function resultsOf(run: Run, i?: number): readonly Checked[] {
 
 type Quote = (text: string, max: number) => string;
 
-const assumptions = ({ axioms }: Proved, quote: Quote): string =>
+const axiomsText = ({ axioms }: Proved, quote: Quote): string =>
   axioms.length === 0
     ? "no axioms reported"
     : `assuming ${axioms.map((one) => quote(one, 120)).join(", ")}`;
 
-const claim = (one: Proved, quote: Quote): string =>
-  `${quote(one.name, 200)}${one.path && ` in ${quote(one.path, 200)}`}, ${assumptions(one, quote)}`;
+const claimText = (one: Proved, quote: Quote): string =>
+  `${quote(one.name, 200)}${one.path && ` in ${quote(one.path, 200)}`}, ${axiomsText(one, quote)}`;
 
-function others({ kept, open, openCount }: Checked, quote: Quote): readonly string[] {
+function otherTheoremLines({ kept, open, openCount }: Checked, quote: Quote): readonly string[] {
   const names = open.map((name) => quote(name, 120)).join(", ");
   const more = openCount > open.length ? ` and ${openCount - open.length} more` : "";
   return [
@@ -45,7 +45,7 @@ function others({ kept, open, openCount }: Checked, quote: Quote): readonly stri
   ];
 }
 
-const lead = ({ tool, proved }: Checked, quote: Quote): string =>
+const leadText = ({ tool, proved }: Checked, quote: Quote): string =>
   `${quote(tool, 60)} rejected the canary and accepted ` +
   (proved.length === 0
     ? "the files, with no new proof."
@@ -55,32 +55,32 @@ const lead = ({ tool, proved }: Checked, quote: Quote): string =>
 function proofsMarkdown(run: Run, i?: number): readonly string[] {
   const results = resultsOf(run, i);
   const parts = results.flatMap((result) => [
-    lead(result, neutral),
+    leadText(result, neutral),
     ...fit(
       result.proved.map(
-        (one) => `${claim(one, code)}${one.statement && `\n${fenced(one.statement, 1200)}`}`,
+        (one) => `${claimText(one, code)}${one.statement && `\n${fenced(one.statement, 1200)}`}`,
       ),
       6000 / results.length,
       (left) => `… and ${left} more.`,
     ),
-    ...others(result, code),
+    ...otherTheoremLines(result, code),
   ]);
   const later =
     "A manual commit or an update from the base branch can change these statements and axioms; " +
     "`quorum/gate` says whether the prover accepts the latest commit.";
-  return parts.length === 0 ? [] : ["### What was proved", ...parts, `${scope} ${later}`];
+  return parts.length === 0 ? [] : ["### What was proved", ...parts, `${scopeCaveat} ${later}`];
 }
 
 /** What `proofsMarkdown` says of the whole run, for a terminal. */
 export function proofsText(run: Run): readonly string[] {
   const lines = resultsOf(run).flatMap((result) => [
-    lead(result, flat),
+    leadText(result, flat),
     ...result.proved.map(
-      (one) => `  ${claim(one, flat)}${one.statement && `\n    ${flat(one.statement, 600)}`}`,
+      (one) => `  ${claimText(one, flat)}${one.statement && `\n    ${flat(one.statement, 600)}`}`,
     ),
-    ...others(result, flat),
+    ...otherTheoremLines(result, flat),
   ]);
-  return lines.length === 0 ? [] : [[...lines, scope].join("\n")];
+  return lines.length === 0 ? [] : [[...lines, scopeCaveat].join("\n")];
 }
 
 export const proofsFeature: Feature = {

@@ -35,14 +35,14 @@ export async function learnRisk(
   const memory = memories.get(ports) ?? { known: new Map(), queue: Promise.resolve() };
   memories.set(ports, memory);
   // Histories are arbitrary input, so any error means that this one cannot be read.
-  const turn = memory.queue.then(() => learned(memory, context)).catch(() => unavailable);
-  memory.queue = turn;
-  const risk = await unlessAborted(signal, () => turn);
+  const mining = memory.queue.then(() => recallOrLearn(memory, context)).catch(() => unavailable);
+  memory.queue = mining;
+  const risk = await unlessAborted(signal, () => mining);
   if (risk === null) throw new Aborted();
   return [{ kind: "riskLearned", at: now(), risk }];
 }
 
-async function learned({ known }: Memory, context: ActionContext): Promise<Risk> {
+async function recallOrLearn({ known }: Memory, context: ActionContext): Promise<Risk> {
   const { run, github, ports, signal, now } = context;
   const { repository, base } = run.started;
   for (const [key, { until }] of known) if (until <= now()) known.delete(key);
@@ -56,10 +56,8 @@ async function learned({ known }: Memory, context: ActionContext): Promise<Risk>
   return risk;
 }
 
-// § Reads a history from its newest commit backwards, so a limit only costs the oldest commits.
-
 const mebibyte = 1024 * 1024;
-/** After this long, other work of the process gets its turn. */
+/** After this long, mining pauses for the process's other work. */
 const sliceMs = 50;
 
 /** `requests`, `files` and `allBytes` are about files; one more request lists the commits. */
@@ -72,7 +70,10 @@ export const miningLimits = {
   ms: 60_000,
 };
 
-/** Throws what `past` throws, and Aborted as soon as `stop` is. */
+/**
+ * Reads a history from its newest commit backwards, so that a limit only costs the oldest commits.
+ * Throws what `past` throws, and Aborted as soon as `stop` is aborted.
+ */
 export async function mine(
   past: PastReader,
   head: Sha,
@@ -95,7 +96,7 @@ export async function mine(
     const changes: PastChange[] = [];
     const mined = { changes, newestAt: commits[0]?.at ?? 0 };
     let [bytes, pausedAt] = [0, clock.now()];
-    for (const [n, { ids, batch }] of batches(commits, limits.files).entries()) {
+    for (const [n, { ids, batch }] of batchesOf(commits, limits.files).entries()) {
       const mayAsk = n < limits.requests && bytes < limits.allBytes;
       const files = mayAsk ? await inTime(() => past.files([...ids], bounds)) : null;
       if (files === null) return { ...mined, cut: "limit" };
@@ -119,7 +120,7 @@ const pause = (clock: Clock): Promise<void> =>
   new Promise((resolve) => clock.at(clock.now(), resolve));
 
 /** Consecutive commits that need at most `filesMax` texts together, or a single commit. */
-function batches(commits: readonly Landed[], filesMax: number) {
+function batchesOf(commits: readonly Landed[], filesMax: number) {
   const all: { readonly ids: Set<string>; readonly batch: Landed[] }[] = [];
   for (const commit of commits) {
     const [ids, last] = [textsOf(commit), all.at(-1)];

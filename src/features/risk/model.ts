@@ -138,8 +138,8 @@ function bandOf(rows: readonly SizeRow[]) {
   return { ...totalOf(rows), from: Math.min(...range), to: Math.max(...range) };
 }
 
-// § Which past changes were fixed afterwards: those whose lines a later fix removed or rewrote.
-// This is SZZ (Śliwerski, Zimmermann and Zeller 2005), with lines followed by their text.
+// Which past changes were fixed afterwards: those whose lines a later fix removed or rewrote. This
+// is SZZ (Śliwerski, Zimmermann and Zeller 2005), with lines followed by their text.
 
 /** Object ids of a regular file; null on the side where there is none. */
 export interface ChangedFile {
@@ -249,7 +249,7 @@ export function openTracer() {
   };
 }
 
-// § The lines of code that a change adds and removes. Moved and reformatted lines are neither.
+// The lines of code that a change adds and removes. Moved and reformatted lines are neither.
 
 /** A text before and after a change; "" where the file does not exist. */
 interface Rewrite {
@@ -286,8 +286,8 @@ const isSource = (path: string): boolean =>
 /** Compares lines as multisets, in linear time. Comments and bare punctuation are left out. */
 function differenceOf(rewrites: readonly Rewrite[]): Difference {
   const sides = rewrites.map(({ path, before, after }) => {
-    const [old, now] = [counted(before), counted(after)];
-    return { gone: surplus(path, old, now), come: surplus(path, now, old) };
+    const [old, now] = [countLines(before), countLines(after)];
+    return { gone: surplusLines(path, old, now), come: surplusLines(path, now, old) };
   });
   const gone = Map.groupBy(
     sides.flatMap((one) => one.gone),
@@ -303,14 +303,14 @@ function differenceOf(rewrites: readonly Rewrite[]): Difference {
   return { added, moved, removed: [...gone.values()].flat() };
 }
 
-function counted(text: string): ReadonlyMap<string, number> {
+function countLines(text: string): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const line of text.split("\n")) counts.set(line, (counts.get(line) ?? 0) + 1);
   return counts;
 }
 
 /** The lines of code that `own` has more often than `other`. */
-function surplus(
+function surplusLines(
   path: string,
   own: ReadonlyMap<string, number>,
   other: ReadonlyMap<string, number>,

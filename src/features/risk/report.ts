@@ -23,20 +23,20 @@ import { riskOf } from "./run.ts";
 
 /** One paragraph for the pull request that people review. */
 export const riskLine = (run: Run): string =>
-  [`**Review risk:** ${historyText(run)}`, ...closelyText(run)].join(" ");
+  [`**Review risk:** ${historyText(run)}`, ...lookCloselyLines(run)].join(" ");
 
 /** That paragraph, divided: why the history gave no model can wait in a folded section. */
 export const riskMarkdown = (run: Run): Record<"shown" | "folded", readonly string[]> =>
   modelOf(run) === null
-    ? { shown: closelyText(run), folded: [`**Review risk:** ${historyText(run)}`] }
+    ? { shown: lookCloselyLines(run), folded: [`**Review risk:** ${historyText(run)}`] }
     : { shown: [riskLine(run)], folded: [] };
 
-function closelyText(run: Run): readonly string[] {
+function lookCloselyLines(run: Run): readonly string[] {
   const reasons = reasonsOf(run);
   return reasons.length > 0 ? [`**Look closely:** ${reasons.join("; ")}.`] : [];
 }
 
-/** The same for a local run that has finished a change. */
+/** The paragraph for a local run that has finished a change. */
 export const riskText = (run: Run): readonly string[] =>
   run.phase.kind === "done" && run.merged > 0 && modelOf(run) !== null
     ? [`Review risk: ${historyText(run)}`]
@@ -61,7 +61,9 @@ function modelOf(run: Run): RiskModel | null {
 
 const hasParts = (run: Run): boolean => run.units.some(({ child }) => child !== null);
 
-/** Lists ask after every event, and a run has hundreds of winners. */
+/**
+ * Cached, because lists of runs are redrawn after every event, and a run has hundreds of winners.
+ */
 const sizes = new WeakMap<Won, number>();
 
 function sizeOfWinner(won: Won | null): number {
@@ -118,7 +120,7 @@ function reasonsOf(run: Run): readonly string[] {
   return reasons.flatMap(([holds, words]) => (holds ? words : []));
 }
 
-// § What a repository's history says, and how far it can be trusted, as plain text.
+// What a repository's history says, and how far it can be trusted, as plain text.
 
 const percent = (share: number): string => `${Math.round(100 * share)}%`;
 

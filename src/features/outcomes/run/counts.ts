@@ -97,7 +97,7 @@ function mistakeOf({ unit, run, later, mergedAt }: Outcome): readonly Mistake[] 
   return [{ run: run.run, unit: unit.id, title: unit.title, kind, commit }];
 }
 
-// § Counts the outcomes of a group of units, and sets the promised errors beside the real ones.
+// Counts the outcomes of a group of units, and sets the promised errors beside the real ones.
 
 export type Outcome = Subject & Fate;
 
@@ -173,15 +173,15 @@ export function countsOf(outcomes: readonly Outcome[], p: number, now: Instant):
     interval,
     verdict:
       interval && judged.length >= judgedMin
-        ? verdictOf(promised / judged.length, interval)
+        ? promiseVerdictOf(promised / judged.length, interval)
         : "too few",
   };
 }
 
-const verdictOf = (share: number, { low, high }: Interval): Counts["verdict"] =>
+const promiseVerdictOf = (share: number, { low, high }: Interval): Counts["verdict"] =>
   share < low ? "more than promised" : share > high ? "fewer than promised" : "no clear difference";
 
-// § What each red flag cost and caught. A flag is costly only on the evidence of units it stopped.
+// What each red flag cost and caught. A flag is costly only on the evidence of units it stopped.
 
 export interface FlagCost {
   readonly flag: string;
@@ -234,8 +234,8 @@ function flagCostsOf(
       stopped: stopped.length,
       needless,
       caught,
-      verdict: stopped.length === 0 ? "unknown" : verdictOf__flag_costs(caught, caught + needless),
-      lowerTo: lowered(flag, sum("samples") > 0),
+      verdict: stopped.length === 0 ? "unknown" : flagVerdictOf(caught, caught + needless),
+      lowerTo: milderSeverityOf(flag, sum("samples") > 0),
     } as const;
   });
   const rank = ({ verdict }: FlagCost): number => Number(verdict === "costly");
@@ -244,13 +244,13 @@ function flagCostsOf(
   );
 }
 
-function verdictOf__flag_costs(caught: number, of: number): FlagCost["verdict"] {
+function flagVerdictOf(caught: number, of: number): FlagCost["verdict"] {
   if (of < judgedMin) return "too few";
   const { low, high } = intervalOf(caught, of);
   return high < 1 / stopsPerCatch ? "costly" : low > 1 / stopsPerCatch ? "useful" : "undecided";
 }
 
-function lowered(flag: string, spoils: boolean): Switch | null {
+function milderSeverityOf(flag: string, spoils: boolean): Switch | null {
   if (!redFlags.some(({ id }) => id === flag)) return null;
   const milder: readonly Switch[] = spoils ? ["warn", "person"] : ["warn"];
   return milder.find((to) => tooLenient({ [flag]: to }).length === 0) ?? null;

@@ -1,4 +1,5 @@
-// What a run's journal tells of each unit's outcome: its vote, its flags, and who had to step in.
+// The outcome of each unit: what its run's journal tells of its vote, its flags and who had to step
+// in, and what the base branch's commits tell of it afterwards.
 import { isChild, type Unit } from "../../../core/brief/brief.ts";
 import type { Won } from "../../../core/election/winner.ts";
 import type { Instant } from "../../../core/kernel.ts";
@@ -66,7 +67,7 @@ interface Trail {
   isUpdate: boolean;
 }
 
-const blank = (): Trail => ({
+const emptyTrail = (): Trail => ({
   pushed: [],
   red: null,
   asked: false,
@@ -82,7 +83,7 @@ export function recordOf(events: readonly Stored[]): RunRecord | null {
   for (const event of events) {
     const before: Run | null = run;
     run = evolve(before, event);
-    if (before) note(trails, before, event, run);
+    if (before) extendTrail(trails, before, event, run);
     if (run.final?.merged) mergedAt ??= event.at;
     asked ||= run.phase.kind === "blocked" && run.phase.question !== null;
   }
@@ -107,11 +108,11 @@ export function recordOf(events: readonly Stored[]): RunRecord | null {
   };
 }
 
-function note(trails: Map<string, Trail>, before: Run, event: Stored, after: Run): void {
+function extendTrail(trails: Map<string, Trail>, before: Run, event: Stored, after: Run): void {
   const i = "unit" in event ? (event.unit ?? -1) : -1;
   const [id, was, state] = [after.plan.units[i]?.id, before.units[i]?.phase, after.units[i]];
   if (id === undefined || state === undefined) return;
-  const trail = trails.get(id) ?? blank();
+  const trail = trails.get(id) ?? emptyTrail();
   trails.set(id, trail);
   const { phase, pushedWon } = state;
   if (pushedWon && pushedWon !== trail.pushed.at(-1)) trail.pushed.push(pushedWon);
@@ -129,7 +130,11 @@ function note(trails: Map<string, Trail>, before: Run, event: Stored, after: Run
 }
 
 function unitsOf(run: Run, trails: ReadonlyMap<string, Trail>, asked: boolean): UnitRecord[] {
-  const all = run.plan.units.map((unit, i) => ({ unit, i, trail: trails.get(unit.id) ?? blank() }));
+  const all = run.plan.units.map((unit, i) => ({
+    unit,
+    i,
+    trail: trails.get(unit.id) ?? emptyTrail(),
+  }));
   const own = all.filter(({ i }) => !isAmendment(run, i));
   const amendments = all.flatMap(({ i, trail }) => {
     const phase = run.units[i]?.phase;
@@ -149,7 +154,7 @@ function unitsOf(run: Run, trails: ReadonlyMap<string, Trail>, asked: boolean): 
   });
 }
 
-/** Bringing a branch up to date corrects nothing. */
+/** Merge commits do not count, because bringing a branch up to date corrects nothing. */
 const hasEdits = (commits: readonly ManualCommit[] = []): boolean =>
   commits.some(({ subject }) => !subject.startsWith("Merge "));
 
@@ -186,15 +191,15 @@ function unitOf(run: Run, i: number, unit: Unit, trail: Trail): Omit<UnitRecord,
   };
 }
 
-// § The kinds by which units are compared. A unit has several.
+// The kinds by which units are compared. A unit has several.
 
-type Facts = Pick<Unit, "duty"> & {
+type KindFacts = Pick<Unit, "duty"> & {
   readonly isNew: boolean;
   readonly lines: number;
   readonly won: Won | null;
 };
 
-const table: Readonly<Record<string, (facts: Facts) => boolean>> = {
+const kindTests: Readonly<Record<string, (facts: KindFacts) => boolean>> = {
   "changes existing code": ({ duty, isNew }) => !duty && !isNew,
   "adds files": ({ duty, isNew }) => !duty && isNew,
   "finishes the program": ({ duty }) => duty !== undefined,
@@ -207,16 +212,16 @@ const table: Readonly<Record<string, (facts: Facts) => boolean>> = {
   "read, not run": ({ won }) => won?.read === true,
 };
 
-export const kindNames = Object.keys(table);
+export const kindNames = Object.keys(kindTests);
 
 /** Without a winner, the brief's estimates decide. */
 function kindsOf(unit: Unit, won: Won | null): readonly string[] {
   const isNew = won?.code.some(({ kind }) => kind === "create") ?? (unit.creates?.length ?? 0) > 0;
   const facts = { ...unit, isNew, lines: won?.lines ?? unit.lines, won };
-  return kindNames.filter((name) => table[name]?.(facts));
+  return kindNames.filter((name) => kindTests[name]?.(facts));
 }
 
-// § What the base branch's commits tell of a unit: when it was merged, and whether it stayed.
+// What the base branch's commits tell of a unit: when it was merged, and whether it stayed.
 
 /** Fixes count for this long after a merge, and a younger merge is not judged. */
 export const windowDays = 30;
@@ -263,8 +268,11 @@ const saysRevert = (commit: Commit): boolean =>
 const saysFix = (commit: Commit): boolean =>
   isFix(titleOf(commit)) && !/^revert\b/iu.test(titleOf(commit));
 
-/** Trailers survive a merge, a rebase and most squashes. The others name the pull request. */
-function brings({ message }: Commit, { unit, run, root }: Subject): boolean {
+/**
+ * Whether a commit brings the unit to the base branch. Trailers survive a merge, a rebase and most
+ * squashes; other commits are recognized by the number of the pull request.
+ */
+function bringsUnit({ message }: Commit, { unit, run, root }: Subject): boolean {
   if (`${message}\n`.includes(`Quorum-Run: ${run.run}\nQuorum-Unit: ${unit.id}\n`)) {
     return unit.vote !== null;
   }
@@ -275,14 +283,15 @@ function brings({ message }: Commit, { unit, run, root }: Subject): boolean {
   );
 }
 
-const journalsMerge = ({ unit, root }: Subject): Instant | null =>
+const recordedMergeAt = ({ unit, root }: Subject): Instant | null =>
   unit.vote && (unit.mergedAt ?? root.mergedAt);
 
 /** The commits whose changes `fateOf` needs, if they touch the unit's files. */
 export function worthReading<C extends Commit>(subject: Subject, commits: readonly C[]): C[] {
   const since = commits.filter(({ at }) => at >= subject.run.startedAt - skewMs);
-  const named = since.find((one) => brings(one, subject));
-  const until = (journalsMerge(subject) ?? named?.at ?? subject.root.lastAt + windowMs) + windowMs;
+  const named = since.find((one) => bringsUnit(one, subject));
+  const until =
+    (recordedMergeAt(subject) ?? named?.at ?? subject.root.lastAt + windowMs) + windowMs;
   return since.filter(
     (one) => one.at <= until || saysRevert(one) || one.message.startsWith("Reapply "),
   );
@@ -297,7 +306,7 @@ export function fateOf(
   commits: readonly Commit[] | null,
   diffs: ReadonlyMap<string, Diff>,
 ): Fate {
-  const recorded = journalsMerge(subject);
+  const recorded = recordedMergeAt(subject);
   if (commits === null) return { mergedAt: recorded, isSeen: false, later: null };
   const { diff } = subject.unit;
   const share = ({ sha }: Commit, how: "made" | "undone"): number => {
@@ -306,7 +315,7 @@ export function fateOf(
   };
   const isSame = (one: Commit) =>
     one.at >= subject.run.startedAt - skewMs && share(one, "made") >= sameShare;
-  const own = commits.filter((one) => brings(one, subject));
+  const own = commits.filter((one) => bringsUnit(one, subject));
   const landing = own[0] ?? commits.find(isSame);
   if (!landing) return { mergedAt: recorded, isSeen: recorded === null, later: null };
   const mergedAt = recorded ?? landing.at;
@@ -319,7 +328,7 @@ export function fateOf(
   const undoes = (one: Commit): boolean =>
     [landing, ...own].some((reverted) => names(one, reverted)) ||
     (saysRevert(one) && share(one, "undone") >= 0.5) ||
-    (isRecent(one) && replaces(diff) && share(one, "undone") >= sameShare);
+    (isRecent(one) && replacesLines(diff) && share(one, "undone") >= sameShare);
   const restored = after.findLastIndex(isSame);
   const revert = after.slice(restored + 1).find(undoes);
   if (revert) return { mergedAt, isSeen: true, later: { kind: "reverted", by: revert } };
@@ -330,7 +339,7 @@ export function fateOf(
   return { mergedAt, isSeen: true, later: by ? { kind: "fixed", by } : null };
 }
 
-// § Recognizes a unit's lines in later commits by their text, so that it works after any kind of
+// Recognizes a unit's lines in later commits by their text, so that it works after any kind of
 // merge. Indentation, blank lines and lines of punctuation are ignored.
 
 /** The rows of a diff with their context, by path. */
@@ -363,8 +372,8 @@ export function parseDiff(text: string): Diff {
 }
 
 /**
- * The rows of a file that `shareOf` and `touches` look at: the changed ones, their neighbours, and
- * others with the same text. Blank lines tell a new function from a new line.
+ * The rows of a file that `shareOf` and `touchesUnit` look at: the changed ones, their neighbours,
+ * and others with the same text. Blank lines tell a new function from a new line.
  */
 export function rowsBetween(before: string, after: string): readonly Row[] {
   const trimmed = (text: string) => (text === "" ? [] : text.split("\n").map((one) => one.trim()));
@@ -386,7 +395,7 @@ const textsOf = (rows: readonly Row[] | undefined, sign: Row["sign"]): Set<strin
   new Set(rows?.flatMap((row) => (row.sign === sign && isTelling(row.text) ? row.text : [])));
 
 /** Without lines that only moved. */
-function net(rows: readonly Row[] | undefined) {
+function netChangesOf(rows: readonly Row[] | undefined) {
   const [added, removed] = [textsOf(rows, "+"), textsOf(rows, "-")];
   return {
     added: [...added].filter((text) => !removed.has(text)),
@@ -398,7 +407,7 @@ function net(rows: readonly Row[] | undefined) {
 function shareOf(unit: Diff, commit: Diff, how: "made" | "undone"): number {
   let [all, found] = [0, 0];
   for (const [path, rows] of unit) {
-    const { added, removed } = net(rows);
+    const { added, removed } = netChangesOf(rows);
     const [plus, minus] = [textsOf(commit.get(path), "+"), textsOf(commit.get(path), "-")];
     const [same, other] = how === "made" ? [plus, minus] : [minus, plus];
     all += added.length + removed.length;
@@ -409,8 +418,8 @@ function shareOf(unit: Diff, commit: Diff, how: "made" | "undone"): number {
 }
 
 /** Whether the unit removed or replaced a line. */
-const replaces = (unit: Diff): boolean =>
-  [...unit.values()].some((rows) => net(rows).removed.length > 0);
+const replacesLines = (unit: Diff): boolean =>
+  [...unit.values()].some((rows) => netChangesOf(rows).removed.length > 0);
 
 /** Whether a commit changes or removes one of the unit's lines, or inserts right above one. */
 export const touches = (unit: Diff, commit: Diff): boolean =>
@@ -418,7 +427,7 @@ export const touches = (unit: Diff, commit: Diff): boolean =>
 
 function touchesFile(unit: readonly Row[], commit: readonly Row[]): boolean {
   const written = unit.filter(({ sign }) => sign !== "-");
-  const added = new Set(net(unit).added);
+  const added = new Set(netChangesOf(unit).added);
   const places = new Set(
     written.flatMap(({ sign }, i) => (sign === "+" ? placeOf(written, i) : [])),
   );

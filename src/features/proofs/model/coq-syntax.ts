@@ -1,4 +1,5 @@
-// A Coq file as a list of commands, in which each theorem holds its proof.
+// A Coq file as a list of commands, in which each theorem holds its proof, and what may change in
+// it.
 import { clipped } from "../../../core/text/clip.ts";
 import { masked, wordsIn } from "./prover.ts";
 
@@ -20,15 +21,15 @@ interface Proof {
   readonly steps: readonly Sentence[];
 }
 
-const declared =
+const declarationPattern =
   /^(?:#\[[^\]]*\] ?)?(?:(?:Local|Global|Polymorphic|Program) )?(\w+) ([\p{L}\p{N}_']+)/u;
-const kinds = "Theorem Lemma Fact Remark Corollary Proposition Property Example".split(" ");
+const theoremKinds = "Theorem Lemma Fact Remark Corollary Proposition Property Example".split(" ");
 
 /** The name of the theorem that a sentence states; null if it states none. */
 function theoremOf({ bare }: Sentence): string | null {
-  const [, kind = "", name = null] = declared.exec(bare) ?? [];
+  const [, kind = "", name = null] = declarationPattern.exec(bare) ?? [];
   // The obligations of a `Program` come between its statement and its proof.
-  return kinds.includes(kind) && !bare.includes(`Program ${kind} `) ? name : null;
+  return theoremKinds.includes(kind) && !bare.includes(`Program ${kind} `) ? name : null;
 }
 
 /** The first word. That of a command is capitalized. */
@@ -37,7 +38,7 @@ const headOf = ({ bare }: Sentence): string => /\p{L}[\p{L}\p{N}_']*/u.exec(bare
 const timesIn = ({ bare }: Sentence, word: string): number =>
   wordsIn(bare).filter((one) => one === word).length;
 
-const assignments = ({ bare }: Sentence): number => bare.split(":=").length - 1;
+const assignmentsIn = ({ bare }: Sentence): number => bare.split(":=").length - 1;
 
 /** A full stop before white space ends a sentence; a needless split only makes rules stricter. */
 function sentencesOf(source: string): readonly Sentence[] {
@@ -71,7 +72,7 @@ function proofAt(all: readonly Sentence[], start: number): Proof | null {
   const first = all[start];
   const name = first && theoremOf(first);
   if (!first || !name) return null;
-  if (headOf(first) === "Example" && assignments(first) > timesIn(first, "let")) return null;
+  if (headOf(first) === "Example" && assignmentsIn(first) > timesIn(first, "let")) return null;
   for (let at = start + 1, step = all[at]; step; at += 1, step = all[at]) {
     if (/^(?:Time )?(?:Qed|Admitted) ?\.$/u.test(step.bare)) {
       return { name, steps: all.slice(start + 1, at + 1) };
@@ -110,7 +111,7 @@ function placedIn(source: string) {
   return itemsOf(source).map((item) => {
     const module = /^Module (?:(?:Import|Export|Type) )?([\p{L}\p{N}_']+)/u.exec(item.bare)?.[1];
     // `Module M := N.` opens nothing, but `Module M : S with Definition t := nat.` does.
-    if (module && assignments(item) <= timesIn(item, "with")) open.push(module);
+    if (module && assignmentsIn(item) <= timesIn(item, "with")) open.push(module);
     if (item.bare.startsWith("Section ")) open.push(null);
     if (item.bare.startsWith("End ")) open.pop();
     return { item, modules: open.filter((one) => one !== null), inSection: open.includes(null) };
@@ -125,15 +126,15 @@ export const theoremsIn = (source: string) =>
     return { name: [...modules, proof.name].join("."), statement, body, inSection };
   });
 
-const defining = [
-  ...kinds,
+const definingKinds = [
+  ...theoremKinds,
   ..."Definition Fixpoint CoFixpoint Function Instance Inductive CoInductive Variant".split(" "),
   ..."Record Structure Class Axiom Parameter".split(" "),
 ];
 
 function definedBy({ bare }: Sentence): string | null {
-  const [, kind = "", name = null] = declared.exec(bare) ?? [];
-  return defining.includes(kind) ? name : null;
+  const [, kind = "", name = null] = declarationPattern.exec(bare) ?? [];
+  return definingKinds.includes(kind) ? name : null;
 }
 
 /** Like the names of `theoremsIn`. Without what ends in `Qed`, whose body means nothing. */
@@ -142,13 +143,13 @@ export function definitionsIn(source: string): readonly string[] {
     ({ item }) => !item.proof && (definedBy(item) || /^(?:Qed|Defined) ?\./u.test(item.bare)),
   );
   return marks.flatMap(({ item, modules }, i) => {
-    const isOpaque = assignments(item) === 0 && marks[i + 1]?.item.bare.startsWith("Qed");
+    const isOpaque = assignmentsIn(item) === 0 && marks[i + 1]?.item.bare.startsWith("Qed");
     const name = definedBy(item);
     return name && !isOpaque ? [...modules, name].join(".") : [];
   });
 }
 
-// § What may change in a Coq file: tactics in proofs, new lemmas, and some imports. Nothing else.
+// What may change in a Coq file: tactics in proofs, new lemmas, and some imports. Nothing else.
 
 /** These export only tactics, so they may be imported anywhere. */
 export const tacticLibraries = ["Lia", "Lra"];
@@ -176,49 +177,52 @@ export function surroundingsOf(files: readonly (readonly [path: string, text: st
   };
 }
 
-const shown = ({ text }: Sentence): string => `\`${clipped(text, 70)}\``;
+const sentenceText = ({ text }: Sentence): string => `\`${clipped(text, 70)}\``;
 
 /** @returns the first change that is not allowed, or null. */
 export function unfrozenIn(before: string, after: string, around: Surroundings): string | null {
   const [frozen, items] = [itemsOf(before), itemsOf(after)];
   const texts = new Set(items.map(({ text }) => text));
   const lost = frozen.find(({ text }) => !texts.has(text));
-  if (lost) return `${shown(lost)} was changed or removed`;
-  const top = frozen.findIndex((one) => !imports(one, standardLibraries, around));
+  if (lost) return `${sentenceText(lost)} was changed or removed`;
+  const top = frozen.findIndex((one) => !isAllowedImport(one, standardLibraries, around));
   let next = 0;
   for (const item of items) {
     const own = frozen[next];
     const isKept = own?.text === item.text;
-    const problem = isKept ? inProof(own, item, around) : added(item, next <= top, around);
+    const problem = isKept
+      ? problemInProof(own, item, around)
+      : problemOfAddition(item, next <= top, around);
     if (problem !== null) return problem;
     if (isKept) next += 1;
   }
   const missing = frozen[next];
-  return missing ? `${shown(missing)} was moved or removed` : null;
+  return missing ? `${sentenceText(missing)} was moved or removed` : null;
 }
 
-function imports({ text }: Item, names: readonly string[], around: Surroundings): boolean {
+function isAllowedImport({ text }: Item, names: readonly string[], around: Surroundings): boolean {
   const form = /^(From Coq )?Require Import (Coq\.\w+\.)?(\w+)\.$/u;
   const [, from, qualified, name = ""] = form.exec(text) ?? [];
   const isStandard = (from ?? qualified) !== undefined || !around.libraries.has(name);
   return isStandard && [...names, ...tacticLibraries].includes(name);
 }
 
-function added(item: Item, isAtTop: boolean, around: Surroundings): string | null {
-  if (imports(item, isAtTop ? standardLibraries : [], around)) return null;
-  if (imports(item, standardLibraries, around)) return `${shown(item)} must be the first line`;
+function problemOfAddition(item: Item, isAtTop: boolean, around: Surroundings): string | null {
+  if (isAllowedImport(item, isAtTop ? standardLibraries : [], around)) return null;
+  if (isAllowedImport(item, standardLibraries, around))
+    return `${sentenceText(item)} must be the first line`;
   const { proof } = item;
   // A second statement after `with` would declare another name. Coq reads `0with` as two words.
   const isLemma =
     /^(?:Lemma|Theorem|Fact|Remark|Corollary|Proposition) /u.test(item.text) &&
     timesIn(item, "with") <= timesIn(item, "match") &&
     !wordsIn(item.bare).some((word) => /^[\d']/u.test(word) && /\p{L}/u.test(word));
-  if (!proof || !isLemma) return `${shown(item)} was added or moved`;
+  if (!proof || !isLemma) return `${sentenceText(item)} was added or moved`;
   if (around.words.has(proof.name)) return `the name ${proof.name} is in use, or its lemma moved`;
-  return inProof({ ...item, proof: { ...proof, steps: [] } }, item, around);
+  return problemInProof({ ...item, proof: { ...proof, steps: [] } }, item, around);
 }
 
-function inProof(before: Item, after: Item, { tactics }: Surroundings): string | null {
+function problemInProof(before: Item, after: Item, { tactics }: Surroundings): string | null {
   if (!before.proof) return after.proof ? `the proof of ${after.proof.name} is frozen` : null;
   const { name } = before.proof;
   if (!after.proof) return `the proof of ${name} must be tactics that end with Qed`;
@@ -233,7 +237,7 @@ function inProof(before: Item, after: Item, { tactics }: Surroundings): string |
     steps.slice(0, -1).filter(isCommand),
   );
   const fresh = has.find(({ text }, i) => text !== had[i]?.text);
-  if (fresh) return `${shown(fresh)} in the proof of ${name} is a command, not a tactic`;
+  if (fresh) return `${sentenceText(fresh)} in the proof of ${name} is a command, not a tactic`;
   const lost = had[has.length];
-  return lost ? `the command ${shown(lost)} in the proof of ${name} was removed` : null;
+  return lost ? `the command ${sentenceText(lost)} in the proof of ${name} was removed` : null;
 }

@@ -1,4 +1,6 @@
-// The preset `coq`.
+// The preset `coq`: which files are compiled, the job that does it, and how its report is read.
+import { packageText } from "../../../core/package-files.ts";
+import { fillTemplate, openPrompts } from "../../../core/text/templates.ts";
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import {
@@ -14,7 +16,6 @@ import {
   jobFolder,
   matching,
   phrasesIn,
-  tagFunction,
   tagged,
   type Accepted,
   type Prover,
@@ -23,18 +24,13 @@ import {
   type Theorem,
 } from "./prover.ts";
 
+const prompts = openPrompts("src/features/proofs/model/coq.yaml");
+
 const forbidden = [
   ..."Admitted Admit admit give_up Axiom Axioms Parameter Parameters Conjecture".split(" "),
   "bypass_check",
   ...["Guard", "Positivity", "Universe"].map((check) => `Unset ${check} Checking`),
 ];
-
-const rules =
-  "In Coq files, write only the tactics of proofs, and end each proof that you touch with `Qed.` " +
-  "Statements, definitions, notations and their order are frozen. You may add a `Lemma` with a " +
-  `new name before a theorem, \`Require Import\` of ${tacticLibraries.join(" or ")}, and as the ` +
-  `file's first line \`Require Import\` of ${standardLibraries.join(", ")}. No Admitted, admit ` +
-  "or axioms, and no commands such as Search inside a proof.";
 
 export function coq(name: string, settings: ProverSettings): Prover {
   const isListed = matching(settings.files ?? ["*.v"]);
@@ -46,7 +42,10 @@ export function coq(name: string, settings: ProverSettings): Prover {
   return {
     name,
     settings,
-    rules,
+    rules: prompts("rules", {
+      tacticLibraries: tacticLibraries.join(" or "),
+      standardLibraries: standardLibraries.join(", "),
+    }),
     isSource,
     isSupport: (path) => isProjectFile(path) || isSupport(path),
     theorems: (tree) =>
@@ -75,7 +74,7 @@ export function coq(name: string, settings: ProverSettings): Prover {
   };
 }
 
-// § Which Coq files are compiled, with which options and under which names.
+// Which Coq files are compiled, with which options and under which names.
 
 interface CoqProject {
   /** Where Coq runs; empty, or with a slash at its end. */
@@ -98,7 +97,7 @@ const isProjectFile = (path: string): boolean => /(?:^|\/)_CoqProject$/u.test(pa
 
 const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
 
-const normalized = (path: string): string =>
+const normalizePath = (path: string): string =>
   path
     .split("/")
     .filter((part) => part !== "." && part !== "")
@@ -112,7 +111,7 @@ export function projectOf(tree: Tree, isSource: (path: string) => boolean): CoqP
     .filter((one) => isProjectFile(one) && sources.some((path) => path.startsWith(folderOf(one))))
     .sort((a, b) => a.length - b.length);
   const folder = settings ? folderOf(settings) : commonFolder(sources);
-  const { bindings, options, listed } = parse((settings && textAt(tree, settings)) ?? "");
+  const { bindings, options, listed } = parseCoqProject((settings && textAt(tree, settings)) ?? "");
   const files = sources
     .filter((path) => path.startsWith(folder))
     .map((path) => ({ path, file: path.slice(folder.length) }))
@@ -123,7 +122,7 @@ export function projectOf(tree: Tree, isSource: (path: string) => boolean): CoqP
     folder,
     loadPath: all.flatMap((one) => [one.flag, one.folder.slice(0, -1) || ".", one.prefix]),
     options,
-    libraries: files.map((one) => ({ ...one, name: nameOf(one.file, all) })),
+    libraries: files.map((one) => ({ ...one, name: libraryNameOf(one.file, all) })),
   };
 }
 
@@ -137,14 +136,14 @@ function commonFolder(paths: readonly string[]): string {
 }
 
 /** A later binding overrides an earlier one. */
-function nameOf(file: string, bindings: readonly Binding[]): string {
+function libraryNameOf(file: string, bindings: readonly Binding[]): string {
   const { folder = "", prefix = "" } = bindings.findLast((b) => file.startsWith(b.folder)) ?? {};
   const parts = file.slice(folder.length, -".v".length).split("/");
   return [prefix, ...parts].filter((part) => part !== "").join(".");
 }
 
 /** The format of `coq_makefile -f`. */
-function parse(text: string) {
+function parseCoqProject(text: string) {
   const words = (text.match(/#.*|"[^"]*"?|[^\s"#]+/gu) ?? [])
     .filter((word) => !word.startsWith("#"))
     .map((word) => (word === "''" ? "" : word.replaceAll('"', "")));
@@ -152,52 +151,35 @@ function parse(text: string) {
   for (let at = 0; at < words.length; at += 1) {
     const [word = "", first = "", second = ""] = words.slice(at, at + 3);
     if (word === "-Q" || word === "-R") {
-      const folder = normalized(first);
+      const folder = normalizePath(first);
       bindings.push({ flag: word, folder: folder && `${folder}/`, prefix: second });
     } else if (word === "-arg") options.push(...(first.replaceAll("'", "").match(/\S+/gu) ?? []));
-    else if (!word.startsWith("-") && first !== "=") listed.push(normalized(word));
+    else if (!word.startsWith("-") && first !== "=") listed.push(normalizePath(word));
     const takesTwo = word === "-Q" || word === "-R" || first === "=";
     at += takesTwo ? 2 : Number(word.startsWith("-"));
   }
   return { bindings, options, listed };
 }
 
-// § The job that runs Coq, and its report. Proofs run only while files are compiled; the report comes
+// The job that runs Coq, and its report. Proofs run only while files are compiled; the report comes
 // from a second process, which loads the results and is given nothing that an agent wrote.
 
 const falsehood = "Theorem canary : forall P : Prop, P.";
-const admitted = "QuorumCanary.Unproved.canary";
+const admittedCanary = "QuorumCanary.Unproved.canary";
 
-/** After `Require Import Arith`, the prelude's functions on numbers have a second name. */
-const normalize = String.raw`s/\bPeanoNat\.Nat\./Nat./g; s/ +/ /g`;
-
-const words = (list: readonly string[]): string => list.map(shellWord).join(" ");
+const shellWords = (list: readonly string[]): string => list.map(shellWord).join(" ");
 
 /** @param defined the full names of the definitions. */
 function coqJob(project: CoqProject, theorems: readonly Theorem[], defined: readonly string[]) {
   const { folder, loadPath, options, libraries } = project;
   const own = `${"../".repeat(folder.split("/").length - 1)}${jobFolder}`;
-  const flags = `-q ${words([...loadPath, ...options])} -Q ${own} QuorumCanary`;
-  const script = `${tagFunction}
-cd ./${shellWord(folder)} || exit
-compile() { coqc ${flags} -noglob "$1" >${own}/log 2>&1; }
-coqc -print-version 2>&1 | tag version
-compile ${own}/Wrong.v || tag canary <${own}/log
-compile ${own}/Unproved.v
-mkdir ${own}/defined
-order=$(coqdep -sort ${words([...loadPath, ...libraries.map(({ file }) => file)])} 2>${own}/log) ||
-  { tag errors <${own}/log; order=; }
-for file in $order; do
-  compile "$file" && continue
-  { tail -n 60 ${own}/log; echo "$file does not compile."; } | tag errors
-  break
-done
-coqtop ${flags} <${own}/questions >/dev/null 2>&1
-cd ${own} || exit
-find . -name '*.out' -exec sed -i -E ${shellWord(normalize)} {} +
-grep -H '' ./*.out | tag report
-cd defined && find . -name '*.out' -exec sha256sum {} + | tag defined
-`;
+  const flags = `-q ${shellWords([...loadPath, ...options])} -Q ${own} QuorumCanary`;
+  const script = fillTemplate(packageText("src/features/proofs/model/templates/run-coq.sh"), {
+    folder: shellWord(folder),
+    own,
+    flags,
+    sources: shellWords([...loadPath, ...libraries.map(({ file }) => file)]),
+  });
   const ask = (file: string, question: string) => `Redirect "${own}/${file}" ${question}.`;
   const statements = (inSection: boolean) =>
     theorems.flatMap((one, n) =>
@@ -206,9 +188,10 @@ cd defined && find . -name '*.out' -exec sha256sum {} + | tag defined
   const questions = [
     ...["QuorumCanary.Unproved", ...libraries.map(({ name }) => name)].map((n) => `Require ${n}.`),
     "Set Printing Width 1000000. Set Printing Depth 1000000.",
-    ask("canary", `Print Assumptions ${admitted}`),
+    ask("canary", `Print Assumptions ${admittedCanary}`),
     ...theorems.map(({ name }, n) => ask(`a${n}`, `Print Assumptions ${name}`)),
-    // People read the first kind; the second is compared, so no notation may hide anything.
+    // Statements in sections are shown to people. The others are compared with the base, so no
+    // notation may hide anything in them.
     ...statements(true),
     "Set Printing All.",
     ...statements(false),
@@ -251,7 +234,9 @@ function readCoq(output: string, theorems: readonly Theorem[]): Report {
     if (!version) return "`coqc` is not in /usr/bin or /usr/local/bin. Install it: apt install coq";
     if (canary === "") return "Coq accepted the canary, a wrong proof of a false statement";
     if (!canary.includes("expected to have type")) return `Coq cannot check a proof: ${canary}`;
-    const isListed = assumptionsIn(printed("canary"))?.some((name) => admitted.endsWith(name));
+    const isListed = assumptionsIn(printed("canary"))?.some((name) =>
+      admittedCanary.endsWith(name),
+    );
     return isListed || log !== "" ? null : "Coq did not report the canary's `Admitted`";
   };
   const tool = `Coq ${version ?? ""}`.trim();

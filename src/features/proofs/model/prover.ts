@@ -1,4 +1,5 @@
 // What Quorum needs of a prover: how its files are frozen, how it runs, and how its report is read.
+// Also the search for words outside comments and strings, which all provers share.
 import { compilePattern } from "../../../core/checkout/attributes.ts";
 import { parseStoredPath, type Path, type Tree } from "../../../core/tree.ts";
 
@@ -97,10 +98,7 @@ export function proverJob(prover: Prover, tree: Tree, theorems: readonly Theorem
   return { tree: own, command: `sh ${jobFolder}/run.sh`, limitMs: secondsOf(prover) * 1000 };
 }
 
-/** Defines `tag NAME`, which marks each line of its input. What a proof prints stays in its tag. */
-export const tagFunction = `tag() { awk -v tag="$1" '{ print tag "| " $0 }'; }`;
-
-/** The lines that `tag` marked with a name. */
+/** The lines that `tag NAME` of a prover's script marked. What a proof prints stays in its tag. */
 export const tagged = (output: string, tag: string): readonly string[] =>
   output
     .split("\n")
@@ -110,10 +108,8 @@ export const tagged = (output: string, tag: string): readonly string[] =>
 export const isSameName = (a: string, b: string): boolean =>
   a === b || a.endsWith(`.${b}`) || b.endsWith(`.${a}`);
 
-// § Blanks the comments and strings of a prover's file, and finds words in what is left.
-
 /** Both texts are as long as the original. */
-interface Masked {
+interface MaskedSource {
   /** Without comments. */
   readonly code: string;
   /** Also without the contents of strings. */
@@ -127,7 +123,8 @@ export interface Lexis {
   readonly isCoq: boolean;
 }
 
-export function masked(text: string, lexis: Lexis): Masked {
+/** Blanks the comments and strings of a prover's file. */
+export function masked(text: string, lexis: Lexis): MaskedSource {
   let [code, bare, from] = ["", "", 0];
   for (let at = 0; at < text.length;) {
     const comment = lexis.comments.find(([open]) => text.startsWith(open, at));

@@ -1,4 +1,6 @@
-// The provers that a repository's settings name.
+// The provers that a repository's settings name: the preset, or one that a command runs.
+import { packageText } from "../../../core/package-files.ts";
+import { fillTemplate, openPrompts } from "../../../core/text/templates.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import { coq } from "./coq.ts";
@@ -7,7 +9,6 @@ import {
   masked,
   matching,
   phrasesIn,
-  tagFunction,
   tagged,
   type Accepted,
   type Lexis,
@@ -15,6 +16,8 @@ import {
   type ProverSettings,
   type Report,
 } from "./prover.ts";
+
+const prompts = openPrompts("src/features/proofs/model/provers.yaml");
 
 type ProverTable = Readonly<Record<string, ProverSettings | null>>;
 
@@ -29,12 +32,12 @@ export const proversOf = (config: { readonly provers?: ProverTable | undefined }
 export const holdsProofs = (provers: readonly Prover[], path: string): boolean =>
   provers.some((prover) => prover.isSource(path));
 
-// § A prover without a preset: marked lines enclose the proofs, and a command writes the report.
+// A prover without a preset: marked lines enclose the proofs, and a command writes the report.
 
 const forbidden = ["assume", "admit", "sorry", "axiom", "postulate"];
 
 /** The lines of one proof, or those between two proofs with the marks. */
-interface Part {
+interface SourcePart {
   /** Null outside proofs. */
   readonly theorem: string | null;
   readonly text: string;
@@ -42,9 +45,9 @@ interface Part {
   readonly bare: string;
 }
 
-function partsOf(source: string, lexis: Lexis): readonly Part[] {
+function partsOf(source: string, lexis: Lexis): readonly SourcePart[] {
   const { bare } = masked(source, lexis);
-  const parts: Part[] = [];
+  const parts: SourcePart[] = [];
   let [from, at] = [0, 0];
   let theorem: string | null = null;
   const cut = (to: number, next: string | null): void => {
@@ -66,20 +69,14 @@ const frozenIn = (source: string, lexis: Lexis): string =>
   JSON.stringify(partsOf(source, lexis).filter(({ theorem }) => theorem === null));
 
 function scriptOf({ command = "", report = "", canary = "" }: ProverSettings, files: string[]) {
-  const file = shellWord(`./${report}`);
-  const run = (tag: string, list: readonly string[]) =>
-    `check ${tag} ${list.map((path) => shellWord(`./${path}`)).join(" ")}`;
-  return `${tagFunction}
-check() {
-  name=$1; shift
-  rm -f ${file}; mkdir -p "$(dirname ${file})"
-  sh -c ${shellWord(`${command} "$@"`)} sh "$@" >${jobFolder}/log 2>&1 </dev/null
-  tail -n 60 ${jobFolder}/log | tag "$name-log"
-  if [ -f ${file} ]; then tag "$name" <${file}; fi
-}
-${run("canary", [canary])}
-${run("report", files)}
-`;
+  const pathWord = (path: string): string => shellWord(`./${path}`);
+  return fillTemplate(packageText("src/features/proofs/model/templates/run-prover.sh"), {
+    command: shellWord(`${command} "$@"`),
+    report: pathWord(report),
+    canary: pathWord(canary),
+    files: files.map(pathWord).join(" "),
+    jobFolder,
+  });
 }
 
 /** Lines are `proved NAME [AXIOM…]` or `failed NAME`. A failure overrides. */
@@ -97,7 +94,7 @@ function entriesIn(lines: readonly string[]) {
   return { failed, accepted };
 }
 
-function read(tool: string, { canary, report }: ProverSettings, output: string): Report {
+function readReport(tool: string, { canary, report }: ProverSettings, output: string): Report {
   const control = entriesIn(tagged(output, "canary"));
   const { accepted, failed } = entriesIn(tagged(output, "report"));
   const log = tagged(output, "report-log").join("\n");
@@ -127,9 +124,7 @@ export function custom(name: string, settings: ProverSettings): Prover {
   return {
     name,
     settings,
-    rules:
-      `In files of the prover ${name}, change only the lines between \`BEGIN PROOF\` and ` +
-      `\`END PROOF\`; all else is frozen. Do not use: ${phrases.join(", ")}.`,
+    rules: prompts("rules", { name, forbidden: phrases.join(", ") }),
     isSource,
     isSupport,
     theorems: (tree) =>
@@ -147,6 +142,6 @@ export function custom(name: string, settings: ProverSettings): Prover {
         phrasesIn(bare, phrases).map((one) => (theorem ? `${one} in ${theorem}` : one)),
       ),
     job: (tree) => ({ "run.sh": scriptOf(settings, sourcesIn(tree)) }),
-    read: (output) => read(name, settings, output),
+    read: (output) => readReport(name, settings, output),
   };
 }

@@ -1,4 +1,5 @@
-// The verdict on a change, from a prover's reports on the base and on the change.
+// The verdict on a change: from a prover's reports on the base and on the change, from the text of
+// its files, and from the theorems that the unit has to prove.
 import { parseStoredPath, textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { isSameName, reads, wordsIn, type Prover, type Report, type Theorem } from "./prover.ts";
 import { holdsProofs } from "./provers.ts";
@@ -65,7 +66,7 @@ export function proofVerdict(
   const [redefined] =
     [...(base.report.defined ?? [])].find(([name, was]) => report.defined?.get(name) !== was) ?? [];
   if (redefined !== undefined && base.report.errors === null)
-    return changed(`the definition of ${redefined}`);
+    return changedMeaningRefusal(`the definition of ${redefined}`);
   const bodies = new Map(theorems.map(({ name, body }) => [name, body]));
   const frozen = new Map(base.theorems.map((one) => [one.name, one]));
   const [proved, open]: [Proved[], string[]] = [[], []];
@@ -79,11 +80,11 @@ export function proofVerdict(
     const excused = (had ?? []).filter((gap) => !isGoal && !(isRewritten && isSameName(gap, name)));
     const gaps = has?.filter((gap) => !excused.includes(gap));
     if ((isGoal || isRewritten || had !== null) && gaps?.length !== 0)
-      return unproved(name, gaps ?? [], log);
+      return unprovedRefusal(name, gaps ?? [], log);
     const meant = base.report.accepted.get(name)?.meaning;
     // Closing a section adds those of its hypotheses to a statement that the proof uses.
     if (meant !== undefined && !theorem?.inSection && now?.meaning !== meant)
-      return changed(`the statement of ${name}`);
+      return changedMeaningRefusal(`the statement of ${name}`);
     if (!now || has?.length !== 0) open.push(name);
     else if (isRewritten || (base.report.errors === null && had?.length !== 0)) {
       const statement = theorem?.inSection ? now.meaning : (theorem?.statement ?? "");
@@ -95,19 +96,19 @@ export function proofVerdict(
   return { kind: "passed", ...facts };
 }
 
-function changed(what: string): Refused {
+function changedMeaningRefusal(what: string): Refused {
   const because = `${what} means something else than on the base`;
   return { kind: "failed", because, flag: "proof-frozen" };
 }
 
-function unproved(name: string, gaps: readonly string[], log: string): Refused {
+function unprovedRefusal(name: string, gaps: readonly string[], log: string): Refused {
   if (gaps.length === 0 || gaps.some((gap) => isSameName(gap, name)))
     return { kind: "failed", because: `${name} is not proved`, log };
   const because = `${name} rests on unproved theorems or unlisted axioms: ${gaps.join(", ")}`;
   return { kind: "failed", because, flag: "proof-escape" };
 }
 
-// § What a change does to a prover's files that it may not do, as far as their text shows it.
+// What a change does to a prover's files that it may not do, as far as their text shows it.
 
 /** What a changed file changes besides proofs; null if nothing, or if it is not the prover's. */
 export function unfrozen(prover: Prover, before: Tree, after: Tree, path: Path): string | null {
@@ -130,8 +131,7 @@ export function newEscape(prover: Prover, before: Tree, after: Tree, path: Path)
   return null;
 }
 
-// § The theorems that a unit has to prove: those that its `files` name as `path#theorem`.
-
+/** The theorems that a unit has to prove: those that its `files` name as `path#theorem`. */
 export const goalRefs = (provers: readonly Prover[], refs: readonly string[]): readonly string[] =>
   refs.filter((ref) => ref.includes("#") && holdsProofs(provers, ref.slice(0, ref.indexOf("#"))));
 
@@ -150,7 +150,7 @@ export function goalMistakes(provers: readonly Prover[], tree: Tree, refs: reado
 
 const [linesBefore, linesAfter] = [120, 60];
 
-/** The references with each theorem as the lines around it, because no grammar finds it. */
+/** Replaces each reference to a theorem by the lines around it, since no grammar finds theorems. */
 export function withLines(provers: readonly Prover[], tree: Tree, refs: readonly string[]) {
   const goals = goalRefs(provers, refs);
   return refs.map((ref) => {
