@@ -49,7 +49,7 @@ export async function pollChild(
   const { outbox = [] } = state.child;
   for (const command of outbox) await context.runs.tell(state.child.run, command);
   const child = context.runs.read(state.child.run);
-  const view = child ? childView(child) : unknown;
+  const view = child ? childView(child) : missingChildView;
   const more = {
     ...(view.shortfall && { promised: context.loaded.promised }),
     ...(outbox.length > 0 && { delivered: outbox.map(({ key }) => key) }),
@@ -94,7 +94,7 @@ async function passBudget({ run: id, grant }: Child, { run, runs, now }: ActionC
   }
 }
 
-const unknown: ChildView = {
+const missingChildView: ChildView = {
   standing: "failed",
   because: "it is not in the journal",
   merged: 0,

@@ -1,4 +1,5 @@
-// The issue of a child run: what it works from, and what people read on it.
+// What is written about child runs: a child's issue, the view that its parent gets of it, and the
+// tree of parts in the status comment.
 import { isChild } from "../../core/brief/brief.ts";
 import { requirementsText, unitText } from "../../core/brief/issue.ts";
 import { assert } from "../../core/kernel.ts";
@@ -27,7 +28,10 @@ import { isNews, scopeOf } from "./run/unit.ts";
 const textMax = 31_000;
 const bodyMax = 60_000;
 const neighboursMax = 8;
-/** GitHub takes 65,536 characters; invisible ones are shown by their number, eight each at most. */
+/**
+ * GitHub takes 65,536 characters, and an invisible one grows to as many as eight when it is shown.
+ * The second limit is for a text that grows too much under the first.
+ */
 const shownMax = [40_000, 7000] as const;
 
 interface ChildIssue {
@@ -46,14 +50,14 @@ export function childIssue(run: Run, i: number): ChildIssue {
   assert(unit !== undefined, `unit ${i} is not in the plan`);
   const { issue, run: id } = run.started;
   const marker = `<!-- quorum:child ${id} ${unit.id} -->`;
-  const text = textOf(run, i).slice(0, textMax);
+  const text = childIssueText(run, i).slice(0, textMax);
   const body = [
     marker,
     `Part of #${issue.number}: ${neutral(unit.id, 12)} of its plan is too large for one pull ` +
       "request, so a child run handles it. Its pull request is merged into the run branch of " +
       `#${issue.number}. Comment \`/quorum status\` here to see its progress. ` +
       "Editing this issue does not affect the run.",
-    shown(text),
+    fenceWithinLimit(text),
     `Child run of ${id}.`,
   ];
   const title = plain(unit.title, 120) || `${plain(unit.id, 12)} of issue ${issue.number}`;
@@ -81,13 +85,13 @@ export function childClosing(
   return { marker, body };
 }
 
-function shown(text: string): string {
+function fenceWithinLimit(text: string): string {
   const whole = fenced(text, shownMax[0]);
   return whole.length <= bodyMax ? whole : fenced(text, shownMax[1]);
 }
 
-/** The goal first, then what bounds it, then what it is a part of: the end is cut first. */
-function textOf(run: Run, i: number): string {
+/** The goal comes first, then its limits, then the context, because a long text loses its end. */
+function childIssueText(run: Run, i: number): string {
   const { plan } = run;
   const unit = plan.units[i];
   const { owns, taken } = scopeOf(run, i);
@@ -114,7 +118,7 @@ function textOf(run: Run, i: number): string {
   return lines.join("\n");
 }
 
-// § A child run as its parent and the parent's readers see it.
+// A child run as its parent and the parent's readers see it.
 
 const partsMax = 12;
 const needsMax = 5;
@@ -203,7 +207,7 @@ const standings = {
   failed: "failed",
 } as const;
 
-// § The tree of a run's parts with its progress and cost, in a size that does not depend on the tree.
+// The tree of a run's parts, with progress and cost. Its size is bounded however large the tree.
 
 export const hasParts = (run: Run): boolean => run.plan.units.some(isChild);
 
@@ -230,7 +234,7 @@ function partRows(run: Run, which: "active" | "all"): readonly PartRow[] {
   });
 }
 
-function totals(run: Run): string {
+function totalsText(run: Run): string {
   const { merged, units, unsplit, ...done } = progressOf(run);
   const { spent, tokens, children } = actualSpend(run.spend);
   const used: Sum = { microUsd: spent + children.microUsd, tokens: tokens + children.tokens };
@@ -249,7 +253,7 @@ function totals(run: Run): string {
   ].join(" · ");
 }
 
-function list(run: Run, charsMax: number, escaped: typeof flat): readonly string[] {
+function partLines(run: Run, charsMax: number, escaped: typeof flat): readonly string[] {
   const lines = partRows(run, "all").map(
     ({ depth, issue, title, facts }) =>
       `${"  ".repeat(depth)}- ${issue === null ? "" : `#${issue} `}${escaped(title, 60)}: ${facts}`,
@@ -259,8 +263,10 @@ function list(run: Run, charsMax: number, escaped: typeof flat): readonly string
 
 /** One block of about 6,000 characters at most; none for a run without parts. */
 export const partsMarkdown = (run: Run): readonly string[] =>
-  hasParts(run) ? [[`**Parts:** ${totals(run)}`, ...list(run, 6000, neutral)].join("\n")] : [];
+  hasParts(run)
+    ? [[`**Parts:** ${totalsText(run)}`, ...partLines(run, 6000, neutral)].join("\n")]
+    : [];
 
 /** The same for a terminal. */
 export const partsText = (run: Run): readonly string[] =>
-  hasParts(run) ? [[`Parts: ${totals(run)}`, ...list(run, 2000, flat)].join("\n")] : [];
+  hasParts(run) ? [[`Parts: ${totalsText(run)}`, ...partLines(run, 2000, flat)].join("\n")] : [];

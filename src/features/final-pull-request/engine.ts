@@ -1,4 +1,4 @@
-// The actions that keep the final pull request up to date, verified and open.
+// The actions that poll the final pull request and keep it up to date, verified and open.
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { isTestPath, protectedPath } from "../../core/red-flags/paths.ts";
@@ -34,7 +34,7 @@ import { newReviews } from "../review-comments/engine.ts";
 import { reviewGate, updateMessage } from "./report.ts";
 import type { BaseReading, Conflict, Found } from "./run/state.ts";
 
-/** So often an inconclusive verification is repeated before that is its result. */
+/** How often an inconclusive verification is repeated before it counts as the result. */
 const repeatsMax = 2;
 
 export async function verifyFinal(
@@ -90,7 +90,7 @@ export async function pushFinal(
 ): Outcome<"pushFinal"> {
   const { run, github, trees, now } = context;
   const { head, merge, unit } = action;
-  const tree = await treeOf(action, context);
+  const tree = await treeToPush(action, context);
   if (!tree.ok) {
     assert(unit !== null, "only elected edits can fail to apply");
     const what = { unit, attempt: run.units[unit]?.attempt ?? 1, detail: tree.error, head: null };
@@ -120,7 +120,7 @@ export async function pushFinal(
   return [{ kind: "lineMoved", at: now(), head: stands }];
 }
 
-async function treeOf(
+async function treeToPush(
   { head, merge, unit }: ActionOf<"pushFinal">,
   { run, trees }: TreeContext,
 ): Promise<Result<Tree, string>> {
@@ -159,14 +159,14 @@ export async function reopenFinal(
   { head }: ActionOf<"reopenFinal">,
   { run, github, now }: GitHubContext,
 ): Outcome<"reopenFinal"> {
-  // A branch that stands elsewhere has a person's commits, which the next poll finds.
+  // If the branch exists at another commit, a person pushed to it, which the next poll finds.
   await github.createBranch(run.branch.name, head);
   const made = await github.propose(pullDraft(run));
   if (made.ok) return [{ kind: "finalReopened", at: now(), pull: made.value }];
   throw new OutsideError(made.error.because, { outcome: "none", lasting: !made.error.mayLag });
 }
 
-// § Reads the final pull request: its state, its head, how far it is behind its base, and its CI.
+// Polling: the pull request's state, its head, how far it is behind its base, and its CI.
 
 export async function pollFinal(
   { pull: number }: ActionOf<"pollFinal">,
@@ -178,7 +178,7 @@ export async function pollFinal(
   const { state, head } = pull;
   const looked = { kind: "finalLooked", pull: number, state, from: branch.head } as const;
   const mayLag = now() < (review?.wroteAt ?? 0) + started.pace.quietMs;
-  if (state === "closed" && mayLag) throw lagging(number);
+  if (state === "closed" && mayLag) throw lagError(number);
   if (state !== "open" || !review || isPushing(run)) return [{ ...looked, at: now() }];
   // GitHub retargets it when its base is renamed, and a person may choose another.
   if (pull.base !== undefined && pull.base !== started.base.branch) {
@@ -186,23 +186,26 @@ export async function pollFinal(
   }
   if (head !== branch.head) {
     const isOld = mayLag && branch.heads.includes(head);
-    if (isOld || (await github.head(branch.name)) !== head) throw lagging(number);
+    if (isOld || (await github.head(branch.name)) !== head) throw lagError(number);
   }
-  const found = await read(pull, context);
+  const found = await readOpenPull(pull, context);
   const reviews = await newReviews(number, pull, context);
   return [...reviews, { ...looked, at: now(), ...(found && { found }) }];
 }
 
-const lagging = (pull: number): OutsideError =>
+const lagError = (pull: number): OutsideError =>
   new OutsideError(`#${pull} does not show its latest change yet`, { outcome: "none" });
 
-/** A push whose response was lost would look like a person's, so the push finds out itself. */
+/**
+ * While Quorum pushes, polls ignore the head: a push whose response was lost would look like a
+ * person's.
+ */
 const isPushing = ({ phase, review, active, units }: Run): boolean =>
   (phase.kind === "review" && review?.update?.isVerified === true) ||
   (phase.kind === "units" && active.some((i) => units[i]?.phase.kind === "elected"));
 
 /** Null where the base branch is gone, with which GitHub closes the pull request. */
-async function read(pull: PullState, context: GitHubContext): Promise<Found | null> {
+async function readOpenPull(pull: PullState, context: GitHubContext): Promise<Found | null> {
   const { run, github } = context;
   const { review, branch, branchCi: last, started } = run;
   const { head, approvedBy, changesRequestedBy, blocksMerge = false } = pull;
@@ -210,25 +213,24 @@ async function read(pull: PullState, context: GitHubContext): Promise<Found | nu
   if (target === null) return null;
   const known = review?.base?.head === head ? review.base : null;
   const { base, common, commits, overlaps } =
-    known?.base === target ? known : await compared(target, head, context);
+    known?.base === target ? known : await compareWithBase(target, head, context);
   const reading = { head, base, common, commits, overlaps, blocksMerge };
   const found = { head, base: reading, approvedBy, changesRequestedBy };
   const asked = { head, branch: branch.name, last, demanded: started.ciRoute !== "none" };
   return { ...found, ci: await pollCi({ ...asked, isIdle: true }, context) };
 }
 
-async function compared(base: Sha, head: Sha, { github }: GitHubContext) {
+async function compareWithBase(base: Sha, head: Sha, { github }: GitHubContext) {
   const { base: common, commits, paths } = await github.compare(base, head);
   const theirs = common === base ? [] : (await github.compare(head, base)).paths;
   const overlaps = theirs.some((path) => paths.includes(path));
   return { base, common, commits, overlaps } satisfies Partial<BaseReading>;
 }
 
-// § Verifies the final pull request as a whole, against a commit of the base branch.
-
 /**
- * Its tests and protected files are taken as they are: each came with a verified unit, or from a
- * person, whose commits leave the gate neutral. Throws OutsideError without a sandbox.
+ * Verifies the final pull request as a whole, against a commit of the base branch. Its tests and
+ * protected files are taken as they are: each came with a verified unit, or from a person, whose
+ * commits leave the gate neutral. Throws OutsideError without a sandbox.
  */
 export async function judgeFinal(
   tree: Tree,

@@ -1,4 +1,5 @@
-// The words about a final pull request in review: headline, requests, gate and description.
+// What people read about the final pull request: the run's headline, its requests to a person, the
+// check run `quorum/gate`, and the list of amendments.
 import { shortSha } from "../../core/kernel.ts";
 import { problemRemedy } from "../../core/report/blocked.ts";
 import { code, flat, neutral, plain } from "../../core/report/markdown.ts";
@@ -22,7 +23,7 @@ import type { ReviewEvent } from "./run/state.ts";
 
 const pullOf = ({ final }: Run): string => `#${final?.pull ?? ""}`;
 
-const unapprovedOf = ({ branchCi, branch }: Run) =>
+const unapprovedCiOf = ({ branchCi, branch }: Run) =>
   branchCi?.head === branch.head ? branchCi?.unapproved : undefined;
 
 /** The headline of the phase `review`. */
@@ -32,25 +33,28 @@ export function reviewState(run: Run) {
   const [excuse] = finalExcuseAsks(run);
   if (excuse) return { state: "needs a person", doing: `on ${pull}, ${excuse.because}` } as const;
   if (!isFirstGate(run) && standingOf(run) === "waiting") {
-    return { state: "working", doing: `${pull} has changed; waiting for ${awaited(run)}` } as const;
+    return {
+      state: "working",
+      doing: `${pull} has changed; waiting for ${awaitedCheckOf(run)}`,
+    } as const;
   }
-  const state = unapprovedOf(run) ? "needs a person" : "ready for review";
+  const state = unapprovedCiOf(run) ? "needs a person" : "ready for review";
   return { state, doing: `${pull} is waiting for your review` } as const;
 }
 
-/** Units do not count as merged before their pull request is. */
+/** The progress to show while the final pull request is open, when no unit counts as merged yet. */
 export function reviewProgress(run: Run): string | null {
   if (!run.review || run.final?.merged) return null;
   return `${many(run.amendments?.from ?? run.units.length, "unit")} in ${pullOf(run)}`;
 }
 
-const awaited = ({ review, branch }: Run): string =>
+const awaitedCheckOf = ({ review, branch }: Run): string =>
   review?.verified.head === branch.head ? "CI" : "the sandbox";
 
 export function reviewAsks(run: Run): readonly { because?: string; ask: string }[] {
   if (reviewState(run).state === "working") return [];
   if (finalExcuseAsks(run).length > 0) return finalExcuseAsks(run);
-  const unapproved = unapprovedOf(run);
+  const unapproved = unapprovedCiOf(run);
   const because = `The change is not in ${run.started.base.branch} yet.`;
   return [
     ...(unapproved ? [{ ask: approvalAsk(run, run.final?.pull ?? null, unapproved) }] : []),
@@ -79,10 +83,10 @@ export function haltAsk(run: Run): string | null {
     : `${fix}, then comment \`/quorum retry\`.`;
 }
 
-/** The check run on a head that came, or was found at fault, after the pull request was ready. */
+/** The gate once the pull request is ready: for a newer head, or one that has failed since. */
 export function reviewGate(run: Run) {
   const status = "completed";
-  const unapproved = unapprovedOf(run);
+  const unapproved = unapprovedCiOf(run);
   const standing = standingOf(run);
   if (standing === "unreviewed") return unreviewedGate(run);
   if (standing === "failed") {
@@ -91,17 +95,17 @@ export function reviewGate(run: Run) {
     return { status, conclusion: "failure", title: flat(because, 60), summary } as const;
   }
   if (standing === "waiting" || standing === "unapproved") {
-    const title = `Waiting: ${awaited(run)}`;
+    const title = `Waiting: ${awaitedCheckOf(run)}`;
     const summary = unapproved
       ? approvalAsk(run, run.final?.pull ?? null, unapproved)
       : "Comment `/quorum why` to see what the run is waiting for.";
-    // The check of a workflow's token joins a suite of CI, which an unfinished one would keep open.
+    // A workflow token's check joins CI's check suite, which stays open while the check runs.
     return run.started.workflowToken || unapproved
       ? ({ status, conclusion: "action_required", title, summary } as const)
       : ({ status: "in_progress", conclusion: null, title, summary } as const);
   }
-  const doubt = standing === "unjudged" ? unjudged(run) : doubtOf(run);
-  const summary = [standing === "passed" && passed(run), doubt].filter(Boolean).join(" ");
+  const doubt = standing === "unjudged" ? unjudgedText(run) : doubtOf(run);
+  const summary = [standing === "passed" && passedText(run), doubt].filter(Boolean).join(" ");
   if (doubt === null) {
     return {
       status,
@@ -123,7 +127,7 @@ export function reviewGate(run: Run) {
   } as const;
 }
 
-const unjudged = ({ phase }: Run): string =>
+const unjudgedText = ({ phase }: Run): string =>
   phase.kind === "stopped"
     ? "The run is stopped, so Quorum did not verify this commit."
     : "CI did not report on this commit in time.";
@@ -133,7 +137,7 @@ function doubtOf(run: Run): string | null {
   return doubt ? `The sandbox could not judge it: ${neutral(doubt, 500)}.` : unverifiedPart(run);
 }
 
-function passed(run: Run): string {
+function passedText(run: Run): string {
   const { review, started, branchCi } = run;
   const base = review?.base ? ` at ${shortSha(review.base.common)}` : "";
   return [
@@ -160,7 +164,7 @@ export const updateMessage = (run: Run): string =>
   `Merge branch '${plain(run.started.base.branch, 100)}' into ${run.branch.name}\n\n` +
   [`Quorum-Run: ${run.started.run}`, ...creditsOf(run)].join("\n");
 
-/** For a terminal and the log of a job; null where there is nothing to tell. */
+/** The line for a terminal or a workflow job's log; null where there is nothing to tell. */
 export function reviewLine(event: ReviewEvent, run: Run): string | null {
   const pull = `pull request ${pullOf(run)}`;
   switch (event.kind) {
@@ -179,16 +183,16 @@ export function reviewLine(event: ReviewEvent, run: Run): string | null {
   }
 }
 
-// § The check run `quorum/gate` on the final pull request.
+// The first gate, which is posted before the pull request is ready.
 
 const wholeCi = "CI on the whole change";
 
 /** Success only if the gate passed every unit, and nothing else was put on the run branch. */
 export function finalGate(run: Run, draft: boolean) {
-  if (draft) return waiting(run, wholeCi);
+  if (draft) return waitingGate(run, wholeCi);
   if (run.started.parent)
-    return waiting(run, `the gate of the run in #${run.started.parent.issue}`);
-  if (lacksReport(run)) return waiting(run, "the prover's report on this commit");
+    return waitingGate(run, `the gate of the run in #${run.started.parent.issue}`);
+  if (lacksReport(run)) return waitingGate(run, "the prover's report on this commit");
   if (approvalsMissing(run) > 0) return unreviewedGate(run);
   const status = "completed";
   const unverified = unverifiedPart(run);
@@ -223,10 +227,11 @@ function unreviewedGate(run: Run) {
   } as const;
 }
 
-function waiting(run: Run, what: string) {
+function waitingGate(run: Run, what: string) {
   const { started, branchCi, branch } = run;
   const read = branchCi?.head === branch.head ? branchCi : null;
-  // GitHub always holds the CI of a workflow's token, so its first gate asks at once, and for good.
+  // GitHub always holds CI that a workflow's token triggered, so the gate asks for approval at
+  // once.
   const isHeld = read ? !!read.unapproved : !!started.workflowToken && what === wholeCi;
   const words = {
     title: `Waiting: ${what}`,
@@ -234,7 +239,7 @@ function waiting(run: Run, what: string) {
       ? approvalAsk(run, null, [{ name: "CI", url: null }])
       : "Comment `/quorum why` on the issue to see what the run is waiting for.",
   };
-  // The check of a workflow's token joins a suite of CI, which an unfinished one would keep open.
+  // A workflow token's check joins CI's check suite, which stays open while the check runs.
   return started.workflowToken || isHeld
     ? ({ status: "completed", conclusion: "action_required", ...words } as const)
     : ({ status: "in_progress", conclusion: null, ...words } as const);

@@ -1,4 +1,5 @@
-// Finds out whose failure a red check is. Only the change's own stays red, and so buys an attempt.
+// Finds out whose fault a red check is. Only a failure of the change itself costs an attempt;
+// others lead to a re-run, or to merging a fix from the base branch.
 import {
   ciSummary,
   hasFailed,
@@ -21,7 +22,7 @@ import { rerunsLeft } from "./run.ts";
 
 export type Polled = CiReading & { readonly failed: Checks };
 
-interface Red {
+interface RedHead {
   readonly head: Sha;
   readonly last: CiReading | null;
 }
@@ -31,29 +32,33 @@ const logsMax = 3;
 const interruptions = ["cancelled", "startup_failure", "stale"];
 
 /** Throws OutsideError when GitHub cannot be read. */
-export async function triage(failed: Checks, red: Red, context: GitHubContext): Promise<Polled> {
+export async function triage(
+  failed: Checks,
+  red: RedHead,
+  context: GitHubContext,
+): Promise<Polled> {
   const of = failed.map(({ name, job, conclusion }) => `${name} ${job ?? conclusion}`).join();
   const before = red.last?.excused?.of === of ? red.last : null;
   const excused = (kind: Excuse["kind"], because: string, fixedAt?: Sha): Polled => ({
-    ...pending(because),
+    ...pendingCi(because),
     excused: { kind, of, ...(fixedAt && { fixedAt }) },
   });
   if (before?.excused?.kind === "interrupted") return excused("interrupted", before.because);
   const judged = failed.filter((one) => !isInterrupted(one));
-  const base = judged.length > 0 ? await onBase(judged, red, context) : null;
+  const base = judged.length > 0 ? await readChecksOnBase(judged, red, context) : null;
   const [said, branch] = [namesOf(judged), context.run.started.base.branch];
   const wasBase = before?.excused?.kind === "base";
   if (base?.kind === "red" || (base?.kind === "running" && wasBase)) {
     return excused("base", `${said} fails on ${branch} too`);
   }
-  if (base?.kind === "running") return pending(`${said} failed; waiting for it on ${branch}`);
+  if (base?.kind === "running") return pendingCi(`${said} failed; waiting for it on ${branch}`);
   if (base?.kind === "ahead" && (base.wasRed || wasBase)) {
     return excused("base", `${said} failed on ${branch} too, which has changed since`, base.tip);
   }
   // Jobs that a failure cancelled come last.
-  const explained = await withLogs([...judged, ...failed.filter(isInterrupted)], context);
+  const explained = await explainByLogs([...judged, ...failed.filter(isInterrupted)], context);
   const own = explained.filter(({ isOwn }) => isOwn).map(({ check }) => check);
-  const rerun = await rerunOf(own.length > 0 ? own : judged, red, context);
+  const rerun = await planRerun(own.length > 0 ? own : judged, red, context);
   if (rerun) return rerun;
   if (wasBase) return excused("interrupted", `${said} failed while it was broken on ${branch}`);
   if (own.length > 0) {
@@ -63,14 +68,14 @@ export async function triage(failed: Checks, red: Red, context: GitHubContext): 
   return excused("interrupted", `CI did not get to test the change: ${ends.join(", ")}`);
 }
 
-const pending = (because: string): Polled => ({ ci: "pending", because, failed: [] });
+const pendingCi = (because: string): Polled => ({ ci: "pending", because, failed: [] });
 const isInterrupted = ({ conclusion }: Check): boolean => interruptions.includes(conclusion ?? "");
 const namesOf = (checks: Checks): string => [...new Set(checks.map(({ name }) => name))].join(", ");
 const endOf = (check: Check): string =>
   isInterrupted(check) ? (check.conclusion ?? "") : check.summary.slice(-200);
 
 /** How the same checks do on the base branch's head, and on the merge base. */
-async function onBase(failed: Checks, { head }: Red, { run, github }: GitHubContext) {
+async function readChecksOnBase(failed: Checks, { head }: RedHead, { run, github }: GitHubContext) {
   const { base } = run.started;
   const tip = await github.head(base.branch);
   if (tip === null || tip === head) return null;
@@ -87,7 +92,7 @@ async function onBase(failed: Checks, { head }: Red, { run, github }: GitHubCont
   return { kind: "ahead", tip, wasRed: all(await github.checks(common), isRed) } as const;
 }
 
-async function withLogs(failed: Checks, { github }: GitHubContext) {
+async function explainByLogs(failed: Checks, { github }: GitHubContext) {
   const explained: { readonly check: Check; readonly isOwn: boolean }[] = [];
   let left = logsMax;
   for (const check of failed) {
@@ -107,7 +112,7 @@ async function withLogs(failed: Checks, { github }: GitHubContext) {
 }
 
 /** Null unless each of the checks is a job that is, or will be, run again. */
-async function rerunOf(failed: Checks, { head, last }: Red, context: GitHubContext) {
+async function planRerun(failed: Checks, { head, last }: RedHead, context: GitHubContext) {
   const { run, github, now } = context;
   const { jobs } = github;
   const areJobs = failed.length > 0 && failed.every(({ job }) => job !== undefined);
@@ -119,10 +124,11 @@ async function rerunOf(failed: Checks, { head, last }: Red, context: GitHubConte
   if (!failed.every((one) => runs.some(({ suite }) => suite === one.suite))) {
     // The list may lag behind the checks, so it is read once more.
     const because = `${said} failed; looking for its workflow run`;
-    return last?.because === because ? null : { ...pending(because), confirmAt };
+    return last?.because === because ? null : { ...pendingCi(because), confirmAt };
   }
-  if (runs.some(({ isOver }) => !isOver)) return pending(`${said} failed; its workflow still runs`);
-  const running = { ...pending(`${said} failed, and is run again`), confirmAt };
+  if (runs.some(({ isOver }) => !isOver))
+    return pendingCi(`${said} failed; its workflow still runs`);
+  const running = { ...pendingCi(`${said} failed, and is run again`), confirmAt };
   // A re-run may have ended between the two reads.
   const checks = runs.some(({ attempt }) => attempt > 1) ? await github.checks(head) : failed;
   if (!failed.every(({ job }) => checks.some((one) => one.job === job))) return running;
@@ -132,7 +138,7 @@ async function rerunOf(failed: Checks, { head, last }: Red, context: GitHubConte
   return { ...running, rerun: { checks: failed.map(({ name }) => name), attempts } };
 }
 
-// § The actions against failures of CI that are not the change's: a re-run, and taking in a fix.
+// The actions for failures that are not the change's fault.
 
 export async function rerunJobs(
   { head, id, attempt }: ActionOf<"rerunJobs">,

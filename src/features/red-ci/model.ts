@@ -1,9 +1,9 @@
-// The part of a GitHub Actions job's log that tells why it failed.
+// Finds the part of a workflow job's log that tells why it failed, and describes re-runs of jobs.
 import type { Checks, WorkflowAttempt } from "../../core/gate/checks.ts";
 import type { Instant, Sha } from "../../core/kernel.ts";
 import { clipped } from "../../core/text/clip.ts";
 
-interface Failure {
+interface JobFailure {
   /** The failing step's command and output, at most `excerptMax` characters. */
   readonly excerpt: string;
   /** The first line that names a failure. */
@@ -14,50 +14,50 @@ interface Failure {
 
 const excerptMax = 6000;
 const lineMax = 400;
-const error = "##[error]";
+const errorMark = "##[error]";
 
 const stamp = /^\uFEFF?\d{4}-\d\d-\d\dT[\d:.]+Z ?/u;
 const escapes = /(?!\t)\p{Cc}\[[\d;?]*[A-Za-z]|(?!\t)\p{Cc}/gu;
-const failing = /\b(?:FAIL(?:ED|URE)?|not ok|panic|Traceback|\w*Error|ERROR|error)\b|[✖✗×●]/u;
-const passing = /^\s*(?:ok\b|PASS\b|[✓✔√])/u;
+const failureWords = /\b(?:FAIL(?:ED|URE)?|not ok|panic|Traceback|\w*Error|ERROR|error)\b|[✖✗×●]/u;
+const passMark = /^\s*(?:ok\b|PASS\b|[✓✔√])/u;
 
-const ofRunner = new RegExp(
+const runnerFailure = new RegExp(
   "runner has received a shutdown signal|lost communication with the server|" +
     "No space left on device|Failed to download (?:action|archive)|Unable to resolve action",
   "iu",
 );
-const ofNetwork = new RegExp(
+const networkFailure = new RegExp(
   "^npm (?:ERR!|error) code (?:ETIMEDOUT|ECONNRESET|EAI_AGAIN|E50[234])|" +
     "^(?:fatal|curl):.*Could not resolve host|^(?:docker: )?Error response.*toomanyrequests",
   "u",
 );
 
 /** @param log its end is enough. Redact it first: a secret that is cut is not recognized. */
-export function readJobLog(log: string): Failure {
+export function readJobLog(log: string): JobFailure {
   const lines = log
     .split("\n")
     .map((line) => clipped(line.replace(stamp, "").replace(escapes, ""), lineMax));
   const step = failingStep(lines);
-  const errors = step.filter((line) => line.startsWith(error));
+  const errors = step.filter((line) => line.startsWith(errorMark));
   const shown = step.map((line) => line.replace(/^##\[(?:group|error|warning)\]/u, ""));
   const broken =
-    errors.find((line) => ofRunner.test(line)) ??
-    step.slice(-20).find((line) => ofNetwork.test(line));
+    errors.find((line) => runnerFailure.test(line)) ??
+    step.slice(-20).find((line) => networkFailure.test(line));
   const isLate = errors.some((line) => line.includes("exceeded the maximum execution time"));
   const named = step.find((line, i) => i > 0 && namesFailure(line));
   return {
-    excerpt: telling(shown),
-    line: (broken ?? named ?? shown.at(-1) ?? "").replace(error, "").trim(),
+    excerpt: excerptOf(shown),
+    line: (broken ?? named ?? shown.at(-1) ?? "").replace(errorMark, "").trim(),
     cause: broken ? "machine" : isLate ? "time" : null,
   };
 }
 
-const namesFailure = (line: string): boolean => failing.test(line) && !passing.test(line);
+const namesFailure = (line: string): boolean => failureWords.test(line) && !passMark.test(line);
 
-/** Without the group that opens the step, which lists its environment. */
+/** The lines of the step that failed, without its opening group, which lists its environment. */
 function failingStep(lines: readonly string[]): readonly string[] {
-  const exit = lines.findIndex((line) => line.startsWith(`${error}Process completed`));
-  const last = exit >= 0 ? exit : lines.findLastIndex((line) => line.startsWith(error));
+  const exit = lines.findIndex((line) => line.startsWith(`${errorMark}Process completed`));
+  const last = exit >= 0 ? exit : lines.findLastIndex((line) => line.startsWith(errorMark));
   const upTo = last >= 0 ? lines.slice(0, last + 1) : lines;
   const head = upTo.findLastIndex((line) => line.startsWith("##[group]Run "));
   const body = head < 0 ? 0 : Math.max(head, upTo.indexOf("##[endgroup]", head)) + 1;
@@ -65,8 +65,8 @@ function failingStep(lines: readonly string[]): readonly string[] {
   return [upTo[head] ?? "", ...rest];
 }
 
-/** The command, the end, and in the room that is left the first failures with what follows each. */
-function telling(lines: readonly string[]): string {
+/** Keeps the command and the end, and fills the remaining room with the first failures. */
+function excerptOf(lines: readonly string[]): string {
   const kept = new Set<number>();
   let room = excerptMax;
   const keep = (i: number, floor = 0): boolean => {
@@ -96,7 +96,7 @@ function telling(lines: readonly string[]): string {
 export const logsOf = (failed: Checks): string =>
   failed.flatMap(({ name, log }) => (log ? [`Job ${name}:\n${log}`] : [])).join("\n\n");
 
-// § What the journal and the run keep of failed jobs that are run again.
+// What the journal and the run keep of failed jobs that are run again.
 
 /** The failed jobs of a workflow run were started again, unless GitHub refused that. */
 export interface JobsRerun extends WorkflowAttempt {

@@ -38,7 +38,7 @@ export function excuseAsk(run: Run, { kind, fixedAt }: Excuse, pull: number | nu
   return `${remedy}; Quorum then continues. If the change is at fault, say how: \`/quorum fix\`.`;
 }
 
-/** The same for the final pull request, with the cause. */
+/** What a person can do about such a failure on the final pull request, with its cause. */
 export function finalExcuseAsks(run: Run): readonly { because: string; ask: string }[] {
   const excuse = excuseOf(run);
   const ask = excuse && excuseAsk(run, excuse, run.final?.pull ?? null);

@@ -1,4 +1,5 @@
-// Failed jobs that are run again on the same commit, and those that proved flaky by passing then.
+// How a run deals with red CI that is not its change's fault: it runs failed workflow jobs again,
+// and merges a fix from the base branch.
 import type { CiReading } from "../../core/gate/checks.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { Timed } from "../../core/run/action.ts";
@@ -41,9 +42,11 @@ export const rerunActions = ({ phase, reruns = [] }: Run): Timed[] =>
     .filter(({ state }) => state === "due" && !["stopped", "done", "failed"].includes(phase.kind))
     .map(({ head, id, attempt }) => [{ kind: "rerunJobs", head, id, attempt }, 0]);
 
-// § A run branch that began on a broken base takes in the fix, because its CI cannot pass without it.
-
-/** A pull request in review has updates of its own, and units on the base branch are rebuilt. */
+/**
+ * A run branch that began on a broken base merges the fix, because its CI cannot pass without it.
+ * This is not needed for a final pull request that is ready, which has its own updates, or for
+ * units that go straight to the base branch, which are rebuilt.
+ */
 export function fixedBaseActions(run: Run): Timed[] {
   const { branch, branchCi, phase, started } = run;
   const { head } = branch;

@@ -1,4 +1,5 @@
-// The actions that read what reviewers ask of a pull request, and that reply to them.
+// Reads what reviewers ask of a pull request, adds it to agents' assignments, and posts the
+// replies.
 import { applyEdits } from "../../core/patch/apply.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
@@ -50,9 +51,10 @@ export async function answerRemark(
   return [{ kind: "remarkAnswered", at: now(), round, nth, outcome: outcome.kind }];
 }
 
-// § The part of a poll that notices reviews. It reads more only when there is a new one.
-
-/** Throws OutsideError when GitHub cannot be read. */
+/**
+ * The part of a poll that notices reviews. It reads their comments only when there is a new review.
+ * Throws OutsideError when GitHub cannot be read.
+ */
 export async function newReviews(
   pull: number,
   { reviews = [] }: PullState,
@@ -65,7 +67,7 @@ export async function newReviews(
   return [{ kind: "reviewsSeen", at: now(), pull, reviews: fresh.map(({ id }) => id), asks }];
 }
 
-// § The jobs of a unit whose pull request reviewers have commented on.
+// The assignments of a unit whose pull request reviewers have commented on.
 
 const changeMax = 12_000;
 
@@ -79,7 +81,7 @@ export function reviewedEdits({ run, index, tree }: UnitContext, role: "code" | 
   return applyEdits(tree, edits).ok ? edits : [];
 }
 
-/** The job with the remarks, and with the notes of authors. Unchanged for a unit without any. */
+/** Adds the remarks and asks authors for notes on them. Changes nothing in a unit without any. */
 export function withRemarks(job: Job, context: UnitContext): Job {
   const rounds = context.run.remarks?.rounds.filter(({ unit }) => unit === context.index) ?? [];
   if (rounds.length === 0) return job;
@@ -100,7 +102,7 @@ export function withRemarks(job: Job, context: UnitContext): Job {
     form: answers ? `${notesForm}\n${job.asked.form}` : job.asked.form,
     sections: [...job.asked.sections, ...sections],
   };
-  return { ...job, asked, ...(answers && noting(job, remarks)) };
+  return { ...job, asked, ...(answers && collectNotes(job, remarks)) };
 }
 
 function reviewedChange({ run, index, tree, base }: UnitContext): string {
@@ -109,7 +111,7 @@ function reviewedChange({ run, index, tree, base }: UnitContext): string {
 }
 
 /** An author of code who leaves a comment without a note is asked for it once. */
-function noting(job: Job, remarks: readonly Remark[]): Pick<Job, "check" | "memory"> {
+function collectNotes(job: Job, remarks: readonly Remark[]): Pick<Job, "check" | "memory"> {
   const noted = {
     notes: {} as Readonly<Record<string, string>>,
     mayAsk: job.task.role === "code" || job.task.role === "repair",

@@ -15,11 +15,15 @@ export function replyTo(remark: Remark, outcome: Outcome): string | null {
   if (remark.commandOn !== undefined && ["pushed", "blocked"].includes(outcome.kind)) return null;
   const note = outcome.notes[remark.key];
   const quote = `> ${neutral(remark.by, 40)}: ${neutral(remark.text, 160)}`;
-  const parts = [!remark.thread && quote, note && sentence(note, 600), facts(remark, outcome)];
+  const parts = [
+    !remark.thread && quote,
+    note && sentence(note, 600),
+    outcomeText(remark, outcome),
+  ];
   return [replyMarker(remark), ...parts].filter(Boolean).join("\n\n");
 }
 
-function facts({ thread, key }: Remark, outcome: Outcome): string {
+function outcomeText({ thread, key }: Remark, outcome: Outcome): string {
   switch (outcome.kind) {
     case "pushed": {
       const { head, paths } = outcome;
@@ -46,12 +50,12 @@ function facts({ thread, key }: Remark, outcome: Outcome): string {
 export function remarkList({ remarks }: Run): readonly string[] {
   const lines = (remarks?.rounds ?? []).slice(-10).map(({ pull, remarks: all, outcome }) => {
     const by = neutral([...new Set(all.map((one) => one.by))].join(", "), 120);
-    return `- ${many(all.length, "comment")} by ${by} on #${pull}: ${stateOf(outcome)}`;
+    return `- ${many(all.length, "comment")} by ${by} on #${pull}: ${roundStateText(outcome)}`;
   });
   return lines.length === 0 ? [] : [["**Reviews:**", ...lines].join("\n")];
 }
 
-function stateOf(outcome: Outcome | undefined): string {
+function roundStateText(outcome: Outcome | undefined): string {
   if (!outcome) return "a new attempt is in progress";
   return outcome.kind === "pushed" ? `new commit ${shortSha(outcome.head)}` : "nothing was changed";
 }
@@ -69,7 +73,7 @@ export function fixProblem(run: Run, pull: number | undefined): string | null {
     : "Nothing was done: the run has no open pull request that Quorum could change.";
 }
 
-/** For a terminal and the log of a job. */
+/** The line for a terminal or a workflow job's log. */
 export const remarkLine = (event: RemarkEvent): string | null =>
   event.kind === "remarksRead" && event.remarks.length > 0
     ? `${many(event.remarks.length, "review comment")} on pull request #${event.pull}`

@@ -70,9 +70,10 @@ export function toppedUp(run: Run, i: number, promised: Sum): Run {
   });
 }
 
-// § A run's own limits on spending: those of its settings, unless a person raised them since.
-
-/** The limits in force, in dollars and tokens; null is no limit. */
+/**
+ * The limits of the settings, or what a person raised them to, in dollars and tokens. Null means no
+ * limit.
+ */
 export function budgetOf({ started, raises = [] }: Run): Config["budget"] {
   const inForce = { ...started.config.budget };
   for (const { limit, amount } of raises) inForce[limit] = amount;

@@ -13,7 +13,12 @@ export const liveChildren = (run: Run): readonly (readonly [number, Child])[] =>
     return state?.phase.kind === "child" && state.child ? [[i, state.child] as const] : [];
   });
 
-function forwarded(run: Run, i: number, child: Child, event: EventOf<"chosen" | "retried">): Run {
+function forwardCommand(
+  run: Run,
+  i: number,
+  child: Child,
+  event: EventOf<"chosen" | "retried">,
+): Run {
   const key = event.key ?? `${run.started.run}/${run.revision}`;
   const outbox = [...(child.outbox ?? []), { ...event, key }];
   return withUnitRevised(run, i, (s) => ({ ...s, child: continuing({ ...child, outbox }) }));
@@ -24,11 +29,11 @@ export function answerForwarded(run: Run, event: EventOf<"chosen">): Run {
   const found = liveChildren(run).find(([, { view }]) =>
     view?.needs?.questions.some(({ issue, unit }) => issue === event.issue && unit === event.unit),
   );
-  return found ? forwarded(run, ...found, event) : run;
+  return found ? forwardCommand(run, ...found, event) : run;
 }
 
 /** A child that was stopped with this run is resumed by `tellChild` instead. */
 export const retryForwarded = (run: Run, event: EventOf<"retried">): Run =>
   liveChildren(run)
     .filter(([, { view, told }]) => view?.needs?.retry && told === null)
-    .reduce((after, [i, child]) => forwarded(after, i, child, event), run);
+    .reduce((after, [i, child]) => forwardCommand(after, i, child, event), run);

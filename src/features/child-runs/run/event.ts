@@ -134,7 +134,7 @@ export interface OpenQuestion {
 }
 
 /** A command on its way to a descendant, which records it as an event. */
-type Forwarded = {
+type ForwardedCommand = {
   readonly at: Instant;
   readonly by: { readonly id: number; readonly login: string };
   readonly key: string;
@@ -172,7 +172,7 @@ export interface Child {
   /** It keeps to its own files and has a share by size. Absent in older journals. */
   readonly concurrent?: true;
   /** Commands that it has yet to receive. */
-  readonly outbox?: readonly Forwarded[];
+  readonly outbox?: readonly ForwardedCommand[];
 }
 
 /** A pull request of a child run whose work came to nothing: it is to be closed. */
@@ -183,8 +183,8 @@ export interface Dropped {
   readonly because: string;
 }
 
-/** Facts about the child run of one unit; those of an earlier attempt change nothing. */
-interface AboutChild {
+/** The fields of every event about a unit's child run. Events of an earlier attempt are ignored. */
+interface ChildEventFields {
   readonly at: Instant;
   /** Index into the plan's units. */
   readonly unit: number;
@@ -193,31 +193,31 @@ interface AboutChild {
 
 export type ChildEvent =
   /** The sub-issue is there: money is set aside for the child from now on. */
-  | (AboutChild & {
+  | (ChildEventFields & {
       readonly kind: "childNamed";
       readonly issue: number;
       /** What the parent's own calls in flight may take. */
       readonly promised: Sum;
       readonly concurrent?: true;
     })
-  | (AboutChild & {
+  | (ChildEventFields & {
       readonly kind: "childStarted";
       readonly run: RunId;
       /** Where the parent's run branch stood when the child began. */
       readonly base: Sha;
     })
-  | (AboutChild & {
+  | (ChildEventFields & {
       readonly kind: "childSeen";
       readonly view: ChildView;
-      /** As above; present if the child needs more budget. */
+      /** What the parent's own calls in flight may take; present if the child needs more budget. */
       readonly promised?: Sum;
       /** Keys of the commands that it received before it was read. */
       readonly delivered?: readonly string[];
     })
   /** The child was told to stop or continue with its parent, or that its parent is over. */
-  | (AboutChild & {
+  | (ChildEventFields & {
       readonly kind: "childTold";
       readonly order: "stopped" | "retried" | "failed";
     })
-  /** The pull request of an attempt that came to nothing is closed, whatever attempt it is now. */
-  | (AboutChild & { readonly kind: "childClosed"; readonly pull: number });
+  /** The pull request of a failed attempt was closed. The unit may be at a later attempt by now. */
+  | (ChildEventFields & { readonly kind: "childClosed"; readonly pull: number });

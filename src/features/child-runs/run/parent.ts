@@ -26,76 +26,75 @@ import { reasonsText } from "../../plan-edits/run/wishes.ts";
 import { specOfPart } from "../../specification/run.ts";
 import { budgetOf, childBudget, limitOf, measures, shareOf, toppedUp } from "./budget.ts";
 import type { ChildEvent, Parent, Progress } from "./event.ts";
-import * as child from "./unit.ts";
-import { baseOf, partsAhead, scopeOf } from "./unit.ts";
+import { baseOf, closed, isNews, named, partsAhead, scopeOf, seen, started, told } from "./unit.ts";
 
-const events = ["childNamed", "childStarted", "childSeen", "childTold", "childClosed"] as const;
+const eventKinds = ["childNamed", "childStarted", "childSeen", "childTold", "childClosed"] as const;
 
 export const isAboutChild = (event: Event): event is ChildEvent =>
-  events.some((kind) => kind === event.kind);
+  eventKinds.some((kind) => kind === event.kind);
 
 /** The run after a fact about a child; one about another attempt changes nothing. */
 export function aboutChild(run: Run, event: ChildEvent): Run {
   const before = run.units[event.unit];
   if (event.kind === "childClosed") {
-    return withUnitRevised(run, event.unit, (state) => child.closed(state, event));
+    return withUnitRevised(run, event.unit, (state) => closed(state, event));
   }
   if (before?.attempt !== event.attempt) return run;
-  const next = withUnit(run, event.unit, (state) => moved(run, state, event));
+  const next = withUnit(run, event.unit, (state) => applyToUnit(run, state, event));
   if (next === run) return run;
   const promised = event.kind === "childSeen" && event.promised;
   const after = promised ? toppedUp(next, event.unit, promised) : next;
   const now = after.units[event.unit];
-  const told = event.kind !== "childSeen" || child.isNews(before.child?.view ?? null, event.view);
-  const counted: Run = { ...after, spend: spent(after, before, now) };
+  const isVisible = event.kind !== "childSeen" || isNews(before.child?.view ?? null, event.view);
+  const counted: Run = { ...after, spend: spendAfter(after, before, now) };
   // What a finished child did not spend may be what the run's own calls waited for.
   return measures
     .filter((one) => now?.child?.concurrent && counted.spend.granted[one] < run.spend.granted[one])
-    .reduce((all, one) => unblocked(all, limitOf[one]), told ? revised(counted) : counted);
+    .reduce((all, one) => unblocked(all, limitOf[one]), isVisible ? revised(counted) : counted);
 }
 
-function moved(
+function applyToUnit(
   run: Run,
   state: UnitState,
   event: Exclude<ChildEvent, { readonly kind: "childClosed" }>,
 ): UnitState {
   switch (event.kind) {
     case "childNamed":
-      return child.named(
+      return named(
         state,
         event,
         shareOf(run, event.concurrent ? event.unit : null, event.promised),
       );
     case "childStarted":
-      return child.started(state, event);
+      return started(state, event);
     case "childSeen":
-      return child.seen(state, event, usesSandbox(run));
+      return seen(state, event, usesSandbox(run));
     case "childTold":
-      return child.told(state, event);
+      return told(state, event);
     default:
       return unreachable(event);
   }
 }
 
-const nothing: Sum = { microUsd: 0, tokens: 0 };
+const zeroSum: Sum = { microUsd: 0, tokens: 0 };
 
 /** A child that is in progress holds its grant; one that is over holds what it took. */
 function holdOf(state: UnitState | undefined): Sum {
-  if (!state?.child) return nothing;
+  if (!state?.child) return zeroSum;
   const { grant, view } = state.child;
   if (state.phase.kind === "child") return { ...grant, tokens: grant.tokens ?? 0 };
-  return view ?? nothing;
+  return view ?? zeroSum;
 }
 
-function spent(run: Run, before: UnitState, after: UnitState | undefined): Run["spend"] {
+function spendAfter(run: Run, before: UnitState, after: UnitState | undefined): Run["spend"] {
   const { spend } = run;
   const plus = (sum: Sum, from: Sum, to: Sum): Sum => ({
     microUsd: sum.microUsd + to.microUsd - from.microUsd,
     tokens: sum.tokens + to.tokens - from.tokens,
   });
   const granted = plus(spend.granted, holdOf(before), holdOf(after));
-  const [was, is] = [before.child?.view ?? nothing, after?.child?.view ?? nothing];
-  // What was set aside for calls to come is the child's now.
+  const [was, is] = [before.child?.view ?? zeroSum, after?.child?.view ?? zeroSum];
+  // The run cannot keep money reserved for its own calls that it has granted to a child.
   const reserved = Math.min(
     spend.reserved,
     Math.max(spend.spent, budgetOf(run).runUsd * 1e6 - granted.microUsd),
@@ -109,7 +108,7 @@ function spent(run: Run, before: UnitState, after: UnitState | undefined): Run["
   return { ...spend, reserved, granted, children, interruptedInChildren };
 }
 
-/** What should be running for a unit that a child run works. */
+/** The actions that are due for a unit that a child run implements. */
 export function childActions(run: Run, unit: number, state: UnitState): Timed[] {
   const { child: known, attempt } = state;
   if (known?.run) return [[{ kind: "pollChild", unit, attempt }, pollAt(run, known.seenAt)]];
@@ -120,10 +119,10 @@ export function childActions(run: Run, unit: number, state: UnitState): Timed[] 
 
 const pollAt = (run: Run, seenAt: Instant): Instant => seenAt + run.started.pace.lookMs;
 
-/** Pull requests that earlier child runs left, and that nothing can come of any more. */
+/** Closes the pull requests that failed child runs left behind. */
 export const childClosings = (run: Run): Timed[] =>
   run.plan.units.flatMap((planned, unit) => {
-    // A later child run may have brought the unit to its end: what the first one left is there yet.
+    // Merged units count too: a later child run may have succeeded while the first one's is open.
     const dropped = isChild(planned) || planned.duty ? (run.units[unit]?.dropped ?? []) : [];
     return dropped.map(({ attempt, pull }): Timed => {
       return [{ kind: "closeChild", unit, attempt, pull }, 0];
@@ -142,7 +141,9 @@ export function childOrders(run: Run): Timed[] {
   });
 }
 
-/** What is in a child's run branch must have been elected, or a person approves it. */
+/**
+ * A red flag if the child's run branch has commits that nobody elected, so a person must approve.
+ */
 export const childFlags = (state: UnitState | undefined): readonly string[] =>
   state?.child?.view?.touched === true ? ["somebody else pushed to the child run's branch"] : [];
 
@@ -161,7 +162,7 @@ export function branchOf(run: Run, i: number): string {
   return work === null ? unitBranch(run.started.run, planned) : runBranch(work);
 }
 
-/** The id of the child run of a unit's attempt: the same whoever asks, and however often. */
+/** The id is derived from unit and attempt, so starting a child twice starts the same run. */
 export function childRunId(run: Run, unit: number, attempt: number): RunId {
   const issue = run.units[unit]?.child?.issue;
   const { repository, run: id } = run.started;
@@ -169,9 +170,10 @@ export function childRunId(run: Run, unit: number, attempt: number): RunId {
   return runId(repository, issue, digest(`${id}/${unit}/${attempt}`).slice(0, 8));
 }
 
-// § How far a run is, counted over the units of all its descendants.
-
-/** A part without a brief is expected to split like the parts beside it that have one. */
+/**
+ * How far a run is, counted over the units of all its descendants. A part without a brief is
+ * expected to split like the parts beside it that have one.
+ */
 export function progressOf(run: Run): Progress {
   const sum = { merged: 0, units: 0, unsplit: 0, microUsd: 0, tokens: 0 };
   const parts = { actual: 0, expected: 0, pending: 0 };
@@ -198,12 +200,10 @@ export function progressOf(run: Run): Progress {
   return { ...sum, units: sum.units + Math.ceil(parts.pending * scale) };
 }
 
-// § The beginning of a child run: everything is frozen by its parent, whose authority it has.
-
 /**
- * The first event of a child. Its base is the parent's run branch, its own run branch goes there by
- * one pull request; it plans and votes by the parent's rules, within what the parent set aside. The
- * approval of the top run's brief covers it.
+ * The first event of a child run, with all its inputs frozen by the parent. It starts from the
+ * parent's run branch and returns there in one pull request. It plans and votes by the parent's
+ * rules, within its grant, and the approval of the top run's brief covers it.
  * @param issue the text that it works from; its number is the sub-issue's.
  */
 export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: Instant): Started {

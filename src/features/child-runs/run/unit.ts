@@ -1,4 +1,5 @@
-// The transitions of a unit that a child run implements. Once that is done, it counts as elected.
+// The transitions of a unit that a child run implements, which counts as elected once the child is
+// done, and the rules for which parts may work at the same time.
 import {
   isChild,
   owns as isClaimed,
@@ -17,12 +18,12 @@ import type { Run } from "../../../core/run/state.ts";
 import { blockedPhase, electedPhase, type UnitState } from "../../../core/run/unit/state.ts";
 import type { Child, ChildEvent, ChildView, Grant, Parent } from "./event.ts";
 
-type Of<K extends ChildEvent["kind"]> = Extract<ChildEvent, { readonly kind: K }>;
+type ChildEventOf<K extends ChildEvent["kind"]> = Extract<ChildEvent, { readonly kind: K }>;
 
-/** Its issue is there, and money is set aside. */
+/** The child's issue exists, and its share of the budget is set aside. */
 export function named(
   state: UnitState,
-  { issue, at, concurrent }: Of<"childNamed">,
+  { issue, at, concurrent }: ChildEventOf<"childNamed">,
   grant: Grant,
 ): UnitState {
   if (state.phase.kind !== "child" || state.child !== null) return state;
@@ -33,13 +34,23 @@ export function named(
   };
 }
 
-export function started(state: UnitState, { run, base, at }: Of<"childStarted">): UnitState {
+export function started(
+  state: UnitState,
+  { run, base, at }: ChildEventOf<"childStarted">,
+): UnitState {
   if (state.phase.kind !== "child" || state.child === null || state.child.run) return state;
   return { ...state, child: { ...state.child, run, base, seenAt: at } };
 }
 
-/** @param checks whether units are verified in the sandbox: then so was every one of the child. */
-export function seen(state: UnitState, event: Of<"childSeen">, checks: boolean): UnitState {
+/**
+ * Records a poll of the child.
+ * @param checks whether units are verified in the sandbox. If so, the child's units were too.
+ */
+export function seen(
+  state: UnitState,
+  event: ChildEventOf<"childSeen">,
+  checks: boolean,
+): UnitState {
   const { child } = state;
   if (state.phase.kind !== "child" || child === null || child.base === null) return state;
   const { view, at, delivered = [] } = event;
@@ -57,7 +68,7 @@ export function seen(state: UnitState, event: Of<"childSeen">, checks: boolean):
   return { ...after, ...described, phase: { ...electedPhase(null), verifiedOnto, push } };
 }
 
-export function told(state: UnitState, { order }: Of<"childTold">): UnitState {
+export function told(state: UnitState, { order }: ChildEventOf<"childTold">): UnitState {
   if (state.child === null || state.child.told === "failed") return state;
   return { ...state, child: { ...state.child, told: order === "retried" ? null : order } };
 }
@@ -68,27 +79,29 @@ export function gaveUp(state: UnitState, cause: string): UnitState {
   const pull = state.pull ?? state.child?.view?.pull ?? null;
   const known = pull === null || state.dropped.some((one) => one.pull === pull);
   const more = known ? [] : [{ attempt: state.attempt, pull, because: cause }];
-  return { ...blocked(state, cause), child, dropped: [...state.dropped, ...more] };
+  return { ...blockPart(state, cause), child, dropped: [...state.dropped, ...more] };
 }
 
-/** A pull request that came to nothing is closed. */
-export function closed(state: UnitState, { pull }: Of<"childClosed">): UnitState {
+/** Forgets a dropped pull request once it is closed. */
+export function closed(state: UnitState, { pull }: ChildEventOf<"childClosed">): UnitState {
   const dropped = state.dropped.filter((one) => one.pull !== pull);
   return dropped.length === state.dropped.length ? state : { ...state, dropped };
 }
 
-/** CI is red on what it made: once it may be CI's fault, then it is given up. */
+/**
+ * The first red CI may be CI's own fault and only blocks the unit. The second gives the child up.
+ */
 export function red(state: UnitState, cause: string): UnitState {
   if (state.child === null || state.child.reds > 0) return gaveUp(state, cause);
-  return { ...blocked(state, cause), child: { ...state.child, reds: 1 } };
+  return { ...blockPart(state, cause), child: { ...state.child, reds: 1 } };
 }
 
-const blocked = (state: UnitState, cause: string): UnitState => ({
+const blockPart = (state: UnitState, cause: string): UnitState => ({
   ...state,
   phase: blockedPhase(cause),
 });
 
-/** Another child run where the last one came to nothing, else its work is built again. */
+/** Starts another child run if the last one was given up. Otherwise its work is built again. */
 export function retried(state: UnitState): UnitState {
   if (state.phase.kind !== "blocked") return state;
   if (state.child !== null && !state.child.spent) return { ...state, phase: electedPhase(null) };
@@ -97,7 +110,7 @@ export function retried(state: UnitState): UnitState {
   return { ...rest, ...fresh, phase: { kind: "child" } };
 }
 
-/** Whether a person reads anything new in it. */
+/** Whether the status comment would show anything new. */
 export const isNews = (before: ChildView | null, after: ChildView): boolean =>
   before?.standing !== after.standing ||
   (after.standing !== "working" && before.because !== after.because) ||
@@ -107,14 +120,14 @@ export const isNews = (before: ChildView | null, after: ChildView): boolean =>
   before.progress?.units !== after.progress?.units ||
   JSON.stringify(before.needs) !== JSON.stringify(after.needs);
 
-/** The child is about to get what it waited for, from a poll that is due now. */
+/** Shows the child as working and makes a poll due, which delivers what the child waits for. */
 export function continuing(child: Child): Child {
   if (child.view === null) return child;
   const { shortfall: _met, ...view } = child.view;
   return { ...child, seenAt: 0, view: { ...view, standing: "working", because: "resuming" } };
 }
 
-// § Which parts work at the same time, and which files each may write so that they cannot conflict.
+// Which parts work at the same time, and which files each may write so that they cannot conflict.
 
 /** About what one election asks for at once. */
 const samplesPerPart = 4;
@@ -143,7 +156,7 @@ export function partsAhead(run: Run, i: number): readonly number[] {
 }
 
 /** Units that neither wait for this one nor are waited for. */
-function beside(plan: Plan, unit: number): readonly Unit[] {
+function unitsBeside(plan: Plan, unit: number): readonly Unit[] {
   const ancestors = ancestorsOf(plan) ?? [];
   return plan.units.filter(
     (_, j) => j !== unit && !ancestors[unit]?.has(j) && !ancestors[j]?.has(unit),
@@ -151,13 +164,13 @@ function beside(plan: Plan, unit: number): readonly Unit[] {
 }
 
 /**
- * Where part `i` starts: at the head, less the latest merges of parts independent of it. So
- * it reads and tests the same files whether it started beside them or had to wait for a place.
+ * The commit on which part `i` starts: the head without the latest merges of independent parts. The
+ * part then reads and tests the same files whether it started beside them or had to wait.
  */
 export function baseOf({ plan, units, branch }: Run, i: number, head: Sha): Sha {
   const part = plan.units[i];
   if (!part || units[i]?.attempt !== 1 || branch.foreign.length > 0) return head;
-  const peers = beside(plan, i).filter((other) => areIndependent(part, other));
+  const peers = unitsBeside(plan, i).filter((other) => areIndependent(part, other));
   const merges = peers.flatMap((peer) => {
     const state = units[plan.units.indexOf(peer)];
     const isOwnWork = state?.child?.concurrent && !state.child.view?.manual && !state.manual;
@@ -170,7 +183,7 @@ export function baseOf({ plan, units, branch }: Run, i: number, head: Sha): Sha 
 /** What the child run of part `i` may write, and how many parts of its own may work at once. */
 export function scopeOf(run: Run, i: number): Pick<Parent, "owns" | "taken" | "width"> {
   const { plan, started } = run;
-  const [part, others] = [plan.units[i], beside(plan, i)];
+  const [part, others] = [plan.units[i], unitsBeside(plan, i)];
   const peers = others.filter((other) => part && areIndependent(part, other)).length;
   const owns = part && peers > 0 ? pathsOf(part) : started.parent?.owns;
   const taken = [...new Set([...(started.parent?.taken ?? []), ...others.flatMap(pathsOf)])];
@@ -192,7 +205,7 @@ export function isOthers({ started: { parent }, plan, units }: Run, path: string
       isDeclared(part) &&
       units[j]?.phase.kind !== "merged" &&
       isClaimed(pathsOf(part), path) &&
-      beside(plan, i).includes(part),
+      unitsBeside(plan, i).includes(part),
   );
 }
 

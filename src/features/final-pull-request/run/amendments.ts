@@ -1,7 +1,7 @@
 // Amendments: units whose commit goes straight onto the branch of the final pull request.
 import { codePathsOf, emptyLists, lastNumber, type Unit } from "../../../core/brief/brief.ts";
 import type { Check } from "../../../core/gate/checks.ts";
-import type { Sha } from "../../../core/kernel.ts";
+import { shortSha, type Sha } from "../../../core/kernel.ts";
 import { blocked } from "../../../core/run/control.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { openUnits, planned, released, revised, withUnit } from "../../../core/run/unit/plan.ts";
@@ -50,7 +50,7 @@ export function amended(before: Run, feedback: Feedback): Run {
     const cause = `${what}; no attempt is left to fix this (\`limits.attemptsMax\`)`;
     return problem ? blockForProblem(run, cause) : blocked(run, cause);
   }
-  const unit = unitFor(run, feedback);
+  const unit = amendmentUnitOf(run, feedback);
   const state = {
     ...unitAtStart(unit, left),
     evidence: evidence ? [evidence] : [],
@@ -66,15 +66,16 @@ export function amended(before: Run, feedback: Feedback): Run {
     amendments: { from, attempts, ...(merges && { merges }) },
   };
   const plan = { ...run.plan, units: [...run.plan.units, unit] };
-  // A new brief could only restate a failure or a review.
+  // An amendment for a failure or a review gets no new brief, which could only restate them.
   const states = [
     ...run.units,
     { ...state, rebriefed: (problem ?? feedback.byPerson) !== undefined },
   ];
-  return openUnits(revised(planned(amending, plan, states)));
+  const extended = planned(amending, plan, states);
+  return openUnits(revised(extended));
 }
 
-function unitFor({ plan, units }: Run, { title, asks, files = [] }: Feedback): Unit {
+function amendmentUnitOf({ plan, units }: Run, { title, asks, files = [] }: Feedback): Unit {
   const winners = units.flatMap(({ phase }) => (phase.kind === "merged" ? (phase.won ?? []) : []));
   const ownTests = [
     ...plan.units.flatMap(({ tests }) => tests),
@@ -101,11 +102,11 @@ function unitFor({ plan, units }: Run, { title, asks, files = [] }: Feedback): U
 /** CI failed on the head of the final pull request. What a person pushed is theirs to fix. */
 export function ciFailed(run: Run, because: string, failed: readonly Check[]): Run {
   const { head, foreign } = run.branch;
-  const place = `#${run.final?.pull ?? ""} at ${head?.slice(0, 12) ?? ""}`;
+  const place = `#${run.final?.pull ?? ""} at ${shortSha(head ?? "")}`;
   const problem = { kind: "ci", because: `CI is red on ${place}: ${because}` } as const;
-  const seen = { ...run, redChecks: failed };
-  if (foreign[0] === head) return halted(seen, problem);
-  return amended(seen, {
+  const red = { ...run, redChecks: failed };
+  if (foreign[0] === head) return halted(red, problem);
+  return amended(red, {
     title: "Fix the failing checks",
     asks: "The change for the issue is made, but CI fails on it. Fix the cause, and nothing else.",
     evidence: [problem.because, ...failed.map(tailOf)].join("\n"),
@@ -133,7 +134,7 @@ function blockForProblem(before: Run, cause: string): Run {
     : run;
 }
 
-/** The problem is gone: a block for it ends, and so does the amendment for it. */
+/** Also lifts the block and withdraws the amendment that the problem caused. */
 export function relieved(run: Run, because: string): Run {
   const { problem, ...rest } = run;
   if (!problem) return run;
@@ -150,15 +151,12 @@ export function withdrawn(run: Run, because: string): Run {
   return run.units.reduce((after, state, i) => {
     if (!isAmendment(run, i) || state.phase.kind === "merged") return after;
     const ended = { ...state, skipped: because, phase: { ...phase, head, commit: head } };
-    return settled(
-      withUnit(after, i, () => ended),
-      i,
-      head,
-    );
+    const skipped = withUnit(after, i, () => ended);
+    return settled(skipped, i, head);
   }, run);
 }
 
-/** An amendment has ended, and its attempts count. */
+/** Counts the attempts of an amendment that has ended, and releases its unit. */
 export function settled(run: Run, i: number, head: Sha): Run {
   const { from = i, attempts = 0 } = run.amendments ?? {};
   const { attempt = 1, attemptsMax = 0 } = run.units[i] ?? {};

@@ -45,7 +45,7 @@ export function watchedPull(run: Run): number | null {
   return isPolled ? null : (units[0]?.pull ?? null);
 }
 
-/** After a person's command, the pull request is read again at once. */
+/** Makes the next poll due at once, as after a person's command. */
 export const rewatched = (run: Run, since: Instant): Run =>
   watchedPull(run) === null ? run : { ...run, watch: { ...run.watch, at: 0, since } };
 

@@ -1,4 +1,5 @@
-// The actions that are due for the final pull request, from when it is ready until it is merged.
+// The actions that are due for the final pull request from when it is ready until it is merged:
+// polls, updates from the base branch, and its gate.
 import { awaitsCi, type Excuse } from "../../../core/gate/checks.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { Timed } from "../../../core/run/action.ts";
@@ -24,10 +25,10 @@ export function reviewActions(run: Run): Timed[] {
   }
   const gate = gateDue(run);
   const gating: Timed[] = gate === null ? [] : [[{ kind: "gateFinal", pull, head, gate }, 0]];
-  return [poll, ...gating, ...(phase.kind === "review" ? work(run, head) : [])];
+  return [poll, ...gating, ...(phase.kind === "review" ? updateActions(run, head) : [])];
 }
 
-function work({ review }: Run, head: Sha): Timed[] {
+function updateActions({ review }: Run, head: Sha): Timed[] {
   if (review?.update) {
     const { base, common, isVerified } = review.update;
     const merge = { base, common };
@@ -49,12 +50,12 @@ function pollAt(run: Run): Instant {
   const waitMs = Math.min(Math.max(watch.at - watch.since, looksMin * lookMs), looksMax * lookMs);
   const isRunning = phase.kind === "review" && ci?.head === branch.head && isCiRunning(run);
   const forCi = isRunning ? nextPollAt(run, ci, ci.since) : Infinity;
-  // A poll may read no more than the state, and must not be due again at once.
+  // A poll may read only the state and leave CI unread. The next must not be due at once then.
   const soonest = watch.at + Math.ceil(lookMs / 8);
   return Math.max(soonest, Math.min(watch.at + waitMs, forCi, updateAt(run)));
 }
 
-/** Whether the next poll is near and will find something without an event telling of it. */
+/** Whether a poll is due soon and will find something that no webhook announces. */
 export function awaitsPoll(run: Run): boolean {
   const { phase, branchCi, branch } = run;
   if (phase.kind !== "review") return false;
@@ -62,14 +63,17 @@ export function awaitsPoll(run: Run): boolean {
   return isConfirming || (updateAt(run) < Infinity && updateAt(run) === settledAt(run));
 }
 
-/** A merge closes the issue, which stops the run. Nobody is told so before it is looked up. */
+/**
+ * A merge closes the issue, which stops the run. So a stop is not reported before a poll has shown
+ * whether the pull request was merged.
+ */
 export const mayBeMerged = (run: Run): boolean =>
   run.phase.kind === "stopped" &&
   run.watch?.at === 0 &&
   watchedPull(run) !== null &&
   !run.retries.has("pollFinal");
 
-// § When the base branch is merged into the final pull request. Every update runs CI again and may
+// When the base branch is merged into the final pull request. Every update runs CI again and may
 // dismiss approvals, so only one that a merge depends on is made at once.
 
 /** With GitHub's pace: the base is still for 1 minute, or has been moving for 10. */
@@ -77,10 +81,10 @@ const [settleLooks, burstLooks] = [0.5, 5];
 /** With GitHub's pace: the time between two updates doubles from 1 hour to 1 day. */
 const [gapLooks, gapLooksMax] = [30, 720];
 
-/** Infinity where no update is wanted as things stand. */
+/** When to merge the base branch in next; Infinity if no update is wanted. */
 export function updateAt(run: Run): Instant {
   const { review, started } = run;
-  if (!review?.base || !isWanted(run)) return Infinity;
+  if (!review?.base || !isUpdateWanted(run)) return Infinity;
   const { base, updates } = review;
   const settled = settledAt(run);
   if (base.blocksMerge || updates === null || fixesCi(run)) return settled;
@@ -95,7 +99,7 @@ function settledAt({ review, started: { pace } }: Run): Instant {
   return Math.ceil(Math.min(movedAt + settleLooks * pace.lookMs, since + burstLooks * pace.lookMs));
 }
 
-function isWanted(run: Run): boolean {
+function isUpdateWanted(run: Run): boolean {
   const { review, started, phase, branch } = run;
   if (!review?.base || phase.kind !== "review" || review.update) return false;
   const { base, updates, verified, first, approvedBy } = review;
@@ -122,9 +126,10 @@ export function isCiRunning({ branchCi: ci, branch, started }: Run): boolean {
 export const excuseOf = ({ branchCi, branch }: Run): Excuse | undefined =>
   branchCi?.head === branch.head ? branchCi?.excused : undefined;
 
+/** Whether the base branch has a fix for the checks that fail, so that an update brings it in. */
 export const fixesCi = (run: Run): boolean => excuseOf(run)?.fixedAt !== undefined;
 
-// § What the gate says of the final pull request's head after it became ready.
+// What the gate says of the final pull request's head after it became ready.
 
 /**
  * - failed: CI or the sandbox failed, or the base branch does not merge
@@ -137,7 +142,7 @@ export const fixesCi = (run: Run): boolean => excuseOf(run)?.fixedAt !== undefin
 type Standing = "failed" | "waiting" | "unapproved" | "unjudged" | "passed" | "unreviewed";
 
 export function standingOf(run: Run): Standing {
-  const standing = checked(run);
+  const standing = standingByChecks(run);
   const allowsMerge = standing === "passed" || standing === "unjudged";
   return allowsMerge && approvalsMissing(run) > 0 ? "unreviewed" : standing;
 }
@@ -171,7 +176,7 @@ export function amendmentFlags(run: Run): readonly string[] {
   return [...new Set(flags)];
 }
 
-function checked(run: Run): Standing {
+function standingByChecks(run: Run): Standing {
   const { review, branch, branchCi, problem, phase } = run;
   if (problem?.head === branch.head) return "failed";
   const isVerified = review?.verified.head === branch.head;
@@ -198,7 +203,7 @@ function gateDue(run: Run): string | null {
   const { review, branch, branchCi } = run;
   if (!review || isFirstGate(run)) return null;
   const gate = `${branch.head ?? ""}:${standingOf(run)}`;
-  // After a retry, CI is read before a result is taken back.
+  // After a retry, the posted gate stays until CI has been read again.
   const isUnread = branchCi === null && review.gate?.startsWith(`${branch.head ?? ""}:`);
   return gate === review.gate || (isUnread && !run.problem) ? null : gate;
 }

@@ -18,7 +18,7 @@ export interface Review {
   readonly approvedBy: readonly string[];
   /** The latest gate, as `head:conclusion`; null while the first one stands. */
   readonly gate: string | null;
-  /** How many units the description tells of. */
+  /** How many units the description covers. */
   readonly described: number;
   /** When Quorum last pushed to it or reopened it: reads may lag behind that. */
   readonly wroteAt: Instant;
@@ -50,7 +50,7 @@ export interface Watch {
   readonly isClosed?: true;
 }
 
-/** Something is wrong with one head of the pull request. A push by a person ends it. */
+/** Something is wrong with one head of the pull request. A push by a person clears it. */
 export interface Problem {
   readonly head: Sha;
   readonly kind: "ci" | "sandbox" | "base";
@@ -63,7 +63,7 @@ export interface Amendments {
   readonly from: number;
   /** Their attempts since a person last acted. */
   readonly attempts: number;
-  /** The one in progress completes this merge. */
+  /** The merge of the base branch that the amendment in progress completes. */
   readonly merges?: Merge;
 }
 

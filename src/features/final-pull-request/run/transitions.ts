@@ -1,6 +1,6 @@
 // How events about the final pull request change a run that follows it.
 import { awaitsStart, readingOf } from "../../../core/gate/checks.ts";
-import { unreachable, type Instant, type Sha } from "../../../core/kernel.ts";
+import { type Instant, type Sha, shortSha, unreachable } from "../../../core/kernel.ts";
 import { continued } from "../../../core/run/control.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { withSilentCi } from "../../../core/run/schedule.ts";
@@ -20,7 +20,7 @@ import { afresh } from "./begin.ts";
 import { fixesCi, standingOf, updateAt } from "./next.ts";
 import type { Conflict, Found, Merge, Review, ReviewEvent } from "./state.ts";
 
-const kinds = [
+const eventKinds = [
   "finalLooked",
   "finalVerified",
   "finalPushed",
@@ -29,36 +29,37 @@ const kinds = [
   "finalReopened",
 ];
 
-export const isAboutReview = (event: Event): event is ReviewEvent => kinds.includes(event.kind);
+export const isAboutReview = (event: Event): event is ReviewEvent =>
+  eventKinds.includes(event.kind);
 
 export function aboutReview(run: Run, event: ReviewEvent): Run {
   if (isOver(run)) return run;
   switch (event.kind) {
     case "finalLooked":
-      return looked(run, event);
+      return applyPoll(run, event);
     case "finalVerified":
-      return finalVerified(run, event);
+      return applyVerification(run, event);
     case "finalPushed":
-      return pushed(run, event);
+      return applyPush(run, event);
     case "updateRefused":
       return giveUpUpdate(run, event);
     case "finalGated":
-      return withReview(run, { gate: event.gate, described: event.described });
+      return withReadyFinal(run, { gate: event.gate, described: event.described });
     case "finalReopened": {
       const { at, pull } = event;
       const after = { ...run, final: { pull, draft: false }, watch: { at: 0, since: at } };
-      return revised(withReview(after, { wroteAt: at }));
+      return revised(withReadyFinal(after, { wroteAt: at }));
     }
     default:
       return unreachable(event);
   }
 }
 
-const withReview = (run: Run, change: Partial<Review>): Run =>
+const withReadyFinal = (run: Run, change: Partial<Review>): Run =>
   run.review ? { ...run, review: { ...run.review, ...change } } : run;
 
-function looked(run: Run, { at, pull, state, from, found }: EventOf<"finalLooked">): Run {
-  if (state === "merged") return finalMerged(run, pull);
+function applyPoll(run: Run, { at, pull, state, from, found }: EventOf<"finalLooked">): Run {
+  if (state === "merged") return finishMergedRun(run, pull);
   const { phase, review } = run;
   const watch = { at, since: run.watch?.since ?? at };
   // Before it is ready, a closed pull request is left to the actions that open it.
@@ -76,11 +77,11 @@ function looked(run: Run, { at, pull, state, from, found }: EventOf<"finalLooked
   const open = isReopened
     ? continued(revised({ ...run, phase: phase.resume, watch: { at, since: at } }))
     : { ...run, watch };
-  return found && from === run.branch.head ? seen(open, found, at) : open;
+  return found && from === run.branch.head ? applyReading(open, found, at) : open;
 }
 
-/** Whatever was in progress is no longer needed. */
-function finalMerged(run: Run, pull: number): Run {
+/** Ends the run. Units that are still in progress are no longer needed. */
+function finishMergedRun(run: Run, pull: number): Run {
   const before = withdrawn(run, `#${pull} was merged first`);
   const units = before.units.map((state) => {
     const { phase, branch: head, pushedWon: won = null } = state;
@@ -93,14 +94,15 @@ function finalMerged(run: Run, pull: number): Run {
   return revised({ ...before, ...all, final, phase: { kind: "done" } });
 }
 
-function seen(before: Run, found: Found, at: Instant): Run {
+function applyReading(before: Run, found: Found, at: Instant): Run {
   const { head, base, approvedBy } = found;
   const moved = head === before.branch.head ? before : pushedByPerson(before, head, at);
   const known = moved.review?.base;
   const wasBehind = known && known.head === head && known.common !== known.base;
   const movedAt = known?.base === base.base ? known.movedAt : at;
   const reading = { ...base, movedAt, since: wasBehind ? known.since : at };
-  const read = withCi(withReview(moved, { base: reading, approvedBy }), found, at);
+  const compared = withReadyFinal(moved, { base: reading, approvedBy });
+  const read = withCi(compared, found, at);
   const isNews =
     standingOf(read) !== standingOf(before) ||
     base.commits.length !== (known?.commits.length ?? 0) ||
@@ -112,7 +114,9 @@ function seen(before: Run, found: Found, at: Instant): Run {
     return ciFailed(run, found.ci.because, found.ci.failed);
   }
   if (updateAt(run) > at) return run;
-  return withReview(run, { update: { base: base.base, common: base.common, isVerified: false } });
+  return withReadyFinal(run, {
+    update: { base: base.base, common: base.common, isVerified: false },
+  });
 }
 
 function withCi(run: Run, { head, ci }: Found, at: Instant): Run {
@@ -129,11 +133,14 @@ function withCi(run: Run, { head, ci }: Found, at: Instant): Run {
 export function pushedByPerson(run: Run, head: Sha, at: Instant): Run {
   if (head === run.branch.head) return run;
   const moved = { ...run, branch: movedBy(run.branch, head), watch: { at: 0, since: at } };
-  const after = relieved(withReview(moved, { update: null, approvedBy: [] }), "a person pushed");
+  const after = relieved(
+    withReadyFinal(moved, { update: null, approvedBy: [] }),
+    "a person pushed",
+  );
   return revised(afresh(after));
 }
 
-function pushed(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run {
+function applyPush(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run {
   const { problem: _fixed, review, ...rest } = before;
   const merge = unit === null ? review?.update : before.amendments?.merges;
   const times = (review?.updates?.times ?? 0) + 1;
@@ -153,12 +160,12 @@ function pushed(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run {
   return settled(ended, unit, head);
 }
 
-// § What follows from a verification of the final pull request: of an update, or of a person's push.
+// What follows from verifying an update, or a person's push.
 
-type Verified = EventOf<"finalVerified">;
+type VerifiedEvent = EventOf<"finalVerified">;
 
 /** A result for another head, or one that arrives while the run is halted, is dropped. */
-function finalVerified(run: Run, event: Verified): Run {
+function applyVerification(run: Run, event: VerifiedEvent): Run {
   const { review, phase, branch } = run;
   const { at, head, base, verdict, because } = event;
   if (!review || phase.kind !== "review" || head !== branch.head) return run;
@@ -166,7 +173,7 @@ function finalVerified(run: Run, event: Verified): Run {
   if (update === null) {
     if (review.verified.head === head) return run;
     if (verdict === "failed") {
-      const cause = `the sandbox fails on #${run.final?.pull ?? ""} at ${head.slice(0, 12)}`;
+      const cause = `the sandbox fails on #${run.final?.pull ?? ""} at ${shortSha(head)}`;
       return halted(run, { kind: "sandbox", because: `${cause}: ${because}` });
     }
     const verified = { head, ...(verdict === "inconclusive" && { doubt: because }) };
@@ -176,11 +183,11 @@ function finalVerified(run: Run, event: Verified): Run {
   if (verdict === "passed") {
     return { ...run, review: { ...review, update: { ...update, isVerified: true } } };
   }
-  // This head of the base is not tried again: a base whose own tests are broken moves soon.
+  // This head of the base is not tried again. If its own tests are broken, a fix will move it soon.
   const updates = { times: (review.updates?.times ?? 0) + 1, at, base };
   if (verdict === "inconclusive") return { ...run, review: { ...review, update: null, updates } };
   const ended = { ...run, review: { ...review, update: null } };
-  return failedUpdate(ended, { base, common: update.common }, event);
+  return handleFailedUpdate(ended, { base, common: update.common }, event);
 }
 
 /** A person is asked only for an update without which the pull request cannot be merged. */
@@ -198,7 +205,11 @@ function giveUpUpdate(run: Run, { at, head, base }: EventOf<"updateRefused">): R
   return halted(ended, { kind: "base", because });
 }
 
-function failedUpdate(run: Run, merges: Merge, { because, conflicts = [] }: Verified): Run {
+function handleFailedUpdate(
+  run: Run,
+  merges: Merge,
+  { because, conflicts = [] }: VerifiedEvent,
+): Run {
   const [pull, base] = [`#${run.final?.pull ?? ""}`, run.started.base.branch];
   const files = conflicts.map(({ path }) => path);
   const cause =
@@ -206,9 +217,9 @@ function failedUpdate(run: Run, merges: Merge, { because, conflicts = [] }: Veri
       ? `${pull} conflicts with ${base} in ${files.slice(0, 20).join(", ")}`
       : `the sandbox fails on ${pull} once ${base} is merged into it: ${because}`;
   const problem = { kind: "base", because: cause } as const;
-  if (files.length === 0) return amended(run, { ...adapting(base, cause), problem, merges });
+  if (files.length === 0) return amended(run, { ...requestToAdapt(base, cause), problem, merges });
   if (!isForAgents(run, conflicts)) return halted(run, problem);
-  const feedback = resolving(base, `${cause}\n${because}`);
+  const feedback = requestToResolve(base, `${cause}\n${because}`);
   return amended(run, { ...feedback, files, conflicts: files, problem, merges });
 }
 
@@ -218,7 +229,7 @@ const isForAgents = ({ started }: Run, conflicts: readonly Conflict[]): boolean 
   conflicts.some(({ by }) => by === "code") &&
   conflicts.length <= started.config.limits.filesPerUnitMax;
 
-const adapting = (base: string, evidence: string): Feedback => ({
+const requestToAdapt = (base: string, evidence: string): Feedback => ({
   title: `Merge ${base} and adapt to it`,
   asks:
     "The change for the issue is made, and newer work of others was merged with it. Together " +
@@ -226,7 +237,7 @@ const adapting = (base: string, evidence: string): Feedback => ({
   evidence,
 });
 
-const resolving = (base: string, evidence: string): Feedback => ({
+const requestToResolve = (base: string, evidence: string): Feedback => ({
   title: `Merge ${base} and resolve the conflicts`,
   asks:
     "The change for the issue was merged with newer work of others. Where both changed the same " +

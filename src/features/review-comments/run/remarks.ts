@@ -15,9 +15,9 @@ export type Outcome = { readonly notes: Readonly<Record<string, string>> } & (
 export interface Round {
   readonly pull: number;
   readonly remarks: readonly Remark[];
-  /** Absent while it waits for its turn. */
+  /** Absent until an attempt starts for it. */
   readonly unit?: number;
-  /** What the unit had pushed, and its phase if nothing was wrong with that; until the outcome. */
+  /** Kept until the outcome: what the unit had pushed, and its phase unless that was blocked. */
   readonly before?: { readonly won: Won | null; readonly phase: ElectedPhase | null };
   readonly outcome?: Outcome;
   /** How many of the remarks have the reply for this outcome. */
@@ -63,16 +63,16 @@ export type RemarkEvent = { readonly at: Instant } & (
 /** Whether its attempt is to come, is in progress, or waits for a retry. */
 export const isOpen = ({ outcome }: Round): boolean => (outcome?.kind ?? "blocked") === "blocked";
 
-interface Holder {
+interface RunWithRemarks {
   readonly remarks?: Remarks;
 }
 
 /** The rounds that the attempt in progress at a unit answers. */
-export const openRounds = ({ remarks }: Holder, unit: number): readonly Round[] =>
+export const openRounds = ({ remarks }: RunWithRemarks, unit: number): readonly Round[] =>
   remarks?.rounds.filter((round) => round.unit === unit && isOpen(round)) ?? [];
 
 /** Whether reviewers have asked for something on a pull request that has no outcome yet. */
-export const awaitsRound = ({ remarks }: Holder, pull: number | null): boolean =>
+export const awaitsRound = ({ remarks }: RunWithRemarks, pull: number | null): boolean =>
   remarks !== undefined &&
   [...remarks.gathering, ...remarks.rounds.filter((one) => isOpen(one))].some(
     (one) => one.pull === pull,

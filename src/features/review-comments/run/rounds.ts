@@ -1,4 +1,4 @@
-// How reviews and `/quorum fix` become rounds, and the actions that read and answer them.
+// How reviews and `/quorum fix` become rounds of remarks, and how an attempt answers each round.
 import { isChild } from "../../../core/brief/brief.ts";
 import type { Won } from "../../../core/election/winner.ts";
 import type { Timed } from "../../../core/run/action.ts";
@@ -18,13 +18,14 @@ import { isOpen, type Outcome, type RemarkEvent, type Remarks, type Round } from
 const [quietLooks, gatherLooks] = [0.5, 2.5];
 const remarksPerRound = 20;
 
-const none: Remarks = { seen: [], gathering: [], rounds: [] };
-const kinds = ["reviewsSeen", "remarksRead", "remarkAnswered"];
+const noRemarks: Remarks = { seen: [], gathering: [], rounds: [] };
+const eventKinds = ["reviewsSeen", "remarksRead", "remarkAnswered"];
 
-export const isAboutRemarks = (event: Event): event is RemarkEvent => kinds.includes(event.kind);
+export const isAboutRemarks = (event: Event): event is RemarkEvent =>
+  eventKinds.includes(event.kind);
 
 export function aboutRemarks(run: Run, event: RemarkEvent): Run {
-  const known = run.remarks ?? none;
+  const known = run.remarks ?? noRemarks;
   if (event.kind === "remarkAnswered") {
     const round = known.rounds[event.round];
     if (round?.outcome?.kind !== event.outcome || round.replied !== event.nth) return run;
@@ -44,11 +45,11 @@ export function aboutRemarks(run: Run, event: RemarkEvent): Run {
   // A poll may have seen another review while these were read.
   const left = reviews.filter((id) => !event.reviews.includes(id));
   const gathering = left.length > 0 ? [...others, { pull, reviews: left, since: at, at }] : others;
-  return queued({ ...run, remarks: { ...known, seen, gathering } }, pull, event.remarks);
+  return queueRounds({ ...run, remarks: { ...known, seen, gathering } }, pull, event.remarks);
 }
 
-function queued(run: Run, pull: number, given: readonly Remark[]): Run {
-  const known = run.remarks ?? none;
+function queueRounds(run: Run, pull: number, given: readonly Remark[]): Run {
+  const known = run.remarks ?? noRemarks;
   const taken = new Set(known.rounds.flatMap(({ remarks }) => remarks.map(({ key }) => key)));
   const fresh = given.filter(({ key }) => !taken.has(key));
   const added = Array.from({ length: Math.ceil(fresh.length / remarksPerRound) }, (_, i): Round => {
@@ -66,13 +67,13 @@ export function fixablePulls(run: Run): readonly number[] {
   return isFinal && run.final ? [run.final.pull] : units;
 }
 
-/** On the issue, it is about the run's only open pull request. */
+/** Queues `/quorum fix` as a round. On the issue, it refers to the only open pull request. */
 export function fixRequested(run: Run, event: EventOf<"fixRequested">): Run {
   const { by, text, at, key = String(at) } = event;
   const [pull, ...more] = fixablePulls(run).filter((one) => one === (event.pull ?? one));
   if (pull === undefined || more.length > 0) return run;
   const commandOn = event.pull ?? run.started.issue.number;
-  return queued(run, pull, [{ key: `fix ${key}`, by: by.login, text, commandOn }]);
+  return queueRounds(run, pull, [{ key: `fix ${key}`, by: by.login, text, commandOn }]);
 }
 
 export function remarkActions(run: Run): Timed[] {
@@ -89,35 +90,42 @@ export function remarkActions(run: Run): Timed[] {
   return [...reads, ...replies];
 }
 
-// § Starts the attempt that answers a round of remarks, and notes what came of it.
+// Starts the attempt that answers a round of remarks, and notes what came of it.
 
-/** The run after everything that follows from its rounds. Applied after each event. */
+/**
+ * Settles the rounds whose attempt has ended, and starts those that wait. Runs after each event.
+ */
 export function withRounds(run: Run): Run {
   if (!run.remarks?.rounds.some(isOpen)) return run;
-  const settled = run.units.reduce((after, _, unit) => settle(after, unit), run);
-  return (settled.remarks?.rounds ?? []).reduce((after, _, i) => start(after, i), settled);
+  const settled = run.units.reduce((after, _, unit) => settleRounds(after, unit), run);
+  return (settled.remarks?.rounds ?? []).reduce((after, _, i) => startRound(after, i), settled);
 }
 
-function changed(run: Run, isMeant: (round: Round, i: number) => boolean, to: (r: Round) => Round) {
+function updateRounds(
+  run: Run,
+  isMeant: (round: Round, i: number) => boolean,
+  to: (r: Round) => Round,
+) {
   const { remarks } = run;
   if (!remarks) return run;
   const rounds = remarks.rounds.map((round, i) => (isMeant(round, i) ? to(round) : round));
   return revised({ ...run, remarks: { ...remarks, rounds } });
 }
 
-const ended =
+const endRoundWith =
   (outcome: Outcome) =>
   ({ before, ...round }: Round): Round => {
     const kept = outcome.kind === "blocked" && before && { before };
     return { ...round, ...kept, outcome, replied: 0 };
   };
 
-const declined = (because: string): Outcome => ({ kind: "declined", because, notes: {} });
+const declinedOutcome = (because: string): Outcome => ({ kind: "declined", because, notes: {} });
 
-function start(run: Run, i: number): Run {
+function startRound(run: Run, i: number): Run {
   const round = run.remarks?.rounds[i];
   if (!round || round.unit !== undefined || round.outcome) return run;
-  const decline = (why: string) => changed(run, (_, j) => j === i, ended(declined(why)));
+  const decline = (why: string) =>
+    updateRounds(run, (_, j) => j === i, endRoundWith(declinedOutcome(why)));
   if (isOver(run)) return decline("the run is over");
   if (round.pull === run.final?.pull) return startOnFinal(run, i, round);
   const unit = run.units.findIndex(({ pull }) => pull === round.pull);
@@ -138,17 +146,17 @@ function start(run: Run, i: number): Run {
   const after = withUnit(run, unit, ({ ciLog: _over, ...own }, context) =>
     (isPushed ? restarted : retried)({ ...own, rebriefed: true, spend: noSpend }, context),
   );
-  return changed(after, joins(i, round), (one) => ({ ...one, unit, before }));
+  return updateRounds(after, joinsRound(i, round), (one) => ({ ...one, unit, before }));
 }
 
 /** The round itself, and those of its pull request whose attempt is blocked. */
-const joins =
+const joinsRound =
   (i: number, { pull }: Round) =>
   (one: Round, j: number) =>
     j === i || (one.pull === pull && one.outcome?.kind === "blocked");
 
-/** What a person asks for also ends a wait for a person. */
-function unblocked(run: Run): Run {
+/** Lifts a block that waits for a person, because a person has just said what to do. */
+function liftBlock(run: Run): Run {
   const { phase, problem, active, units } = run;
   if (phase.kind === "blocked" && problem && phase.isForProblem) {
     return { ...run, phase: phase.resume };
@@ -158,7 +166,7 @@ function unblocked(run: Run): Run {
 }
 
 function startOnFinal(run: Run, i: number, round: Round): Run {
-  const free = unblocked(run);
+  const free = liftBlock(run);
   // An update that is being pushed would move the branch under the attempt.
   if (!mayAmend(free) || free.review?.update?.isVerified) return run;
   const places = round.remarks.flatMap(({ thread }) => (thread ? placeOf(thread) : []));
@@ -172,13 +180,13 @@ function startOnFinal(run: Run, i: number, round: Round): Run {
     byPerson: true,
   });
   const [unit, before] = [free.units.length, { won: null, phase: null }];
-  return changed(after, joins(i, round), (one) => ({ ...one, unit, before }));
+  return updateRounds(after, joinsRound(i, round), (one) => ({ ...one, unit, before }));
 }
 
 const placeOf = ({ path, line }: NonNullable<Remark["thread"]>): string =>
   line === null ? path : `${path} ${Math.max(1, line - 40)}-${line + 40}`;
 
-function settle(run: Run, unit: number): Run {
+function settleRounds(run: Run, unit: number): Run {
   const isMeant = (round: Round): boolean => round.unit === unit && isOpen(round);
   const [state, rounds] = [run.units[unit], run.remarks?.rounds.filter(isMeant) ?? []];
   const before = rounds[0]?.before;
@@ -187,10 +195,10 @@ function settle(run: Run, unit: number): Run {
   if (outcome === null) return run;
   if (outcome.kind === "blocked") {
     const isNews = (round: Round): boolean => isMeant(round) && !round.outcome;
-    return rounds.some(isNews) ? changed(run, isNews, ended(outcome)) : run;
+    return rounds.some(isNews) ? updateRounds(run, isNews, endRoundWith(outcome)) : run;
   }
-  if (outcome.kind !== "unchanged") return changed(run, isMeant, ended(outcome));
-  const after = changed(run, isMeant, ended(outcome));
+  const after = updateRounds(run, isMeant, endRoundWith(outcome));
+  if (outcome.kind !== "unchanged") return after;
   if (isAmendment(run, unit)) return withdrawn(after, "no change was needed");
   // The commit stands, with all that was known about it.
   const { phase } = before;
@@ -201,10 +209,10 @@ function settle(run: Run, unit: number): Run {
 
 /** Null while the attempt is in progress. */
 function outcomeOf({ phase, skipped }: UnitState, before: Won | null): Outcome | null {
-  if (skipped) return declined(skipped);
+  if (skipped) return declinedOutcome(skipped);
   if (phase.kind === "blocked") return { kind: "blocked", because: phase.cause, notes: {} };
   if (phase.kind !== "elected" && phase.kind !== "merged") return null;
-  if (phase.won === null) return declined("a person's commit took its place");
+  if (phase.won === null) return declinedOutcome("a person's commit took its place");
   const paths = pathsChanged(before, phase.won);
   const { code, tests } = phase.won.notes ?? {};
   const isOfTests = paths.length > 0 && !phase.won.code.some(({ path }) => paths.includes(path));
@@ -214,7 +222,7 @@ function outcomeOf({ phase, skipped }: UnitState, before: Won | null): Outcome |
   return head === undefined ? null : { kind: "pushed", head, paths, notes };
 }
 
-/** An attempt starts from the edits before it, so a file that it leaves has the same ones. */
+/** An attempt starts from the earlier edits, so a file that it did not touch has the same edits. */
 function pathsChanged(before: Won | null, after: Won): readonly string[] {
   const [old, fresh] = [before, after].map((won) => (won ? [...won.code, ...won.tests] : []));
   const at = (edits: typeof old, path: string): string =>
