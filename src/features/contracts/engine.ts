@@ -1,4 +1,5 @@
-// Runs contracts on a tree in the sandbox.
+// Runs contracts in the sandbox: on today's code for a brief, on each answer of a unit, in a
+// verification, and on mutants to measure their strength.
 import type { Brief } from "../../core/brief/brief.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import type { Answer, Breach } from "../../core/election/election.ts";
@@ -45,7 +46,7 @@ export const checkContracts = (
       const resultOf = async (time: number) => {
         const outcome = ran(await sandbox.command(job, time));
         const isWhole = outcome.kind === "finished" && outcome.code === 0;
-        return (isWhole ? readResult(outcome.output, 0) : null) ?? stopped(outcome);
+        return (isWhole ? readResult(outcome.output, 0) : null) ?? missingResultOf(outcome);
       };
       const first = await resultOf(1);
       return isOutage(first) ? await resultOf(2) : first;
@@ -57,7 +58,7 @@ const isOutage = (result: ContractResult): result is NotRun & { cause: "registry
   result.kind === "not run" && result.cause === "registry";
 
 /** Why a job has no result. */
-function stopped(outcome: Exclude<SandboxOutcome, { kind: "unavailable" }>): NotRun {
+function missingResultOf(outcome: Exclude<SandboxOutcome, { kind: "unavailable" }>): NotRun {
   const limits = { wall: "time (`limits.scriptSeconds`)", memory: "memory", output: "output" };
   const last = outcome.output.trim().slice(-400).toWellFormed().replace(/\s+/gu, " ");
   const because =
@@ -67,11 +68,10 @@ function stopped(outcome: Exclude<SandboxOutcome, { kind: "unavailable" }>): Not
   return { kind: "not run", cause: "stopped", because };
 }
 
-// § Measures how many mutants of its function a contract kills.
-
 /**
- * One job runs the contract on the tree and, if it holds there, on at most 24 mutants. Those that
- * do not fit into the time limit are left out. Throws OutsideError where the sandbox cannot run it.
+ * Measures how many mutants of its function a contract kills. One job runs the contract on the tree
+ * and, if it holds there, on at most 24 mutants. Those that do not fit into the time limit are left
+ * out. Throws OutsideError where the sandbox cannot run it.
  */
 export async function measureStrength(
   sandbox: Pick<RunSandbox, "command">,
@@ -91,7 +91,7 @@ export async function measureStrength(
     ...mutants.value.map((mutant) => ({ contract, path, mutant })),
   ];
   const outcome = ran(await sandbox.command(contractJob(tree, runner, trials, seed), 1));
-  const own = readResult(outcome.output, 0) ?? stopped(outcome);
+  const own = readResult(outcome.output, 0) ?? missingResultOf(outcome);
   if (own.kind !== "holds") {
     const because = `The contract does not hold on the code itself. ${resultText(own)}`;
     return { kind: "not measured", because };
@@ -103,7 +103,7 @@ export async function measureStrength(
   return strengthOf(path, text, results);
 }
 
-// § Contracts in the tries of agents: a brief's on today's code, and a unit's on each answer.
+// Contracts in the tries of agents: a brief's on today's code, and a unit's on each answer.
 
 /** @param paths the files that the issue seems to be about, the likeliest first. */
 export function offersContracts(
@@ -180,7 +180,7 @@ export function contractTries(context: UnitContext) {
       };
       found.breaches = [...found.breaches.filter(({ key }) => key !== answer.key), breach];
       const out = { ...spoiled("check", breachCause(breach)), draft: answer.diff };
-      // No edit would bring the library.
+      // No edit can install the missing library, so the author gets no feedback.
       if (!ran && result.cause === "library") return { answer: out };
       const problems = broken
         .slice(0, 3)
@@ -198,9 +198,9 @@ export function contractTries(context: UnitContext) {
   };
 }
 
-// § Contracts in a verification: code passes only if each of them ran and held.
+// Contracts in a verification: code passes only if each of them ran and held.
 
-type Context = Pick<ActionContext, "run" | "sandbox" | "agents">;
+type VerificationContext = Pick<ActionContext, "run" | "sandbox" | "agents">;
 
 /** Refused answers of one unit on which its new tests are run; each takes a job. */
 const retestedMax = 6;
@@ -240,12 +240,15 @@ export async function withContracts(
   return { ...judged, contracts: { held: results, retested: [] } };
 }
 
-/** The same for a unit. What only informs people is measured when its code first passes. */
+/**
+ * Like `withContracts`, for a unit. Strength and retests only inform people, so they are measured
+ * once, when its code first passes.
+ */
 export async function withUnitContracts(
   tested: Judged,
   unit: number,
   { base, tree }: { readonly base: Tree; readonly tree: Tree },
-  context: Context,
+  context: VerificationContext,
 ): Promise<Judged> {
   const { run, sandbox, agents } = context;
   const [all, phase] = [contractsOf(run, unit), run.units[unit]?.phase];
@@ -262,16 +265,19 @@ export async function withUnitContracts(
   });
   const contracts = {
     held: await Promise.all(held),
-    retested: isFirst ? await retested(unit, base, context) : [],
+    retested: isFirst ? await retestRefused(unit, base, context) : [],
   };
   return { ...judged, contracts };
 }
 
-/** Tries see only the existing tests, so they cannot tell what the new ones would have caught. */
-async function retested(
+/**
+ * Runs the winner's new tests on answers that contracts refused. Tries see only the existing tests,
+ * so they cannot tell what the new ones would have caught.
+ */
+async function retestRefused(
   i: number,
   tree: Tree,
-  { run, sandbox }: Context,
+  { run, sandbox }: VerificationContext,
 ): Promise<ContractsChecked["retested"]> {
   const [unit, phase] = [run.plan.units[i], run.units[i]?.phase];
   const tests = phase?.kind === "elected" ? (phase.won?.tests ?? []) : [];

@@ -1,9 +1,12 @@
 // What agents are told about contracts: how to propose one, and that their code breaks one.
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Contract, CounterExample, NotRun } from "./model/contract.ts";
-import { contractInstructions, contractText } from "./model/text.ts";
+import { contractText } from "./model/text.ts";
 
 const prompts = openPrompts("src/features/contracts/prompts.yaml");
+
+/** Its example is a contract that `readContract` accepts. */
+export const contractInstructions = prompts("contractInstructions");
 
 /** Ends the form of a brief whose issue may state a rule for all inputs. */
 export const contractRule = prompts("contractRule", { contractInstructions });
@@ -17,8 +20,12 @@ export function breachText(
   const found =
     result.kind === "not run"
       ? `The contract of ${id} could not be run on your code. ${result.because}`
-      : `Your code breaks the contract of ${id}.\nFailing input: ${result.call}\n` +
-        `Result: ${result.gave}\nBroken: ${result.failed}\nFix the cause, for all such inputs.`;
+      : prompts("counterExample", {
+          id,
+          call: result.call,
+          gave: result.gave,
+          failed: result.failed,
+        });
   return `${found}\nThe contract:\n${contractText(contract)}`;
 }
 

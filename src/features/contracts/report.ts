@@ -106,7 +106,7 @@ function strengthText(strength: Strength, medium: Medium): string {
   return killed / total >= strengthMin ? `It detects ${share}.` : `Weak: it detects only ${share}.`;
 }
 
-/** Where a contract notices nothing, a list of what it misses tells nothing either. */
+/** The mutants that weak contracts miss. They are not listed for a contract that detects none. */
 function survivorLines(run: Run, i?: number): readonly string[] {
   return resultsOf(run, i).flatMap(({ one, strength }) => {
     if (!strength || strength.kind === "not measured") return [];

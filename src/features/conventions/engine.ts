@@ -27,19 +27,21 @@ import {
   type Example,
   type Fault,
 } from "./model/documentation.ts";
+import { documentationRule } from "./prompts.ts";
 import { describedBy } from "./run.ts";
 
 const examplesMax = 8;
 
-const rule =
-  "The repository expects the documentation listed below with the code; it does not count " +
-  "toward the limit of files. Examples that you add are run: state results as `f(1) // => 2` " +
-  "or as doctests.";
-
 const isReadme = (path: string): boolean => /(?:^|\/)readme\b/iu.test(path);
 
 /** Null where nothing is asked: a unit with a duty has checks of its own. */
-function documenting({ run, unit, index, tree, syntax }: UnitContext): Documenting | null {
+function documentationContextOf({
+  run,
+  unit,
+  index,
+  tree,
+  syntax,
+}: UnitContext): Documenting | null {
   const { conventions, issue, run: id } = run.started;
   if (!conventions || unit.duty) return null;
   const words = unit.title.toLowerCase().match(/[a-z\d]+/gu) ?? [];
@@ -76,20 +78,24 @@ export function withNamedDocuments(unit: Unit, tree: Tree): Unit {
 
 /** The question for code, with what the repository expects. */
 export function withDocumentation(asked: Asked, context: UnitContext): Asked {
-  const given = documenting(context);
+  const given = documentationContextOf(context);
   const expected = given ? expectedOf(given, plannedPaths(context)) : [];
   if (expected.length === 0) return asked;
   const section = ["documentation", expected.join("\n")] as const;
-  return { ...asked, task: `${asked.task} ${rule}`, sections: [...asked.sections, section] };
+  return {
+    ...asked,
+    task: `${asked.task} ${documentationRule}`,
+    sections: [...asked.sections, section],
+  };
 }
 
 /**
- * Continues the try of code. A wrong entry or example spoils the answer. One that only lacks
- * something may stand, and yields to those that have it.
+ * Continues the try of code. A wrong entry or example spoils the answer. An answer that only lacks
+ * documentation still counts, but complete ones are preferred.
  */
 export async function tryDocumentation(usual: Checked, context: UnitContext): Promise<Checked> {
   const { answer: patch, feedback } = usual;
-  const given = documenting(context);
+  const given = documentationContextOf(context);
   if (!given || patch.kind !== "code") return usual;
   const after = edited(context.tree, patch.edits);
   const changed = [...new Set(patch.edits.map(({ path }) => path))];
@@ -105,7 +111,7 @@ export async function tryDocumentation(usual: Checked, context: UnitContext): Pr
   }
   const ran = runs.filter((faults) => faults.length === 0).length;
   const open = [...docs.lacks, ...(texts("throws").length > 0 ? ["examples"] : [])];
-  // Of answers with one key only the first is kept, which must not hide a complete one.
+  // Answers with the same key count as one, so an incomplete answer gets a key of its own.
   const key = open.length === 0 ? patch.key : digest([patch.key, ...open].join());
   const answer = { ...patch, key, docs: { ...docs, ran, unrun: runs.length - ran } };
   if (open.length === 0) return { ...usual, answer };

@@ -1,4 +1,5 @@
-// Fills in a repository's pull request template. It closes no other issue and mentions nobody.
+// Fills in a repository's pull request template, without closing another issue or mentioning
+// anybody, and lists the documentation that came with a change.
 import type { Unit } from "../../core/brief/brief.ts";
 import type { DocPart, Docs } from "../../core/election/election.ts";
 import { regression } from "../../core/election/winner.ts";
@@ -49,13 +50,13 @@ export function templateAbove(run: Run, evidence: readonly string[], i?: number)
   const { issue, parent, conventions } = run.started;
   if (parent || !conventions?.templates) return "";
   const closes = new RegExp(`\\bFixes #${issue.number}\\b`, "u").test(evidence[0] ?? "");
-  const filled = filledTemplate(run, `${closes ? "Fixes" : "Part of"} #${issue.number}`, i);
+  const filled = fillPullTemplate(run, `${closes ? "Fixes" : "Part of"} #${issue.number}`, i);
   const top = filled && `${filled}\n\n---\n\n`;
   return top.length + evidence.join("\n\n").length > 60_000 ? "" : top;
 }
 
-function filledTemplate(run: Run, reference: string, i?: number): string {
-  const shown = shownBy(run, i);
+function fillPullTemplate(run: Run, reference: string, i?: number): string {
+  const shown = factsShownBy(run, i);
   const text = templateFor(run, i);
   const answers = answersOf(run, shown);
   const filled = new Set<Topic>();
@@ -71,10 +72,11 @@ function filledTemplate(run: Run, reference: string, i?: number): string {
       if (placeholder.test(line)) return n === first ? ["", reference, ""] : [];
       if ((answer !== "" || topic === "issue") && instruction.test(line)) return [];
       const [, marker, claim = ""] = box.exec(line) ?? [];
-      if (marker === undefined) return [quiet(line)];
-      return [`${marker}[${isProven(claim, shown, topic === "type") ? "x" : " "}]${quiet(claim)}`];
+      if (marker === undefined) return [defuseMentions(line)];
+      const tick = isProven(claim, shown, topic === "type") ? "x" : " ";
+      return [`${marker}[${tick}]${defuseMentions(claim)}`];
     });
-    return [quiet(heading), answer, kept.join("\n")].join("\n\n");
+    return [defuseMentions(heading), answer, kept.join("\n")].join("\n\n");
   });
   return blocks
     .join("\n\n")
@@ -108,8 +110,8 @@ function sectionsOf(text: string) {
   return sections;
 }
 
-/** Outside code, nobody is notified and no bot gets a command. */
-const quiet = (line: string): string =>
+/** Breaks mentions and bot commands outside code, so that a template notifies nobody. */
+const defuseMentions = (line: string): string =>
   line.replace(/(`+)[^]*?\1|~~~[^]*|(?<![\w/])@(?=\w)|^\/(?=[a-z])/giu, (found) =>
     found.length === 1 ? `${found}&#8203;` : found,
   );
@@ -137,7 +139,7 @@ function answersOf(run: Run, shown: Shown): Record<Exclude<Topic, "issue">, stri
   };
 }
 
-// § Which checkboxes of a template Quorum ticks: only whole claims that the run has shown to be true.
+// Which checkboxes of a template Quorum ticks: only whole claims that the run has shown to be true.
 
 /** What a run has shown of some of its units. */
 export interface Shown {
@@ -151,7 +153,7 @@ export interface Shown {
 }
 
 /** Of unit `i`, or of the whole run. */
-function shownBy(run: Run, i?: number): Shown {
+function factsShownBy(run: Run, i?: number): Shown {
   const isMeant = (_: unknown, j: number) => (i ?? j) === j && !run.units[j]?.skipped;
   const states = run.units.filter(isMeant);
   const proofs = states.flatMap(({ phase }) => ("proof" in phase && phase.proof) || []);
@@ -179,7 +181,7 @@ const types: Readonly<Record<ChangeType, RegExp>> = {
 const purpose = "(?: (?:for|to|that|which|where|when|if|as|accordingly|with my|in)\\b.*)?";
 
 /** `I have added X for …`, `X added`, `There are X`. */
-function done(thing: string): RegExp {
+function doneClaimPattern(thing: string): RegExp {
   const verb = "(?:add(?:ed)?|updated?|included?|wrote|there s|there are)(?: (?:or )?updated)?";
   const object = `(?:(?:an?|the|new|unit) )*(?:${thing})`;
   const active = `(?:(?:i ve|i have|i) )?${verb} ${object}`;
@@ -187,21 +189,24 @@ function done(thing: string): RegExp {
   return new RegExp(`^(?:${active}|${passive})${purpose}$`, "u");
 }
 
-const brings = ({ docs }: Shown, ...parts: Docs["brought"]): boolean =>
+const bringsDocs = ({ docs }: Shown, ...parts: Docs["brought"]): boolean =>
   docs.some(({ brought }) => parts.some((part) => brought.includes(part))) &&
   docs.every(({ lacks }) => !parts.some((part) => lacks.includes(part)));
 
 const claims: readonly (readonly [RegExp, (shown: Shown) => boolean])[] = [
-  [done("tests?(?: cases)?"), ({ proofs }) => proofs.some(({ own }) => own.length > 0)],
+  [doneClaimPattern("tests?(?: cases)?"), ({ proofs }) => proofs.some(({ own }) => own.length > 0)],
   [
     /^(?:(?:all|the|new|and|existing|unit) )*tests pass(?:ed)?(?: locally)?(?: with my changes)?$/u,
     ({ proofs }) =>
       proofs.length > 0 &&
       proofs.every(({ red = [], tests, provers }) => red.length === 0 && (tests > 0 || !provers)),
   ],
-  [done("change(?:log|set)(?: md| entry)?|news fragment"), (shown) => brings(shown, "changelog")],
-  [done("readme(?: md)?"), (shown) => brings(shown, "readme")],
-  [done("documentation|docs"), (shown) => brings(shown, "readme", "comments")],
+  [
+    doneClaimPattern("change(?:log|set)(?: md| entry)?|news fragment"),
+    (shown) => bringsDocs(shown, "changelog"),
+  ],
+  [doneClaimPattern("readme(?: md)?"), (shown) => bringsDocs(shown, "readme")],
+  [doneClaimPattern("documentation|docs"), (shown) => bringsDocs(shown, "readme", "comments")],
   [/^ai was used(?: to (?:generate|write|create) this (?:pr|pull request))?$/u, () => true],
 ];
 
@@ -235,7 +240,7 @@ export function isProven(claim: string, shown: Shown, isType: boolean): boolean 
   return claims.some(([form, holds]) => form.test(words) && holds(shown));
 }
 
-// § The documentation that came with a change, for its pull request.
+// The documentation that came with a change, for its pull request.
 
 const names: Readonly<Record<DocPart, string>> = {
   changelog: "changelog entry",
@@ -245,7 +250,7 @@ const names: Readonly<Record<DocPart, string>> = {
 
 /** Bullets for unit `i`, or for the whole run; none where there is nothing to say. */
 export function documentationLines(run: Run, i?: number): readonly string[] {
-  const { docs } = shownBy(run, i);
+  const { docs } = factsShownBy(run, i);
   const parts = (of: "brought" | "lacks"): string =>
     [...new Set(docs.flatMap((one) => one[of]))].map((part) => names[part]).join(", ");
   const sum = (of: "ran" | "unrun"): number => docs.reduce((all, one) => all + one[of], 0);

@@ -2,7 +2,9 @@
 import type { Run } from "../../core/run/state.ts";
 import { titleIn, type Described } from "./model/conventions.ts";
 
-/** Of unit `i`, or of the whole run as it was proposed, so that its title stays. */
+/**
+ * Describes unit `i`, or the whole run without its amendments, so that its title stays the same.
+ */
 export function describedBy({ plan, units, started, amendments }: Run, i?: number): Described {
   const own = plan.units.flatMap((unit, j) => {
     const phase = units[j]?.phase;

@@ -2,11 +2,8 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { rangesOf, type Domain } from "../../../src/features/contracts/model/contract.ts";
-import {
-  contractInstructions,
-  contractText,
-  readContract,
-} from "../../../src/features/contracts/model/text.ts";
+import { contractText, readContract } from "../../../src/features/contracts/model/text.ts";
+import { contractInstructions } from "../../../src/features/contracts/prompts.ts";
 
 const start = "function: src/a.ts#f\n";
 const clean = `${start}input s: string 0..5 of "a-z"

@@ -16,11 +16,11 @@ export const contractOptions = {
   remove: "Remove the contract",
 } as const;
 
-const quoted = (problem: string): string => clipped(problem, 520);
+const problemExcerpt = (problem: string): string => clipped(problem, 520);
 
-/** Whether a person has answered a question that showed this problem. */
+/** Whether a person has already answered a question that showed this problem. */
 export const wasAsked = (decisions: readonly { readonly question: string }[], problem: string) =>
-  decisions.some(({ question }) => question.includes(quoted(problem)));
+  decisions.some(({ question }) => question.includes(problemExcerpt(problem)));
 
 /**
  * The question for an election in which no version is viable; null if no contract is to blame.
@@ -47,7 +47,7 @@ export function contractQuestion(
     : `${direct ? "No answer meets it" : "The answers that meet it fail other checks"}. ` +
       "Counter-example:";
   const text =
-    `Is the contract of ${requirement} right? ${what} ${quoted(problem)} ` +
+    `Is the contract of ${requirement} right? ${what} ${problemExcerpt(problem)} ` +
     "To correct it, answer with the whole new contract; any other words keep it.";
   return { text, options: Object.values(contractOptions), contract: requirement };
 }

@@ -5,7 +5,7 @@ import { clipped } from "../../../core/text/clip.ts";
 import type { Contract, ContractResult, CounterExample, NotRun } from "./contract.ts";
 import { resultText } from "./text.ts";
 
-const universal = new RegExp(
+const universalWords = new RegExp(
   String.raw`(?<![\p{L}\d_-])(?:never|always|for (?:any|all|every)|(?:any|all|every) (?:\w+ )?` +
     "(?:inputs?|values?)|whatever|no matter|regardless of|invariants?|idempotent|" +
     "round[- ]?trips?|contracts?|property[- ](?:based|tests?)|" +
@@ -15,7 +15,7 @@ const universal = new RegExp(
 
 /** Whether the words of an issue, apart from its code blocks, may state a rule for all inputs. */
 export const statesRule = (issue: string): boolean =>
-  issue.split("```").some((part, i) => i % 2 === 0 && universal.test(part));
+  issue.split("```").some((part, i) => i % 2 === 0 && universalWords.test(part));
 
 /** The requirement with another contract, or with none. @param note see `contractNote`. */
 export function withContract(
@@ -32,13 +32,14 @@ export const counterText = ({ call, gave, failed }: CounterExample): string =>
   `\`${clipped(failed, 140)}\`.`;
 
 /** A requirement after its contract was run, and what its author should look at again. */
-interface Tried {
+interface AssessedRequirement {
   readonly requirement: Requirement;
   readonly doubts: readonly string[];
 }
 
 /**
- * A contract is kept if it ran as its requirement says, or is about a function that the units add.
+ * Decides by a contract's result on today's code. It is kept if it ran as its requirement says, or
+ * is about a function that the units add.
  * @param files the paths of today's code.
  */
 export function triedToday(
@@ -46,7 +47,7 @@ export function triedToday(
   result: ContractResult,
   units: readonly Unit[],
   files: ReadonlySet<string>,
-): Tried {
+): AssessedRequirement {
   const { contract, kind } = requirement;
   const said = result.kind === "counter-example" ? counterText(result) : resultText(result);
   const kept = (note: string) => withContract(requirement, contract, note);
@@ -67,7 +68,7 @@ export function triedToday(
   if (result.cause === "missing" && kind === "must" && isPlanned(contract, units, files)) {
     return { requirement: kept("Not run yet: the function is new."), doubts: [] };
   }
-  // No other contract would bring the library.
+  // A missing library is not the author's mistake, so it raises no doubt.
   const lacksLibrary = result.cause === "library" || result.cause === "registry";
   const doubts = lacksLibrary ? [] : about(`could not run. ${result.because}`);
   return { requirement: leftOut(`it could not run. ${result.because}`), doubts };

@@ -1,4 +1,5 @@
-// What holds for all inputs of one function. It is plain data, so a journal can store it.
+// A contract states what holds for all inputs of one function. It and its results are plain data,
+// so a journal can store them.
 
 /** Both ends are included. */
 export interface Range {
@@ -66,9 +67,9 @@ export const rangesOf = (alphabet: string): readonly Range[] =>
       : [first, "-", last].map((char) => ({ min: codeOf(char), max: codeOf(char) })),
   );
 
-// § What running a contract, and running it on mutants, comes to.
+// The results of running a contract on the code and on mutants of it.
 
-/** What repeats a run: the same three give the same inputs on the same code. */
+/** What it takes to repeat a run: the same values give the same inputs on the same code. */
 interface Repeatable {
   /** As in `fast-check 4.10.2`. */
   readonly library: string;

@@ -21,7 +21,7 @@ export interface ContractsChecked {
   readonly retested: readonly { readonly key: string; readonly passed: boolean }[];
 }
 
-/** Of all attempts at a unit. */
+/** What the contracts showed in all attempts at a unit. */
 export interface ContractRecord extends ContractsChecked {
   readonly breaches: readonly Breach[];
 }

@@ -15,7 +15,7 @@ import type { ContractResult, Strength, Survivor } from "./contract.ts";
 const mutantsMax = 24;
 
 /**
- * Mutants of one function that parse: of each kind in turn, spread over its text.
+ * Mutants of one function that still parse, of all kinds and from all over its text.
  * @returns at least one, or why there is none.
  */
 export function mutantsFor(
@@ -31,15 +31,15 @@ export function mutantsFor(
   if (bodies.length === 0) return no(`${path} does not define the function ${name} itself.`);
   const all = bodies.flatMap((body) => candidatesIn(parsed, body));
   const chosen: Mutant[] = [];
-  for (const mutant of inTurn(all).slice(0, mutantsMax * 2)) {
+  for (const mutant of interleaveMutants(all).slice(0, mutantsMax * 2)) {
     if (chosen.length === mutantsMax) break;
-    const errors = syntax.parse(parsed.language, applied(text, mutant))?.errors;
+    const errors = syntax.parse(parsed.language, applyMutant(text, mutant))?.errors;
     if (errors && errors.length <= parsed.errors.length) chosen.push(mutant);
   }
   return chosen.length > 0 ? ok(chosen) : no(`${name} has nothing that a mutant could change.`);
 }
 
-const applied = (text: string, mutant: Mutant): string =>
+const applyMutant = (text: string, mutant: Mutant): string =>
   text.slice(0, mutant.start) + mutant.text + text.slice(mutant.end);
 
 /** The outermost bodies in the declarations of that name; with overloads there are several. */
@@ -56,8 +56,10 @@ function bodiesOf({ root, symbols, text }: SyntaxTree, name: string): readonly S
   return bodies;
 }
 
-/** No caller sees types, and a contract does not judge the words of errors. */
-const isIdle = ({ type }: SyntaxNode): boolean =>
+/**
+ * Types and thrown errors are not mutated: no caller sees a type, and no contract reads a message.
+ */
+const isUnobservable = ({ type }: SyntaxNode): boolean =>
   /^(?:type|type_annotation|type_arguments|throw_statement|raise_statement)$/u.test(type);
 
 function candidatesIn(parsed: ParsedText, body: SyntaxNode): readonly Mutant[] {
@@ -66,7 +68,7 @@ function candidatesIn(parsed: ParsedText, body: SyntaxNode): readonly Mutant[] {
   // The body of an arrow function may be its value.
   if (!/block|body/u.test(body.type)) returned.push(body);
   visit(body, (node) => {
-    if (isIdle(node)) idle.push(node);
+    if (isUnobservable(node)) idle.push(node);
     if (node.type === "return_statement") returned.push(...partsOf(node).slice(0, 1));
   });
   const before = ({ start, end }: Mutant) => parsed.text.slice(start, end);
@@ -78,8 +80,8 @@ function candidatesIn(parsed: ParsedText, body: SyntaxNode): readonly Mutant[] {
   ].filter((one) => before(one) !== one.text && !idle.some((node) => isWithin(one, node)));
 }
 
-/** An order of which every beginning has all kinds, and places from all over the function. */
-function inTurn(mutants: readonly Mutant[]): readonly Mutant[] {
+/** Orders mutants so that any prefix has all kinds, and places from all over the function. */
+function interleaveMutants(mutants: readonly Mutant[]): readonly Mutant[] {
   const goldenRatio = 0.618_034;
   const ranked = [...Map.groupBy(mutants, ({ kind }) => kind).values()].flatMap((same) =>
     same

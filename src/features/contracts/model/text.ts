@@ -1,4 +1,4 @@
-// Reads a contract from the text that a person or a model wrote.
+// The text form of a contract: reads what a person or a model wrote, and writes a contract back.
 import { no, ok, unreachable, type Result } from "../../../core/kernel.ts";
 import { clipped } from "../../../core/text/clip.ts";
 import { nearest } from "../../../core/text/nearest.ts";
@@ -21,7 +21,7 @@ export function readContract(text: string): Result<Contract, string> {
   if (twice) return no(`Line ${twice.number}: a contract has only one \`${twice.key}:\`.`);
   const target = readTarget(at("function")[0]);
   if (!target.ok) return target;
-  const inputs = allInputs(at("input"));
+  const inputs = readInputLines(at("input"));
   if (!inputs.ok) return inputs;
   const contract = {
     ...target.value,
@@ -51,7 +51,7 @@ function readTarget(line: Line | undefined): Result<Pick<Contract, "path" | "nam
   return no(`Line ${line.number}: \`${shown}\` is not a file and a function. Write ${form}.`);
 }
 
-function allInputs(lines: readonly Line[]): Result<readonly Input[], string> {
+function readInputLines(lines: readonly Line[]): Result<readonly Input[], string> {
   const inputs: Input[] = [];
   for (const { value, number } of lines) {
     const read = readInputs(value);
@@ -85,7 +85,7 @@ function mistakeIn({ name, inputs, ensures, throws, mayThrow }: Contract): strin
         "Say for which inputs the call throws, as in `throws: n < 0`.";
 }
 
-// § Reads the inputs of a contract, as in `xs: list 0..5 of integer -9..9`.
+// The inputs of a contract, as in `xs: list 0..5 of integer -9..9`.
 
 /** Printable ASCII. */
 const defaultAlphabet = " -~";
@@ -93,15 +93,15 @@ const numbers = { min: -1_000_000, max: 1_000_000 };
 const lengthMax = 1000;
 const depthMax = 6;
 
-const synonyms__domain = new Map([
+const typeSynonyms = new Map([
   ["int", "integer"],
   ["float", "number"],
   ["str", "string"],
   ["bool", "boolean"],
   ["array", "list"],
 ]);
-const kinds = ["integer", "number", "string", "boolean", "list", "optional"];
-const words = new Map<string, Literal>([
+const typeNames = ["integer", "number", "string", "boolean", "list", "optional"];
+const literalWords = new Map<string, Literal>([
   ["true", true],
   ["false", false],
   ["null", null],
@@ -124,7 +124,7 @@ type Tokens = string[];
 const take = (rest: Tokens, ...texts: readonly string[]): boolean =>
   texts.includes(rest[0]?.toLowerCase() ?? "") && rest.shift() !== undefined;
 
-function expected(what: string, rest: Tokens): never {
+function throwExpected(what: string, rest: Tokens): never {
   const found = rest[0] === undefined ? "nothing follows" : `found \`${clipped(rest[0], 40)}\``;
   throw new Mistake(`expected ${what}, but ${found}`);
 }
@@ -133,106 +133,106 @@ function expected(what: string, rest: Tokens): never {
 function readInputs(text: string): Result<readonly Input[], string> {
   const rest = [...(text.match(token) ?? [])];
   try {
-    const inputs = fields(rest, 0);
-    return rest.length === 0 ? ok(inputs) : expected("the end of the type", rest);
+    const inputs = readFields(rest, 0);
+    return rest.length === 0 ? ok(inputs) : throwExpected("the end of the type", rest);
   } catch (error) {
     if (error instanceof Mistake) return no(error.message);
     throw error;
   }
 }
 
-function fields(rest: Tokens, depth: number): readonly Input[] {
+function readFields(rest: Tokens, depth: number): readonly Input[] {
   const found: Input[] = [];
   do {
     const [first = ""] = rest;
-    const name = depth > 0 && /^["']/u.test(first) ? unquoted(first) : first;
-    if (name === first && !/^[a-z_$][\w$]*$/iu.test(name)) expected("a name", rest);
+    const name = depth > 0 && /^["']/u.test(first) ? unquote(first) : first;
+    if (name === first && !/^[a-z_$][\w$]*$/iu.test(name)) throwExpected("a name", rest);
     if (found.some((one) => one.name === name)) throw new Mistake(`\`${name}\` is there twice`);
     rest.shift();
     const isOptional = take(rest, "?");
-    if (!take(rest, ":")) expected(`\`:\` and a type after \`${name}\``, rest);
-    const of = domain(rest, depth);
-    found.push({ name, domain: isOptional ? optional(of) : of });
+    if (!take(rest, ":")) throwExpected(`\`:\` and a type after \`${name}\``, rest);
+    const of = readDomain(rest, depth);
+    found.push({ name, domain: isOptional ? asOptional(of) : of });
     take(rest, ",", ";");
   } while (rest[1] === ":" || rest[1] === "?");
   return found;
 }
 
-const optional = (of: Domain): Domain => (of.kind === "optional" ? of : { kind: "optional", of });
+const asOptional = (of: Domain): Domain => (of.kind === "optional" ? of : { kind: "optional", of });
 
-function domain(rest: Tokens, depth: number): Domain {
+function readDomain(rest: Tokens, depth: number): Domain {
   if (depth > depthMax) throw new Mistake(`types may be nested ${depthMax} deep`);
-  if (take(rest, "(")) return closed(domain(rest, depth + 1), ")", rest);
+  if (take(rest, "(")) return closeBracket(readDomain(rest, depth + 1), ")", rest);
   if (take(rest, "{")) {
-    return closed({ kind: "record", fields: fields(rest, depth + 1) }, "}", rest);
+    return closeBracket({ kind: "record", fields: readFields(rest, depth + 1) }, "}", rest);
   }
-  if (take(rest, "one")) return take(rest, "of") ? choice(rest) : expected("`of`", rest);
-  if (isLiteral(rest[0])) return choice(rest);
+  if (take(rest, "one")) return take(rest, "of") ? readChoice(rest) : throwExpected("`of`", rest);
+  if (isLiteral(rest[0])) return readChoice(rest);
   const word = rest[0]?.toLowerCase() ?? "";
-  const kind = synonyms__domain.get(word) ?? word;
-  if (kinds.includes(kind)) rest.shift();
+  const kind = typeSynonyms.get(word) ?? word;
+  if (typeNames.includes(kind)) rest.shift();
   switch (kind) {
     case "integer":
     case "number":
-      return { kind, ...range(rest, numbers, kind === "integer") };
+      return { kind, ...readRange(rest, numbers, kind === "integer") };
     case "string":
-      return { kind, ...length(rest, 20), alphabet: alphabet(rest) };
+      return { kind, ...readLength(rest, 20), alphabet: readAlphabet(rest) };
     case "boolean":
       return { kind };
     case "list": {
-      const size = length(rest, 10);
-      if (!take(rest, "of")) expected("`of`, as in `list 0..5 of integer`", rest);
-      return { kind, ...size, of: domain(rest, depth + 1) };
+      const size = readLength(rest, 10);
+      if (!take(rest, "of")) throwExpected("`of`, as in `list 0..5 of integer`", rest);
+      return { kind, ...size, of: readDomain(rest, depth + 1) };
     }
     case "optional":
-      return optional(domain(rest, depth + 1));
+      return asOptional(readDomain(rest, depth + 1));
     default: {
-      const meant = nearest(word, kinds);
-      const all = `a type (${kinds.join(", ")}, one of, or { name: type })`;
-      return expected(meant === null ? all : `a type such as \`${meant}\``, rest);
+      const meant = nearest(word, typeNames);
+      const all = `a type (${typeNames.join(", ")}, one of, or { name: type })`;
+      return throwExpected(meant === null ? all : `a type such as \`${meant}\``, rest);
     }
   }
 }
 
-const closed = (inner: Domain, end: string, rest: Tokens): Domain =>
-  take(rest, end) ? inner : expected(`\`${end}\``, rest);
+const closeBracket = (inner: Domain, end: string, rest: Tokens): Domain =>
+  take(rest, end) ? inner : throwExpected(`\`${end}\``, rest);
 
 const isNumber = (text = ""): boolean => /^-?\d/u.test(text);
 const isLiteral = (text = ""): boolean =>
-  isNumber(text) || /^["']/u.test(text) || words.has(text.toLowerCase());
+  isNumber(text) || /^["']/u.test(text) || literalWords.has(text.toLowerCase());
 
-function number(rest: Tokens): number {
+function readNumber(rest: Tokens): number {
   const value = Number(rest[0]?.replaceAll("_", ""));
-  if (!Number.isFinite(value)) expected("a finite number", rest);
+  if (!Number.isFinite(value)) throwExpected("a finite number", rest);
   rest.shift();
   // JSON has no negative zero.
   return value + 0;
 }
 
-function choice(rest: Tokens): Domain {
+function readChoice(rest: Tokens): Domain {
   const of: Literal[] = [];
   const isBracketed = take(rest, "[");
   for (;;) {
     const [text = ""] = rest;
-    if (!isLiteral(text)) expected("a quoted text, a number, true, false or null", rest);
-    const word = words.get(text.toLowerCase());
-    of.push(isNumber(text) ? number(rest) : word === undefined ? unquoted(text) : word);
+    if (!isLiteral(text)) throwExpected("a quoted text, a number, true, false or null", rest);
+    const word = literalWords.get(text.toLowerCase());
+    of.push(isNumber(text) ? readNumber(rest) : word === undefined ? unquote(text) : word);
     if (!isNumber(text)) rest.shift();
     // In a record, a comma may also start the next field.
     const endsField = rest[1] === "}" || rest[2] === ":" || rest[2] === "?";
     if (!take(rest, "|") && (endsField || !take(rest, ","))) break;
   }
-  return isBracketed ? closed({ kind: "choice", of }, "]", rest) : { kind: "choice", of };
+  return isBracketed ? closeBracket({ kind: "choice", of }, "]", rest) : { kind: "choice", of };
 }
 
 /** `1..5`, `1..`, `..5` or `3`; an end that is left out comes from `usual`. */
-function range(rest: Tokens, usual: Range, isWhole: boolean): Range {
+function readRange(rest: Tokens, usual: Range, isWhole: boolean): Range {
   const bracket = ["[", "("].find((one) => take(rest, one));
-  const first = isNumber(rest[0]) ? number(rest) : null;
+  const first = isNumber(rest[0]) ? readNumber(rest) : null;
   const hasDots = take(rest, "..", "...", "to");
-  if (!hasDots && (isNumber(rest[0]) || bracket)) expected("a range such as `1..5`", rest);
-  const last = !hasDots ? first : isNumber(rest[0]) ? number(rest) : null;
-  if (bracket && !take(rest, bracket === "[" ? "]" : ")")) expected("a closing bracket", rest);
+  if (!hasDots && (isNumber(rest[0]) || bracket)) throwExpected("a range such as `1..5`", rest);
+  const last = !hasDots ? first : isNumber(rest[0]) ? readNumber(rest) : null;
+  if (bracket && !take(rest, bracket === "[" ? "]" : ")")) throwExpected("a closing bracket", rest);
   const width = usual.max - usual.min;
   const min = first ?? (last === null || last > usual.min ? usual.min : last - width);
   const max = last ?? (min < usual.max ? usual.max : min + width);
@@ -243,16 +243,16 @@ function range(rest: Tokens, usual: Range, isWhole: boolean): Range {
   return { min, max };
 }
 
-function length(rest: Tokens, usualMax: number): Range {
-  const { min, max } = range(rest, { min: 0, max: usualMax }, true);
+function readLength(rest: Tokens, usualMax: number): Range {
+  const { min, max } = readRange(rest, { min: 0, max: usualMax }, true);
   if (min >= 0 && max <= lengthMax) return { min, max };
   throw new Mistake(`the length ${min}..${max} is not within 0..${lengthMax}`);
 }
 
-function alphabet(rest: Tokens): string {
+function readAlphabet(rest: Tokens): string {
   if (!take(rest, "of")) return defaultAlphabet;
-  if (!/^["']/u.test(rest[0] ?? "")) expected('quoted characters, as in `of "a-z/"`', rest);
-  const text = unquoted(rest.shift() ?? "");
+  if (!/^["']/u.test(rest[0] ?? "")) throwExpected('quoted characters, as in `of "a-z/"`', rest);
+  const text = unquote(rest.shift() ?? "");
   if (text === "" || !text.isWellFormed()) throw new Mistake("the alphabet needs characters");
   const backwards = text.match(/[a-z]-[a-z]|\d-\d/giu)?.find((one) => one.slice(2) < one.charAt(0));
   if (backwards === undefined) return text;
@@ -263,7 +263,7 @@ const escapes = new Map(
   Object.entries({ n: "\n", r: "\r", t: "\t", b: "\b", f: "\f", v: "\v", 0: "\0" }),
 );
 
-function unquoted(text: string): string {
+function unquote(text: string): string {
   if (!/^(?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')$/u.test(text)) {
     throw new Mistake(`the quote in \`${clipped(text, 40)}\` is not closed`);
   }
@@ -275,7 +275,7 @@ function unquoted(text: string): string {
   });
 }
 
-// § Splits a contract's text into its `key: value` entries, without what editors and Markdown add.
+// Splitting the text into `key: value` entries, without what editors and Markdown add.
 
 const keys = [
   "function",
@@ -295,7 +295,7 @@ interface Line {
   readonly number: number;
 }
 
-const synonyms = new Map(
+const keySynonyms = new Map(
   Object.entries({
     inputs: "input",
     require: "requires",
@@ -308,13 +308,13 @@ const synonyms = new Map(
 );
 
 /** The key that starts a line, and what follows it. */
-function keyed(text: string): Pick<Line, "key" | "value"> | null {
+function splitKey(text: string): Pick<Line, "key" | "value"> | null {
   const plain = text.replace(/^[-*] /u, "");
   const named = /^input +([^\s:].*)$/isu.exec(plain)?.[1];
   if (named?.includes(":")) return { key: "input", value: named };
   const colon = plain.indexOf(":");
   const word = plain.slice(0, Math.max(colon, 0)).trim().toLowerCase();
-  const key = keys.find((one) => one === (synonyms.get(word) ?? word));
+  const key = keys.find((one) => one === (keySynonyms.get(word) ?? word));
   return key === undefined ? null : { key, value: plain.slice(colon + 1).trim() };
 }
 
@@ -327,9 +327,9 @@ function readLines(text: string): Result<readonly Line[], string> {
     .replace(/^\uFEFF/u, "")
     .split(/\r\n?|\n/u)
     .entries()) {
-    const line = straightened(written.replace(/^> ?/u, "")).trimEnd();
+    const line = straightenTypography(written.replace(/^> ?/u, "")).trimEnd();
     if (line === "" || /^(?:```|~~~)[\w ]*$/u.test(line.trim())) continue;
-    const [entry, last, indent] = [keyed(line.trim()), found.at(-1), indentOf(line)];
+    const [entry, last, indent] = [splitKey(line.trim()), found.at(-1), indentOf(line)];
     const isBlock = last?.key === "setup" || (last?.key === "input" && last.value === "");
     if (last && indent > last.indent && (entry === null || isBlock)) {
       last.more.push(line.slice(last.indent));
@@ -338,12 +338,12 @@ function readLines(text: string): Result<readonly Line[], string> {
     } else if (last && /^[)\]}]/u.test(line.trim())) {
       last.more.push(line.trim());
     } else if (!/^(?:#|\/\/|contract:?$)/iu.test(line.trim())) {
-      return no(`Line ${index + 1}: ${unknownKey(line.trim())}`);
+      return no(`Line ${index + 1}: ${unknownKeyText(line.trim())}`);
     }
   }
   return ok(
     found.flatMap(({ key, number, value, more }) =>
-      valuesOf(key, value, more).map((one) => ({ key, number, value: unwrapped(one) })),
+      valuesOf(key, value, more).map((one) => ({ key, number, value: withoutBackticks(one) })),
     ),
   );
 }
@@ -361,9 +361,10 @@ function valuesOf(key: Line["key"], first: string, more: readonly string[]): rea
   return [key === "setup" ? lines.join("\n") : lines.map((line) => line.trim()).join(" ")];
 }
 
-const unwrapped = (value: string): string => (/^`([^`]*)`$/u.exec(value)?.[1] ?? value).trim();
+const withoutBackticks = (value: string): string =>
+  (/^`([^`]*)`$/u.exec(value)?.[1] ?? value).trim();
 
-function unknownKey(line: string): string {
+function unknownKeyText(line: string): string {
   const word = /^[^\s:]*/u.exec(line)?.[0] ?? "";
   const meant = nearest(word, keys);
   const start = `\`${clipped(line, 60)}\` is not a line of a contract.`;
@@ -377,14 +378,14 @@ const signs = new Map(
 );
 
 /** Quoted text, and character classes at the start of a pattern, stay as they are. */
-const kept = String.raw`${quotation.source}|/\[[^\]]*`;
+const verbatim = String.raw`${quotation.source}|/\[[^\]]*`;
 const typographic = new RegExp(
-  String.raw`${kept}|[“„”][^“”"]*[“”"]?|[‘’][^‘’']*[‘’']?|[≤≥≠−–…\u200b\u00a0]`,
+  String.raw`${verbatim}|[“„”][^“”"]*[“”"]?|[‘’][^‘’']*[‘’']?|[≤≥≠−–…\u200b\u00a0]`,
   "gu",
 );
 
 /** Undoes what phones and word processors do to quotes, signs and spaces. */
-const straightened = (line: string): string =>
+const straightenTypography = (line: string): string =>
   line.replace(typographic, (text) => {
     if (/^["'/]/u.test(text)) return text;
     if (/^[“„”]/u.test(text)) return text.replace(/^.|[“”]$/gu, '"');
@@ -392,27 +393,7 @@ const straightened = (line: string): string =>
     return signs.get(text) ?? " ";
   });
 
-// § Contracts and their results as plain text, and how a prompt explains the form.
-
-/** For prompts. Its example is a contract that `readContract` accepts. */
-export const contractInstructions = `\
-A contract says what holds for all inputs of one JavaScript, TypeScript or Python function. It \
-is run on generated inputs. Example:
-function: src/text.ts#truncate
-input text: string 0..30 of "a-z ."
-input max: integer -2..40
-requires: text.trim() === text
-throws: max < 0
-ensures: result.length <= max
-ensures: text.length > max || result === text
-The function is called with the inputs in order. For any other call, add a line like "call: new \
-Box(a).fit({ max })".
-Types: integer 0..9, number 0..1, string 0..9 of "a-z/", boolean, one of "a" | 2 | null, list \
-0..5 of TYPE, optional TYPE, { name: TYPE, other: TYPE }.
-Conditions are one-line expressions in the file's language. They may call what the file exports; \
-import anything else with "setup: IMPORT". In JavaScript, equal(a, b) compares deeply.
-"requires" (optional) skips inputs. A call that throws breaks the contract, unless "throws" says \
-that it must or "may throw" that it may.`;
+// Contracts and their results as plain text.
 
 /** The text that `readContract` reads back as the same contract; every range is written out. */
 export function contractText(contract: Contract): string {
@@ -436,7 +417,7 @@ export function contractText(contract: Contract): string {
 const rangeText = ({ min, max }: Range): string => `${min}..${max}`;
 
 /** JSON leaves the separators of lines and paragraphs as they are. */
-const quoted = (value: unknown): string =>
+const quoteLiteral = (value: unknown): string =>
   JSON.stringify(value).replaceAll("\u2028", "\\u2028").replaceAll("\u2029", "\\u2029");
 
 function domainText(domain: Domain): string {
@@ -445,13 +426,13 @@ function domainText(domain: Domain): string {
     case "number":
       return `${domain.kind} ${rangeText(domain)}`;
     case "string": {
-      const of = domain.alphabet === defaultAlphabet ? "" : ` of ${quoted(domain.alphabet)}`;
+      const of = domain.alphabet === defaultAlphabet ? "" : ` of ${quoteLiteral(domain.alphabet)}`;
       return `string ${rangeText(domain)}${of}`;
     }
     case "boolean":
       return "boolean";
     case "choice":
-      return `one of ${domain.of.map(quoted).join(" | ")}`;
+      return `one of ${domain.of.map(quoteLiteral).join(" | ")}`;
     case "list":
       return `list ${rangeText(domain)} of ${domainText(domain.of)}`;
     case "optional":
@@ -459,7 +440,7 @@ function domainText(domain: Domain): string {
     case "record": {
       const fields = domain.fields.map(
         ({ name, domain: of }) =>
-          `${/^[a-zA-Z_$][\w$]*$/u.test(name) ? name : quoted(name)}: ${domainText(of)}`,
+          `${/^[a-zA-Z_$][\w$]*$/u.test(name) ? name : quoteLiteral(name)}: ${domainText(of)}`,
       );
       return `{ ${fields.join(", ")} }`;
     }

@@ -16,10 +16,10 @@ import { contractsOf } from "./record.ts";
 
 type Edit = Pick<EventOf<"contractEdited">, "requirement" | "contract" | "by">;
 
-const unrun = "It was not run on today's code.";
+const notRunNote = "It was not run on today's code.";
 
 export const isByPerson = ({ contractNote = "" }: Requirement): boolean =>
-  contractNote.endsWith(unrun);
+  contractNote.endsWith(notRunNote);
 
 /** The contract that a person wrote, or sentences on why it cannot be used. */
 export function writtenContract(text: string): Result<Contract, string> {
@@ -41,7 +41,7 @@ export function contractEdited(run: Run, edit: Edit): Result<Run, string> {
   if (contract && !usesSandbox(run)) return no("contracts need a sandbox, and this run has none");
   const verb = contract ? (old.contract ? "changed" : "added") : "removed";
   const note = `${by.login} ${verb} the contract of ${id}`;
-  const fresh = withContract(old, contract, contract ? `${note}. ${unrun}` : `${note}.`);
+  const fresh = withContract(old, contract, contract ? `${note}. ${notRunNote}` : `${note}.`);
   const requirements = run.requirements.map((one) => (one === old ? fresh : one));
   const after = revised({ ...run, requirements });
   if (run.phase.kind === "approval") return ok(replaced(withPlanning(after, { note }), by.id));
@@ -99,7 +99,7 @@ export function changedContracts({ started, requirements }: Run) {
   return contracts.length === 0 ? {} : { contracts };
 }
 
-/** Takes over what people decided in a child run, whose work would otherwise be refused here. */
+/** Adopts the contracts that people changed in a child run, or its work would be refused here. */
 export function withChildContracts(run: Run, event: Event): Run {
   if (event.kind !== "childSeen" || run.units[event.unit]?.attempt !== event.attempt) return run;
   const { contracts } = event.view;

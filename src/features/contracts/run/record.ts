@@ -1,4 +1,5 @@
-// What a unit remembers of its contracts, and how many wrong answers they caught.
+// Which contracts bind a unit, what the unit remembers of them, and how many wrong answers they
+// caught.
 import type { Requirement } from "../../../core/brief/brief.ts";
 import type { Breach } from "../../../core/election/election.ts";
 import { digest } from "../../../core/kernel.ts";
@@ -9,10 +10,10 @@ import type { Contract } from "../model/contract.ts";
 import type { ContractRecord, ContractsChecked } from "../model/event.ts";
 import { contractText } from "../model/text.ts";
 
-const nothing: ContractRecord = { held: [], retested: [], breaches: [] };
+const emptyRecord: ContractRecord = { held: [], retested: [], breaches: [] };
 
 export function withBreaches(state: UnitState, more: readonly Breach[]): UnitState {
-  const { contracts = nothing } = state;
+  const { contracts = emptyRecord } = state;
   if (more.length === 0) return state;
   return { ...state, contracts: { ...contracts, breaches: [...contracts.breaches, ...more] } };
 }
@@ -23,9 +24,9 @@ export function withChecked(
   checked: ContractsChecked | undefined,
   isAgain: boolean,
 ): UnitState {
-  const { contracts = nothing } = state;
+  const { contracts = emptyRecord } = state;
   if (!checked) return state;
-  const earlier = isAgain ? contracts : nothing;
+  const earlier = isAgain ? contracts : emptyRecord;
   const held = checked.held.map((one) => ({
     ...earlier.held.find(({ contract }) => contract === one.contract),
     ...one,
@@ -73,7 +74,7 @@ export function catchesOf(run: Run, units: readonly number[] = run.units.map((_,
   };
 }
 
-// § Which contracts bind a unit's code.
+// Which contracts bind a unit's code.
 
 export type Contracted = Requirement & { readonly contract: Contract };
 

@@ -1,4 +1,4 @@
-// Finds how a repository collects the changes for its next release.
+// Finds how a repository collects the changes for its next release, and checks a unit's entry.
 import { parseDocument } from "yaml";
 import { clipped } from "../../../core/text/clip.ts";
 import type { Tree } from "../../../core/tree.ts";
@@ -11,6 +11,7 @@ import {
   readToml,
   stringsOf,
 } from "../../../languages/manifests.ts";
+import { askForChangeset, askForFragment, askForUnreleasedEntry } from "../prompts.ts";
 import { word, workflowsIn, type Changelog } from "./conventions.ts";
 
 const generatorFile = /^\.?(?:releaserc|release\.config\.|release-please-|versionrc|cliff\.toml)/u;
@@ -78,7 +79,7 @@ function fragmentsIn(tree: Tree, paths: readonly string[]): Changelog | null {
   };
 }
 
-// § A unit's changelog entry: what its author is told, and whether the entry has the right form.
+// A unit's changelog entry: what its author is told, and whether the entry has the right form.
 
 export interface Wanted {
   /** Where it goes, perhaps with a word to fill in. */
@@ -104,25 +105,21 @@ export function entryFor(
   sources: readonly string[],
   naming: Naming,
 ): Wanted | null {
-  if (changelog.kind === "unreleased") return line(changelog.path, tree);
-  if (changelog.kind === "fragments") return fragment(changelog, tree, naming);
+  if (changelog.kind === "unreleased") return unreleasedEntry(changelog.path, tree);
+  if (changelog.kind === "fragments") return fragmentEntry(changelog, tree, naming);
   const names = sources.flatMap((path) => packageOf(tree, path));
   const released = [...new Set(names)].filter((name) => !changelog.ignored.includes(name));
-  return released.length === 0 ? null : changeset(released, tree, naming);
+  return released.length === 0 ? null : changesetEntry(released, tree, naming);
 }
 
-const sentence = "one sentence for users on what changes";
-
-function line(path: string, tree: Tree): Wanted | null {
+function unreleasedEntry(path: string, tree: Tree): Wanted | null {
   const text = readText(tree, path) ?? "";
   const old = unreleasedIn(text);
   if (old === null) return null;
   const start = clipped(text.slice(text.indexOf(old.heading)), 700);
   return {
     path,
-    told:
-      `Add ${sentence} to the unreleased section of ${path}, in the style of its other entries. ` +
-      `Others add theirs too, so keep the old text of that edit short. It begins:\n${start}`,
+    told: askForUnreleasedEntry(path, start),
     check(after) {
       const now = readText(after, path) ?? "";
       if (now === text) return null;
@@ -133,7 +130,7 @@ function line(path: string, tree: Tree): Wanted | null {
 }
 
 /** Checks each new file of a folder. */
-const newFiles =
+const checkNewFiles =
   (tree: Tree, folder: string, fault: (name: string, text: string) => string): Wanted["check"] =>
   (after, changed) => {
     const files = changed.filter((path) => path.startsWith(`${folder}/`) && !hasFile(tree, path));
@@ -145,7 +142,7 @@ const newFiles =
     return files.length === 0 ? null : faults.filter((one) => one !== "").join("\n");
   };
 
-function fragment(
+function fragmentEntry(
   { folder, types, extension }: Extract<Changelog, { kind: "fragments" }>,
   tree: Tree,
   { issue, slug, index }: Naming,
@@ -161,8 +158,8 @@ function fragment(
   const sample = like ? ` Like ${like}:\n${clipped(readText(tree, like) ?? "", 300)}` : "";
   return {
     path: `${folder}/${name}`,
-    told: `Create ${form} with ${sentence}.${sample}`,
-    check: newFiles(tree, folder, (given) => {
+    told: askForFragment(form, sample),
+    check: checkNewFiles(tree, folder, (given) => {
       const [own, type = "", ...rest] = given.split(".");
       const isTyped = own === id && types.includes(type) && /^(?:\d+\.)?\w*$/u.test(rest.join("."));
       return given.endsWith(extension) && (isTyped || types.length === 0)
@@ -186,7 +183,7 @@ function packageOf(tree: Tree, path: string): readonly string[] {
 
 const bumps = new Set<unknown>(["patch", "minor", "major", "none"]);
 
-function changeset(packages: readonly string[], tree: Tree, { slug }: Naming): Wanted {
+function changesetEntry(packages: readonly string[], tree: Tree, { slug }: Naming): Wanted {
   const path = `.changeset/${slug}.md`;
   const head = packages.map((name) => `${JSON.stringify(name)}: patch`).join("\n");
   const isKnown = (name: string): boolean =>
@@ -195,8 +192,8 @@ function changeset(packages: readonly string[], tree: Tree, { slug }: Naming): W
     );
   return {
     path,
-    told: `Create ${path}, with \`minor\` for a feature:\n---\n${head}\n---\n\n(${sentence})`,
-    check: newFiles(tree, ".changeset", (name, text) => {
+    told: askForChangeset(path, head),
+    check: checkNewFiles(tree, ".changeset", (name, text) => {
       const [, front] = /^---\n([^]*?)\n---\s+\S/u.exec(text) ?? [];
       const document = parseDocument(front ?? "");
       const entries = document.errors.length > 0 ? [] : entriesOf(document.toJSON());

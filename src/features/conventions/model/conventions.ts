@@ -1,4 +1,5 @@
-// How a repository wants contributions to look. Found once, and stored in the run's first event.
+// How a repository wants contributions to look, which is found once and stored in the run's first
+// event, and how titles are put into its form.
 import { z } from "zod";
 import { isDocument } from "../../../core/context/places.ts";
 import { clipped } from "../../../core/text/clip.ts";
@@ -67,15 +68,15 @@ export interface PastCommit {
 /** How many of the latest commits are read. */
 export const historyMax = 100;
 
-// § The form of a repository's titles, from its commitlint rules and its latest commits.
+// The form of a repository's titles, from its commitlint rules and its latest commits.
 
 const standardTypes = "build chore ci docs feat fix perf refactor revert style test".split(" ");
-const prefixed = /^([\w./-]+)(?:\(([^)]*)\))?!?: +(\S.*)$/u;
+const prefixedTitle = /^([\w./-]+)(?:\(([^)]*)\))?!?: +(\S.*)$/u;
 /** Fewer commits show no habit. */
 export const commitsMin = 3;
 const recentMax = 50;
 
-/** Bots, merges and releases have forms of their own. */
+/** The recent commits by people. Bots, merges and releases have forms of their own. */
 export const byPeople = (history: readonly PastCommit[]): readonly PastCommit[] =>
   history
     .filter(({ isMerge, author }) => !isMerge && !/\[bot\]$|\bbot$/iu.test(author))
@@ -84,7 +85,7 @@ export const byPeople = (history: readonly PastCommit[]): readonly PastCommit[] 
 
 /** The type, scope and subject of a title in the form of Conventional Commits. */
 function conventionalParts(title: string, types: readonly string[] = []) {
-  const [, type = "", scope = "", subject = ""] = prefixed.exec(title) ?? [];
+  const [, type = "", scope = "", subject = ""] = prefixedTitle.exec(title) ?? [];
   const isKnown = standardTypes.includes(type.toLowerCase()) || types.includes(type);
   return isKnown ? { type, scope, subject } : null;
 }
@@ -102,7 +103,7 @@ export function titleFormOf(
   const lint = commitlintIn(tree);
   const typed = titles.flatMap((title) => conventionalParts(title, lint?.types) ?? []);
   const areas = titles.flatMap((title) => {
-    const [, scope = "", , subject = ""] = prefixed.exec(title) ?? [];
+    const [, scope = "", , subject = ""] = prefixedTitle.exec(title) ?? [];
     return scope === "" || conventionalParts(title) ? [] : [{ type: "", scope, subject }];
   });
   const isTyped = lint !== null || isMost(typed.length) || checksTitles(tree);
@@ -126,11 +127,11 @@ export function titleFormOf(
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 const byFrequency = (all: readonly string[]): readonly string[] =>
-  [...Map.groupBy(usable(all), (one) => one)]
+  [...Map.groupBy(usableWords(all), (one) => one)]
     .toSorted(([, a], [, b]) => b.length - a.length)
     .map(([one]) => one);
 
-const usable = (all: readonly string[]) => all.filter((one) => word.test(one)).slice(0, 100);
+const usableWords = (all: readonly string[]) => all.filter((one) => word.test(one)).slice(0, 100);
 
 /** The texts of the repository's workflows. */
 export const workflowsIn = (tree: Tree): readonly string[] =>
@@ -155,7 +156,7 @@ function commitlintIn(tree: Tree): Partial<TitleForm> | null {
       "u",
     ).exec(text)?.[1];
   const listed = (name: string): readonly string[] =>
-    usable(stringsOf(rule(name)?.match(/(?<=["'])[^"',\s]+(?=["'])/gu)));
+    usableWords(stringsOf(rule(name)?.match(/(?<=["'])[^"',\s]+(?=["'])/gu)));
   const [types, scopes] = [listed("type-enum"), listed("scope-enum")];
   if (types.length === 0 && !/config-(?:conventional|angular)/u.test(text)) return null;
   const length = Number.parseInt(rule("header-max-length") ?? "", 10);
@@ -171,7 +172,7 @@ function commitlintIn(tree: Tree): Partial<TitleForm> | null {
   };
 }
 
-// § Puts a title into the repository's form. A breaking change is never guessed, so there is no `!`.
+// Puts a title into the repository's form. A breaking change is never guessed, so there is no `!`.
 
 /** What is known of a change. */
 export interface Described {
@@ -215,24 +216,24 @@ const pathOf = (ref: string): string => ref.replace(/#.*$| \d+-\d+$/u, "");
 export function titleIn(form: TitleForm, subject: string, change: Described, suffix = ""): string {
   const given = conventionalParts(subject, form.types);
   const scope = scopeOf(form, change.refs, given?.scope ?? "");
-  const type = spelled(typeOf(change), form.types);
+  const type = nearestAllowedType(typeOf(change), form.types);
   const prefix = form.form === "area" ? scope || "all" : scope ? `${type}(${scope})` : type;
   const bare = (given?.subject ?? subject).replace(tag, "").replace(/\.+$/u, "");
   const own = bare.startsWith(`${scope}: `) ? bare.slice(scope.length + 2) : bare;
   // `fix: fix the parser` says it twice.
   const words = /^fix\b/iu.test(prefix) ? own.replace(/^fix(?:es)? (?=\S+ )/iu, "") : own;
   const room = Math.max(10, form.lengthMax - prefix.length - 2 - suffix.length);
-  return `${prefix}: ${clipped(cased(words, form.capitalized), room)}${suffix}`;
+  return `${prefix}: ${clipped(applyCase(words, form.capitalized), room)}${suffix}`;
 }
 
 /** Names such as `URL` and `withBase` stay as they are. */
-function cased(text: string, capitalized: boolean): string {
+function applyCase(text: string, capitalized: boolean): string {
   if (!/^[A-Za-z][a-z]*(?:[ ,-]|$)/u.test(text)) return text;
   return capitalized ? capitalize(text) : text.charAt(0).toLowerCase() + text.slice(1);
 }
 
 /** The nearest of the allowed types. */
-function spelled(type: ChangeType, allowed: readonly string[]): string {
+function nearestAllowedType(type: ChangeType, allowed: readonly string[]): string {
   const like = (start: string) => allowed.find((one) => one.toLowerCase().includes(start));
   return like(type.slice(0, 3)) ?? like("chore") ?? allowed[0] ?? type;
 }

@@ -1,4 +1,5 @@
-// The documentation that a repository expects with a change, and what of it an answer lacks.
+// The documentation that a repository expects with a change, what an answer lacks of it, and
+// whether the answer's examples run as stated.
 import type { readRows } from "../../../core/comparison/script-output.ts";
 import { isDocument } from "../../../core/context/places.ts";
 import type { DocPart, Docs } from "../../../core/election/election.ts";
@@ -21,6 +22,7 @@ import {
 import type { SymbolSpan } from "../../../languages/syntax.ts";
 import { supportAt, supported } from "../../../languages/table.ts";
 import { isStated } from "../../whole-program/model/code.ts";
+import { askForReadme } from "../prompts.ts";
 import { entryFor, type Naming, type Wanted } from "./changelog.ts";
 import type { Conventions } from "./conventions.ts";
 
@@ -43,7 +45,7 @@ export function isDocumentation({ changelog }: Conventions, path: string): boole
   return isDocument(path) && /^(?:\.changeset|docs?)\/|(?:^|\/)(?:readme|changelog)\./iu.test(path);
 }
 
-function wantedFor(given: Documenting, paths: readonly Path[]): Wanted | null {
+function changelogEntryFor(given: Documenting, paths: readonly Path[]): Wanted | null {
   const { conventions, tree, naming } = given;
   const sources = paths.filter((path) => !isDocument(path) && !isDocumentation(conventions, path));
   if (!conventions.changelog || sources.length === 0) return null;
@@ -56,16 +58,6 @@ function writableReadme(given: Documenting, path: Path) {
   return readme && given.mayWrite(readme.path) ? readme : null;
 }
 
-const wholeCharsMax = 3000;
-
-/** An edit needs lines to hold on to, so a short file is shown whole. */
-function askForReadme({ path, text }: { path: string; text: string }, excerpt: string): string {
-  const [what, shown] =
-    text.length <= wholeCharsMax ? ["is", text] : ["describes the others here", excerpt];
-  const asked = `If you add a public name or change a signature, describe it in ${path}`;
-  return `${asked}, which ${what}:\n\`\`\`\`\`\n${shown.trimEnd()}\n\`\`\`\`\``;
-}
-
 const docs = /`?\b(?:readme(?:\.\w+)?|docs|documentation)\b`?/u.source;
 const waivers = [
   [/\b(?:no|not|never|without|leave|skip|\w+n['’]t)(?: [\w/`]+,?){0,5}? /u.source, docs],
@@ -73,7 +65,7 @@ const waivers = [
   [docs, /(?: \w+,?){0,4}? not (?:be )?(?:need|requir|chang|updat|touch|edit)/u.source],
 ].map((parts) => new RegExp(parts.join(""), "iu"));
 
-/** Whether a text says that the README is not to change. A wrong yes only spares a reminder. */
+/** Whether a text says that the README is not to change. A false match only omits a reminder. */
 export const waivesReadme = (text: string): boolean => waivers.some((one) => one.test(text));
 
 /** What an author is told beforehand. @param paths the files that the unit is to change. */
@@ -90,25 +82,25 @@ export function expectedOf(given: Documenting, paths: readonly Path[]): readonly
       ...(readme && excerpt ? [askForReadme(readme, excerpt)] : []),
     ];
   });
-  const entry = given.isVisible ? wantedFor(given, paths)?.told : undefined;
+  const entry = given.isVisible ? changelogEntryFor(given, paths)?.told : undefined;
   return [...new Set(lines), ...(entry ? [entry] : [])];
 }
 
-type Missing = readonly [part: DocPart, told: string];
+type MissingPart = readonly [part: DocPart, told: string];
 
 /** @returns with `missing`, what to add; `malformed` is empty unless the entry is wrong. */
 export function documentationIn(given: Documenting, after: Tree, changed: readonly Path[]) {
   const { conventions, tree, syntax } = given;
   const [old, now] = [tree, after].map((of) => changed.flatMap((p) => exportsOf(of, p, syntax)));
-  const was = (one: Exported) => (old ?? []).filter(({ name }) => name === one.name);
+  const was = (one: PublicSymbol) => (old ?? []).filter(({ name }) => name === one.name);
   const added = (now ?? []).filter((one) => was(one).length === 0);
   const altered = (now ?? []).filter(
     (one) => !added.includes(one) && was(one).every(({ signature }) => signature !== one.signature),
   );
-  const wanted = wantedFor(given, changed);
+  const wanted = changelogEntryFor(given, changed);
   const entry = wanted?.check(after, changed) ?? null;
   const isDue = given.isVisible || added.length + altered.length > 0;
-  const missing: readonly Missing[] = [
+  const missing: readonly MissingPart[] = [
     ...(wanted && isDue && entry === null ? [["changelog", wanted.told] as const] : []),
     ...(conventions.docs ? added.flatMap((one) => missingFor(given, after, one)) : []),
     ...altered.flatMap((one) => outdatedFor(given, after, one)),
@@ -125,10 +117,10 @@ export function documentationIn(given: Documenting, after: Tree, changed: readon
   };
 }
 
-function missingFor(given: Documenting, after: Tree, one: Exported): readonly Missing[] {
-  const isAlike = ({ kind }: Exported) => (kind === "method") === (one.kind === "method");
+function missingFor(given: Documenting, after: Tree, one: PublicSymbol): readonly MissingPart[] {
+  const isAlike = ({ kind }: PublicSymbol) => (kind === "method") === (one.kind === "method");
   const neighbors = neighborsOf(given.tree, one.path, given.syntax).filter(isAlike);
-  const missing: Missing[] = [];
+  const missing: MissingPart[] = [];
   if (!one.isDocumented && areCommented(neighbors)) {
     missing.push(["comments", `${one.name} in ${one.path} needs a doc comment, like the others.`]);
   }
@@ -140,7 +132,7 @@ function missingFor(given: Documenting, after: Tree, one: Exported): readonly Mi
   return missing;
 }
 
-function outdatedFor(given: Documenting, after: Tree, one: Exported): readonly Missing[] {
+function outdatedFor(given: Documenting, after: Tree, one: PublicSymbol): readonly MissingPart[] {
   const readme = one.kind === "type" ? null : writableReadme(given, one.path);
   const at =
     readme && readText(after, readme.path) === readme.text ? mentionIn(readme.text, one) : -1;
@@ -149,9 +141,9 @@ function outdatedFor(given: Documenting, after: Tree, one: Exported): readonly M
   return [["readme", `${told}\n${excerptAt(readme.text, at)}`]];
 }
 
-// § What a change does to the public interface, and where its neighbors are documented.
+// What a change does to the public interface, and where its neighbors are documented.
 
-interface Exported {
+interface PublicSymbol {
   readonly path: Path;
   readonly name: string;
   readonly kind: SymbolSpan["kind"];
@@ -162,7 +154,7 @@ interface Exported {
 const leadingComment = /^(?:\s*(?:@.*|#\[.*)\n)*\s*(?:\/\*|\/\/|#(?!\[))/u;
 
 /** The public functions, classes, methods and types of a file; overloads count once. */
-export function exportsOf(tree: Tree, path: Path, syntax: Syntax): readonly Exported[] {
+export function exportsOf(tree: Tree, path: Path, syntax: Syntax): readonly PublicSymbol[] {
   const parsed =
     internal.test(path) || isTestPath(path, tree) ? null : parsedAt(tree, path, syntax);
   if (parsed === null) return [];
@@ -181,7 +173,7 @@ export function exportsOf(tree: Tree, path: Path, syntax: Syntax): readonly Expo
 }
 
 /** The exports of a file or, if it has fewer than two, those of some files in its folder. */
-function neighborsOf(tree: Tree, path: Path, syntax: Syntax): readonly Exported[] {
+function neighborsOf(tree: Tree, path: Path, syntax: Syntax): readonly PublicSymbol[] {
   const own = exportsOf(tree, path, syntax);
   if (own.length >= 2) return own;
   return [...tree.keys()]
@@ -190,15 +182,15 @@ function neighborsOf(tree: Tree, path: Path, syntax: Syntax): readonly Exported[
     .flatMap((one) => exportsOf(tree, one, syntax));
 }
 
-const isHabit = (all: readonly Exported[], has: (one: Exported) => boolean): boolean =>
+const isHabit = (all: readonly PublicSymbol[], has: (one: PublicSymbol) => boolean): boolean =>
   all.length >= 2 && all.filter(has).length * 3 >= all.length * 2;
 
 /** Whether at least two thirds of them have a doc comment. */
-const areCommented = (neighbors: readonly Exported[]): boolean =>
+const areCommented = (neighbors: readonly PublicSymbol[]): boolean =>
   isHabit(neighbors, ({ isDocumented }) => isDocumented);
 
 /** Where a text names it as code, not as an ordinary word; -1 if nowhere. */
-function mentionIn(text: string, { name }: Exported): number {
+function mentionIn(text: string, { name }: PublicSymbol): number {
   const last = (name.split(".").at(-1) ?? "").replace(/\W/gu, "\\$&");
   return text.search(new RegExp(`(?<![\\w$])${last}[(\`]|^#+ \\W?${last}\\b`, "mu"));
 }
@@ -217,7 +209,7 @@ function readmeOf(tree: Tree, path: string) {
 }
 
 /** Where the README describes the last of them, if it describes at least two thirds. */
-function describedIn(readme: string, neighbors: readonly Exported[]): string | null {
+function describedIn(readme: string, neighbors: readonly PublicSymbol[]): string | null {
   const callable = neighbors.filter(({ kind }) => kind !== "type");
   if (!isHabit(callable, (one) => mentionIn(readme, one) >= 0)) return null;
   return excerptAt(readme, Math.max(...callable.map((one) => mentionIn(readme, one))));
@@ -232,7 +224,7 @@ function excerptAt(text: string, at: number): string {
   return end > 0 ? rest.slice(0, end) : clipped(rest, excerptCharsMax);
 }
 
-// § The examples that a change adds to documents and doc comments, and what their runs show.
+// The examples that a change adds to documents and doc comments, and what their runs show.
 
 export interface Example {
   readonly path: Path;
@@ -240,7 +232,7 @@ export interface Example {
   readonly support: LanguageSupport;
 }
 
-/** Those in these files of `tree` that `other` does not have in any of them. */
+/** The examples in these files of `tree` that `other` has in none of them. */
 export function examplesOnlyIn(tree: Tree, other: Tree, paths: readonly Path[]): Example[] {
   const known = new Set(paths.flatMap((path) => examplesAt(other, path)).map(({ code }) => code));
   return paths.flatMap((path) => examplesAt(tree, path)).filter(({ code }) => !known.has(code));
@@ -260,7 +252,10 @@ function examplesAt(tree: Tree, path: Path): readonly Example[] {
   });
 }
 
-/** `wrong`: a result differs from the stated one. `throws`: it may only lack something. */
+/**
+ * `wrong`: a result differs from the stated one. `throws`: it fails, perhaps only for lack of
+ * setup.
+ */
 export interface Fault {
   readonly kind: "wrong" | "throws" | "unrunnable";
   /** What failed: the same in every version of an example. */
@@ -285,7 +280,7 @@ export function faultsIn(
   const faults = rows.flatMap(({ input: call, result: shown }, i): Fault[] => {
     const [result, expected] = [shown.replace(/, prints ".*"$/u, ""), stated[i]];
     const throws = /^(?:throws|exits with code) /u.test(result);
-    const holds = expected === null ? !throws : agrees(result, expected ?? asStated);
+    const holds = expected === null ? !throws : agreesWithStated(result, expected ?? asStated);
     if (holds) return [];
     const text = `${call} gives ${clipped(result, 600)}${expected ? `, not ${expected}` : ""}`;
     return [{ kind: cannotRun(result) ? "unrunnable" : throws ? "throws" : "wrong", call, text }];
@@ -297,8 +292,8 @@ export function faultsIn(
   return unrun ? [unrun] : faults;
 }
 
-/** Also but for the order of keys, the spelling of numbers, and quotes that printing removes. */
-function agrees(result: string, expected: string): boolean {
+/** Compares loosely: the order of keys, the spelling of numbers and outer quotes do not count. */
+function agreesWithStated(result: string, expected: string): boolean {
   if (isStated(result, expected) || result.slice(1, -1) === expected) return true;
   // An instance has no literal, so documents write it as they like.
   if (/^[A-Z]\w+(?: \{|\()|^</u.test(result) && !expected.startsWith("throws")) return true;

@@ -66,7 +66,7 @@ function asksSignOff(tree: Tree, history: readonly PastCommit[]): boolean {
 
 const template = /^(\.github\/|docs\/)?pull_request_template(?:\.md|\.txt|(\/[^/]+\.md))?$/iu;
 /** Of a folder's templates, those for other work than a change of code. */
-const special = /release|backport|hotfix|translat|security|depend|revert/iu;
+const specialTemplate = /release|backport|hotfix|translat|security|depend|revert/iu;
 
 /** One file, or those of a folder. Source: GitHub docs, "Creating a pull request template". */
 function templatesIn(tree: Tree, chosen: string | undefined) {
@@ -75,7 +75,7 @@ function templatesIn(tree: Tree, chosen: string | undefined) {
     .filter((path) => template.test(path))
     .toSorted((a, b) => place(a) - place(b) || (a < b ? -1 : 1));
   const only = chosen ?? all.find((path) => template.exec(path)?.[2] === undefined);
-  const paths = only === undefined ? all.filter((path) => !special.test(path)) : [only];
+  const paths = only === undefined ? all.filter((path) => !specialTemplate.test(path)) : [only];
   return paths.slice(0, 5).flatMap((path) => {
     const text = sanitizePlain(readText(tree, path) ?? "")
       .replace(/<!--[^]*?(?:-->|$)/gu, "")
