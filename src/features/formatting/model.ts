@@ -1,4 +1,5 @@
-// Formats and lints the files of a change, and leaves alone what the base already gets wrong.
+// Finds a repository's formatters and linters, and runs them on the files of a change. What the
+// base already gets wrong is left alone.
 import { rewrite } from "../../core/patch/between.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { writtenLines, type FlaggedLine } from "../../core/red-flags/flag.ts";
@@ -27,7 +28,7 @@ interface Draft {
   readonly isAhead: boolean;
 }
 
-interface Styled {
+interface StyleResult {
   /** What the tools changed, as edits to the draft's tree. */
   readonly edits: readonly Edit[];
   readonly complaints: readonly string[];
@@ -35,7 +36,7 @@ interface Styled {
   readonly lines?: readonly NonNullable<NewComplaint["place"]>[];
 }
 
-const untouched: Styled = { edits: [], complaints: [] };
+const untouched: StyleResult = { edits: [], complaints: [] };
 
 /**
  * Takes no job if no tool reads the files, one if they are clean, and otherwise a second on the
@@ -45,23 +46,24 @@ export async function applyStyle(
   all: readonly StyleTool[],
   { base, tree, paths: changed, isAhead }: Draft,
   execute: Execute,
-): Promise<Styled> {
+): Promise<StyleResult> {
   const paths = [...new Set(changed)]
-    .filter((path) => textAt(tree, path) !== null && all.some((tool) => reads(tool, path)))
+    .filter((path) => textAt(tree, path) !== null && all.some((tool) => readsFile(tool, path)))
     .sort();
   if (paths.length === 0) return untouched;
-  const tools = all.filter((tool) => paths.some((path) => reads(tool, path)));
-  const after = await pass(tools, tree, paths, execute);
+  const tools = all.filter((tool) => paths.some((path) => readsFile(tool, path)));
+  const after = await runTools(tools, tree, paths, execute);
   if (after === null) return untouched;
   const editsOf = (of: Tree, { texts }: typeof after, path: Path): readonly Edit[] => {
     const text = texts.get(path);
     return text === undefined ? [] : rewrite(of, path, text);
   };
   const edits = paths.flatMap((path) => editsOf(tree, after, path));
-  if (edits.length === 0 && !after.linted.some(objects)) return untouched;
-  const before = await pass(tools, base, counterparts(paths, base), execute);
+  if (edits.length === 0 && !after.linted.some(hasComplained)) return untouched;
+  const before = await runTools(tools, base, counterpartsOf(paths, base), execute);
   if (before === null) return untouched;
-  // Part of a formatter's result may not be valid code, so such a file stays as it was written.
+  // A file that is unformatted on the base stays as written: formatting only the changed lines
+  // could give invalid code.
   const unformatted = paths.filter((path) => editsOf(base, before, path).length > 0);
   const found = tools.flatMap(({ name, unresolved }, i) => {
     const [now, old] = [after.linted[i], before.linted[i]];
@@ -76,8 +78,11 @@ export async function applyStyle(
   };
 }
 
-/** A new file is stood in for by a neighbor, which shows if the linter fails there anyway. */
-function counterparts(paths: readonly Path[], base: Tree): readonly Path[] {
+/**
+ * The same files on the base. For a new file a neighbor is taken, which shows whether the linter
+ * fails there anyway.
+ */
+function counterpartsOf(paths: readonly Path[], base: Tree): readonly Path[] {
   const found = paths.flatMap((path) => {
     if (textAt(base, path) !== null) return path;
     const folderOf = (one: string): string => one.slice(0, one.lastIndexOf("/") + 1);
@@ -88,7 +93,7 @@ function counterparts(paths: readonly Path[], base: Tree): readonly Path[] {
   return [...new Set(found)];
 }
 
-async function pass(
+async function runTools(
   tools: readonly StyleTool[],
   tree: Tree,
   paths: readonly Path[],
@@ -98,7 +103,9 @@ async function pass(
   const calls = (step: "format" | "lint"): readonly string[] =>
     tools.map((tool) => {
       const { [step]: command, folder = "" } = tool;
-      const files = paths.flatMap((path) => (reads(tool, path) ? word(pathIn(folder, path)) : []));
+      const files = paths.flatMap((path) =>
+        readsFile(tool, path) ? word(pathIn(folder, path)) : [],
+      );
       return command && files.length > 0
         ? `sh -c ${shellWord(inFolder(folder, command))} sh ${files.join(" ")}`
         : ":";
@@ -132,7 +139,7 @@ async function pass(
   return { texts, linted };
 }
 
-// § Finds a repository's formatters and linters, and which of them run in the sandbox.
+// Finds a repository's formatters and linters, and which of them run in the sandbox.
 
 export interface StyleTool extends StyleCommands {
   readonly name: string;
@@ -155,7 +162,9 @@ type Step = "format" | "lint";
 /** Runs a command in the sandbox and returns its output. */
 export type Execute = (tree: Tree, command: string) => Promise<string>;
 
-const reads = (
+const styleRows = () => supported.flatMap(({ style = [] }) => style);
+
+const readsFile = (
   { extensions, folder = "" }: Pick<StyleTool, "extensions" | "folder">,
   path: string,
 ): boolean =>
@@ -164,9 +173,8 @@ const reads = (
 
 /** False for the warning about a tool that reads none of these files. */
 export function concerns(warning: string, paths: readonly string[]): boolean {
-  const rows = supported.flatMap(({ style = [] }) => style);
-  const row = rows.find(({ name }) => warning.startsWith(`${name} (from `));
-  return !row || paths.some((path) => reads(row, path));
+  const row = styleRows().find(({ name }) => warning.startsWith(`${name} (from `));
+  return !row || paths.some((path) => readsFile(row, path));
 }
 
 /** For a project, each step is the repository's unless the project sets it or has a tool for it. */
@@ -185,9 +193,8 @@ export function styleTools(tree: Tree, settings: StyleSettings): readonly StyleT
 }
 
 function toolsAt(tree: Tree, settings: StyleSettings): readonly StyleTool[] {
-  const rows = supported.flatMap(({ style = [] }) => style);
   const detects = (step: Step): boolean => (settings[step] ?? null) === null;
-  const found = usedTools(rows, tree).map(({ row, source, options }): StyleTool => {
+  const found = usedTools(styleRows(), tree).map(({ row, source, options }): StyleTool => {
     const { format, lint, fix, ...rest } = row.commands(options, tree);
     const fixing = settings.format === false ? lint : (fix ?? lint);
     return {
@@ -229,7 +236,7 @@ export async function probeStyle(
     some.length === 0 ? [] : [`${title}: ${some.map(named).join(", ")}`];
   const warnings = all.flatMap((tool, i) => {
     // A formatter that is only used for documents or settings has no say in the code.
-    const isRead = [...tree.keys()].some((path) => reads(tool, path) && supportAt(path));
+    const isRead = [...tree.keys()].some((path) => readsFile(tool, path) && supportAt(path));
     if (tools.includes(tool) || !isRead) return [];
     const cause = causeIn(sections?.[i]?.output ?? "") || "it did not finish";
     return [`${named(tool)} cannot run in the sandbox, so CI may object to the style: ${cause}`];
@@ -238,7 +245,7 @@ export async function probeStyle(
   return { tools, warnings, lines: [...line("formatter", formatters), ...line("linter", linters)] };
 }
 
-// § Reads what linters print, and tells new complaints from those that the base has too.
+// Reads what linters print, and tells new complaints from those that the base has too.
 
 interface Complaint {
   readonly path: string;
@@ -249,7 +256,7 @@ interface Complaint {
 }
 
 /** One run of a linter, and the texts of the changed files after it. */
-interface Linted extends Section {
+interface LinterRun extends Section {
   readonly texts: ReadonlyMap<string, string>;
 }
 
@@ -281,13 +288,13 @@ function complaintsIn(output: string): readonly Complaint[] {
 }
 
 /** Whether a linter failed or complained. */
-const objects = ({ code, output }: Section): boolean =>
+const hasComplained = ({ code, output }: Section): boolean =>
   code !== 0 || complaintsIn(output).length > 0;
 
 /** Numbers in a message change when code moves or grows. */
 const kindOf = ({ path, message }: Complaint): string => `${path} ${message.replace(/\d+/gu, "")}`;
 
-const sourceOf = ({ path, line }: Complaint, { texts }: Linted): string =>
+const sourceOf = ({ path, line }: Complaint, { texts }: LinterRun): string =>
   texts.get(path)?.split("\n")[line - 1]?.trim().slice(0, 200) ?? "";
 
 /** Removing the last use of a name brings a complaint about its declaration, which is old. */
@@ -304,8 +311,8 @@ interface NewComplaint {
  * @param ignored matches printed lines that do not count.
  */
 export function newComplaints(
-  after: Linted,
-  base: Linted,
+  after: LinterRun,
+  base: LinterRun,
   ignored?: string,
 ): readonly NewComplaint[] {
   const all = complaintsIn(after.output);

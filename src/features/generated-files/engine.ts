@@ -30,7 +30,7 @@ import {
 
 const shownCharsMax = 12_000;
 
-function generatingOf(run: Run, unit: Unit, base: Tree, sandbox: RunSandbox): Generating {
+function generatorContextOf(run: Run, unit: Unit, base: Tree, sandbox: RunSandbox): Generating {
   const { setup } = commandsOf(run);
   const generators: Generator[] = [];
   if (setup !== null)
@@ -63,7 +63,7 @@ export async function regenerateEdits(
   { run, unit, index, tree, sandbox }: UnitContext,
   edits: readonly Edit[],
 ): Promise<Result<Pick<Patch, "edits" | "written" | "generation">, Refusal>> {
-  const given = sandbox && generatingOf(run, unit, tree, sandbox);
+  const given = sandbox && generatorContextOf(run, unit, tree, sandbox);
   if (!given?.generators.length) return ok({ edits });
   // Tests among the edits of code are what a generator made of an earlier version.
   const own = unit.onlyTests ? edits : edits.filter(({ path }) => !isTestPath(path, tree));
@@ -117,7 +117,7 @@ export function showGenerated(
 export async function doubtGenerators(units: readonly Unit[], { run, tree, sandbox }: Workplace) {
   const doubts: string[] = [];
   for (const unit of units.filter(({ generate }) => generate !== undefined)) {
-    const given = sandbox && generatingOf(run, unit, tree, sandbox);
+    const given = sandbox && generatorContextOf(run, unit, tree, sandbox);
     const planned = given?.generators.find(({ isPlanned }) => isPlanned);
     const failure = given && planned && (await probeGenerator(given, planned)).failure;
     if (!failure) continue;
@@ -138,7 +138,7 @@ export async function explainStale(
   unit: Unit,
   tree: Tree,
 ): Promise<string | null> {
-  const given = generatingOf(run, unit, base, sandbox);
+  const given = generatorContextOf(run, unit, base, sandbox);
   const stale = await findStale(given, tree);
   if (stale.length === 0) return null;
   const commands = given.generators.map(({ command }) => `\`${command}\``).join(" and ");

@@ -57,14 +57,14 @@ export const combineEdits = (code: readonly Edit[], tests: readonly Edit[]): rea
   ...tests,
 ];
 
-interface Regenerated extends Generation {
+interface RegeneratedTree extends Generation {
   readonly tree: Tree;
   /** Generated files whose edit by hand a generator undid. */
   readonly undone: readonly Path[];
 }
 
 /** A generator that failed, with the end of its output. */
-interface Failure extends Generator {
+interface GeneratorFailure extends Generator {
   readonly output: string;
 }
 
@@ -75,9 +75,9 @@ const stampLinesMax = 4;
 const stamp = /\d\d?:\d\d(?::\d\d)?(?:[.,]\d+)?|\d{4}-\d\d-\d\d|\d{10,}/gu;
 
 /** What a generator does on the untouched base. */
-interface Probe {
+interface GeneratorProbe {
   readonly generator: Generator;
-  readonly failure: Failure | null;
+  readonly failure: GeneratorFailure | null;
   /** The committed files that it writes, even if they stay the same. */
   readonly outputs: ReadonlySet<string>;
   /** What it makes of the files that it changes. */
@@ -86,7 +86,7 @@ interface Probe {
 
 const markedFiles = new WeakMap<Tree, readonly Path[]>();
 
-function markedIn(tree: Tree): readonly Path[] {
+function markedFilesIn(tree: Tree): readonly Path[] {
   const paths =
     markedFiles.get(tree) ??
     [...tree.keys()].filter((path) => isMarkedGenerated(tree, path) && !protectedPath(path));
@@ -95,7 +95,7 @@ function markedIn(tree: Tree): readonly Path[] {
 }
 
 /** In a fresh copy all files are equally old, so `make` would take every output as up to date. */
-function setTimes(old: readonly Path[], fresh: readonly Path[]): string {
+function touchCommand(old: readonly Path[], fresh: readonly Path[]): string {
   const words = (paths: readonly Path[]) =>
     paths.slice(0, touchedMax).map((path) => shellWord(`./${path}`));
   return [
@@ -109,15 +109,15 @@ function setTimes(old: readonly Path[], fresh: readonly Path[]): string {
 export async function probeGenerator(
   { base, execute }: Pick<Generating, "base" | "execute">,
   generator: Generator,
-): Promise<Probe> {
-  const marked = markedIn(base);
+): Promise<GeneratorProbe> {
+  const marked = markedFilesIn(base);
   // Some generators write a file only if it differs, so marked files get a harmless difference.
   const altered = marked.slice(0, touchedMax).flatMap((path): Change[] => {
     const [entry, text] = [base.get(path), textAt(base, path)];
     return entry && text !== null ? [{ path, entry: { ...entry, content: `${text}\n` } }] : [];
   });
   const command = inSections([
-    `${setTimes(marked, [])}; touch /tmp/quorum-start; sleep 0.05`,
+    `${touchCommand(marked, [])}; touch /tmp/quorum-start; sleep 0.05`,
     generator.command,
     "find . -name .git -prune -o -name node_modules -prune " +
       "-o -type f -newer /tmp/quorum-start -print; :",
@@ -145,8 +145,11 @@ export async function probeGenerator(
   };
 }
 
-/** A planned command may need the change to work. A build that fails on the base says nothing. */
-async function probeAll(given: Generating): Promise<readonly Probe[]> {
+/**
+ * A planned command is kept even if it fails on the base, as it may need the change. A build that
+ * fails there is left out.
+ */
+async function probeAll(given: Generating): Promise<readonly GeneratorProbe[]> {
   const probes = await Promise.all(given.generators.map((one) => probeGenerator(given, one)));
   return probes.filter(({ generator, failure }) => generator.isPlanned || failure === null);
 }
@@ -165,7 +168,7 @@ export async function regenerate(
   given: Generating,
   written: Tree,
   isThorough: boolean,
-): Promise<Result<Regenerated, Failure>> {
+): Promise<Result<RegeneratedTree, GeneratorFailure>> {
   const { base } = given;
   const changed = changedPaths(base, written);
   const isMarked = (path: Path) =>
@@ -193,9 +196,9 @@ export async function regenerate(
   if (!last.ok) return last;
   const { tree, writers, stale, drifting } = last.value;
   const own = new Set([...sources, ...byHand]);
-  // An edited script can write any file and then erase its own edit, which nobody would see.
+  // A script that an author edited could write any file and then erase that edit, hiding the cause.
   const hidesCause = sources.some((path) => writers.has(path));
-  const isRegenerated = (path: Path, { generator, outputs: usual }: Probe) =>
+  const isRegenerated = (path: Path, { generator, outputs: usual }: GeneratorProbe) =>
     isTestPath(path, base) || (!generator.isImprovised && (!hidesCause || usual.has(path)));
   const differs = (path: Path) => !isSameEntry(base.get(path), tree.get(path));
   const paths = [...writers]
@@ -231,27 +234,27 @@ export async function findStale(given: Generating, tree: Tree): Promise<readonly
   );
 }
 
-interface Pass extends Pick<Generation, "stale" | "drifting"> {
+interface GeneratorPass extends Pick<Generation, "stale" | "drifting"> {
   readonly tree: Tree;
   /** Everything that the generators changed, whether or not it is taken. */
   readonly made: ReadonlyMap<Path, Entry | null>;
   /** The generator that wrote each file that is taken. */
-  readonly writers: ReadonlyMap<Path, Probe>;
+  readonly writers: ReadonlyMap<Path, GeneratorProbe>;
 }
 
 async function runGenerators(
   given: Generating,
-  probes: readonly Probe[],
+  probes: readonly GeneratorProbe[],
   start: Tree,
   inputs: readonly Path[],
   time = 1,
-): Promise<Result<Pass, Failure>> {
-  const [made, writers] = [new Map<Path, Entry | null>(), new Map<Path, Probe>()];
+): Promise<Result<GeneratorPass, GeneratorFailure>> {
+  const [made, writers] = [new Map<Path, Entry | null>(), new Map<Path, GeneratorProbe>()];
   const [stale, drifting] = [new Set<string>(), new Set<Path>()];
   let tree = start;
   for (const probe of probes) {
     const { generator } = probe;
-    const times = setTimes(markedIn(given.base), inputs);
+    const times = touchCommand(markedFilesIn(given.base), inputs);
     const command = `${times}; (${generator.command}\n) </dev/null`;
     const outcome = await given.execute({ tree, command, setup: generator.setup, time });
     if (outcome.kind === "limit" || outcome.code !== 0) {
@@ -287,7 +290,7 @@ async function runGenerators(
 }
 
 /** Whether a generator's change of a file comes from the base, from the solution, or from both. */
-function causeOf({ path, entry }: Change, { drift }: Probe, base: Tree) {
+function causeOf({ path, entry }: Change, { drift }: GeneratorProbe, base: Tree) {
   const onBase = drift.get(path);
   if (onBase === undefined) return "change";
   if (isSameEntry(onBase ?? undefined, entry ?? undefined)) return "base";
@@ -305,7 +308,7 @@ function causeOf({ path, entry }: Change, { drift }: Probe, base: Tree) {
  * A build may leave files that are neither committed nor ignored. A new file is like them if it is
  * in the same uncommitted folder, or beside one of them with the same ending.
  */
-function findBuildOutput(base: Tree, { drift }: Probe): (path: string) => boolean {
+function findBuildOutput(base: Tree, { drift }: GeneratorProbe): (path: string) => boolean {
   const committed: ReadonlyMap<string, Entry> = base;
   const left = [...drift.keys()].filter((path) => !committed.has(path));
   if (left.length === 0) return () => false;

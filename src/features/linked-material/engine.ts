@@ -1,8 +1,9 @@
-// Reads what an issue refers to: once when a run starts, and again when it plans from an edit.
+// Reads what an issue refers to: when a run starts, when it plans from an edit, and its images
+// again for each process that prompts a model.
 import { hash } from "node:crypto";
 import pLimit from "p-limit";
 import { sharesOf } from "../../core/context/view.ts";
-import { no } from "../../core/kernel.ts";
+import { no, shortSha } from "../../core/kernel.ts";
 import type { Image } from "../../core/prompts/prompt.ts";
 import type { IssueSnapshot } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -47,7 +48,11 @@ type Finding =
   /** What an issue that was read refers to in turn. */
   | ({ readonly kind: "mention" } & Mention);
 
-const unread = (name: string, because: string): Finding => ({ kind: "unread", name, because });
+const unreadFinding = (name: string, because: string): Finding => ({
+  kind: "unread",
+  name,
+  because,
+});
 
 const readsAtOnce = 4;
 
@@ -70,19 +75,20 @@ export async function readMaterial(
     if (seen.has(key) || !isMeant(reference, shownIn, sources)) return [];
     seen.add(key);
     const { name } = reference;
-    if (reference.kind === "elsewhere") return [unread(name, reference.because)];
+    if (reference.kind === "elsewhere") return [unreadFinding(name, reference.because)];
     if (reference.kind === "thread" && shownIn !== issue.number) {
-      return [unread(name, `only #${shownIn} refers to it, not the issue itself`)];
+      return [unreadFinding(name, `only #${shownIn} refers to it, not the issue itself`)];
     }
-    if ((left -= 1) < 0) return [unread(name, `at most ${limits.references} references are read`)];
+    if ((left -= 1) < 0)
+      return [unreadFinding(name, `at most ${limits.references} references are read`)];
     try {
       return reference.kind === "thread"
         ? await followThread(reference, sources, trust)
         : await followFile(reference, shownIn, sources);
     } catch (error) {
-      // Nothing repeats the start of a local run.
+      // The start of a local run is never retried, so there every failure counts as lasting.
       if (!(error instanceof OutsideError) || !(error.lasting || sources.local)) throw error;
-      return [unread(name, error.message.replace(/^While [^,]*, |\. [A-Z].*$/gsu, ""))];
+      return [unreadFinding(name, error.message.replace(/^While [^,]*, |\. [A-Z].*$/gsu, ""))];
     }
   };
   const followAll = async (all: readonly Mention[]) =>
@@ -125,7 +131,10 @@ function keyOf(reference: Reference, { site }: Sources): string {
   return assetIdOf(reference.target, site) ?? reference.name;
 }
 
-/** What people attach as evidence. A mention of another file, such as settings, is no request. */
+/**
+ * The files that people attach as evidence. Naming another file, such as settings, does not ask to
+ * read it.
+ */
 const evidence = /\.(?:png|jpe?g|gif|webp|log|txt|out|csv|tsv|diff|patch|md)$/iu;
 
 /** A word is a reference only if an issue file has such a file beside it, and agents do not. */
@@ -141,7 +150,7 @@ async function followThread(
   trust: Trust,
 ): Promise<readonly Finding[]> {
   const thread = await sources.thread(number, comment, trust);
-  if (!thread.ok) return [unread(name, thread.error)];
+  if (!thread.ok) return [unreadFinding(name, thread.error)];
   const { what, posts, diff, withheld } = thread.value;
   const text = [
     ...posts.map(({ heading, body }) => `${sanitizePlain(heading)}\n${sanitize(body).text}`),
@@ -149,7 +158,7 @@ async function followThread(
   ].join("\n\n");
   return [
     ...(text === "" ? [] : [{ kind: "text", name, heading: `${name}, ${what}`, text } as const]),
-    ...withheld.map(({ part, because }) => unread(`${part} of ${name}`, because)),
+    ...withheld.map(({ part, because }) => unreadFinding(`${part} of ${name}`, because)),
     ...posts
       .flatMap(({ body }) => referencesIn(body, sources.site))
       .map((reference) => ({ kind: "mention", reference, shownIn: number }) as const),
@@ -163,12 +172,14 @@ async function followFile(
 ): Promise<readonly Finding[]> {
   const { name, target } = reference;
   const { bytes, heading } = await readFile(reference, shownIn, sources);
-  if (!bytes.ok) return [unread(name, bytes.error.because)];
+  if (!bytes.ok) return [unreadFinding(name, bytes.error.because)];
   if (reference.kind === "file" && !reference.isLinked && !evidence.test(name)) {
-    return [unread(name, `a file of this kind is read only if it is linked: [${name}](${name})`)];
+    return [
+      unreadFinding(name, `a file of this kind is read only if it is linked: [${name}](${name})`),
+    ];
   }
   const content = contentOf(bytes.value);
-  if (content.kind === "unusable") return [unread(name, content.because)];
+  if (content.kind === "unusable") return [unreadFinding(name, content.because)];
   if (content.kind === "image") {
     const { mediaType } = content;
     const image = { name, target, shownIn, sha256: hash("sha256", bytes.value), mediaType };
@@ -179,7 +190,7 @@ async function followFile(
   }
   const [first, last] = reference.lines;
   const lines = content.text.replace(/\n$/u, "").split("\n");
-  if (first > lines.length) return [unread(name, `the file has no line ${first}`)];
+  if (first > lines.length) return [unreadFinding(name, `the file has no line ${first}`)];
   const range = first === last ? `Line ${first}` : `Lines ${first}-${Math.min(last, lines.length)}`;
   const text = lines.slice(first - 1, last).join("\n");
   return [{ kind: "text", name, heading: `${range} of ${heading}`, text }];
@@ -197,14 +208,14 @@ function withinLimits(findings: readonly Finding[], { local }: Sources): Materia
       const because = `it has ${text.length} characters, and there is room for ${share}`;
       missing.push({ name: `the middle of ${name}`, because });
     }
-    return { name: clean(name), heading: clean(heading), text: startAndEnd(text, share) };
+    return { name: cleanText(name), heading: cleanText(heading), text: startAndEnd(text, share) };
   });
   const images: StoredImage[] = [];
   let bytesLeft: number = limits.allImageBytes;
   for (const { image, bytes } of findings.filter((one) => one.kind === "image")) {
     if (images.length < limits.images && bytes.length <= bytesLeft) {
       bytesLeft -= bytes.length;
-      images.push({ ...image, name: clean(image.name) });
+      images.push({ ...image, name: cleanText(image.name) });
       local?.keep(image.sha256, bytes);
     } else {
       const most = `${limits.images} images of ${limits.allImageBytes / 1e6} MB in all`;
@@ -215,26 +226,29 @@ function withinLimits(findings: readonly Finding[], { local }: Sources): Materia
   return {
     texts,
     images,
-    unread: named.map(({ name, because }) => ({ name: clean(name), because: clean(because) })),
+    unread: named.map(({ name, because }) => ({
+      name: cleanText(name),
+      because: cleanText(because),
+    })),
     ...(missing.length > named.length && { moreUnread: missing.length - named.length }),
   };
 }
 
-const clean = (text: string): string => redact(sanitizeLog(text));
+const cleanText = (text: string): string => redact(sanitizeLog(text));
 
-/** More than a secret is long, so that one which a cut would divide is still recognised. */
+/** Longer than any secret, so that one which a cut would divide is still recognised. */
 const marginChars = 16_000;
 const gap = "\n[Quorum left out the middle]\n";
 
 function startAndEnd(text: string, charsMax: number): string {
-  if (text.length <= charsMax) return clean(text);
+  if (text.length <= charsMax) return cleanText(text);
   const half = Math.floor((charsMax - gap.length) / 2);
-  const start = clean(text.slice(0, half + marginChars)).slice(0, half);
-  const end = clean(text.slice(-half - marginChars)).slice(-half);
+  const start = cleanText(text.slice(0, half + marginChars)).slice(0, half);
+  const end = cleanText(text.slice(-half - marginChars)).slice(-half);
   return (start + gap + end).toWellFormed();
 }
 
-// § Reads the bytes behind one reference: an attachment, a file at a commit, or one beside the issue.
+// Reads the bytes behind one reference: an attachment, a file at a commit, or one beside the issue.
 
 type FileReference = Extract<Reference, { kind: "attachment" | "code" | "file" }>;
 
@@ -296,7 +310,7 @@ async function readCode(
     const bytes =
       (isOurs ? sources.local?.committed(revision, path) : null) ??
       (isOwnRepository ? await sources.committed(revision, path) : null);
-    const at = isHash(revision) ? `commit ${revision.slice(0, 12)}` : revision;
+    const at = isHash(revision) ? `commit ${shortSha(revision)}` : revision;
     if (bytes) return { bytes, heading: `${path} at ${at}, which may differ from today's code` };
     if (revision.length === 40 && isHash(revision)) break;
   }
@@ -304,7 +318,7 @@ async function readCode(
   return { heading: name, bytes: no({ because }) };
 }
 
-// § Gets the bytes of a run's images for its prompts. The journal has only their addresses and
+// Gets the bytes of a run's images for its prompts. The journal has only their addresses and
 // hashes, so each process reads them again and keeps the latest in memory.
 
 /** Throws OutsideError when it has to be tried again. `lost` has the hashes of those now gone. */

@@ -1,4 +1,5 @@
-// Reads what people changed on a unit's branch, so that the unit continues from there.
+// Reads what people changed on a unit's branch and raises red flags on it, so that the unit
+// continues from there.
 import { pathsOf } from "../../core/brief/brief.ts";
 import { unitText } from "../../core/brief/issue.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
@@ -31,7 +32,7 @@ export async function takeOver(
   const state = run.units[unit];
   if (!state) return [];
   const taken = async (head: Sha | null): Promise<EventOf<"takenOver">> => {
-    const manual = head && (await manualAt(head, action, context));
+    const manual = head && (await manualChangeAt(head, action, context));
     return { kind: "takenOver", at: now(), unit, attempt, head, manual };
   };
   const pull = state.pull === null ? null : await github.pull(state.pull);
@@ -45,8 +46,10 @@ export async function takeOver(
   return [(await branchElsewhere(context)) ?? (await taken(head))];
 }
 
-/** Trees decide whether people changed something: an amended commit keeps its author. */
-async function manualAt(
+/**
+ * Compares trees, not authors, because `git commit --amend` keeps the author of Quorum's commit.
+ */
+async function manualChangeAt(
   head: Sha,
   { unit, onto }: ActionOf<"takeOver">,
   { run, github, trees, agents }: ActionContext,
@@ -79,9 +82,10 @@ async function manualAt(
   return { head, base, commits, flags, warned: ids(true), ...flagged, unreadable };
 }
 
-// § Red flags on manual changes: the rules for agents, with tests and code judged apart.
-
-/** Unlike an agent, a person may change both tests and code. A flag may be raised for each. */
+/**
+ * Applies the red flags for agents to manual commits. Unlike an agent, a person may change both
+ * tests and code, so the two are judged apart.
+ */
 export function flagManual(syntax: Syntax): Agents["flag"] {
   return (index, changes, { run, tree }) => {
     const unit = run.plan.units[index];

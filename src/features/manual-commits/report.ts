@@ -15,7 +15,7 @@ export function manualList(run: Run, only?: number): readonly string[] {
       return `- ${shortSha(sha)} by ${neutral(by, 60)} in ${id}: ${neutral(subject, 100)}`;
     }),
   );
-  // The pull request also has those of its units.
+  // The final pull request also contains the manual commits of its units, which are listed already.
   const known = new Set(run.units.flatMap(manualCommits).map(({ sha }) => sha));
   for (const { sha, by, subject } of run.review?.base?.commits ?? []) {
     if (!known.has(sha))

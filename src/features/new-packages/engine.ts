@@ -49,7 +49,7 @@ const filesBetween = (before: Tree, after: Tree): readonly PreparedFile[] =>
       : [],
   );
 
-interface Place {
+interface InstallContext {
   readonly sandbox: Sandbox;
   readonly project: Project;
   readonly signal?: AbortSignal;
@@ -62,7 +62,7 @@ interface Place {
 async function addPackages(
   before: Tree,
   packages: readonly Package[],
-  place: Place,
+  place: InstallContext,
 ): Promise<Result<readonly PreparedFile[], string>> {
   const { sandbox, project, signal } = place;
   const after = await withPackages(before, packages, place);
@@ -82,7 +82,7 @@ async function addPackages(
 async function withPackages(
   before: Tree,
   packages: readonly Package[],
-  { sandbox, project, signal }: Place,
+  { sandbox, project, signal }: InstallContext,
 ): Promise<Result<Tree, string>> {
   let tree = before;
   const additions = [];
@@ -90,7 +90,7 @@ async function withPackages(
     const addition = additionOf(tree, one, homeOf(project, one.manifest));
     if (!addition.ok) return no(`${one.name} cannot be added: ${addition.error}`);
     const { text, command, lockfiles = [], registries = [] } = addition.value;
-    if (text !== undefined) tree = written(tree, one.manifest, text);
+    if (text !== undefined) tree = withFileText(tree, one.manifest, text);
     if (command) additions.push({ ...one, command, lockfiles, registries });
   }
   if (additions.length === 0) return ok(tree);
@@ -123,23 +123,25 @@ async function withPackages(
   for (const [i, path] of paths.entries()) {
     const file = sections[additions.length + i];
     if (file?.code !== 0) return no(`${path} could not be read from the sandbox`);
-    if (file.output !== "") tree = written(tree, path, file.output);
+    if (file.output !== "") tree = withFileText(tree, path, file.output);
   }
   return ok(tree);
 }
 
 /** The file keeps its mode and its line endings, which a checkout may have converted. */
-function written(tree: Tree, path: Path, text: string): Tree {
+function withFileText(tree: Tree, path: Path, text: string): Tree {
   const ending = textAt(tree, path)?.includes("\r\n") ? "\r\n" : "\n";
   const mode = tree.get(path)?.mode === "100755" ? "100755" : "100644";
   return withChanges(tree, [{ path, entry: { mode, content: text.replace(/\r?\n/gu, ending) } }]);
 }
 
-// § Looks up the versions that a unit's new packages resolved to. A failure never holds the unit up.
-
 const foundMax = 10;
 
-/** @param files what adding the packages made of `before`. */
+/**
+ * Looks up advisories for the versions that new packages resolved to. A failed look-up never holds
+ * the unit up.
+ * @param files what adding the packages made of `before`.
+ */
 export async function checkAdvisories(
   { advisories }: Pick<Repository, "advisories">,
   packages: readonly Package[],

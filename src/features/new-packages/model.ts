@@ -1,4 +1,4 @@
-// Which packages a brief may ask for in a repository.
+// Which packages a brief may ask for, how they are added, and the files that are prepared for them.
 import { no, ok, type Instant, type Result, type Sha } from "../../core/kernel.ts";
 import { parsePath, textAt, type Mode, type Path, type Tree } from "../../core/tree.ts";
 import type { Findings } from "../../core/verify/trial.ts";
@@ -80,7 +80,7 @@ export function advisoryQuery(
     : null;
 }
 
-// § Files that Quorum writes for a unit before its agents start, such as a manifest and its lockfile.
+// Files that Quorum writes for a unit before its agents start, such as a manifest and its lockfile.
 
 export interface PreparedFile {
   readonly path: Path;

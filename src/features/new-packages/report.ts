@@ -60,7 +60,7 @@ function checkLines({ versions, found, unchecked }: AdvisoryCheck): readonly str
   );
 }
 
-/** For the gate's check, which these hold until a person approves. */
+/** The list for the gate's check, if an advisory makes it wait for a person. */
 export const advisoryList = (run: Run, unit: number): readonly string[] =>
   advisoryChecks(run.units[unit]).some(({ found }) => found.length > 0)
     ? packageList(run, unit)

@@ -1,4 +1,5 @@
-// A unit with new packages waits for their approval, then for its turn, then for its files.
+// A unit with new packages waits for their approval, then until no other unit is changing the
+// lockfiles, then for its files.
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import { revised, withUnitRevised } from "../../core/run/unit/plan.ts";
@@ -40,7 +41,10 @@ export function isUnprepared(run: Run, i: number): boolean {
   return state.prepared?.attempt !== state.attempt;
 }
 
-/** Lockfiles cannot be merged, so one unit at a time goes from its files to its merge. */
+/**
+ * The unit that may change the lockfiles. They cannot be merged, so only one unit at a time is
+ * between preparing its files and its merge.
+ */
 export const preparingTurn = (run: Run): number | undefined =>
   run.active.find((i) => preparedFiles(run, i).length > 0) ??
   run.active.find((i) => isUnprepared(run, i) && unapproved(run, i).length === 0);
@@ -90,7 +94,7 @@ export function packageRejected(run: Run, { by, because }: EventOf<"rejected">):
   return after;
 }
 
-// § What GitHub's advisory database knows against the packages that a unit adds.
+// What GitHub's advisory database knows against the packages that a unit adds.
 
 export const advisoryChecks = (state: UnitState | undefined): readonly AdvisoryCheck[] =>
   state?.prepared?.advisories ?? [];

@@ -1,4 +1,5 @@
-// The job of a brief's author in a repository without code: the usual brief, and a starter.
+// A repository without code: the assignment for a brief that also chooses a starter, and the trial
+// of that starter's test command.
 import { isChild, pathsOf, type Unit } from "../../core/brief/brief.ts";
 import type { TaskOf } from "../../core/election/election.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
@@ -33,13 +34,13 @@ export async function starterJob(task: TaskOf<"brief">, context: Context): Promi
       const { answer } = checked;
       if (answer.kind !== "brief" || answer.brief.kind !== "change") return checked;
       const { brief } = answer;
-      if (!setup.ok) return refused(setup.error);
+      if (!setup.ok) return refuseBrief(setup.error);
       if (setup.value === null) {
         const isUnverified = brief.units.some(isProgram) && !mayUseCiAlone(context.run.started);
-        return isUnverified ? refused(starterMissing) : checked;
+        return isUnverified ? refuseBrief(starterMissing) : checked;
       }
       const units = afterSetup(setup.value, brief.units);
-      if (!units.ok) return refused(units.error);
+      if (!units.ok) return refuseBrief(units.error);
       return { ...checked, answer: { ...answer, brief: { ...brief, units: units.value } } };
     },
   };
@@ -48,16 +49,14 @@ export async function starterJob(task: TaskOf<"brief">, context: Context): Promi
 const isProgram = (unit: Unit): boolean =>
   isChild(unit) || pathsOf(unit).some((path) => languageOf(path) !== null);
 
-const refused = (problem: string): Checked => ({
+const refuseBrief = (problem: string): Checked => ({
   answer: spoiled("format", problem),
   feedback: { problem, next: "Send the corrected brief, whole." },
 });
 
-// § Tries a starter's test command on a new project, before it verifies any other unit.
-
 /**
- * The command must report the starter's test as passed, and an added failing test as failed.
- * Throws OutsideError where a retry may help.
+ * Tries a starter's test command before it verifies any unit. It must report the starter's test as
+ * passed, and an added failing test as failed. Throws OutsideError where a retry may help.
  * @param project its base has the starter's files.
  */
 export async function tryStarter(

@@ -1,4 +1,5 @@
-// How a brief chooses a starter. Only its id, a parsed name and parsed packages come from a model.
+// When a new project can start, and how a brief chooses its starter. Only the starter's id, a
+// parsed name and parsed packages come from a model.
 import { emptyLists, pathsOf, type Unit } from "../../core/brief/brief.ts";
 import { assert, no, ok, type Result } from "../../core/kernel.ts";
 import { isProse } from "../../core/red-flags/paths.ts";
@@ -105,14 +106,15 @@ export function afterSetup(setup: Unit, units: readonly Unit[]): Result<readonly
   ]);
 }
 
-// § Recognizes a repository in which a new project can start.
-
 const data = /\.(?:text|pdf|tex|html|png|jpe?g|gif|svg|webp|json|ya?ml|xml|[ct]sv|[ae]?bnf|cff)$/iu;
 const housekeeping = /^\.|(?:^|\/)(?:\.[^/]+|[A-Z][A-Z\d._-]+|[Ll]icen[cs]e)$/u;
 /** The scripts in such a folder build the documents, and are no part of a program. */
 const documentation = /^(?:docs?|documents?|documentation|specs?|specifications?)\//iu;
 
-/** Any unknown kind of file counts as code, which may be in an unsupported language. */
+/**
+ * Whether a new project can start here. Any unknown kind of file counts as code, since it may be in
+ * an unsupported language.
+ */
 export function hasNoCode(tree: Tree): boolean {
   const isCode = (path: string) => !isProse(path) && !data.test(path) && !housekeeping.test(path);
   return [...[...tree.keys()].filter(isCode), ...manifestsIn(tree)].every((path) =>

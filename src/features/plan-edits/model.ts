@@ -1,4 +1,5 @@
-// What people can do to the units of a plan. Each result lists a unit behind all that it needs.
+// What people can do to the units of a plan, and what a run keeps of their edits. In each result, a
+// unit comes after all that it needs.
 import {
   codePathsOf,
   filesMaxOf,
@@ -22,14 +23,14 @@ const buildsOn = ({ needs, follows = [] }: Unit): readonly string[] =>
   needs.filter((id) => !follows.includes(id));
 
 /** @param earlier units that it comes after; those in `built` are more than a matter of order. */
-function placed(unit: Unit, built: readonly string[], earlier: readonly string[]): Unit {
+function withDependencies(unit: Unit, built: readonly string[], earlier: readonly string[]): Unit {
   const { follows: _old, ...rest } = unit;
   const follows = unique(earlier).filter((id) => !built.includes(id));
   return { ...rest, needs: [...unique(built), ...follows], ...(follows.length > 0 && { follows }) };
 }
 
 /** For each unit, the ids of all that it builds on, directly or not. */
-function foundations(units: readonly Unit[]): (unit: Unit) => readonly string[] {
+function foundationsIn(units: readonly Unit[]): (unit: Unit) => readonly string[] {
   const all = ancestorsOf({ units: units.map((one) => ({ ...one, needs: buildsOn(one) })) });
   return (unit) => [...(all?.[units.indexOf(unit)] ?? [])].flatMap((i) => units[i]?.id ?? []);
 }
@@ -39,7 +40,7 @@ function foundations(units: readonly Unit[]): (unit: Unit) => readonly string[] 
  * the other, and a new project's setup comes before all.
  * @param chain ids that follow each other, unless that would be a circle.
  */
-function arranged(units: readonly Unit[], chain: readonly string[] = []): readonly Unit[] {
+function arrangeUnits(units: readonly Unit[], chain: readonly string[] = []): readonly Unit[] {
   const before = ({ id }: Unit) => chain[chain.indexOf(id) - 1] ?? [];
   const [sorted, seen]: [Unit[], Set<string>] = [[], new Set()];
   const visit = (id: string): void => {
@@ -52,7 +53,9 @@ function arranged(units: readonly Unit[], chain: readonly string[] = []): readon
       .filter((one) => wanted.includes(one.id) || overlap(pathsOf(one), pathsOf(unit)))
       .map((one) => one.id);
     const setup = buildsOn(unit).length > 0 ? [] : sorted.filter((one) => one.starter);
-    sorted.push(placed(unit, [...buildsOn(unit), ...setup.map((one) => one.id)], earlier));
+    sorted.push(
+      withDependencies(unit, [...buildsOn(unit), ...setup.map((one) => one.id)], earlier),
+    );
   };
   units.forEach(({ id }) => visit(id));
   return sorted;
@@ -63,7 +66,7 @@ export function dropped(units: readonly Unit[], named: readonly Unit[]): Edited 
   if (left.every(({ starter }) => starter)) {
     return no("no unit would be left. `/quorum reject` rejects the whole brief");
   }
-  const below = foundations(units);
+  const below = foundationsIn(units);
   const needing = left.filter((one) => named.some(({ id }) => below(one).includes(id)));
   if (needing.length > 0) {
     const needed = named.filter(({ id }) => needing.some((one) => below(one).includes(id)));
@@ -76,17 +79,19 @@ export function dropped(units: readonly Unit[], named: readonly Unit[]): Edited 
   }
   const past = (id: string): readonly string[] =>
     named.find((one) => one.id === id)?.needs.flatMap(past) ?? [id];
-  return ok(arranged(left.map((one) => placed(one, buildsOn(one), one.needs.flatMap(past)))));
+  return ok(
+    arrangeUnits(left.map((one) => withDependencies(one, buildsOn(one), one.needs.flatMap(past)))),
+  );
 }
 
-/** The one unit has the id and the place of the first in the plan. */
+/** The merged unit has the id and the place of the first of them in the plan. */
 export function merged(units: readonly Unit[], named: readonly Unit[], filesMax: number): Edited {
   const parts = units.filter((one) => named.includes(one));
   const [first] = parts;
   if (!first || parts.length < 2) return no("it takes at least two units to merge");
   const child = parts.find(isChild);
   if (child) return no(`${child.id} is too large for one unit; a child run splits it`);
-  const below = foundations(units);
+  const below = foundationsIn(units);
   const between = units.filter(
     (one) =>
       !parts.includes(one) &&
@@ -98,7 +103,7 @@ export function merged(units: readonly Unit[], named: readonly Unit[], filesMax:
     const command = `/quorum merge ${all.map(({ id }) => id).join(" ")}`;
     return no(`${idsOf(between)} must be built between them. \`${command}\` merges all of them`);
   }
-  const whole = joined(first, parts);
+  const whole = joinUnits(first, parts);
   const files = codePathsOf(whole).length;
   if (files > filesMaxOf(whole, filesMax)) {
     return no(
@@ -111,12 +116,12 @@ export function merged(units: readonly Unit[], named: readonly Unit[], filesMax:
     const from = one === first ? parts : [one];
     const others = (ids: readonly string[]) => ids.map(renamed).filter((id) => id !== one.id);
     const [built, earlier] = [from.flatMap(buildsOn), from.flatMap(({ needs }) => needs)];
-    return [placed(one === first ? whole : one, others(built), others(earlier))];
+    return [withDependencies(one === first ? whole : one, others(built), others(earlier))];
   });
-  return ok(arranged(rest));
+  return ok(arrangeUnits(rest));
 }
 
-function joined(first: Unit, parts: readonly Unit[]): Unit {
+function joinUnits(first: Unit, parts: readonly Unit[]): Unit {
   const all = <T>(of: (unit: Unit) => readonly T[] | undefined): T[] =>
     unique(parts.flatMap((one) => of(one) ?? []));
   const [sections, creates] = [all((one) => one.sections), all((one) => one.creates)];
@@ -154,7 +159,7 @@ function joined(first: Unit, parts: readonly Unit[]): Unit {
 /** Each of the named units starts when the one before it is merged. */
 export function reordered(units: readonly Unit[], named: readonly Unit[]): Edited {
   if (named.length < 2) return no("it takes at least two units to reorder");
-  const below = foundations(units);
+  const below = foundationsIn(units);
   for (const [i, unit] of named.entries()) {
     const later = named.slice(i + 1).find(({ id }) => below(unit).includes(id));
     if (later) return no(`${unit.id} builds on ${later.id}, so it cannot come first`);
@@ -162,7 +167,7 @@ export function reordered(units: readonly Unit[], named: readonly Unit[]): Edite
   const queue = [...named];
   const moved = units.map((one) => (named.includes(one) ? (queue.shift() ?? one) : one));
   const chain = named.map(({ id }) => id);
-  return ok(arranged(moved, chain));
+  return ok(arrangeUnits(moved, chain));
 }
 
 /** @param inner the agents' units for unit `i`, each of which needs only earlier ones. */
@@ -176,17 +181,17 @@ export function divided(units: readonly Unit[], i: number, inner: readonly Unit[
       (id) => ids[inner.findIndex((one) => one.id === id)] ?? [],
     );
     const earlier = [...piece.needs, ...(old?.needs ?? [])];
-    return placed(piece, [...(old ? buildsOn(old) : []), ...built], earlier);
+    return withDependencies(piece, [...(old ? buildsOn(old) : []), ...built], earlier);
   });
   const spread = (list: readonly string[]) => list.flatMap((id) => (id === old?.id ? ids : id));
-  return arranged(
+  return arrangeUnits(
     units.flatMap((one) =>
-      one === old ? own : placed(one, spread(buildsOn(one)), spread(one.needs)),
+      one === old ? own : withDependencies(one, spread(buildsOn(one)), spread(one.needs)),
     ),
   );
 }
 
-// § The events by which a brief changes before it is approved, and what a run keeps of them.
+// The events by which a brief changes before it is approved, and what a run keeps of them.
 
 export interface PlanEdit {
   readonly kind: "planEdited";

@@ -1,4 +1,5 @@
-// What people read about a brief that is rejected or edited, and about edits of the issue.
+// What people read about a rejected or edited brief, about edits of the issue, and about models
+// that were replaced.
 import { code, fit, neutral, prose, sentence } from "../../core/report/markdown.ts";
 import type { CommandEvent } from "../../core/run/event.ts";
 import { unmetRoles } from "../../core/run/models.ts";
@@ -6,12 +7,12 @@ import type { Run } from "../../core/run/state.ts";
 import { untrustedEditsMax } from "./run/edits.ts";
 import { isUnseen } from "./run/wishes.ts";
 
-const anew = "comment `/quorum stop`, then `/quorum run`";
+const restartAdvice = "comment `/quorum stop`, then `/quorum run`";
 
-const late = "The issue was edited later, and this run does not include that.";
+const lateEditText = "The issue was edited later, and this run does not include that.";
 
-const unread = {
-  late: `${late} To start over, ${anew}.`,
+const unreadEditTexts = {
+  late: `${lateEditText} To start over, ${restartAdvice}.`,
   held:
     `The issue was edited again. Only ${untrustedEditsMax} edits by people without write access ` +
     "get a new brief by themselves; `/quorum approve` now asks for one from the current text.",
@@ -19,7 +20,7 @@ const unread = {
     "The issue was edited, and is now empty or too long to read. Correct it to get a new brief.",
   frozen:
     "The issue was edited, and now names another base branch, project or specification, " +
-    `which only a new run reads. Undo that, or ${anew}.`,
+    `which only a new run reads. Undo that, or ${restartAdvice}.`,
 } as const;
 
 /** Paragraphs on why the brief is as it is, and on an edit of the issue that it lacks. */
@@ -27,7 +28,9 @@ export function planningNotes({ planning, phase, unreadEdit }: Run): readonly st
   const isPlanning = phase.kind === "briefing" || phase.kind === "approval";
   return [
     ...(isPlanning && planning?.note ? [`**Last change:** ${sentence(planning.note, 1000)}`] : []),
-    ...(unreadEdit ? [`**Note:** ${phase.kind === "done" ? late : unread[unreadEdit]}`] : []),
+    ...(unreadEdit
+      ? [`**Note:** ${phase.kind === "done" ? lateEditText : unreadEditTexts[unreadEdit]}`]
+      : []),
   ];
 }
 
@@ -62,7 +65,7 @@ export function unseenProblem(run: Run, event: CommandEvent): string | null {
   if (!["approved", "planEdited", "contractEdited"].includes(event.kind)) return null;
   const { phase, planning, unreadEdit } = run;
   if (event.kind === "approved" && phase.kind === "approval" && unreadEdit) {
-    return `Nothing was done. ${unread[unreadEdit]}`;
+    return `Nothing was done. ${unreadEditTexts[unreadEdit]}`;
   }
   if (phase.kind === "briefing" && planning?.note) {
     return (

@@ -1,4 +1,4 @@
-// Loads the documents that the issue points to, before any model call.
+// Loads the documents that the issue points to, and gives agents their sections to read.
 import type { TaskOf } from "../../core/election/election.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { ActionContext, Outcome } from "../../engine/actions/context.ts";
@@ -20,9 +20,7 @@ export async function loadSpec(
     : [{ kind: "failed", at: now(), because: found.error }];
 }
 
-// § The job of reading one batch of a specification's sections.
-
-/** A second reply needs to repeat only the sections that were wrong or missing. */
+/** Reads one batch of sections. A second reply repeats only those that were wrong or missing. */
 export function readingJob(task: TaskOf<"reading">, { run }: Context): Job {
   const sections = (run.spec?.sections ?? []).filter(({ id }) => task.ids.includes(id));
   const read = new Map<string, Readings[number]>();

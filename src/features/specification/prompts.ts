@@ -1,4 +1,4 @@
-// The question for a batch of sections, and how its answer is read.
+// The question for a batch of sections, how its answer is read, and the rule for test authors.
 import { firstLine, readFields, type Field } from "../../core/brief/fields.ts";
 import { isQuoted } from "../../core/brief/issue.ts";
 import type { Asked } from "../../core/prompts/question.ts";
@@ -14,8 +14,8 @@ import {
 const prompts = openPrompts("src/features/specification/prompts.yaml");
 
 export const askReading = (issue: string, sections: readonly SpecSection[]): Asked => ({
-  task: prompts("task"),
-  form: prompts("form"),
+  task: prompts("readingTask"),
+  form: prompts("readingForm"),
   sections: [
     ["issue", clipped(issue, 3000)],
     ["sections", sectionsText(sections)],
@@ -34,7 +34,7 @@ const examples = {
   quote: "",
   examples: true,
 } as const;
-/** With those two, each has a letter. */
+/** Leaves two letters of the alphabet for `whole` and `examples`. */
 const mustsMax = 24;
 
 /** Requirements whose quotes are not in their section give way to one for the whole section. */
@@ -68,3 +68,7 @@ export function readReadings(text: string, sections: readonly SpecSection[]) {
   });
   return { readings, problems };
 }
+
+/** Tells test authors to cite requirements. @param id one of them, as an example. */
+export const citationRule = (id: string): string =>
+  prompts("citationRule", { id, idInName: id.replaceAll(".", "_") });

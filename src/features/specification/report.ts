@@ -35,8 +35,8 @@ export function coverageMarkdown(run: Run, charsMax: number): readonly string[] 
     (left) => `| … | ${many(left, "more requirement")} | | | |`,
   );
   return [
-    `**Specification:** ${totals(rows)}`,
-    folded("Coverage by section", [...head, ...lines].join("\n")),
+    `**Specification:** ${totalsText(rows)}`,
+    folded("Coverage by section", [...tableHead, ...lines].join("\n")),
   ];
 }
 
@@ -45,8 +45,8 @@ export function coverageDocument(run: Run): string {
   const rows = coverageRows(run);
   const informative = (run.spec?.sections ?? []).filter((one) => !isNormative(one));
   return [
-    `# Coverage of the specification\n\n${totals(rows)}\n`,
-    ...head,
+    `# Coverage of the specification\n\n${totalsText(rows)}\n`,
+    ...tableHead,
     ...rows.map((row) => lineOf(row, true)),
     "\n## Sections without requirements\n",
     ...informative.map(
@@ -62,9 +62,11 @@ export const coverageFile = (folder: string): string => `${folder}/coverage.md`;
 
 /** For the end of a local run. */
 export const coverageText = (run: Run, folder: string): readonly string[] =>
-  run.spec ? [`Specification: ${totals(coverageRows(run))}\nTable: ${coverageFile(folder)}`] : [];
+  run.spec
+    ? [`Specification: ${totalsText(coverageRows(run))}\nTable: ${coverageFile(folder)}`]
+    : [];
 
-function totals(rows: readonly CoverageRow[]): string {
+function totalsText(rows: readonly CoverageRow[]): string {
   const tested = rows.filter(({ tests }) => tests.length > 0).length;
   const left = rows.filter(({ work }) => work.length === 0).length;
   return (
@@ -73,7 +75,10 @@ function totals(rows: readonly CoverageRow[]): string {
   );
 }
 
-const head = ["| section | requirement | unit | test | pull request |", "|---|---|---|---|---|"];
+const tableHead = [
+  "| section | requirement | unit | test | pull request |",
+  "|---|---|---|---|---|",
+];
 
 function lineOf({ section, requirement, work, tests, because }: CoverageRow, whole: boolean) {
   const { id, says, quote } = requirement;

@@ -1,4 +1,5 @@
-// How a specification enters a run: it is loaded, then read in batches before the brief.
+// A specification in a run: how it is loaded and read in batches before the brief, what agents are
+// shown of it, and which tests cover it.
 import type { Unit } from "../../core/brief/brief.ts";
 import type { Patch, Sampled } from "../../core/election/election.ts";
 import { failuresMax } from "../../core/election/samples.ts";
@@ -28,7 +29,7 @@ import {
   type SpecSection,
   type Work,
 } from "./model/section.ts";
-import { wholeReading } from "./prompts.ts";
+import { citationRule, wholeReading } from "./prompts.ts";
 
 export const pointersOf = ({
   started: { issue, repository },
@@ -42,7 +43,9 @@ export const pointersOf = ({
       )
     : [];
 
-/** A run that an earlier version began and has made model calls continues without. */
+/**
+ * A run that has already called a model, or has a journal in the first format, goes on without one.
+ */
 export const mustLoadSpec = (run: Run): boolean =>
   run.phase.kind === "briefing" &&
   !run.specLoaded &&
@@ -68,7 +71,10 @@ export const readingActions = ({ spec, started }: Run): Timed[] =>
     return [{ kind: "sample", unit: null, attempt: 1, onto: started.base.head, task }, 0];
   });
 
-/** Sections that the answer lacks are asked for again, and at last count as required whole. */
+/**
+ * Sections that the answer lacks are asked for again. After the last try, each of them counts as
+ * one requirement.
+ */
 export function batchRead(run: Run, { round, n, answer }: Sampled): Run {
   const { spec } = run;
   const batch = spec?.unread?.find((one) => one.batch === round && one.tries === n);
@@ -93,7 +99,7 @@ export const specOfPart = (spec: Specification, refs?: readonly string[]): Speci
   sections: sectionsFor(spec.sections, refs),
 });
 
-// § What agents are shown of a run's specification, and what its test authors owe it.
+// What agents are shown of a run's specification, and what its test authors owe it.
 
 const sectionsOf = ({ spec }: Run, unit: Unit | null): readonly SpecSection[] =>
   spec && unit?.sections ? sectionsFor(spec.sections, unit.sections) : [];
@@ -143,17 +149,14 @@ export function testDuties(run: Run, unit: Unit) {
   if (id === undefined) return null;
   const { config } = run.started;
   const list = requirements.map((one) => `${one.id} ${one.says}`).join("\n");
-  const rule =
-    "Turn every example in the unit's sections into a case, and test each listed requirement, " +
-    "invalid input included, as far as this unit and the existing code can show it. Skip, and " +
-    "do not cite, requirements and examples that it cannot show: others test them. End each " +
-    `title with the requirements that it tests, as in "(spec ${id})" with commas between ids, or ` +
-    `_spec_${id.replaceAll(".", "_")} in a function name. Prefer tables of cases.`;
   const section: Section = ["requirements to cite", clipped(list, specLimits(config).unit / 3)];
-  return { rule, section };
+  return { rule: citationRule(id), section };
 }
 
-/** What new tests owe: a citation at least, and the examples that no other unit has. */
+/**
+ * What is missing from new tests, which must cite at least one requirement, and all examples that
+ * no other unit has. Null if nothing is.
+ */
 export function untested(run: Run, unit: Unit, { diff }: Patch): string | null {
   const own = sectionsOf(run, unit);
   const cited = new Set(citedIn(diff));
@@ -173,7 +176,7 @@ export function untested(run: Run, unit: Unit, { diff }: Patch): string | null {
   return left.length === 0 ? null : `No title cites these examples: ${left.join(", ")}.`;
 }
 
-// § Which units and tests cover each requirement. A test counts only if it passed and cites it.
+// Which units and tests cover each requirement. A test counts only if it passed and cites it.
 
 /** A finished child run's units stand in for its part. */
 export function coverageOf(run: Run): Coverage {

@@ -54,7 +54,7 @@ export function forecastOf(run: Run): RunForecast {
   const alike = all.filter((cost) => (cost.units === 1) === (units + inParts === 1));
   const ranks = alike.length >= rankedMin;
   const basis = ranks ? alike : all;
-  const costs = priced(basis, spend, defaultInputTokensPerUnit(run));
+  const costs = withPrices(basis, spend, defaultInputTokensPerUnit(run));
   const total = (key: keyof Sum): Forecast => {
     const values = costs.map((cost) => cost[key]);
     const each = percentiles(values, ranks);
@@ -76,8 +76,8 @@ export function forecastOf(run: Run): RunForecast {
   };
 }
 
-/** At least one cost of a unit. A missing price or share of output is that of this run so far. */
-function priced(costs: readonly Sum[], spend: Spend, inputTokens: number): readonly Sum[] {
+/** The costs of a unit, or a default if none is known. Missing prices come from this run so far. */
+function withPrices(costs: readonly Sum[], spend: Spend, inputTokens: number): readonly Sum[] {
   const withOutput = spend.inputTokens > 0 ? spend.tokens / spend.inputTokens : 1;
   const fallback = { microUsd: 0, tokens: inputTokens * withOutput };
   const price = spend.spent / Math.max(1, spend.tokens);

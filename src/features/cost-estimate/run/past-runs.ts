@@ -13,12 +13,12 @@ export interface CostRecord {
 }
 
 /** The statistics of one finished run. */
-interface Lesson extends CostRecord {
+interface RunStatistics extends CostRecord {
   /** The models that it asked, with their votes for and against the code that was merged. */
   readonly models: readonly (Labelled & { readonly name: string })[];
 }
 
-export type Past = readonly Lesson[];
+export type Past = readonly RunStatistics[];
 
 export const noPast: Past = [];
 
@@ -44,7 +44,7 @@ export function pastOf(chunks: Iterable<readonly Event[]>): Past {
 /**
  * What a run spent after its brief, per unit of the usual size: retries and later splits are
  * included, child runs count by themselves.
- * Null until it is done or in review: abandoned work looks cheap.
+ * Null until it is done or its final pull request is ready, because abandoned work looks cheap.
  */
 export function unitCostOf(run: Run): UnitCost | null {
   const { phase, review, forecast, spend, noChange } = run;
@@ -58,7 +58,7 @@ export function unitCostOf(run: Run): UnitCost | null {
   return microUsd > 0 || tokens > 0 ? { microUsd, tokens, units: forecast.units } : null;
 }
 
-function votesOf(run: Run): Lesson["models"] {
+function votesOf(run: Run): RunStatistics["models"] {
   const won = run.units.flatMap(({ phase }) =>
     phase.kind === "merged" && phase.won ? [phase.won] : [],
   );
@@ -90,7 +90,10 @@ export function modelTerms(past: Past, names: readonly string[]): readonly Model
 
 const setOf = (names: readonly string[]): string => JSON.stringify([...new Set(names)].sort());
 
-/** The cost of an open run whose pull request is ready. A merge may take weeks. */
+/**
+ * The cost of a run whose final pull request is ready. It counts already, as a merge may take
+ * weeks.
+ */
 export function costInReview(run: Run): CostRecord | null {
   if (!run.review || run.started.imported) return null;
   return { models: run.started.models.map(({ name }) => ({ name })), unitCost: unitCostOf(run) };

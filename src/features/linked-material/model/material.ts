@@ -81,7 +81,7 @@ export function materialText(material: Material | undefined, lost: readonly stri
   return [lines, quotableText(material)].filter((one) => one !== "").join("\n\n");
 }
 
-// § Tells by its bytes whether a file is an image that models take, a text, or neither.
+// Tells by its bytes whether a file is an image that models take, a text, or neither.
 
 type MediaType = StoredImage["mediaType"];
 

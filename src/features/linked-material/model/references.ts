@@ -119,7 +119,7 @@ export function referenceTo(target: string, site: Site): Reference | null {
   // GitHub resolves a relative link against the issue's page, as in `../blob/main/a.js`.
   const isPage = isAbsolute || /^(?:\.\.|\/[^/]+\/[^/]+)\/(?:blob|raw|issues|pull)\//u.test(target);
   if (!isPage) {
-    const path = decoded(target.replace(/[?#].*/su, "")).replaceAll("\\", "/");
+    const path = decodePercent(target.replace(/[?#].*/su, "")).replaceAll("\\", "/");
     return { kind: "file", name, target, path, isLinked: true };
   }
   const found = address && pageAt(address, site, { name, target });
@@ -128,7 +128,7 @@ export function referenceTo(target: string, site: Site): Reference | null {
 }
 
 function pageAt(address: Address, site: Site, named: { name: string; target: string }) {
-  const [owner, repo, ...rest] = address.pathname.split("/").slice(1).map(decoded);
+  const [owner, repo, ...rest] = address.pathname.split("/").slice(1).map(decodePercent);
   const host = address.host.replace(/^www\./u, "");
   const ownHost = URL.parse(site.origin)?.host;
   const isRaw =
@@ -182,7 +182,7 @@ function linesIn(hash: string): readonly [number, number] | null {
   return [Math.min(Number(from), Number(to)), Math.max(Number(from), Number(to))];
 }
 
-function decoded(text: string): string {
+function decodePercent(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

@@ -18,7 +18,7 @@ export interface Measuring {
 }
 
 /** How a number stands on the tree that a unit was built into. */
-interface Measured {
+interface MeasuredBar {
   /** `R2 p99_ms <= 200`. */
   readonly bar: string;
   /** Null before it was measured on that tree. */
@@ -28,8 +28,8 @@ interface Measured {
 }
 
 /**
- * The command behind a measure, out of the settings that the run started with: never what an issue
- * or an answer says. Null where a person has to look: no such name there, or no sandbox.
+ * The command comes from the settings that the run started with, never from an issue or an answer.
+ * Null where a person has to check instead: the settings lack the name, or there is no sandbox.
  */
 function commandFor(run: Run, { metric }: Measure): string | null {
   const { measures } = run.started.config;
@@ -41,7 +41,7 @@ function commandFor(run: Run, { metric }: Measure): string | null {
 export const asksPeople = ({ started }: Run): boolean => started.parent === undefined;
 
 /** Requirements that are complete with unit `i`: every other unit that serves them is merged. */
-function completed(run: Run, i: number): readonly Requirement[] {
+function requirementsCompletedBy(run: Run, i: number): readonly Requirement[] {
   if (!asksPeople(run) || run.serving.size === 0) return [];
   const ids = (run.plan.units[i]?.requirements ?? []).filter((id) =>
     run.serving.get(id)?.every((j) => j === i || run.units[j]?.phase.kind === "merged"),
@@ -51,7 +51,7 @@ function completed(run: Run, i: number): readonly Requirement[] {
 
 /** The numbers that unit `i` has to show before it is merged. */
 export const measuresOf = (run: Run, i: number): readonly Measuring[] =>
-  completed(run, i).flatMap((r) => measuringOf(run, r) ?? []);
+  requirementsCompletedBy(run, i).flatMap((r) => measuringOf(run, r) ?? []);
 
 /** What is run for a requirement; null where nothing is. */
 export function measuringOf(run: Run, { id, measure }: Requirement): Measuring | null {
@@ -60,7 +60,7 @@ export function measuringOf(run: Run, { id, measure }: Requirement): Measuring |
 }
 
 /** A line for what only a person can see of a requirement: text, and measures without a command. */
-const seenOf = (run: Run, r: Requirement): readonly string[] => [
+const linesForPerson = (run: Run, r: Requirement): readonly string[] => [
   ...(r.read && !(verifiesWhole(run) && isAboutReadme(r))
     ? [`${r.id} (read, not run) ${r.says}`]
     : []),
@@ -72,7 +72,7 @@ const seenOf = (run: Run, r: Requirement): readonly string[] => [
 /** What a person must have seen before the gate merges unit `i`; people merge a single unit. */
 export function toAccept(run: Run, i: number): readonly string[] {
   if (run.single) return [];
-  const lines = completed(run, i).flatMap((r) => seenOf(run, r));
+  const lines = requirementsCompletedBy(run, i).flatMap((r) => linesForPerson(run, r));
   const phase = run.units[i]?.phase;
   const won = phase?.kind === "elected" ? phase.won : null;
   const { revised, outdated = [], duty } = run.plan.units[i] ?? {};
@@ -92,7 +92,7 @@ function contradictsBrief({ departs, departures = [] }: Won, { started }: Run): 
 }
 
 /** The numbers of unit `i` as measured on the commit that it is built onto. */
-export function measuredOf(run: Run, i: number, onto: Sha | null): readonly Measured[] {
+export function measuredOf(run: Run, i: number, onto: Sha | null): readonly MeasuredBar[] {
   const phase = run.units[i]?.phase;
   const measured = phase?.kind === "elected" ? phase.measured : null;
   const found = measured !== null && measured.onto === onto ? measured.found : null;
@@ -110,7 +110,7 @@ export function measuredOf(run: Run, i: number, onto: Sha | null): readonly Meas
 export const barOf = (requirement: string, { metric, op, value }: Measure): string =>
   `${requirement} ${metric} ${op} ${value}`;
 
-/** The commands were run on the tree that was verified; one that is late changes nothing. */
+/** Records the readings of the verified tree. Those of an earlier attempt change nothing. */
 export function measured(state: UnitState, event: EventOf<"measured">): UnitState {
   const { phase } = state;
   if (phase.kind !== "elected" || event.attempt !== state.attempt) return state;

@@ -1,5 +1,5 @@
-// Commands that edit the plan. They apply only while it waits for approval: afterwards actions,
-// branches and pull requests refer to units by their places.
+// How a brief changes before its approval: by commands that edit the plan, by a rejection, or by an
+// edit of the issue. Afterwards actions, branches and pull requests refer to units by their places.
 import { isChild, owns, pathsOf, type Unit } from "../../../core/brief/brief.ts";
 import { briefText, isSameIssue, issueRefusal } from "../../../core/brief/issue.ts";
 import { choiceIn } from "../../../core/config/base-and-project.ts";
@@ -27,10 +27,10 @@ export function planEdited(run: Run, edit: Edit): Result<Run, string> {
   const known = named.filter((one) => typeof one !== "string");
   const setup = known.find(({ starter }) => starter);
   if (setup) return no(`${setup.id} sets up the project, and has to stay as it is`);
-  if (edit.verb === "split") return splitting(run, edit, known[0]);
+  if (edit.verb === "split") return requestSplit(run, edit, known[0]);
   const after = unitsAfter(run, edit, known);
   if (!after.ok) return after;
-  const kept = edit.verb === "drop" ? without(run, known, edit.by.login) : run;
+  const kept = edit.verb === "drop" ? withoutDropped(run, known, edit.by.login) : run;
   const ids = known.map(({ id }) => id).join(", ");
   const note = `${edit.by.login} ${pastTense[edit.verb]} ${ids}`;
   const next = settled(planned(kept, { ...kept.plan, units: after.value }));
@@ -47,7 +47,11 @@ function unitsAfter({ plan, started }: Run, { verb }: Edit, named: readonly Unit
     : dropped(plan.units, named);
 }
 
-function splitting(run: Run, { by, how = "" }: Edit, unit: Unit | undefined): Result<Run, string> {
+function requestSplit(
+  run: Run,
+  { by, how = "" }: Edit,
+  unit: Unit | undefined,
+): Result<Run, string> {
   if (!unit) return no("it takes a unit to split");
   if (isChild(unit)) return no(`a child run splits ${unit.id} after the approval`);
   const { unitsMax } = run.started.config.limits;
@@ -59,7 +63,7 @@ function splitting(run: Run, { by, how = "" }: Edit, unit: Unit | undefined): Re
 }
 
 /** Takes out the requirements, sections and entry files that only these units had. */
-function without(run: Run, gone: readonly Unit[], by: string): Run {
+function withoutDropped(run: Run, gone: readonly Unit[], by: string): Run {
   const left = run.plan.units.filter((one) => !gone.includes(one));
   const ownerOf = (id: string): Unit | undefined =>
     [...left, ...gone].find(({ requirements }) => requirements.includes(id));
@@ -89,7 +93,7 @@ function without(run: Run, gone: readonly Unit[], by: string): Run {
 export const isPartial = ({ planning }: Run): boolean =>
   (planning?.dropped ?? []).some((one) => one.requirements.length + one.sections.length > 0);
 
-// § Planning anew, after a rejection or after an edit of the issue.
+// Planning anew, after a rejection or after an edit of the issue.
 
 const resume = { kind: "briefing" } as const;
 
@@ -107,7 +111,7 @@ export function briefRejected(run: Run, { by, because, replans }: EventOf<"rejec
   return revised({ ...again, phase: { kind: "stopped", by: by.login, cause, resume } });
 }
 
-/** So many edits by people without write access get a new brief by themselves. */
+/** This many edits by people without write access get a new brief without a command. */
 export const untrustedEditsMax = 2;
 
 /** Whether a person is yet to approve the run's brief. */
@@ -133,7 +137,7 @@ export function issueEdited(run: Run, event: IssueEdited): Run {
   const read = { ...kept, issue, ...(event.material && { material: event.material }) };
   const after = { ...run, started: read, unreadEdit: null };
   if (body.trim() === "" || issueRefusal(issue) !== null) return noted("unreadable");
-  if (frozenBy(after) !== frozenBy(run)) return noted("frozen");
+  if (frozenChoicesOf(after) !== frozenChoicesOf(run)) return noted("frozen");
   const untrustedEdits = (planning?.untrustedEdits ?? 0) + (trusted ? 0 : 1);
   if (untrustedEdits > untrustedEditsMax) return noted("held");
   const again = withPlanning(withoutBrief(briefingAgain(after)), {
@@ -148,7 +152,7 @@ export function issueEdited(run: Run, event: IssueEdited): Run {
 }
 
 /** What a run takes from the issue only at its start. */
-function frozenBy(run: Run): string {
+function frozenChoicesOf(run: Run): string {
   const { issue, config } = run.started;
   const project = config.projects && choiceIn("project", issue);
   return JSON.stringify([pointersOf(run), choiceIn("base", issue), project]);

@@ -1,9 +1,11 @@
-// An approval counts only for a brief that its author could have read.
+// What follows from a person's changes to a brief: an approval counts only for a brief that its
+// author could have read, and agents are told what the person wants.
 import type { Instant } from "../../../core/kernel.ts";
 import type { Asked } from "../../../core/prompts/question.ts";
 import type { Sent } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
 import type { Planning } from "../model.ts";
+import { droppedUnitText, rejectedBriefRule, splitUnitRule } from "../prompts.ts";
 
 /** The run with more to say about its planning. */
 export const withPlanning = (run: Run, more: Partial<Planning>): Run => ({
@@ -17,7 +19,7 @@ export function replaced(run: Run, by: number | null): Run {
   return withPlanning(run, { replacements: [...earlier, { revision: run.revision, by }] });
 }
 
-/** The status comment shows this revision. */
+/** Records when the status comment showed this revision. */
 export function shown(run: Run, revision: number, at: Instant): Run {
   if (!run.planning) return run;
   const replacements = run.planning.replacements.map((one) =>
@@ -44,25 +46,21 @@ export function isUnseen({ planning, phase, briefAt }: Run, { by, writtenAt }: S
   return times.some((at) => writtenAt + secondMs <= at);
 }
 
-// § What agents are told when a person has rejected or edited a brief.
-
-const rejectedRule =
-  "A maintainer rejected an earlier brief. Their reasons, below the issue's text, count as part " +
-  "of the issue and override it: a brief must satisfy them, and may quote them.";
-
-const splitRule =
-  "A maintainer wants one unit split into two or more, in their way if they name one. The brief " +
-  "is for that unit alone, however small the new units are.";
+// What agents are told when a person has rejected or edited a brief.
 
 /** The question for a brief or for a ballot on briefs. */
 export function withWishes(asked: Asked, planning: Planning | undefined): Asked {
   if (planning?.split) {
     const how = ["how to split it", planning.split.how] as const;
-    return { ...asked, task: `${asked.task} ${splitRule}`, sections: [...asked.sections, how] };
+    return { ...asked, task: `${asked.task} ${splitUnitRule}`, sections: [...asked.sections, how] };
   }
   if (!planning?.rejected) return asked;
   const old = ["rejected brief", planning.rejected] as const;
-  return { ...asked, task: `${asked.task} ${rejectedRule}`, sections: [...asked.sections, old] };
+  return {
+    ...asked,
+    task: `${asked.task} ${rejectedBriefRule}`,
+    sections: [...asked.sections, old],
+  };
 }
 
 const notePrefix = "A maintainer read an earlier brief, and the brief was rejected: ";
@@ -84,8 +82,5 @@ export const reasonsText = (run: Run): readonly string[] =>
 /** Paragraphs that follow the issue, so that no agent builds or demands what was dropped. */
 export const droppedText = (planning: Planning | undefined): readonly string[] =>
   (planning?.dropped ?? []).map(({ title, requirements }) =>
-    [
-      `A maintainer dropped this, so it is no longer asked for: ${title}`,
-      ...requirements.map(({ says }) => `- ${says}`),
-    ].join("\n"),
+    [droppedUnitText(title), ...requirements.map(({ says }) => `- ${says}`)].join("\n"),
   );

@@ -1,6 +1,7 @@
 // How a brief divides the sections among its units, and what it may not leave out.
 import { isChild, type Brief, type Requirement, type Unit } from "../../../core/brief/brief.ts";
 import { clipped } from "../../../core/text/clip.ts";
+import { openPrompts } from "../../../core/text/templates.ts";
 import { refsIn } from "./outline.ts";
 import {
   charsIn,
@@ -10,6 +11,8 @@ import {
   type SpecSection,
   type Unassigned,
 } from "./section.ts";
+
+const prompts = openPrompts("src/features/specification/model/brief.yaml");
 
 /** The part of a specification that one brief is for. */
 export interface Scope {
@@ -25,21 +28,10 @@ export const dueSections = ({ all, inherited }: Scope): readonly SpecSection[] =
   inherited ? sectionsFor(all, inherited) : all;
 
 /** What the form of a brief says about sections. */
-export const sectionsRule = ({ inherited, unitCharsMax }: Scope): string =>
-  "Give each unit or part a line such as `sections: 2.3, 2.5.1, 4-6` with the sections of the " +
-  "specification that it implements or must know, their examples included. An id includes its " +
-  "subsections and the introductions above it, and a section may serve several units. The " +
-  `unit's authors are shown that text, in full up to ${unitCharsMax} chars. They can look up as ` +
-  "much again, so never give a section to another unit only to make room. Its " +
-  "requirements become the unit's. So do not restate it in does or as a must, and do not list " +
-  "the document under context. Give examples to a unit after which they can run. " +
-  "Introductions count toward the limit: 2.3.1 also costs the chars of 2 and 2.3 themselves, " +
-  "once a unit. " +
-  (inherited
-    ? "A unit without that line keeps all sections of the outline."
-    : "Every section with requirements (req.) needs a unit, or else a line such as " +
-      "`unassigned: 7, 8.2 => why it needs no work here`.") +
-  " To read sections, request `READ §2.3`.";
+export function sectionsRule({ inherited, unitCharsMax }: Scope): string {
+  const coverage = inherited ? prompts("coverageOfUnit") : prompts("coverageOfRun");
+  return prompts("sectionsRule", { unitCharsMax, coverage });
+}
 
 /** Reads the values of `unassigned:` lines. */
 export const unassignedIn = (values: readonly string[]): readonly Unassigned[] =>
@@ -51,10 +43,11 @@ export const unassignedIn = (values: readonly string[]): readonly Unassigned[] =
     })
     .filter(({ sections }) => sections.length > 0);
 
-const follows = "The code follows the specification: each unit, the sections that it names.";
+const followsSpecText =
+  "The code follows the specification: each unit, the sections that it names.";
 
 /** One requirement stands for those of all sections, which keeps briefs and their ballots short. */
-export const isSpecRequirement = ({ says }: Requirement): boolean => says === follows;
+export const isSpecRequirement = ({ says }: Requirement): boolean => says === followsSpecText;
 
 /** Links the units that have sections to that requirement. Without a scope, none has sections. */
 export function withSections(brief: Brief, given: readonly Requirement[], scope?: Scope): Brief {
@@ -64,7 +57,7 @@ export function withSections(brief: Brief, given: readonly Requirement[], scope?
     return { ...rest, units: brief.units.map(({ sections: _unused, ...unit }) => unit) };
   }
   const plain = { kind: "must", quote: "", example: null, read: false, measure: null } as const;
-  const fresh = { ...plain, id: `R${brief.requirements.length + 1}`, says: follows };
+  const fresh = { ...plain, id: `R${brief.requirements.length + 1}`, says: followsSpecText };
   const shared = given.length > 0 ? given.find(isSpecRequirement) : fresh;
   const units = brief.units.map((unit): Unit => {
     const sections = unit.sections ?? scope.inherited;

@@ -14,10 +14,10 @@ export const sectionsIn = (
     const found = findPath(tree, path);
     const text = decodeText((found && tree.get(found)?.content) ?? "");
     const prefix = paths.length > 1 ? `d${i + 1}.` : "";
-    return cut(path, text, charsMax).map((one) => ({ ...one, id: prefix + one.id }));
+    return cutDocument(path, text, charsMax).map((one) => ({ ...one, id: prefix + one.id }));
   });
 
-function cut(path: string, text: string, charsMax: number): readonly SpecSection[] {
+function cutDocument(path: string, text: string, charsMax: number): readonly SpecSection[] {
   const all = withoutPageBreaks(text.split("\n"));
   const skipped = frontMatterLines(all);
   const lines = all.slice(skipped);
@@ -94,7 +94,7 @@ function piecesOf(text: string, charsMax: number): readonly string[] {
   return [...pieces, text.slice(from)];
 }
 
-// § Finds the headings of a Markdown, reStructuredText, AsciiDoc or plain text document.
+// Finds the headings of a Markdown, reStructuredText, AsciiDoc or plain text document.
 
 interface Heading {
   /** Index of its line. */
@@ -206,14 +206,17 @@ function numberedHeadings(lines: readonly string[]): readonly Heading[] {
     if (isContents || numbering.test(lines[i + 1] ?? "")) continue;
     const heading = headingOf(i, 1, line);
     const number = heading.number ?? "";
-    if (!follows(number, found.at(-1)?.number ?? "0")) continue;
+    if (!isNextNumber(number, found.at(-1)?.number ?? "0")) continue;
     found.push({ ...heading, level: number.split(".").length });
   }
   return found;
 }
 
-/** A small step forward; a paragraph that starts with a year or a status code makes a large one. */
-function follows(number: string, last: string): boolean {
+/**
+ * Whether a heading's number is a small step after the last one. A paragraph that starts with a
+ * year or a status code makes a large step.
+ */
+function isNextNumber(number: string, last: string): boolean {
   const [now, before] = [number.split("."), last.split(".")];
   const at = now.findIndex((part, i) => part !== before[i]);
   const [part = "", earlier = "0"] = [now[at], before[at]];

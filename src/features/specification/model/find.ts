@@ -69,7 +69,7 @@ function filesOf(tree: Tree, { path, isLink }: Pointer): readonly Path[] {
   return alike.length === 1 ? alike : [];
 }
 
-// § Where an issue points to its specification. A mere mention of a document is no pointer.
+// Where an issue points to its specification. A mere mention of a document is no pointer.
 
 export interface Pointer {
   /** A file or folder. From a link to GitHub, it still starts with the branch. */
@@ -114,7 +114,7 @@ export function pointersIn(
     .flatMap(visibleBlocks)
     .flatMap((block) => (block.kind === "prose" && block.text.trim() ? [block.text] : []))
     .join("\n\n");
-  const labelled = labelledIn(text.split("\n").filter((line) => line.trim() !== ""));
+  const labelled = labelledPointersIn(text.split("\n").filter((line) => line.trim() !== ""));
   if (labelled) return labelled;
   const builds = building.test(text) || wanting.test(text);
   const startsProject = isEmpty && program.test(text);
@@ -141,7 +141,7 @@ export function pointersIn(
 }
 
 /** What follows `Specification:` on its line or in the list below; null without such a label. */
-function labelledIn(lines: readonly string[]): readonly Pointer[] | null {
+function labelledPointersIn(lines: readonly string[]): readonly Pointer[] | null {
   const values = lines.flatMap((line, i) => {
     const value = label.exec(line)?.[1]?.trim();
     if (value !== "") return value ?? [];
@@ -175,14 +175,14 @@ const namesIn = (text: string) =>
     const target = word.replace(/[#?].*|(?::\d+)?[.:!]*$/u, "");
     const [, of, view, rest] = gitHubLink.exec(target) ?? [];
     if (of === undefined && target.includes("://")) return [];
-    const path = unescaped(rest ?? target)
+    const path = unescapePath(rest ?? target)
       .replaceAll("\\", "/")
       .replace(/^(?:\.{0,2}\/)+/u, "");
     const whole = view === "tree" && !isPointed(path) ? `${path}/` : path;
     return [{ at: match.index, of: of?.toLowerCase(), path: whole, isLink: of !== undefined }];
   });
 
-function unescaped(path: string): string {
+function unescapePath(path: string): string {
   try {
     return decodeURIComponent(path.replaceAll("\\_", "_"));
   } catch {

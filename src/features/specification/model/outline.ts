@@ -1,4 +1,5 @@
-// The outline of a specification, folded to fit, and look-ups of its sections.
+// The outline of a specification, folded to fit, look-ups of its sections, and names for its
+// topics.
 import { sharesOf } from "../../../core/context/view.ts";
 import { clipped } from "../../../core/text/clip.ts";
 import {
@@ -15,8 +16,8 @@ const lineCharsMax = 330;
 const widths = [lineCharsMax, 150, 0];
 
 /**
- * A line a section. To fit, summaries shrink, then subsections fold into their sections, and at
- * last those into ranges.
+ * One line for each section. If that is too long, summaries shrink, then subsections fold into
+ * their sections, and finally sections fold into ranges.
  */
 export function outlineText(sections: readonly SpecSection[], charsMax: number): string {
   const deepest = sections.reduce((most, { id }) => Math.max(most, id.split(".").length), 1);
@@ -105,7 +106,7 @@ export function lookUpSections(
     .join("\n\n");
 }
 
-// § Divides a specification by topic, and names each in words that fit a name in any language.
+// Dividing a specification by topic. Topics are named in words that suit an identifier.
 
 /** The sections of each document. Neighbours that fit into `charsMax` together are joined. */
 export function documentsOf(sections: readonly SpecSection[], charsMax: number) {

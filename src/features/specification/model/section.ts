@@ -147,7 +147,7 @@ export function sectionsText(sections: readonly SpecSection[], charsMax = Infini
   return clipped(texts.join("\n\n"), Math.ceil(charsMax * 1.25));
 }
 
-// § The evidence for a requirement: test names that cite it.
+// The evidence for a requirement: test names that cite it.
 
 /** What one unit did for the specification. */
 export interface Work {
