@@ -10,7 +10,7 @@ import {
   type Package,
   type Workspace,
 } from "./install.ts";
-import { callsOf, commandsOf, stepsOf, textOf, unquoted } from "./package-scripts.ts";
+import { callsOf, changesShell, commandsOf, stepsOf, textOf, unquoted } from "./package-scripts.ts";
 
 const buildScripts = ["build", "compile", "generate", "codegen", "prepare", "postinstall"];
 
@@ -47,9 +47,8 @@ const plainCall = new RegExp(
     String.raw`(?: (?:-[lps]|--(?:parallel|sequential|serial)|[\w*][\w:.*-]*))+)$`,
   "u",
 );
-/** One of its commands changes the shell for the others. */
-const isOneStep = (script: string): boolean =>
-  commandsOf(script).some(({ words }) => /^(?:cd|export|set|unset|\.|)$/u.test(words[0] ?? ""));
+/** A script cannot be split if one of its commands changes the shell for the others. */
+const isOneStep = (script: string): boolean => commandsOf(script).some(changesShell);
 
 export function splitBuild(tree: Tree, command: string): readonly string[] {
   const root = workspaceOf(tree)?.root;
@@ -125,7 +124,7 @@ function usedByTests(tree: Tree, { root, members }: Workspace): readonly Package
   const textsIn = (folder: string): string =>
     tests.flatMap((path) => (path.startsWith(folder) ? textAt(tree, path) : [])).join("\n");
   const all = textsIn("");
-  const names = new Set([...all.matchAll(imported)].map(([, name = ""]) => name));
+  const names = new Set([...all.matchAll(importedName)].map(([, name = ""]) => name));
   const isRead = ({ name, folder }: Package): boolean =>
     [...names].some((one) => `${one}/`.startsWith(`${name}/`)) ||
     outputFolders.some((one) => all.includes(`${folder.split("/").at(-2)}/${one}`)) ||
@@ -159,7 +158,7 @@ const testFile = /(?:^|[/._-])(?:tests?|specs?)(?=[/._-])/u;
 const runnerSettings = /^(?:vite|vitest|jest)\.config\.\w+$/u;
 /** These usually map package names to sources. If not, the build is the next candidate. */
 const aliases = /\b(?:alias|moduleNameMapper|tsconfigPaths)\b/u;
-const imported = /\b(?:from |require\(|import\()["']([^"'\n]{1,200})["']/gu;
+const importedName = /\b(?:from |require\(|import\()["']([^"'\n]{1,200})["']/gu;
 
 /**
  * Whether tests import build output: by its path, by their package's entry point, or through
@@ -187,7 +186,7 @@ export function needsBuild(tree: Tree, { root, members }: Workspace): boolean {
     paths
       .filter((path) => /\.[cm]?[jt]sx?$/u.test(path) && testFile.test(path))
       .filter((path) => !/perf|bench|fixture|example|test-d/u.test(path))
-      .flatMap((path) => [...(textAt(tree, path) ?? "").matchAll(imported)])
+      .flatMap((path) => [...(textAt(tree, path) ?? "").matchAll(importedName)])
       .some(([, name = ""]) => isBuilt(name))
   );
 }

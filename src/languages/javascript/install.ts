@@ -1,4 +1,5 @@
-// Installs a repository's packages with its own package manager.
+// Finds a JavaScript repository's workspaces and its package manager, and plans the install.
+import { packageText } from "../../core/package-files.ts";
 import type { Tree } from "../../core/tree.ts";
 import {
   entriesOf,
@@ -23,7 +24,7 @@ import {
 export const berryProxy = "YARN_HTTP_PROXY=$HTTP_PROXY YARN_HTTPS_PROXY=$HTTPS_PROXY";
 export const registry = npm;
 const managerHome = "~/.package-manager";
-const settings =
+const settingsFiles =
   /^(?:\.npmrc|bunfig\.toml|\.yarnrc(?:\.yml)?|pnpm-workspace\.yaml|\.pnpmfile\.\w+)$/u;
 const settingsFolders = /^(?:\.yarn|patches)\//u;
 
@@ -78,7 +79,7 @@ export function installs(tree: Tree, options: InstallOptions): readonly Install[
       ...(local.length > 0 && { refresh: refreshCommand(local) }),
       source: manager.lockfile ?? "package.json",
       inputs: paths
-        .filter((path) => files.has(path) || settings.test(path) || settingsFolders.test(path))
+        .filter((path) => files.has(path) || settingsFiles.test(path) || settingsFolders.test(path))
         .sort(),
       registries: registriesOf.npm,
       programs: ["node_modules/.bin", ...(manager.spec === null ? [] : [`${managerHome}/bin`])],
@@ -145,7 +146,7 @@ function skippedScripts(output: string): readonly string[] {
   return [...new Set([...output.matchAll(listed)].map(([, name = ""]) => name))].sort();
 }
 
-// § Which package manager a repository uses, and which version of it.
+// Which package manager a repository uses, and which version of it.
 
 export interface Manager {
   readonly program: "npm" | "pnpm" | "yarn" | "bun";
@@ -164,7 +165,7 @@ const allLockfiles = [
   ["bun", "bun.lock"],
   ["bun", "bun.lockb"],
 ] as const;
-const settings__manager = [
+const managerSettings = [
   ["pnpm", "pnpm-workspace.yaml"],
   ["yarn", ".yarnrc.yml"],
 ] as const;
@@ -179,7 +180,7 @@ export function managerOf(tree: Tree, options?: InstallOptions): Manager {
   );
   const [, name, version] = /^(\w+)(?:@[\^~]?(\d[\w.-]*))?/u.exec(declared) ?? [];
   const [program] = lockfiles.find(([one]) => one === name) ??
-    [...lockfiles, ...settings__manager].find(([, file]) => hasFile(tree, file)) ?? ["npm"];
+    [...lockfiles, ...managerSettings].find(([, file]) => hasFile(tree, file)) ?? ["npm"];
   const [, lockfile = null] =
     lockfiles.find(([one, file]) => one === program && hasFile(tree, file)) ?? [];
   if (program === "npm" || program === "bun")
@@ -225,64 +226,9 @@ function yarnFor(lock: string, hasBerrySettings: boolean): string {
   return Number(format) < 7 ? "3" : "4";
 }
 
-// § Runs the install scripts of dependencies after their download, each for itself: a package manager
-// would stop at the first one that fails for lack of a network.
+// The install scripts of dependencies run after the download, without a network.
 
-/** The arguments name the packages whose scripts may run; none means all. Runs on old Nodes too. */
-const runScripts = String.raw`
-const fs = require("fs"), path = require("path"), { spawnSync } = require("child_process");
-const allowed = process.argv.slice(1), end = Date.now() + process.env.QUORUM_BUILD_SECONDS * 1000;
-const options = { encoding: "utf8", maxBuffer: Infinity, stdio: ["ignore", "pipe", "pipe"] };
-const search = [".", "-path", "*/node_modules/*", "-name", "package.json"];
-const files = spawnSync("find", search, options);
-const packages = new Map();
-for (const file of files.stdout.split("\n").sort()) {
-  const [, name] = /\/node_modules\/((?:@[^/]+\/)?[^/.][^/]*)\/package\.json$/.exec(file) || [];
-  if (!name) continue;
-  try {
-    const copy = { ...JSON.parse(fs.readFileSync(file, "utf8")), folder: path.dirname(file) };
-    packages.set(name, [...(packages.get(name) || []), copy]);
-  } catch (error) {}
-}
-
-function build(name, { folder, scripts, gypfile }) {
-  const stages = ["preinstall", "install", "postinstall"].filter((one) => scripts && scripts[one]);
-  const calls = stages.map((one) => ["run", one, "--ignore-scripts", "--prefix", folder]);
-  const isAddon = gypfile !== false && fs.existsSync(folder + "/binding.gyp");
-  if (isAddon && stages.every((one) => one === "postinstall")) {
-    calls.unshift(["exec", "-c", "node-gyp rebuild -C '" + folder + "'"]);
-  }
-  for (const call of calls) {
-    const seconds = String(Math.max(1, Math.floor((end - Date.now()) / 1000)));
-    const done = spawnSync("timeout", ["-v", seconds, "npm", "--silent", ...call], options);
-    if (done.status === 0) continue;
-    return console.log("Build failed: " + name + "\n" + (done.stdout + done.stderr).slice(-20000));
-  }
-}
-
-// A package's script may use what those of its dependencies made.
-function visit(name) {
-  const copies = packages.get(name) || [];
-  packages.delete(name);
-  for (const one of copies) {
-    Object.keys({ ...one.dependencies, ...one.optionalDependencies }).forEach(visit);
-  }
-  if (allowed.length === 0 || allowed.includes(name)) for (const one of copies) build(name, one);
-}
-for (const name of [...packages.keys()]) visit(name);
-
-// A script, such as esbuild's, may replace its command by a native program. pnpm's launcher was
-// written before that, and would still start it with Node.
-const launchers = spawnSync("find", [".", "-path", "*/node_modules/.bin/*", "-type", "f"], options);
-for (const file of launchers.stdout.split("\n")) {
-  try {
-    const text = fs.readFileSync(file, "utf8");
-    const [, target] = /exec node +"\$basedir\/([^"]+)"/.exec(text);
-    const start = fs.readFileSync(path.join(path.dirname(file), target)).toString("latin1", 0, 4);
-    if (start === "\x7fELF") fs.writeFileSync(file, text.replace(/exec \S*node"? +/g, "exec "));
-  } catch (error) {}
-}
-`;
+const runScripts = packageText("src/languages/javascript/templates/run-scripts.cjs");
 
 /**
  * Yarn goes on after a failure, and writes each script's output to a file that it names. It has no
@@ -334,7 +280,7 @@ function scriptSteps(tree: Tree, root: Package, { isBerry }: Manager): readonly 
   ];
 }
 
-// § Dependencies on folders of the repository. pnpm and Yarn install a copy of the base's files.
+// Dependencies on folders of the repository. pnpm and Yarn install a copy of the base's files.
 
 interface LocalPackage {
   readonly name: string;
@@ -362,7 +308,7 @@ function localPackages(tree: Tree, { root, members }: Workspace): readonly Local
   );
 }
 
-/** A link to the sources needs nothing. A copy keeps only its own dependencies. */
+/** Leaves a link to the sources alone. Of a copy, it replaces everything but `node_modules`. */
 const copyAgain = `again() {
   to=$2node_modules/$3; [ -d "$to" ] || to=node_modules/$3
   case $(realpath -qe "$to") in "$PWD"/*node_modules/*) ;; *) return 0 ;; esac
@@ -379,7 +325,7 @@ const refreshCommand = (packages: readonly LocalPackage[]): string =>
     ),
   ].join(" && ");
 
-// § The packages of a repository: the one at its top, and those that it lists as workspaces.
+// The packages of a repository: the one at its top, and those that it lists as workspaces.
 
 export interface Package {
   /** Empty for the root; otherwise it ends with a slash. */
@@ -451,12 +397,12 @@ export function isSelected(patterns: readonly string[], names: readonly string[]
 
 /** Glob matching, where `*` stays within a part and `**` is any number of parts. */
 export const matchesParts = (pattern: readonly string[], parts: readonly string[]): boolean =>
-  matches(pattern, parts, "**", (glob, part) =>
-    matches(glob.split(""), part.split(""), "*", (one, other) => one === other),
+  matchesWithStar(pattern, parts, "**", (glob, part) =>
+    matchesWithStar(glob.split(""), part.split(""), "*", (one, other) => one === other),
   );
 
 /** No regular expression: one made of a repository's pattern could take exponential time. */
-function matches(
+function matchesWithStar(
   pattern: readonly string[],
   items: readonly string[],
   star: string,

@@ -13,16 +13,16 @@ import {
 } from "../../core/test-output/reader.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 
-interface Result {
+interface TestResult {
   readonly name: string;
   readonly status: Status;
   readonly error: string;
 }
 
 /** The results of one report; null if it is cut off or contradicts its counts. */
-type Document = readonly Result[] | null;
+type Document = readonly TestResult[] | null;
 
-/** Tables put whole inputs into titles; cut here, a name never ends in a part of its duration. */
+/** Titles can hold whole inputs. Names are cut shorter than lines, to leave out half a duration. */
 export const nameMax = lineMax - 50;
 
 /** Reports have absolute paths, and the sandbox has the repository at /w. */
@@ -31,7 +31,7 @@ const nameOf = (file: string, ...titles: readonly string[]): string =>
     .replace(/[\r\n]+/gu, " ")
     .slice(0, nameMax);
 
-function parsed<T>(shape: z.ZodType<T>, text: string): T | null {
+function parseJson<T>(shape: z.ZodType<T>, text: string): T | null {
   try {
     return shape.parse(JSON.parse(text));
   } catch {
@@ -70,21 +70,25 @@ export const jestDocuments = (lines: readonly string[], runner: keyof typeof fir
     .map(jestDocument);
 
 function jestDocument(text: string): Document {
-  const report = parsed(jestShape, text);
+  const report = parseJson(jestShape, text);
   const all = report?.testResults.flatMap((file) => file.assertionResults) ?? [];
   const isFailed = ({ status }: { readonly status: string }): boolean => status === "failed";
   if (all.length !== report?.numTotalTests) return null;
   if (all.filter(isFailed).length !== report.numFailedTests) return null;
   return report.testResults.flatMap((file) => {
     const tests = file.assertionResults.map(
-      ({ ancestorTitles, title, status, failureMessages }): Result => ({
+      ({ ancestorTitles, title, status, failureMessages }): TestResult => ({
         name: nameOf(file.name, ...ancestorTitles, title),
         status: status === "passed" || status === "failed" ? status : "skipped",
         error: failureMessages?.join("\n") ?? "",
       }),
     );
     // A file that does not load, or whose hook fails, counts as one failed test.
-    const own: Result = { name: nameOf(file.name), status: "failed", error: file.message ?? "" };
+    const own: TestResult = {
+      name: nameOf(file.name),
+      status: "failed",
+      error: file.message ?? "",
+    };
     return isFailed(file) && !tests.some(isFailed) ? [...tests, own] : tests;
   });
 }
@@ -119,7 +123,7 @@ export const mochaDocuments = (lines: readonly string[]): readonly Document[] =>
     .map((text) => mochaDocument(mochaStart + text.slice(0, text.indexOf("\n}") + 2)));
 
 function mochaDocument(text: string): Document {
-  const report = parsed(mochaShape, text);
+  const report = parseJson(mochaShape, text);
   if (!report || mochaLists.some(([key]) => report[key].length !== report.stats[key])) return null;
   return mochaLists.flatMap(([key, status]) =>
     report[key].map(({ file, fullTitle, title, err }) => ({

@@ -1,4 +1,5 @@
-// Finds and resolves the imports of JavaScript and TypeScript.
+// Finds the imports of JavaScript and TypeScript, checks that they exist, and resolves them to
+// the repository's source files.
 import { z } from "zod";
 import { findPath, textAt, type Path, type Tree } from "../../core/tree.ts";
 import {
@@ -32,18 +33,19 @@ export const modules: Modules = {
   },
   optionalIn: (node) => (node.type === "try_statement" ? "all" : null),
   packageOf: ({ name, relative }) => (relative ? null : packageOf(name)),
-  resolve,
+  resolve: checkImport,
 };
 
-const endings = "js mjs cjs ts mts cts tsx jsx d.ts json vue svelte node".split(" ");
-/** What a compiler writes beside what it reads. */
-const made = /(?:^|\/)(?:dist|build|out|lib|gen|generated|coverage|\$types|_generated)(?:\/|$)/;
+const importEndings = "js mjs cjs ts mts cts tsx jsx d.ts json vue svelte node".split(" ");
+/** Folders that a build creates, so their files may be missing from the tree. */
+const outputFolder =
+  /(?:^|\/)(?:dist|build|out|lib|gen|generated|coverage|\$types|_generated)(?:\/|$)/;
 /** Names that a bundler or a settings file makes up. */
 const alias = /^[#~$/]|^@\/|[:?!*]/;
-const dependencies = /"((?:@[\w.-]+\/)?[\w.-]+)"\s*:/g;
+const dependencyKey = /"((?:@[\w.-]+\/)?[\w.-]+)"\s*:/g;
 
-function resolve({ name, relative }: Named, place: ImportPlace): Found {
-  if (relative) return beside(name, place);
+function checkImport({ name, relative }: Named, place: ImportPlace): Found {
+  if (relative) return checkRelativeImport(name, place);
   if (name.startsWith("node:")) return standardLibrary.has(name.slice(5).split("/")[0] ?? "");
   if (alias.test(name)) return null;
   const root = packageOf(name);
@@ -52,16 +54,16 @@ function resolve({ name, relative }: Named, place: ImportPlace): Found {
   if (manifests.length === 0) return null;
   const declared = (text: string): boolean =>
     text.includes(`"@types/${root}"`) ||
-    [...text.matchAll(dependencies)].some(([, d]) => d === root);
+    [...text.matchAll(dependencyKey)].some(([, d]) => d === root);
   if (manifests.some((text) => declared(text) || text.includes(`"name": "${root}"`))) return true;
   const locks = textsOf(place, /^(?:package-lock\.json|yarn\.lock|pnpm-lock\.yaml|bun\.lock)$/);
-  if (locks.some((text) => locked(text, root))) return true;
-  return mapped(root, place) ? null : false;
+  if (locks.some((text) => isLocked(text, root))) return true;
+  return isMapped(root, place) ? null : false;
 }
 
 const packageOf = (name: string): string => /^(?:@[^/]+\/)?[^/]+/.exec(name)?.[0] ?? name;
 
-const locked = (text: string, root: string): boolean =>
+const isLocked = (text: string, root: string): boolean =>
   [
     `node_modules/${root}"`,
     `\n${root}@`,
@@ -71,8 +73,8 @@ const locked = (text: string, root: string): boolean =>
     `'${root}@`,
   ].some((shape) => text.includes(shape));
 
-/** Settings may map names to folders; then one that a folder or file bears may be meant. */
-function mapped(root: string, place: ImportPlace): boolean {
+/** Whether settings may map this name to a file of the repository, as an alias does. */
+function isMapped(root: string, place: ImportPlace): boolean {
   const maps = textsOf(
     place,
     /^(?:[jt]sconfig.*\.json|(?:vite|webpack|rollup|jest|next)\..*|babel.*)$/,
@@ -91,22 +93,25 @@ function mapped(root: string, place: ImportPlace): boolean {
   return anyPath(place, (path) => path.split("/").some((part) => part.split(".")[0] === first));
 }
 
-function beside(name: string, place: ImportPlace): Found {
+function checkRelativeImport(name: string, place: ImportPlace): Found {
   const target = joined(folderOf(place.path), name.replace(/[?#].*$/, ""));
   if (target === null) return false;
-  if (made.test(target)) return null;
+  if (outputFolder.test(target)) return null;
   const bare = target.replace(/\.(?:[cm]?js|jsx)$/, "");
   const tried = [
     target,
-    ...endings.map((e) => `${target}.${e}`),
-    ...endings.map((e) => `${bare}.${e}`),
+    ...importEndings.map((e) => `${target}.${e}`),
+    ...importEndings.map((e) => `${bare}.${e}`),
   ];
   const folder = target === "" ? "" : `${target}/`;
-  const indexes = [`${folder}package.json`, ...endings.map((ending) => `${folder}index.${ending}`)];
+  const indexes = [
+    `${folder}package.json`,
+    ...importEndings.map((ending) => `${folder}index.${ending}`),
+  ];
   return [...tried, ...indexes].some((path) => has(place, path));
 }
 
-/** Without `node:`; what follows a slash is left out. */
+/** The modules of Node.js, without the prefix `node:` and without subpaths. */
 const standardLibrary = wordSet([
   "assert async_hooks buffer child_process cluster console constants crypto dgram",
   "diagnostics_channel dns domain events fs http http2 https inspector module net os path",
@@ -114,9 +119,9 @@ const standardLibrary = wordSet([
   "test timers tls trace_events tty url util v8 vm wasi worker_threads zlib",
 ]);
 
-// § Finds the source files behind imports and behind the entries of packages, without a build.
+// The source files behind imports and behind the entries of packages, found without a build.
 
-interface Package {
+interface SourcePackage {
   /** Empty, or with a final slash. */
   readonly folder: string;
   readonly name: string;
@@ -132,18 +137,18 @@ export const isCode = (path: string): boolean =>
 export const isTest = (path: string): boolean =>
   /(?:^|\/)(?:tests?|specs?|__tests?__)\/|(?:^|[/._-])(?:tests?|spec)\.\w+$/u.test(path);
 
-const endings__entries = [".js", ".ts", ".tsx", ".mjs", ".mts", ".cjs", ".cts", ".jsx"];
-const built =
+const sourceEndings = [".js", ".ts", ".tsx", ".mjs", ".mts", ".cjs", ".cts", ".jsx"];
+const buildFolder =
   /(?<=^|\/)(?:dist\w*|build|out|lib|esm?|cjs)(?:\/(?:esm?|cjs|commonjs|src))?(?=\/|$)/u;
 
 function sourceAt(tree: Tree, path: string): Path | undefined {
   const stem = path.replace(/(?:\.min)?\.[cm]?jsx?$/u, "");
-  const unbuilt = ["src", "source", "lib", "."].map((folder) => stem.replace(built, folder));
+  const unbuilt = ["src", "source", "lib", "."].map((folder) => stem.replace(buildFolder, folder));
   // A committed bundle is often older than its sources.
   const stems = /\bdist\b/u.test(path) ? [...unbuilt, path, stem] : [path, stem, ...unbuilt];
   return stems
     .flatMap((one) => [one, `${one}/index`])
-    .flatMap((one) => [one, ...endings__entries.map((ending) => one + ending)])
+    .flatMap((one) => [one, ...sourceEndings.map((ending) => one + ending)])
     .flatMap((one) => findPath(tree, joined("", one) ?? "") ?? [])
     .find((one) => tree.has(one) && isCode(one));
 }
@@ -159,7 +164,7 @@ function readManifest(text: string | null) {
   }
 }
 
-function packageAt(tree: Tree, manifest: Path): Package {
+function packageAt(tree: Tree, manifest: Path): SourcePackage {
   const folder = manifest.replace(/package\.json$/u, "");
   const { exports, main, module, ...rest } = readManifest(textAt(tree, manifest));
   const [name = ""] = stringsIn(rest["name"]);
@@ -178,7 +183,7 @@ function packageAt(tree: Tree, manifest: Path): Package {
 }
 
 /** The innermost come first. */
-export const packagesOf = (tree: Tree): readonly Package[] =>
+export const packagesOf = (tree: Tree): readonly SourcePackage[] =>
   [...tree.keys()]
     .filter((path) => /(?:^|\/)package\.json$/u.test(path) && !isTest(path))
     .map((path) => packageAt(tree, path))
@@ -188,19 +193,19 @@ export const packagesOf = (tree: Tree): readonly Package[] =>
 /** The repository's file that `name` stands for in the file `from`. */
 export function resolveImport(
   tree: Tree,
-  packages: readonly Package[],
+  packages: readonly SourcePackage[],
   from: Path,
   name: string,
 ): Path | undefined {
   const ownerOf = (path: string) => packages.find(({ folder }) => `${path}/`.startsWith(folder));
   const inside = (folder: string, rest: string) =>
     sourceAt(tree, folder + rest) ?? sourceAt(tree, `${folder}src/${rest}`);
-  const mainOf = (one?: Package) => one?.entries[0] ?? inside(one?.folder ?? "", "");
+  const mainOf = (one?: SourcePackage) => one?.entries[0] ?? inside(one?.folder ?? "", "");
   if (isRelative(name)) {
     const path = joined(folderOf(from), name) ?? "";
     const owner = ownerOf(path);
     if (path.length <= (owner?.folder.length ?? 0)) return mainOf(owner);
-    return sourceAt(tree, path) ?? (built.test(path) ? mainOf(owner) : undefined);
+    return sourceAt(tree, path) ?? (buildFolder.test(path) ? mainOf(owner) : undefined);
   }
   const named = packages.find((one) => `${name}/`.startsWith(`${one.name}/`));
   if (named?.name === name) return mainOf(named);

@@ -1,4 +1,5 @@
-// Follows a script through the scripts that it calls, and says what each of its commands is for.
+// Follows a package script through the scripts that it calls, says what each of its commands is
+// for, and makes the test runners among them report every test.
 import { junitPath } from "../../core/test-output/junit.ts";
 import { field, stringsOf } from "../manifests.ts";
 import { isSelected, matchesParts, type Package, type Workspace } from "./install.ts";
@@ -20,7 +21,7 @@ const checkPrograms = new Set(
 );
 const checkScripts = /lint|format|prettier|spell|audit|type-?check|^check\b|^test\Wtypes?$/u;
 
-/** Scripts that one command may lead to; they can call each other without end. */
+/** Limits the scripts that one command may lead to, since they can call each other without end. */
 const callsMax = 1000;
 
 interface Scope {
@@ -38,9 +39,7 @@ export function stepsOf(command: string, { root, members }: Workspace): readonly
   function ofScript(script: string, scope: Scope): readonly Step[] {
     let { context } = scope;
     return commandsOf(script).flatMap((one) => {
-      if (!/^(?:cd|export|set|unset|\.|)$/u.test(one.words[0] ?? "")) {
-        return ofCommand(one, { ...scope, context });
-      }
+      if (!changesShell(one)) return ofCommand(one, { ...scope, context });
       context += `${textOf(one)} && `;
       return [];
     });
@@ -100,7 +99,7 @@ function withoutLauncher(words: readonly string[], owner: Package): readonly str
   return isOwnVerb || owner.scripts.has(second) ? words : from(1);
 }
 
-// § Splits a package script into simple commands. Words keep their quotes, so they can run again.
+// Splits a package script into simple commands. Words keep their quotes, so they can run again.
 
 interface Command {
   /** Variables and wrappers before the program, such as `cross-env A=1`. */
@@ -142,6 +141,10 @@ export function textOf({ prefix, words, rest }: Command): string {
   return rest.includes("||") ? `{ ${text}; }` : text;
 }
 
+/** Whether a command changes the folder, variables or options of the commands after it. */
+export const changesShell = ({ words }: Command): boolean =>
+  /^(?:cd|export|set|unset|\.|)$/u.test(words[0] ?? "");
+
 export const unquoted = (word: string): string => word.replace(/["']/gu, "");
 
 /**
@@ -159,7 +162,7 @@ function takeOptions(words: readonly string[], valued: RegExp) {
   return { values, others };
 }
 
-// § Recognizes commands that run package scripts: package managers, task runners, npm-run-all.
+// Recognizes commands that run package scripts: package managers, task runners, npm-run-all.
 
 interface Call {
   readonly owner: Package;
@@ -180,7 +183,7 @@ export function callsOf(
   members: readonly Package[],
 ): readonly Call[] {
   const [program = "", ...args] = words;
-  if (/^(?:run-[sp]|npm-run-all2?|concurrently)$/u.test(program)) return listed(args, owner);
+  if (/^(?:run-[sp]|npm-run-all2?|concurrently)$/u.test(program)) return listedCallsOf(args, owner);
   const isTaskRunner = /^(?:turbo|lerna|nx)$/u.test(program);
   // These are Bun's own test runner and bundler, whatever scripts there are.
   const isBun = program === "bun" && !/^(?:test|build)$/u.test(args[0] ?? "");
@@ -208,7 +211,7 @@ export function callsOf(
     );
 }
 
-function listed(args: readonly string[], owner: Package): readonly Call[] {
+function listedCallsOf(args: readonly string[], owner: Package): readonly Call[] {
   return args.flatMap((word) => {
     const pattern = unquoted(word).replace(/^(?:npm|pnpm|yarn|bun)(?::| run | )/u, "");
     return [...owner.scripts.keys()]
@@ -217,7 +220,7 @@ function listed(args: readonly string[], owner: Package): readonly Call[] {
   });
 }
 
-// § Rewrites the call of a test runner so that it runs every test once and reports each by name.
+// Rewrites the call of a test runner so that it runs every test once and reports each by name.
 // Coverage is turned off: its thresholds would fail every run of only a few test files.
 
 /** Where vitest writes its report, to be printed after it. */
@@ -225,11 +228,14 @@ export const reportFile = "/tmp/vitest.json";
 
 type Rewrite = (args: readonly string[], packages: readonly Package[]) => readonly string[];
 
-const without = (args: readonly string[], flags: RegExp, valued: RegExp): readonly string[] =>
-  takeOptions(args, valued).others.filter((one) => !flags.test(one));
+const withoutOptions = (
+  args: readonly string[],
+  flags: RegExp,
+  valued: RegExp,
+): readonly string[] => takeOptions(args, valued).others.filter((one) => !flags.test(one));
 
 const jest: Rewrite = (args) => [
-  ...without(
+  ...withoutOptions(
     args,
     /^--(?:(?:no-)?coverage|watch|watchAll|bail|verbose)(?:=|$)/u,
     /^--outputFile$/u,
@@ -239,7 +245,11 @@ const jest: Rewrite = (args) => [
 
 const node: Rewrite = (args) => [
   "--test-reporter=tap",
-  ...without(args, /^--(?:watch|experimental-test-coverage)$/u, /^--test-(?:reporter|coverage)/u),
+  ...withoutOptions(
+    args,
+    /^--(?:watch|experimental-test-coverage)$/u,
+    /^--test-(?:reporter|coverage)/u,
+  ),
 ];
 
 /** Before version 18, files that run in parallel are reported in a nonstandard form. */
@@ -252,13 +262,17 @@ const tap: Rewrite = (args, packages) => {
     Number(/\d+/u.exec(range)?.[0] ?? 18) < 18
       ? "--no-coverage --no-check-coverage --jobs=1"
       : "--disable-coverage --allow-empty-coverage",
-    ...without(args, /^(?:--(?:100|cov.*|check-coverage|bail)|-b|-R\w+)$/u, /^(?:-R|--reporter)$/u),
+    ...withoutOptions(
+      args,
+      /^(?:--(?:100|cov.*|check-coverage|bail)|-b|-R\w+)$/u,
+      /^(?:-R|--reporter)$/u,
+    ),
   ];
 };
 
 const vitest: Rewrite = (args) => [
   "run",
-  ...without(
+  ...withoutOptions(
     args,
     /^(?:run|watch|dev|--(?:run|watch|ui|(?:no-)?coverage)(?:[=.].*)?)$/u,
     /^--(?:reporters?|outputFile.*|bail)$/u,
@@ -268,7 +282,7 @@ const vitest: Rewrite = (args) => [
 ];
 
 const mocha: Rewrite = (args) => [
-  ...without(args, /^(?:--bail|-b|--watch|-w)$/u, /^(?:-R|-O|--reporter(?:-options?)?)$/u),
+  ...withoutOptions(args, /^(?:--bail|-b|--watch|-w)$/u, /^(?:-R|-O|--reporter(?:-options?)?)$/u),
   "--reporter=json",
 ];
 
@@ -278,11 +292,11 @@ const ava: Rewrite = (args) => [
 ];
 
 const borp: Rewrite = (args) =>
-  without(args, /^(?:-C|--(?:check-)?coverage)$/u, /^(?:-r|--reporter)$/u);
+  withoutOptions(args, /^(?:-C|--(?:check-)?coverage)$/u, /^(?:-r|--reporter)$/u);
 
 /** Each call has a report of its own, because workspaces run one after the other. */
 const bun: Rewrite = (args) => [
-  ...without(args, /^--(?:watch|bail|coverage)(?:=|$)/u, /^--reporter(?:-outfile)?$/u),
+  ...withoutOptions(args, /^--(?:watch|bail|coverage)(?:=|$)/u, /^--reporter(?:-outfile)?$/u),
   `--reporter=junit --reporter-outfile=$(mktemp ${junitPath}-XXXXXX.xml)`,
 ];
 

@@ -17,7 +17,7 @@ import {
 import { childAt, partsOf, type SyntaxNode } from "../syntax.ts";
 import { narrows } from "./syntax.ts";
 
-const configured = [
+const configurableTools = [
   "ava babel c8 commitlint cypress eslint jest karma lint-staged nyc playwright prettier",
   "stryker stylelint vite vitest wdio",
 ].flatMap((line) => line.split(" "));
@@ -74,7 +74,9 @@ const patterns: Patterns = {
   ],
   protectedNames: [
     /^tsconfig(?:\..*)?\.json$/,
-    new RegExp(`^(?:${configured.join("|")})[.-](?:[\\w-]+\\.)*(?:config|conf|workspace|setup)\\.`),
+    new RegExp(
+      `^(?:${configurableTools.join("|")})[.-](?:[\\w-]+\\.)*(?:config|conf|workspace|setup)\\.`,
+    ),
     /^\.(?:eslint|prettier|stylelint|mocha|jshint|commitlint|lintstaged)(?:rc|ignore)(?:\..*)?$/,
     /^\.(?:nyc|c8|babel|markdownlint)rc(?:\..*)?$/,
     /^(?:(?:global|jest|vitest)?-?setup-?tests?|(?:jest|vitest|test)-?setup)\.[cm]?[jt]sx?$/,
@@ -170,12 +172,12 @@ export const redFlags: FlagRules = {
   patterns,
 };
 
-const factory = /\b(?:jest|vi)\s*\.\s*mock\s*\(\s*(["'])([^"'\n]+)\1\s*(?:\)|,\s*\(\s*\)\s*=>)/g;
+const moduleMock = /\b(?:jest|vi)\s*\.\s*mock\s*\(\s*(["'])([^"'\n]+)\1\s*(?:\)|,\s*\(\s*\)\s*=>)/g;
 
 /** Names that are imported from a module which is replaced as a whole. */
 function mockedImports(text: string): readonly string[] {
   if (/\b(?:requireActual|importActual|importOriginal)\b/.test(text)) return [];
-  return [...text.matchAll(factory)].flatMap(([, , path = ""]) => {
+  return [...text.matchAll(moduleMock)].flatMap(([, , path = ""]) => {
     const from = path.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
     const clause = new RegExp(`\\bimport\\s*\\{([^}]*)\\}\\s*from\\s*["']${from}["']`).exec(text);
     const names = (clause?.[1] ?? "").split(",").map((one) =>

@@ -1,4 +1,5 @@
-// Reads ava's default reporter. Its `--tap` output is read as TAP.
+// Reads the output of ava, jest, mocha, `node --test` and vitest: each test's result, and why the
+// failed ones failed.
 import {
   asserted,
   collect,
@@ -18,24 +19,26 @@ import {
 import { withoutAvaFile } from "../../core/test-output/tap.ts";
 import { failuresIn, jestDocuments, mochaDocuments, nameMax, reportOf } from "./json-reports.ts";
 
-const test = /^ {2}(✔(?: \[expected fail\])?|✘ \[[\w ]+\]:|- \[(?:skip|todo)\]) (.+)$/u;
-const count = /^ {2}(\d+) (?:tests? (passed|failed|skipped|todo)|(known) failures?)$/u;
-const rule = "  ─";
+// Ava's default reporter. Its `--tap` output is read as TAP.
+
+const avaResult = /^ {2}(✔(?: \[expected fail\])?|✘ \[[\w ]+\]:|- \[(?:skip|todo)\]) (.+)$/u;
+const avaCount = /^ {2}(\d+) (?:tests? (passed|failed|skipped|todo)|(known) failures?)$/u;
+const avaRule = "  ─";
 
 /** Ava counts passed tests only when none failed. */
 export const readAva: Reader = (lines) => {
-  const counts = lines.map((line) => count.exec(line)).filter((one) => one !== null);
-  if (counts.length === 0 || !lines.includes(rule)) return null;
+  const counts = lines.map((line) => avaCount.exec(line)).filter((one) => one !== null);
+  if (counts.length === 0 || !lines.includes(avaRule)) return null;
   const sum = (...words: readonly string[]): number =>
     counts
       .filter((one) => words.includes(one[2] ?? one[3] ?? ""))
       .reduce((total, one) => total + numberIn(one), 0);
-  const titles = headings(lines);
+  const titles = headingsIn(lines);
   const found = collect();
   for (const line of lines) {
-    const [, mark, text = ""] = test.exec(line) ?? [];
+    const [, mark, text = ""] = avaResult.exec(line) ?? [];
     if (mark === undefined) continue;
-    const status = statusOf(mark);
+    const status = avaStatusOf(mark);
     const name =
       status === "failed" ? titleIn(text, titles) : text.replace(/ \([\d. ms]+s\)$/u, "");
     found.add([withoutAvaFile(name)], status);
@@ -48,15 +51,15 @@ export const readAva: Reader = (lines) => {
   return { runner: "ava", tests: found.tests, complete };
 };
 
-function statusOf(mark: string): Status {
+function avaStatusOf(mark: string): Status {
   if (mark.startsWith("✔")) return "passed";
   return mark.startsWith("✘") ? "failed" : "skipped";
 }
 
 const isHeading = (lines: readonly string[], i: number): boolean =>
-  lines[i - 1] === "" && (lines[i - 2] === rule || lines[i - 2] === "") && lines[i] !== "";
+  lines[i - 1] === "" && (lines[i - 2] === avaRule || lines[i - 2] === "") && lines[i] !== "";
 
-const headings = (lines: readonly string[]): ReadonlySet<string> =>
+const headingsIn = (lines: readonly string[]): ReadonlySet<string> =>
   new Set(lines.filter((_, i) => isHeading(lines, i)).map((line) => line.trim()));
 
 /** A failed test's line goes on with its message. Only its heading shows where the title ends. */
@@ -69,37 +72,37 @@ const titleIn = (text: string, titles: ReadonlySet<string>): string =>
 export const whyAva: FailureReader = (lines) =>
   parts(
     lines,
-    (line, i) => (isHeading(lines, i) && !count.test(line) ? line.trim() : null),
-    (line) => line === rule,
+    (line, i) => (isHeading(lines, i) && !avaCount.test(line) ? line.trim() : null),
+    (line) => line === avaRule,
   ).map((part) => failure(withoutAvaFile(part.head), part.lines));
 
-// § Reads jest's JSON, or its verbose text: a header per file, with suites and tests under it.
+// Jest's JSON, or its verbose text: a header per file, with suites and tests under it.
 
-const header = /^(?: *|\S.*?)(?:PASS|FAIL) {1,2}(\S.*?)(?: \(\d[^()]*\))?$/u;
-const test__jest = /^( {2,})([✓✔√✕×○✎]) (?:(?:skipped|todo) )?(.*?)(?: \(\d+(?:\.\d+)? m?s\))?$/u;
-const summary = /^Tests: +(.+), (\d+) total$/u;
+const jestHeader = /^(?: *|\S.*?)(?:PASS|FAIL) {1,2}(\S.*?)(?: \(\d[^()]*\))?$/u;
+const jestResult = /^( {2,})([✓✔√✕×○✎]) (?:(?:skipped|todo) )?(.*?)(?: \(\d+(?:\.\d+)? m?s\))?$/u;
+const jestSummary = /^Tests: +(.+), (\d+) total$/u;
 
 /** Only lines between a file's header and the next blank line are tests; counts must agree. */
-const readText: Reader = (lines) => {
+const readJestRun: Reader = (lines) => {
   if (!lines.some((text) => /^Test Suites: .* total$/u.test(text))) return null;
   const found = collect();
   let path: string[] | null = null;
   for (const text of lines) {
-    const opened = header.exec(text);
+    const opened = jestHeader.exec(text);
     if (opened) {
       path = [opened[1] ?? ""];
       continue;
     }
     if (text.trim() === "" || text.trimStart().startsWith("●")) path = null;
-    // At the margin stands the rest of a title with a line break, or what a test printed.
+    // An unindented line is the rest of a title with a line break, or what a test printed.
     if (path === null || !text.startsWith("  ")) continue;
-    const match = test__jest.exec(text);
+    const match = jestResult.exec(text);
     const depth = ((match?.[1] ?? /^ */u.exec(text)?.[0] ?? "").length / 2) | 0;
     path = path.slice(0, depth);
-    if (match) found.add([...path, match[3] ?? ""], statusOf__jest(match[2] ?? ""));
+    if (match) found.add([...path, match[3] ?? ""], jestStatusOf(match[2] ?? ""));
     else path.push(text.trim());
   }
-  const hit = onlyMatch(lines, summary)?.match;
+  const hit = onlyMatch(lines, jestSummary)?.match;
   const text = hit?.[1] ?? "";
   const complete =
     hit !== undefined &&
@@ -109,18 +112,18 @@ const readText: Reader = (lines) => {
   return { runner: "jest", tests: found.tests, complete };
 };
 
-function statusOf__jest(glyph: string): Status {
+function jestStatusOf(glyph: string): Status {
   if (glyph === "○" || glyph === "✎") return "skipped";
   return glyph === "✕" || glyph === "×" ? "failed" : "passed";
 }
 
-const bullet = /^ {2}● (.+)$/u;
+const jestBullet = /^ {2}● (.+)$/u;
 
 /** `● suite › name`, indented text below; jest names no type for assertions and plain errors. */
-const whyText: FailureReader = (lines) =>
+const jestFailuresIn: FailureReader = (lines) =>
   parts(
     lines,
-    (line) => bullet.exec(line)?.[1] ?? null,
+    (line) => jestBullet.exec(line)?.[1] ?? null,
     (line) => /^\S/u.test(line),
   ).map(({ head, lines: own }) => {
     const bare = own.map((line) => line.replace(/^ {4}/u, ""));
@@ -132,36 +135,36 @@ const whyText: FailureReader = (lines) =>
     return failure(name, assertion ? [asserted, ...bare] : bare);
   });
 
-const readTexts = inTurn(readText, (lines) =>
-  rangesOf(lines, (i) => summary.test(lines[i - 1] ?? "")),
+const readJestRuns = inTurn(readJestRun, (lines) =>
+  rangesOf(lines, (i) => jestSummary.test(lines[i - 1] ?? "")),
 );
 
 export const readJest: Reader = (lines, whole) =>
-  reportOf("jest", jestDocuments(whole, "jest")) ?? readTexts(lines, whole);
+  reportOf("jest", jestDocuments(whole, "jest")) ?? readJestRuns(lines, whole);
 
 export const whyJest: FailureReader = (lines, whole) =>
-  failuresIn(jestDocuments(whole, "jest"), whyText(lines, whole));
+  failuresIn(jestDocuments(whole, "jest"), jestFailuresIn(lines, whole));
 
-// § Reads mocha's JSON or spec reporter: suites by indentation, failures numbered, counts at the end.
+// Mocha's JSON, or its spec reporter: suites by indentation, failures numbered, counts at the end.
 
-const test__mocha = /^((?: {2})+)(?:([✓✔√])|(-)|(\d+)\)) (.+?)(?: \(\d+ms\))?$/u;
-const summary__mocha = /^ {2}(\d+) passing \(\d+\w+\)$/u;
-/** What a test printed without ending its line. */
-const printed = /^\S.*?(?=(?: {2})+(?:[✓✔√]|\d+\)) )/u;
-const suite = /^((?: {2})+)(\S.*)$/u;
+const mochaResult = /^((?: {2})+)(?:([✓✔√])|(-)|(\d+)\)) (.+?)(?: \(\d+ms\))?$/u;
+const mochaSummary = /^ {2}(\d+) passing \(\d+\w+\)$/u;
+/** What a test printed without a line break, in front of the next result. */
+const printedPrefix = /^\S.*?(?=(?: {2})+(?:[✓✔√]|\d+\)) )/u;
+const mochaSuite = /^((?: {2})+)(\S.*)$/u;
 
 /** Suites are plain lines at even indentation; counts of passing, pending, failing must agree. */
-const readText__mocha: Reader = (lines) => {
-  const passing = onlyMatch(lines, summary__mocha);
+const readMochaRun: Reader = (lines) => {
+  const passing = onlyMatch(lines, mochaSummary);
   if (!passing) return null;
   const found = collect();
   let path: string[] = [];
   for (const text of lines.slice(0, passing.index)) {
-    const match = test__mocha.exec(text.replace(printed, ""));
-    const opened = match ?? suite.exec(text);
+    const match = mochaResult.exec(text.replace(printedPrefix, ""));
+    const opened = match ?? mochaSuite.exec(text);
     if (!opened) continue;
     path = path.slice(0, (opened[1] ?? "").length / 2 - 1);
-    if (match) found.add([...path, match[5] ?? ""], statusOf__mocha(match));
+    if (match) found.add([...path, match[5] ?? ""], mochaStatusOf(match));
     else path.push(opened[2] ?? "");
   }
   const tail = lines.slice(passing.index);
@@ -174,13 +177,13 @@ const readText__mocha: Reader = (lines) => {
   return { runner: "mocha", tests: found.tests, complete };
 };
 
-function statusOf__mocha(match: RegExpExecArray): Status {
+function mochaStatusOf(match: RegExpExecArray): Status {
   if (match[2] !== undefined) return "passed";
   return match[3] === undefined ? "failed" : "skipped";
 }
 
 /** Below `n failing`: a number, the suites and the name in lines of their own, up to a colon. */
-const whyText__mocha: FailureReader = (lines) => {
+const mochaFailuresIn: FailureReader = (lines) => {
   const start = lines.findIndex((line) => /^ {2}\d+ failing$/u.test(line));
   if (start < 0) return [];
   const numbered = /^ {2}\d+\) (.*)$/u;
@@ -197,14 +200,14 @@ const whyText__mocha: FailureReader = (lines) => {
 };
 
 /** A report ends at the first two empty lines after its counts and its last failure. */
-function reports(lines: readonly string[]) {
+function mochaRunsIn(lines: readonly string[]) {
   let lastFailure: string | null = null;
   let isEnding = false;
   return rangesOf(lines, (i) => {
     const line = lines[i] ?? "";
     const failing = /^ {2}(\d+) failing$/u.exec(line);
     if (failing) [lastFailure, isEnding] = [`  ${failing[1]}) `, false];
-    if (summary__mocha.test(line) || (lastFailure !== null && line.startsWith(lastFailure))) {
+    if (mochaSummary.test(line) || (lastFailure !== null && line.startsWith(lastFailure))) {
       [lastFailure, isEnding] = [null, true];
     }
     if (!isEnding || line !== "" || lines[i - 1] !== "") return false;
@@ -213,23 +216,23 @@ function reports(lines: readonly string[]) {
   });
 }
 
-const readTexts__mocha = inTurn(readText__mocha, reports);
+const readMochaRuns = inTurn(readMochaRun, mochaRunsIn);
 
 export const readMocha: Reader = (lines, whole) =>
-  reportOf("mocha", mochaDocuments(whole)) ?? readTexts__mocha(lines, whole);
+  reportOf("mocha", mochaDocuments(whole)) ?? readMochaRuns(lines, whole);
 
 export const whyMocha: FailureReader = (lines, whole) =>
-  failuresIn(mochaDocuments(whole), whyText__mocha(lines, whole));
+  failuresIn(mochaDocuments(whole), mochaFailuresIn(lines, whole));
 
-// § Reads `node --test` with its spec reporter, whose raw test output could imitate its own lines.
+// The spec reporter of `node --test`. What tests print could imitate the reporter's own lines.
 
-const line =
+const nodeResult =
   /^( *)([✔✖﹣⚠▶]) (.*?)(?: \([\d.]+ms\))?(?: # (SKIP|TODO|EXPECTED FAILURE|(?<=ms\) # ).).*)?$/u;
-const keys = ["tests", "suites", "pass", "fail", "cancelled", "skipped", "todo"] as const;
+const nodeCountNames = ["tests", "suites", "pass", "fail", "cancelled", "skipped", "todo"] as const;
 
 export const readNodeSpec: Reader = (lines) => {
-  const report = readLines(lines);
-  return report?.complete === false ? readLines(lines.map(withoutPrinted)) : report;
+  const report = readNodeRun(lines);
+  return report?.complete === false ? readNodeRun(lines.map(withoutPrinted)) : report;
 };
 
 /**
@@ -247,18 +250,18 @@ function withoutPrinted(text: string): string {
  * passes on what tests print, so marks are believed only where a line starts with one, and only
  * when all lines together are as many as the one summary at the end counts.
  */
-function readLines(lines: readonly string[]): Report | null {
+function readNodeRun(lines: readonly string[]): Report | null {
   const summaries = lines.flatMap((text, index) => (/^ℹ tests \d+$/u.test(text) ? [index] : []));
   const end = summaries.at(-1);
   if (end === undefined) return null;
-  const summary = readSummary(lines, end);
+  const summary = readNodeSummary(lines, end);
   const found = collect();
   const open: string[] = [];
   let closed = 0;
   let garbled = summaries.length !== 1;
   let closedFailed = false;
   for (const text of lines.slice(0, end)) {
-    const match = line.exec(text);
+    const match = nodeResult.exec(text);
     if (!match) {
       garbled ||= /[✔✖﹣▶]/u.test(text);
       continue;
@@ -276,7 +279,7 @@ function readLines(lines: readonly string[]): Report | null {
       closedFailed ||= mark === "✖";
     } else {
       garbled ||= depth !== open.length;
-      found.add([...open.slice(0, depth), name], statusOf__node_spec(mark, directive));
+      found.add([...open.slice(0, depth), name], nodeStatusOf(mark, directive));
     }
   }
   const total = found.tests.size + closed;
@@ -292,19 +295,19 @@ function readLines(lines: readonly string[]): Report | null {
   };
 }
 
-function statusOf__node_spec(mark: string, directive: string | undefined): Status {
+function nodeStatusOf(mark: string, directive: string | undefined): Status {
   if (directive !== undefined || mark === "﹣" || mark === "⚠") return "skipped";
   return mark === "✔" ? "passed" : "failed";
 }
 
 /** The seven counts in their order, closed by the duration; null when any is missing. */
-function readSummary(lines: readonly string[], from: number) {
-  const counts = keys.map((key, offset) => {
+function readNodeSummary(lines: readonly string[], from: number) {
+  const counts = nodeCountNames.map((key, offset) => {
     const match = /^ℹ (\w+) (\d+)$/u.exec(lines[from + offset] ?? "");
     return match?.[1] === key ? Number(match[2]) : null;
   });
   const [tests, suites, , fail, cancelled] = counts;
-  const timed = /^ℹ duration_ms \d/u.test(lines[from + keys.length] ?? "");
+  const timed = /^ℹ duration_ms \d/u.test(lines[from + nodeCountNames.length] ?? "");
   if (!timed || counts.includes(null)) return null;
   return { tests: tests ?? 0, suites: suites ?? 0, fail: fail ?? 0, cancelled: cancelled ?? 0 };
 }
@@ -323,15 +326,16 @@ export const whyNodeSpec: FailureReader = (lines) => {
   );
 };
 
-// § Reads vitest's JSON or verbose reporter; its default one does not name tests that pass.
+// Vitest's JSON, or its verbose reporter. The default one does not name tests that pass.
 
-const test__vitest = /^(?:\S.*?)? ([✓✔×↓□]) (.+)$/su;
+const vitestResult = /^(?:\S.*?)? ([✓✔×↓□]) (.+)$/su;
 /** Duration, retries, repeats and memory use, which differ between runs. */
-const measured = /(?: \(re\w+ x\d+\))*(?: \d+ ?ms(?: \(re\w+ x\d+\))*)?(?: \d+ MB heap used)?$/u;
-const summary__vitest = /^ +Tests {2}(.+) \((\d+)\)$/u;
+const measurements =
+  /(?: \(re\w+ x\d+\))*(?: \d+ ?ms(?: \(re\w+ x\d+\))*)?(?: \d+ MB heap used)?$/u;
+const vitestSummary = /^ +Tests {2}(.+) \((\d+)\)$/u;
 
 /** Lines are `file > suite > name`; blocks that a test printed are skipped; counts must agree. */
-const readText__vitest: Reader = (lines, whole) => {
+const readVitestRun: Reader = (lines, whole) => {
   const end = lines.findIndex((text) => /^⎯| +Test Files {2}/u.test(text));
   if (end === -1) return null;
   const found = collect();
@@ -340,11 +344,11 @@ const readText__vitest: Reader = (lines, whole) => {
     const text = line.slice(0, lineMax);
     if (/^(stdout|stderr) \| /u.test(text)) printed = true;
     if (text === "") printed = false;
-    const [, glyph = "", name = ""] = test__vitest.exec(text) ?? [];
+    const [, glyph = "", name = ""] = vitestResult.exec(text) ?? [];
     if (!printed && name.includes(nested))
-      found.add([name.replace(measured, "").slice(0, nameMax)], statusOf__vitest(glyph));
+      found.add([name.replace(measurements, "").slice(0, nameMax)], vitestStatusOf(glyph));
   }
-  const hit = onlyMatch(lines, summary__vitest)?.match;
+  const hit = onlyMatch(lines, vitestSummary)?.match;
   const text = hit?.[1] ?? "";
   const complete =
     hit !== undefined &&
@@ -355,13 +359,13 @@ const readText__vitest: Reader = (lines, whole) => {
   return { runner: "vitest", tests: found.tests, complete };
 };
 
-function statusOf__vitest(glyph: string): Status {
+function vitestStatusOf(glyph: string): Status {
   if (glyph === "✓" || glyph === "✔") return "passed";
   return glyph === "×" ? "failed" : "skipped";
 }
 
 /** Each failure opens with ` FAIL  file > suite > name`; several tests may share one error. */
-const whyText__vitest: FailureReader = (lines) => {
+const vitestFailuresIn: FailureReader = (lines) => {
   const start = lines.findIndex((line) => /^⎯+ Failed (?:Tests|Suites) \d+ ⎯+$/u.test(line));
   if (start < 0) return [];
   const named = (line: string): string | null =>
@@ -375,12 +379,12 @@ const whyText__vitest: FailureReader = (lines) => {
   return fromLast.toReversed();
 };
 
-const readTexts__vitest = inTurn(readText__vitest, (lines) =>
-  rangesOf(lines, (i) => summary__vitest.test(lines[i - 1] ?? "")),
+const readVitestRuns = inTurn(readVitestRun, (lines) =>
+  rangesOf(lines, (i) => vitestSummary.test(lines[i - 1] ?? "")),
 );
 
 export const readVitest: Reader = (lines, whole) =>
-  reportOf("vitest", jestDocuments(whole, "vitest")) ?? readTexts__vitest(lines, whole);
+  reportOf("vitest", jestDocuments(whole, "vitest")) ?? readVitestRuns(lines, whole);
 
 export const whyVitest: FailureReader = (lines, whole) =>
-  failuresIn(jestDocuments(whole, "vitest"), whyText__vitest(lines, whole));
+  failuresIn(jestDocuments(whole, "vitest"), vitestFailuresIn(lines, whole));

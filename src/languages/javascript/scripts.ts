@@ -1,4 +1,6 @@
-// Scripts in JavaScript or TypeScript: the script is a function body whose imports bind late.
+// Runs JavaScript and TypeScript for verification: agents' scripts, documented examples, contracts,
+// and varied calls. The programs that do this in the sandbox are in the folder `programs`.
+import { openPrompts } from "../../core/text/templates.ts";
 import {
   isSameEntry,
   parseStoredPath,
@@ -33,34 +35,29 @@ import {
 } from "../syntax.ts";
 import { isCode, isTest, packagesOf, resolveImport } from "./modules.ts";
 
+const prompts = openPrompts("src/languages/javascript/scripts.yaml");
+
 /** The shell words that start a program of the folder `programs`. */
-const startOf = (program: string): string =>
+const javascriptProgram = (program: string): string =>
   `${helperNode} --no-warnings --max-old-space-size=512 ` +
   `.quorum-programs/javascript/${program}.cjs`;
 
-const exported =
+const firstExport =
   /^(?:export (?:async )?(?:function|class) |(?:module\.)?exports\.)(?!default\b)([\w$]+)/mu;
 
-/** The harness for scripts about a JavaScript or TypeScript file. */
+/** A script runs as the body of a function, and its imports are bound only when they are used. */
 export function javascriptHarness(path: Path, tree: Tree): Harness {
   const text = textAt(tree, path) ?? "";
-  const name = exported.exec(text)?.[1];
+  const name = firstExport.exec(text)?.[1];
   const whole = /^(?:export default|module\.exports =)/mu.test(text) ? "lib" : "* as lib";
   const from = JSON.stringify(`./${path.replace(/[?#%]/gu, encodeURIComponent)}`);
   const setupExample = `import ${name === undefined ? whole : `{ ${name} }`} from ${from};`;
   return {
     language: /\.[cm]?tsx?$/u.test(path) ? "TypeScript" : "JavaScript",
     setupExample,
-    instructions: [
-      "The script is JavaScript, in the repository's root. Import source files by path:",
-      setupExample,
-      "show() is predefined and prints one row: the awaited value or the error.",
-      'show(() => f("a", 1));',
-      'show(() => { const x = f("b"); return x.size; });',
-      "Use names that do not exist yet only inside show().",
-    ].join("\n"),
+    instructions: prompts("instructions", { setupExample }),
     job(on, script) {
-      const job: ProbeJob = supervised(on, { ".quorum-script": script }, startOf("show"));
+      const job: ProbeJob = supervised(on, { ".quorum-script": script }, javascriptProgram("show"));
       return { ...job, programs: [...(job.programs ?? []), "javascript"] };
     },
     scriptOf: (setup, calls) =>
@@ -73,12 +70,12 @@ export function javascriptHarness(path: Path, tree: Tree): Harness {
   };
 }
 
-// § Examples in JavaScript and TypeScript: code blocks, and `@example` in doc comments.
+// Examples are code blocks, and `@example` in doc comments.
 
-const tags = /^(?:[cm]?[jt]s|(?:java|type)script)$/u;
+const languageTags = /^(?:[cm]?[jt]s|(?:java|type)script)$/u;
 
 export const examples: Examples = {
-  claims: (tag) => tags.test(tag),
+  claims: (tag) => languageTags.test(tag),
   inComments: (source) =>
     [...source.matchAll(/^[ \t]*\/\*\*([^]*?)\*\//gmu)].flatMap(([, comment = ""]) =>
       comment
@@ -89,7 +86,9 @@ export const examples: Examples = {
           if (fenced.length === 0 && part.startsWith("@example")) {
             return [dedented(part.replace(/^@example *(?:<caption>.*)?/u, ""))];
           }
-          return fenced.filter(({ tag }) => tag === "" || tags.test(tag)).map(({ code }) => code);
+          return fenced
+            .filter(({ tag }) => tag === "" || languageTags.test(tag))
+            .map(({ code }) => code);
         }),
     ),
   scripted(example, harness, { path, names }) {
@@ -102,17 +101,17 @@ export const examples: Examples = {
     /(?:Reference|Syntax)Error|SCRIPT_SYNTAX|Cannot find (?:module|package)|ENOENT|fetch failed/u,
 };
 
-// § Contracts in JavaScript or TypeScript, as properties of fast-check.
+// Contracts run as properties of fast-check.
 
 export const properties: PropertyRunner = {
   library: "fast-check",
   programs: ["javascript"],
-  program: startOf("contract"),
+  program: javascriptProgram("contract"),
   module: () => ({}),
 };
 
-// § The jobs that record the calls of JavaScript and TypeScript tests, and vary them. Only the tests
-// are rewritten for recording, so every call is an outermost one, and any runner and build works.
+// The jobs that record the calls of tests, and vary them. Only the tests are rewritten for
+// recording, so every call is an outermost one, and any runner and build works.
 
 /** Outside the tree, where no tool measures its coverage. */
 const recorder = "/tmp/quorum-record.cjs";
@@ -122,7 +121,7 @@ export const variation: Variation = {
   record(tests, { base, head }, syntax) {
     const packages = packagesOf(head);
     const changes = [...tests.tree].flatMap(([path, entry]): Change[] => {
-      const parsed = isTest(path) && !fixtures.test(path) && parse(syntax, tests.tree, path);
+      const parsed = isTest(path) && !fixtures.test(path) && parseFile(syntax, tests.tree, path);
       if (!parsed) return [];
       const insertions = watchCalls(parsed, (name) => resolveImport(head, packages, path, name));
       if (insertions.length === 0) return [];
@@ -131,7 +130,7 @@ export const variation: Variation = {
         "/* eslint-disable */ // @ts-nocheck\n",
       ];
       const footer = hookOf(path, !isSameEntry(base.get(path), head.get(path)));
-      const content = insert(parsed.text, [header, ...insertions]) + footer;
+      const content = insertAll(parsed.text, [header, ...insertions]) + footer;
       return [{ path, entry: { ...entry, content } }];
     });
     const command = [
@@ -147,7 +146,7 @@ export const variation: Variation = {
     const recorded = outputs.map((one) => /^@@quorum-javascript-calls (\S+)/mu.exec(one)?.[1]);
     if (!recorded.some(Boolean)) return null;
     const marked = [...change.lines].flatMap(([path, lines], index) => {
-      const parsed = parse(syntax, tree, path);
+      const parsed = parseFile(syntax, tree, path);
       return parsed ? [[path, markBlocks(parsed, lines, index)]] : [];
     });
     const plan = {
@@ -163,14 +162,14 @@ export const variation: Variation = {
     });
     return {
       tree: withFiles(withChanges(tree, base), { ".quorum-vary.json": JSON.stringify(plan) }),
-      command: startOf("vary"),
+      command: javascriptProgram("vary"),
       library: "fast-check",
       programs: ["javascript"],
     };
   },
 };
 
-function parse(syntax: Parser, tree: Tree, path: Path): SyntaxTree | null {
+function parseFile(syntax: Parser, tree: Tree, path: Path): SyntaxTree | null {
   const [language, text] = [syntax.languageOf(path), textAt(tree, path)];
   const parsed = isCode(path) && language && text ? syntax.parse(language, text) : null;
   return parsed?.errors.length === 0 ? parsed : null;
@@ -178,13 +177,16 @@ function parse(syntax: Parser, tree: Tree, path: Path): SyntaxTree | null {
 
 type Insertion = readonly [at: number, text: string];
 
-function insert(text: string, insertions: readonly Insertion[]): string {
+function insertAll(text: string, insertions: readonly Insertion[]): string {
   const sorted = insertions.toSorted(([a], [b]) => a - b);
   const parts = sorted.map(([at, more], index) => more + text.slice(at, sorted[index + 1]?.[0]));
   return text.slice(0, sorted[0]?.[0]) + parts.join("");
 }
 
-/** It loads the recorder if a script replaced NODE_OPTIONS, and does nothing in a browser. */
+/**
+ * Defines `$quorum` at the end of a test file. It loads the recorder itself if a package script
+ * replaced NODE_OPTIONS, and does nothing in a browser.
+ */
 const hookOf = (path: Path, isChanged: boolean): string => `
 /* c8 ignore start */ /* istanbul ignore next */
 function $quorum(value, origin) {
@@ -310,7 +312,7 @@ function markBlocks({ root, text }: SyntaxTree, lines: readonly number[], file: 
     const name = `${changed.has(block) ? "+" : ""}${file}.${index}`;
     return [[first.start, `globalThis.$reached?.add("${name}");`]];
   });
-  return insert(text, insertions);
+  return insertAll(text, insertions);
 }
 
 /** What the texts of both sides say about the inputs that are worth trying. */

@@ -1,4 +1,5 @@
-// What JavaScript, TypeScript and TSX trees mean for keys, imports and indents.
+// What the syntax trees of JavaScript, TypeScript and TSX mean: tokens that do not matter,
+// declarations, imports, places for coverage markers, and the names of tests.
 import {
   braced,
   childAt,
@@ -6,6 +7,7 @@ import {
   matches,
   split,
   statement,
+  textOf,
   withText,
   type Declared,
   type Declaring,
@@ -19,12 +21,12 @@ import {
 import { anyFile, anyProgram, moduleName } from "../testing.ts";
 
 /** Comments that a build reads; all others are dropped. */
-const meaningful =
+const meaningfulComment =
   /[@#]__(?:PURE|NO_SIDE_EFFECTS)__|@jsx|webpack[A-Z]|@vite-ignore|^\/\/\/\s*<|sourceMappingURL/;
 
 const comments = new Set(["comment", "html_comment"]);
 
-/** Not arrays, where a comma can make a hole. */
+/** Lists whose commas do not matter. In an array they do, because a comma can make a hole. */
 const commaLists = new Set([
   "arguments",
   "enum_body",
@@ -42,8 +44,8 @@ const commaLists = new Set([
 
 const keepsSemicolons = new Set(["for_statement", "empty_statement"]);
 
-function dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boolean {
-  if (node.type === "comment") return !meaningful.test(text.slice(node.start, node.end));
+function isDropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boolean {
+  if (node.type === "comment") return !meaningfulComment.test(textOf(node, text));
   if (node.named) return false;
   if (node.type === ",") return parent !== null && commaLists.has(parent.type);
   if (node.type === ";") return parent === null || !keepsSemicolons.has(parent.type);
@@ -56,12 +58,13 @@ function importKind(node: SyntaxNode, text: string): string | null {
   const each = node.children.filter((child) => child.type === "variable_declarator");
   const required = each.every((declarator) => {
     const value = declarator.children.find((child) => child.field === "value");
-    const written = value ? text.slice(value.start, value.end) : "";
+    const written = textOf(value, text);
     return /^require\s*\(\s*(?:"[^"\n]*"|'[^'\n]*')\s*\)(?:\.[\w$]+)?$/.test(written);
   });
   return required && each.length > 0 ? "require" : null;
 }
 
+/** Where the hashbang, the directives and the comments that open the file end. */
 function headEnd(root: SyntaxNode, text: string): number {
   let end = 0;
   for (const [n, node] of root.children.entries()) {
@@ -76,7 +79,7 @@ function headEnd(root: SyntaxNode, text: string): number {
 }
 
 export const rules: Rules = {
-  dropped,
+  dropped: isDropped,
   verbatim: new Set(["template_string", "string", "regex"]),
   isExact: ({ type }) => type === "jsx_element" || type === "template_literal_type",
   importKind,
@@ -91,7 +94,7 @@ export const rules: Rules = {
   testNames,
 };
 
-// § Declarations of JavaScript and TypeScript as the grammars name them.
+// Declarations, by the node types of the grammars.
 
 const functions = new Set([
   "arrow_function",
@@ -122,21 +125,17 @@ export const declarations: Declaring = {
   decorator: "decorator",
   top(root, text) {
     const listed = exportedNames(root, text);
-    return declarationsOf(root, text).map((declared) => ({
+    const all = root.children.flatMap((node) => fromStatement(node, node, false, text));
+    return joinOverloads(all).map((declared) => ({
       ...declared,
       exported: declared.exported || listed.has(declared.name.split(".")[0] ?? declared.name),
     }));
   },
   members: (owner, text) => {
-    const list = owner.body ? membersOf(owner.body, text) : [];
-    return list.map((member) => ({ ...member, exported: owner.exported }));
+    const all = owner.body?.children.flatMap((node) => fromMember(node, text)) ?? [];
+    return joinOverloads(all).map((member) => ({ ...member, exported: owner.exported }));
   },
 };
-
-/** The declarations among a program's statements. */
-function declarationsOf(root: SyntaxNode, text: string): readonly Declared[] {
-  return grouped(root.children.flatMap((node) => fromStatement(node, node, false, text)));
-}
 
 function exportedNames(root: SyntaxNode, text: string): ReadonlySet<string> {
   const names = new Set<string>();
@@ -145,15 +144,10 @@ function exportedNames(root: SyntaxNode, text: string): ReadonlySet<string> {
     const clause = node.children.find((c) => c.type === "export_clause");
     for (const specifier of clause?.children ?? []) {
       const name = childAt(specifier, "name");
-      if (name) names.add(text.slice(name.start, name.end));
+      if (name) names.add(textOf(name, text));
     }
   }
   return names;
-}
-
-/** The members of a class body. */
-function membersOf(body: SyntaxNode, text: string): readonly Declared[] {
-  return grouped(body.children.flatMap((node) => fromMember(node, text)));
 }
 
 function fromStatement(
@@ -204,10 +198,10 @@ type Base = Pick<Declared, "first" | "last" | "exported">;
 function fromDeclarator(node: SyntaxNode, base: Base, text: string): Declared[] {
   const name = childAt(node, "name");
   if (!name || (name.type !== "identifier" && name.type !== "type_identifier")) return [];
-  return [valued(text.slice(name.start, name.end), childAt(node, "value"), node, base)];
+  return [declarationOfValue(textOf(name, text), childAt(node, "value"), node, base)];
 }
 
-function valued(
+function declarationOfValue(
   name: string,
   value: SyntaxNode | undefined,
   node: SyntaxNode,
@@ -232,11 +226,11 @@ function fromExpression(node: SyntaxNode, base: Base, text: string): Declared[] 
   const right = childAt(inner, "right");
   if (inner.type !== "assignment_expression" || !left || !right) return [];
   if (!functions.has(right.type) && !classes.has(right.type)) return [];
-  const written = text.slice(left.start, left.end);
+  const written = textOf(left, text);
   const exported = /^(?:module\.)?exports\.([\w$]+)$/.exec(written)?.[1];
-  if (exported) return [valued(exported, right, inner, { ...base, exported: true })];
+  if (exported) return [declarationOfValue(exported, right, inner, { ...base, exported: true })];
   const [, owner, method] = /^(?!module\.)([\w$]+)(?:\.prototype)?\.([\w$]+)$/.exec(written) ?? [];
-  return owner && method ? [valued(`${owner}.${method}`, right, inner, base)] : [];
+  return owner && method ? [declarationOfValue(`${owner}.${method}`, right, inner, base)] : [];
 }
 
 function fromMember(node: SyntaxNode, text: string): Declared[] {
@@ -247,7 +241,7 @@ function fromMember(node: SyntaxNode, text: string): Declared[] {
   const value = childAt(node, "value");
   const base = { first: node, last: node, exported: false };
   if (node.type.endsWith("field_definition")) {
-    const field = valued(shown, value, node, base);
+    const field = declarationOfValue(shown, value, node, base);
     return [{ ...field, kind: field.kind === "function" ? "method" : "variable", body: null }];
   }
   const bodyStart = bodyOf(node)?.start ?? node.end;
@@ -259,13 +253,13 @@ const bodyOf = (node: SyntaxNode): SyntaxNode | undefined =>
 
 /** A plain or quoted name; null for a computed one. */
 function nameAt(node: SyntaxNode, text: string): string | null {
-  const written = text.slice(node.start, node.end);
+  const written = textOf(node, text);
   if (node.type === "string") return written.slice(1, -1);
   return node.type === "computed_property_name" ? null : written;
 }
 
 /** Overload signatures that stand directly above their function become one with it. */
-function grouped(list: readonly Declared[]): readonly Declared[] {
+function joinOverloads(list: readonly Declared[]): readonly Declared[] {
   const groups: Declared[] = [];
   for (const item of list) {
     const before = groups.at(-1);
@@ -281,31 +275,31 @@ function isSignature(node: SyntaxNode): boolean {
   return inner?.type === "function_signature" || inner?.type === "method_signature";
 }
 
-// § The names of what a JavaScript or TypeScript file imports, read without a parser.
+// The names of what a file imports, read without a parser.
 
 const specifier = /\b(?:from|import|require|Actual|mock|rewire)[\s(]{0,40}["']([^"'\n]{1,300})/gu;
-const computed = /\b(?:require|import)\((?!\s{0,40}["'][^"'\n]{1,300}["']\s{0,40}[,)])/u;
+const computedImport = /\b(?:require|import)\((?!\s{0,40}["'][^"'\n]{1,300}["']\s{0,40}[,)])/u;
 const globbing = /import\.meta\.glob|require\.context/u;
 const spawning = /child_process|worker_threads|\bexeca\b/u;
 /** A folder whose entry has no name here, or a compiler's output, which may hold any file. */
-const opaque = /(?:^|\/)\.{1,2}\/?$|^\.\.?\/(?:.*\/)?(?:dist|build|out)(?:\/|$)/u;
+const opaquePath = /(?:^|\/)\.{1,2}\/?$|^\.\.?\/(?:.*\/)?(?:dist|build|out)(?:\/|$)/u;
 
 export function importsIn(text: string): readonly string[] {
   const names = Array.from(text.matchAll(specifier), ([, name = ""]) => {
-    if (opaque.test(name)) return [anyFile];
+    if (opaquePath.test(name)) return [anyFile];
     const parts = name.split("/").filter((part) => part !== "");
     return (name.startsWith(".") ? parts.slice(-1) : parts).map(moduleName);
   });
   return [
     ...names.flat(),
-    ...(computed.test(text) || globbing.test(text) ? [anyFile] : []),
+    ...(computedImport.test(text) || globbing.test(text) ? [anyFile] : []),
     ...(spawning.test(text) ? [anyProgram] : []),
   ];
 }
 
-// § Markers of coverage in JavaScript and TypeScript.
+// Where coverage markers go.
 
-const types__marking =
+const typeOnlyNodes =
   "interface_declaration type_alias_declaration ambient_declaration function_signature " +
   "method_signature abstract_method_signature index_signature type_annotation type_parameters " +
   "type_arguments";
@@ -315,7 +309,7 @@ const expression = { before: "(@, ", after: ")" };
 const exportsNoCode = ({ node }: Place): boolean =>
   node.type === "export_statement" &&
   node.children.some(({ type }) =>
-    ["export_clause", "from", ...types__marking.split(" ")].includes(type),
+    ["export_clause", "from", ...typeOnlyNodes.split(" ")].includes(type),
   );
 
 /** The compiler may read types from such a comment. */
@@ -328,7 +322,7 @@ function followsJsDoc(place: Place): boolean {
 
 export const marking: Marking = {
   roles: [
-    [`${types__marking} import_statement import_alias hash_bang_line empty_statement`, "ignored"],
+    [`${typeOnlyNodes} import_statement import_alias hash_bang_line empty_statement`, "ignored"],
     [exportsNoCode, "ignored"],
     [withText("expression_statement", /^(["'])[\w ]*\1;?$/u), "ignored"],
     [withText("export_statement", /^export (?:default )?(?:async )?function\b/u), "function"],
@@ -354,11 +348,9 @@ export const marking: Marking = {
     `args: ['mkdir', '${file}'], stdio: [{ type: 'ignore' }] }) } catch (_) {}")())`,
 };
 
-// § Compares TypeScript union types as they are written.
-
 const primitive = /^(?:(?:string|number|boolean|bigint|null|undefined)(?:\[\])?|["'].*)$/;
 
-/** Whether the union `to` lacks a member of `from` and has nothing new that might cover it. */
+/** Whether the union type `to` lacks a member of `from` and has nothing new that might cover it. */
 export function narrows(from: string, to: string): boolean {
   const members = (type: string) =>
     split(type.replace(/\s+/g, "").replaceAll("'", '"'), "|").pieces;
@@ -370,12 +362,12 @@ export function narrows(from: string, to: string): boolean {
   return had.some((one) => primitive.test(one) && one !== "undefined" && !covered(one));
 }
 
-// § The tests of a JavaScript or TypeScript file as its runners name them: `suite > name`.
+// The tests of a file, as its runners name them.
 
-const groups = new Set(["describe", "suite", "context"]);
-const cases = new Set(["test", "it", "specify"]);
-/** What node:test and others hand to a test, so that it can hold tests itself. */
-const handed = new Set(["t", "tt", "ctx", "context", "tc", "testContext"]);
+const suiteFunctions = new Set(["describe", "suite", "context"]);
+const testFunctions = new Set(["test", "it", "specify"]);
+/** Usual names of the parameter through which a test of node:test or tap declares subtests. */
+const testContexts = new Set(["t", "tt", "ctx", "context", "tc", "testContext"]);
 
 /**
  * `suite > name` of every test with a plain string as its name, in the order of the text; calls
@@ -395,31 +387,32 @@ function testNames(parsed: SyntaxTree): readonly string[] {
   return found;
 }
 
-interface Call {
+interface TestCall {
   readonly kind: "suite" | "test";
   /** Null when it is made at run time. */
   readonly name: string | null;
 }
 
-function callOf(node: SyntaxNode, text: string): Call | null {
+function callOf(node: SyntaxNode, text: string): TestCall | null {
   const callee = node.children.find((child) => child.field === "function");
   const list = node.children.find((child) => child.field === "arguments");
   if (!callee || list?.type !== "arguments") return null;
-  const written = text.slice(callee.start, callee.end);
+  const written = textOf(callee, text);
   const kind = kindOf(/^[\w$]+(?:\s*\.\s*[\w$]+)*/.exec(written)?.[0].split(/\s*\.\s*/) ?? []);
   if (kind === null) return null;
   const first = list.children.find((child) => child.named && child.type !== "comment");
   const plain = /^[\w$.\s]+$/.test(written) && !/\.\s*(?:each|for)\s*$/.test(written);
-  return { kind, name: plain && first ? literal(first, text) : null };
+  return { kind, name: plain && first ? stringValueOf(first, text) : null };
 }
 
-function kindOf([root = "", second = "", ...more]: readonly string[]): Call["kind"] | null {
-  if (groups.has(root) && !cases.has(second)) return "suite";
-  if (cases.has(root)) return [second, ...more].some((word) => groups.has(word)) ? "suite" : "test";
-  return handed.has(root) && cases.has(second) ? "test" : null;
+function kindOf([root = "", second = "", ...more]: readonly string[]): TestCall["kind"] | null {
+  if (suiteFunctions.has(root) && !testFunctions.has(second)) return "suite";
+  if (testFunctions.has(root))
+    return [second, ...more].some((word) => suiteFunctions.has(word)) ? "suite" : "test";
+  return testContexts.has(root) && testFunctions.has(second) ? "test" : null;
 }
 
-function literal(node: SyntaxNode, text: string): string | null {
+function stringValueOf(node: SyntaxNode, text: string): string | null {
   const written = text.slice(node.start + 1, node.end - 1);
   if (node.type === "string") return written.replace(/\\(["'`\\])/g, "$1");
   return node.type === "template_string" && !written.includes("${") ? written : null;

@@ -1,4 +1,4 @@
-// The commands that may run a package's tests, best first.
+// The commands that may run a package's tests, best first, and the scripts that check it otherwise.
 import type { Tree } from "../../core/tree.ts";
 import { shellWord } from "../manifests.ts";
 import {
@@ -22,7 +22,7 @@ import { reportFile, runnerPackages, stepsOf, type Step } from "./package-script
 
 const npm: Manager = { program: "npm", isBerry: false, spec: null, lockfile: null };
 const testScript = "the test script of package.json";
-const watches = / --watch(?:All)?(?: |$)/u;
+const watchOption = / --watch(?:All)?(?: |$)/u;
 const needsNetwork = /^(?:npx )?(?:p?npm|yarn)(?:@\S+)? audit(?: |$)/u;
 const otherScripts = ["test:unit", "test-unit", "unit", "tests", "test:run", "test:ci"];
 
@@ -33,8 +33,8 @@ export function testCandidates(tree: Tree, hints: readonly Found[]): readonly Te
   // Where nothing is installed, neither is another package manager.
   const manager = installs(tree, { scripts: false }).length > 0 ? managerOf(tree) : npm;
   const parts = (kind: TestCandidate["kind"], command: string, source: string) =>
-    runnerPart(stepsOf(command, workspace), manager, kind, source);
-  const own = ofTestScript(workspace, manager);
+    runnerCandidates(stepsOf(command, workspace), manager, kind, source);
+  const own = testScriptCandidates(workspace, manager);
   const others = [
     ...otherScripts.flatMap((name) =>
       parts("script part", `npm run ${name}`, `the ${name} script of package.json`),
@@ -100,18 +100,18 @@ function scriptBeside(
     const needed = [...before.filter(({ kind }) => kind === "other"), step];
     return built(
       step.shown,
-      needed.map((one) => inShell([one], isBerry)),
+      needed.map((one) => stepCommand([one], isBerry)),
     );
   });
   const command = testScriptCall(manager);
   const isOmitted =
     command === candidate.command ||
-    all.some(({ shown, text }) => watches.test(shown) || needsNetwork.test(text));
+    all.some(({ shown, text }) => watchOption.test(shown) || needsNetwork.test(text));
   if (isOmitted && steps.length === 0) return null;
   return { whole: isOmitted ? null : built(command, [command]), steps };
 }
 
-/** No install puts committed programs on PATH. */
+/** A repository that commits node_modules has no install, which would put its programs on PATH. */
 const onPath = <T extends Found>(found: T): T => ({
   ...found,
   shown: found.shown ?? found.command,
@@ -122,13 +122,13 @@ const onPath = <T extends Found>(found: T): T => ({
  * The script as it stands comes first, unless its text already shows that its runners alone do
  * better: they need options to report, or a linter or a failed runner could stop the others.
  */
-function ofTestScript(workspace: Workspace, manager: Manager): readonly TestCandidate[] {
+function testScriptCandidates(workspace: Workspace, manager: Manager): readonly TestCandidate[] {
   const script = workspace.root.scripts.get("test");
   if (script === undefined) return [];
   const source = testScript;
   const whole = { command: testScriptCall(manager), source, build: null };
   const steps = stepsOf("npm test", workspace);
-  const part = runnerPart(steps, manager, "script part", source);
+  const part = runnerCandidates(steps, manager, "script part", source);
   const isPlain =
     steps.every(({ kind }, i) => i === 0 || kind === "other") &&
     /^(?:node|tsx) (?!.*coverage)/u.test(script) &&
@@ -143,7 +143,7 @@ function ofTestScript(workspace: Workspace, manager: Manager): readonly TestCand
  * The steps before the first runner are the build. Those after the last one may be tests too, so
  * only a second candidate leaves them out.
  */
-function runnerPart(
+function runnerCandidates(
   all: readonly Step[],
   { isBerry }: Manager,
   kind: TestCandidate["kind"],
@@ -154,7 +154,7 @@ function runnerPart(
   const last = steps.findLastIndex((one) => one.kind === "runner");
   if (first < 0) return [];
   const before = steps.slice(0, first);
-  const command = before.map((one) => inShell([one], isBerry)).join(" && ");
+  const command = before.map((one) => stepCommand([one], isBerry)).join(" && ");
   const build = first === 0 ? null : { command, source, shown: shownOf(before) };
   return [...new Set([steps.length, last + 1])]
     .map((end) => steps.slice(first, end))
@@ -162,7 +162,7 @@ function runnerPart(
       kind,
       source,
       build,
-      command: inTurn(tests, isBerry),
+      command: runAllCommand(tests, isBerry),
       shown: shownOf(tests),
     }));
 }
@@ -171,9 +171,9 @@ const shownOf = (steps: readonly Step[]): string =>
   [...new Set(steps.map(({ shown }) => shown))].join("; ");
 
 /** Runs every step even if one fails, and fails if any did. */
-function inTurn(steps: readonly Step[], isBerry: boolean): string {
+function runAllCommand(steps: readonly Step[], isBerry: boolean): string {
   const prints = (group: readonly Step[]) => group.some(({ text }) => text.includes(reportFile));
-  if (steps.length === 1 && !prints(steps)) return inShell(steps, isBerry);
+  if (steps.length === 1 && !prints(steps)) return stepCommand(steps, isBerry);
   const groups: Step[][] = [];
   for (const [i, step] of steps.entries()) {
     if (step.text === steps[i - 1]?.text) groups.at(-1)?.push(step);
@@ -181,7 +181,7 @@ function inTurn(steps: readonly Step[], isBerry: boolean): string {
   }
   const print = `; cat ${reportFile} 2>/dev/null && rm ${reportFile} && echo`;
   const lines = groups.map((group) => {
-    const line = `${inShell(group, isBerry)} || r=$?${prints(group) ? print : ""}`;
+    const line = `${stepCommand(group, isBerry)} || r=$?${prints(group) ? print : ""}`;
     return group.length === 1 ? line : `for d in ${foldersOf(group)}; do ${line}; done`;
   });
   return ["r=0", ...lines, "exit $r"].join("; ");
@@ -191,7 +191,7 @@ const foldersOf = (steps: readonly Step[]): string =>
   steps.map(({ folder }) => shellWord(`./${folder}`)).join(" ");
 
 /** @param group one step, or the same in several folders, of which `$d` is the current one. */
-function inShell(group: readonly Step[], isBerry: boolean): string {
+function stepCommand(group: readonly Step[], isBerry: boolean): string {
   const { text = "", folder = "" } = group[0] ?? {};
   // Yarn's Plug'n'Play has no node_modules: only Yarn can find programs.
   const run = isBerry ? `yarn exec ${shellWord(text)}` : text;
@@ -200,10 +200,8 @@ function inShell(group: readonly Step[], isBerry: boolean): string {
   return `(cd ${to} && PATH=$PWD/node_modules/.bin:$PATH && ${run})`;
 }
 
-// § The scripts that check a package besides its tests.
-
 /** The linter comes last, because its script may rewrite the files that the others read. */
-const kinds = [
+const checkScriptNames = [
   ["build", "compile"],
   ["typecheck", "type-check", "check:types", "types", "check"],
   ["lint"],
@@ -211,7 +209,7 @@ const kinds = [
 
 export function checks(tree: Tree): readonly Check[] {
   const scripts = workspaceOf(tree)?.root.scripts;
-  return kinds.flatMap((names) => {
+  return checkScriptNames.flatMap((names) => {
     const name = names.find((one) => scripts?.has(one));
     if (name === undefined) return [];
     const command = `${managerOf(tree).program} run ${name}`;

@@ -16,7 +16,7 @@ import {
 } from "./runners.ts";
 import { importsIn } from "./syntax.ts";
 
-const erased = /^(?:\/[/*]|;$|(?:export |import )?(?:type|interface) [\w${])/u;
+const typeOnlyStatement = /^(?:\/[/*]|;$|(?:export |import )?(?:type|interface) [\w${])/u;
 
 export const testing: Testing = {
   inWorkflows: {
@@ -104,7 +104,7 @@ export const testing: Testing = {
   typeCheck: {
     command: typeCommand,
     declaresOnlyTypes: ({ root, text }) =>
-      root.children.every(({ start, end }) => erased.test(text.slice(start, end))),
+      root.children.every(({ start, end }) => typeOnlyStatement.test(text.slice(start, end))),
     mistake: "export type QuorumControl = QuorumUndeclared;",
     errorIn: (line) => (/\berror TS\d+/u.test(line) ? line.replace(/\(\d+,\d+\)/u, "") : null),
   },

@@ -1,4 +1,5 @@
-// How JavaScript repositories are installed and tested: with Deno, or from their package.json.
+// The tools of JavaScript repositories: which runtime installs and tests them, how a package is
+// added, how a new project starts, and which formatters and linters they use.
 import { no, ok } from "../../core/kernel.ts";
 import { junitPath } from "../../core/test-output/junit.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -39,10 +40,41 @@ import {
 } from "./install.ts";
 import { checks, testCandidates } from "./test-commands.ts";
 
-// § How a Deno project is installed and tested.
+const denoProxy = "DENO_CERT=$SSL_CERT_FILE";
 
-/** Null also for a package that is tested with Node.js, and has these settings only to publish. */
-function denoSettings(tree: Tree): string | null {
+const noScripts =
+  "export npm_config_ignore_scripts=true pnpm_config_ignore_scripts=true YARN_ENABLE_SCRIPTS=0";
+
+/** A repository uses either Deno, or the manager and the scripts of its package.json. */
+export const tooling: Tooling = {
+  toolchains: (tree, options) =>
+    denoSettings(tree, options) === null
+      ? [...toolchains(tree), ...bunNeeds(tree, options)]
+      : [denoNeed(tree)],
+  installs(tree, options) {
+    const settings = denoSettings(tree, options);
+    return settings === null ? installs(tree, options) : [denoInstall(tree, settings)];
+  },
+  recipePrelude: {
+    proxy: `export ${berryProxy} ${denoProxy} npm_config_audit=false; ${yarnPatience}`,
+    always: `export ${localHeaders}`,
+    scriptsLater: noScripts,
+    scriptsOff: noScripts,
+  },
+  hasMember,
+  checks,
+  splitBuild,
+  testCandidates(tree, hints) {
+    const settings = denoSettings(tree);
+    return settings === null ? testCandidates(tree, hints) : denoCandidates(tree, settings);
+  },
+};
+
+// How a Deno project is installed and tested.
+
+/** Deno's settings file. Null also if it only serves to publish a package of Node.js. */
+function denoSettings(tree: Tree, options?: InstallOptions): string | null {
+  if (options?.usesOnlyNode) return null;
   const manifest = readJson(tree, "package.json");
   const [test = "deno"] = stringsOf(field(manifest, "scripts", "test"));
   const hasOtherManager = [...tree.keys()].some((path) =>
@@ -59,8 +91,6 @@ function denoNeed(tree: Tree): ToolchainNeed {
   });
   return { program: "deno", version };
 }
-
-const denoProxy = "DENO_CERT=$SSL_CERT_FILE";
 
 /** Deno 1 cannot install what the settings list. Loading the tests fetches what they import. */
 const denoInstall = (tree: Tree, source: string): Install => ({
@@ -111,39 +141,7 @@ function denoCandidates(tree: Tree, source: string): readonly TestCandidate[] {
   ];
 }
 
-// § How JavaScript repositories are installed and tested: with Deno, or from their package.json.
-
-const denoIn = (tree: Tree, options?: InstallOptions): string | null =>
-  options?.usesOnlyNode ? null : denoSettings(tree);
-
-const noScripts =
-  "export npm_config_ignore_scripts=true pnpm_config_ignore_scripts=true YARN_ENABLE_SCRIPTS=0";
-
-export const tooling: Tooling = {
-  toolchains: (tree, options) =>
-    denoIn(tree, options) === null
-      ? [...toolchains(tree), ...bunNeeds(tree, options)]
-      : [denoNeed(tree)],
-  installs(tree, options) {
-    const settings = denoIn(tree, options);
-    return settings === null ? installs(tree, options) : [denoInstall(tree, settings)];
-  },
-  recipePrelude: {
-    proxy: `export ${berryProxy} ${denoProxy} npm_config_audit=false; ${yarnPatience}`,
-    always: `export ${localHeaders}`,
-    scriptsLater: noScripts,
-    scriptsOff: noScripts,
-  },
-  hasMember,
-  checks,
-  splitBuild,
-  testCandidates(tree, hints) {
-    const settings = denoIn(tree);
-    return settings === null ? testCandidates(tree, hints) : denoCandidates(tree, settings);
-  },
-};
-
-// § The version of Node.js that a repository names.
+// The version of Node.js that a repository names.
 
 /** The initials of the long-term releases: Argon is 4, Boron is 6, and so on. */
 const initials = "abcdefghijklmnopqrstuvwxyz";
@@ -187,7 +185,7 @@ function rangeOf(text: string): string | null {
   return /^[v^~<>= ]*\d/u.test(text) ? text.replace(/^v/u, "") : null;
 }
 
-// § Adds a package with npm, pnpm or Yarn.
+// Adds a package with npm, pnpm or Yarn.
 
 /** Puts back the URLs that `managerSetup` changed. */
 const restoreHosts =
@@ -240,22 +238,22 @@ function addCommand({ program, isBerry }: Manager): string {
   return "npm install --package-lock-only --ignore-scripts --engine-strict=false";
 }
 
-// § New TypeScript and JavaScript packages: ES modules for Node.js 20.6 or newer.
+// New TypeScript and JavaScript packages: ES modules for Node.js 20.6 or newer.
 
-const json = (value: object): readonly string[] => [JSON.stringify(value, null, 2)];
+const jsonLines = (value: object): readonly string[] => [JSON.stringify(value, null, 2)];
 
-/** Node.js 20 does not expand patterns. */
+/** The shell lists the files, because Node.js 20 does not expand patterns. */
 const testFiles = (extension: string): string => `$(find src test -name '*.test.${extension}')`;
 
-const manifests = (name: string, fields: object) => ({
-  "package.json": json({
+const starterManifests = (name: string, fields: object) => ({
+  "package.json": jsonLines({
     name,
     version: "0.1.0",
     type: "module",
     ...fields,
     engines: { node: ">=20.6" },
   }),
-  "package-lock.json": json({ name, version: "0.1.0", lockfileVersion: 3, packages: {} }),
+  "package-lock.json": jsonLines({ name, version: "0.1.0", lockfileVersion: 3, packages: {} }),
 });
 
 const firstTest = [
@@ -267,7 +265,7 @@ const firstTest = [
   "});",
 ];
 
-const install = [
+const workflowSetup = [
   "- uses: actions/setup-node@v4",
   "  with:",
   "    node-version: 24",
@@ -303,7 +301,7 @@ const typescript: Starter = {
   test: { command: `node --import tsx --test --test-reporter=tap ${testFiles("ts")}` },
   testPaths: /^(?:src|test)\/\S+(?:\.test\.ts|\/)$/u,
   files: (name) => ({
-    ...manifests(name, {
+    ...starterManifests(name, {
       exports: { types: "./dist/index.d.ts", default: "./dist/index.js" },
       files: ["dist"],
       scripts: {
@@ -312,7 +310,7 @@ const typescript: Starter = {
         test: `node --import tsx --test ${testFiles("ts")}`,
       },
     }),
-    "tsconfig.json": json({
+    "tsconfig.json": jsonLines({
       compilerOptions: { ...compilerOptions, paths: { [name]: ["./src/index.ts"] } },
       include: ["src"],
       exclude: ["**/*.test.ts"],
@@ -321,7 +319,7 @@ const typescript: Starter = {
     "test/package.test.ts": firstTest,
   }),
   ignored: ["node_modules/", "dist/"],
-  steps: [...install, "- run: npm run build", "- run: npm test"],
+  steps: [...workflowSetup, "- run: npm run build", "- run: npm test"],
 };
 
 const javascript: Starter = {
@@ -335,7 +333,7 @@ const javascript: Starter = {
   test: { command: `node --test --test-reporter=tap ${testFiles("js")}` },
   testPaths: /^(?:src|test)\/\S+(?:\.test\.js|\/)$/u,
   files: (name) => ({
-    ...manifests(name, {
+    ...starterManifests(name, {
       exports: "./src/index.js",
       files: ["src"],
       scripts: { test: `node --test ${testFiles("js")}` },
@@ -344,112 +342,112 @@ const javascript: Starter = {
     "test/package.test.js": firstTest,
   }),
   ignored: ["node_modules/"],
-  steps: [...install, "- run: npm test"],
+  steps: [...workflowSetup, "- run: npm test"],
 };
 
 export const starters: readonly Starter[] = [typescript, javascript];
 
-// § The formatters and linters of JavaScript and TypeScript.
+// The formatters and linters of JavaScript and TypeScript.
 
-const code = "js jsx mjs cjs ts tsx mts cts";
-const unresolved =
+const codeExtensions = "js jsx mjs cjs ts tsx mts cts";
+const unresolvedRules =
   "no-unsafe-(?:argument|assignment|call|member-access|return)|no-unresolved|" +
   "no-missing-(?:import|require)|import(?:-x)?[/(](?:named|namespace|default)";
 
 /** Plug'n'Play has no node_modules. */
 const bin = (name: string): string =>
   `$(test -f .pnp.cjs && echo yarn run -B ${name} || echo node_modules/.bin/${name})`;
-const probe = (name: string): string => `${bin(name)} --version`;
+const versionCommand = (name: string): string => `${bin(name)} --version`;
 
-const configured = (files: RegExp | null, key?: string) => (tree: Tree) =>
+const findSettings = (files: RegExp | null, key?: string) => (tree: Tree) =>
   (files && fileLike(tree, files)) ??
   (key && field(readJson(tree, "package.json"), key) ? "package.json" : undefined);
 
-const scripts = (tree: Tree) =>
+const packageScripts = (tree: Tree) =>
   entriesOf(field(readJson(tree, "package.json"), "scripts")).flatMap(([name, script]) =>
     stringsOf(script).map((command) => ({ command, source: `the ${name} script` })),
   );
 
 /** Warnings do not fail CI unless their number is limited. */
-const levelled = (options: string): string =>
+const quietUnlessLimited = (options: string): string =>
   /-warnings/u.test(options) ? options : `${options} --quiet`;
 
 export const style: readonly StyleRow[] = [
   {
     name: "prettier",
-    scripts,
-    extensions: `${code} json css scss less html vue md mdx yaml yml`,
+    scripts: packageScripts,
+    extensions: `${codeExtensions} json css scss less html vue md mdx yaml yml`,
     options: new RegExp(
       "--(?:no-semi|single-quote|use-tabs|no-bracket-spacing)|--(?:config|ignore-path|" +
         String.raw`print-width|tab-width|trailing-comma|arrow-parens|prose-wrap)[ =]\S+`,
       "u",
     ),
-    configuredIn: configured(/^\.prettierrc|^prettier\.config\./u, "prettier"),
+    configuredIn: findSettings(/^\.prettierrc|^prettier\.config\./u, "prettier"),
     commands: (options) => ({
       format: `${bin("prettier")}${options} --write "$@"`,
-      probe: probe("prettier"),
+      probe: versionCommand("prettier"),
     }),
   },
   {
     name: "biome",
-    scripts,
-    extensions: `${code} json jsonc css`,
+    scripts: packageScripts,
+    extensions: `${codeExtensions} json jsonc css`,
     call: /^biome\b/u,
-    configuredIn: configured(/^\.?biome\.jsonc?$/u),
+    configuredIn: findSettings(/^\.?biome\.jsonc?$/u),
     commands: () => ({
       format: `${bin("biome")} check --write "$@"`,
       lint: `${bin("biome")} lint --no-errors-on-unmatched --reporter=github "$@"`,
-      probe: probe("biome"),
+      probe: versionCommand("biome"),
     }),
   },
   {
     name: "eslint",
-    scripts,
-    extensions: `${code} vue`,
+    scripts: packageScripts,
+    extensions: `${codeExtensions} vue`,
     options: /(?:-c|--config|--ignore-path|--rulesdir|--max-warnings)[ =]\S+/u,
-    configuredIn: configured(/^\.eslintrc|^eslint\.config\./u, "eslintConfig"),
+    configuredIn: findSettings(/^\.eslintrc|^eslint\.config\./u, "eslintConfig"),
     commands: (options) => ({
-      lint: `${bin("eslint")}${levelled(options)} "$@"`,
-      fix: `${bin("eslint")}${levelled(options)} --fix "$@"`,
-      probe: probe("eslint"),
-      unresolved,
+      lint: `${bin("eslint")}${quietUnlessLimited(options)} "$@"`,
+      fix: `${bin("eslint")}${quietUnlessLimited(options)} --fix "$@"`,
+      probe: versionCommand("eslint"),
+      unresolved: unresolvedRules,
     }),
   },
   {
     name: "xo",
-    scripts,
-    extensions: code,
+    scripts: packageScripts,
+    extensions: codeExtensions,
     options: /--(?:space(?:=\d)?|no-semicolon|prettier)/u,
-    configuredIn: configured(/^\.xo-config|^xo\.config\./u, "xo"),
+    configuredIn: findSettings(/^\.xo-config|^xo\.config\./u, "xo"),
     commands: (options) => ({
       lint: `${bin("xo")}${options} --quiet --reporter=stylish "$@"`,
       fix: `${bin("xo")}${options} --quiet --fix --reporter=stylish "$@"`,
-      probe: probe("xo"),
-      unresolved,
+      probe: versionCommand("xo"),
+      unresolved: unresolvedRules,
     }),
   },
   {
     name: "standard",
-    scripts,
+    scripts: packageScripts,
     extensions: "js jsx mjs cjs",
     options: /--(?:env|global|parser|plugin)[ =]\S+/u,
-    configuredIn: configured(null, "standard"),
+    configuredIn: findSettings(null, "standard"),
     commands: (options) => ({
       lint: `${bin("standard")}${options} "$@"`,
       fix: `${bin("standard")}${options} --fix "$@"`,
-      probe: probe("standard"),
+      probe: versionCommand("standard"),
     }),
   },
   {
     name: "oxlint",
-    scripts,
-    extensions: code,
+    scripts: packageScripts,
+    extensions: codeExtensions,
     options: /--(?:type-aware|deny-warnings)|(?:-[cADW]|--config|--max-warnings)[ =]\S+/u,
-    configuredIn: configured(/^\.oxlintrc\.jsonc?$|^oxlint\.config\./u),
+    configuredIn: findSettings(/^\.oxlintrc\.jsonc?$|^oxlint\.config\./u),
     commands: (options) => ({
-      lint: `${bin("oxlint")}${levelled(options)} --format=unix "$@"`,
-      probe: probe("oxlint"),
-      unresolved,
+      lint: `${bin("oxlint")}${quietUnlessLimited(options)} --format=unix "$@"`,
+      probe: versionCommand("oxlint"),
+      unresolved: unresolvedRules,
     }),
   },
 ];

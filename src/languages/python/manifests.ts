@@ -1,4 +1,5 @@
-// Where a Python repository keeps its code and tests, and which interpreter it asks for.
+// Reads what a Python repository declares: its layout, its interpreter, its requirements, its tox
+// and nox sessions, and its formatters and linters.
 import type { Tree } from "../../core/tree.ts";
 import {
   entriesOf,
@@ -14,12 +15,12 @@ import {
 import { fileLike, fileWith, isCall, linesAsCommands, usedTools, type StyleRow } from "../style.ts";
 import type { Found, ToolchainNeed } from "../tooling.ts";
 
-const foreign =
+const foreignFolder =
   /(?:^|\/)(?:\.[^/]+|node_modules|vendor|third_party|site-packages|fixtures|testdata)\//;
 
 export const testFilesOf = (tree: Tree): readonly string[] =>
   [...tree.keys()].filter(
-    (path) => /(?:^|\/)(?:test[^/]*|[^/]*_tests?)\.py$/.test(path) && !foreign.test(path),
+    (path) => /(?:^|\/)(?:test[^/]*|[^/]*_tests?)\.py$/.test(path) && !foreignFolder.test(path),
   );
 
 /** Whether the top of the tree is meant to be built and installed. */
@@ -105,7 +106,7 @@ const rangeOf = (specifier: string): string =>
     })
     .join(" ") || "*";
 
-// § The packages that a Python repository declares for running and testing its code.
+// The packages that a Python repository declares for running and testing its code.
 
 /** Names of extras, groups and files for tests; those for development count if there is none. */
 export const forTests = /^(?:unit[-_]?|py)?test(?:s|ing)?$/;
@@ -158,13 +159,13 @@ export function requirementsOf(tree: Tree): Requirements {
       field(pipfile, "develop"),
     ].flatMap(tableLines),
     ...files.flatMap(({ purpose, line }) => (wanted.includes(purpose) ? line : [])),
-    ...sessions.flatMap(({ requirements }) => requirements.map(spaced)),
+    ...sessions.flatMap(({ requirements }) => requirements.map(withOptionSpace)),
   ].filter((line) => !/[{\n]/.test(line));
-  return { lines: [...new Set(lines)], files: included(tree, lines), named };
+  return { lines: [...new Set(lines)], files: includedFiles(tree, lines), named };
 }
 
 /** tox and pip take `-rFILE`, which uv refuses. */
-const spaced = (line: string): string => line.replace(/^-[rce](?=[^\s=])/, "$& ");
+const withOptionSpace = (line: string): string => line.replace(/^-[rce](?=[^\s=])/, "$& ");
 
 /** `test` for requirements/test.txt or test-requirements.txt; null for other kinds of file. */
 function purposeOf(path: string): string | null {
@@ -209,7 +210,7 @@ function specifierOf(constraint: string): string {
     .join(",");
 }
 
-function included(tree: Tree, lines: readonly string[]): readonly string[] {
+function includedFiles(tree: Tree, lines: readonly string[]): readonly string[] {
   const references = (text: string, from: string): readonly string[] =>
     [...text.matchAll(/^(?:-[rc]|--requirement|--constraint)[ =]*(\S+)/gm)].map(([, name = ""]) =>
       pathFrom(from, name),
@@ -221,7 +222,7 @@ function included(tree: Tree, lines: readonly string[]): readonly string[] {
   return [...files];
 }
 
-// § What the test environments of tox and nox install and run, read without running either.
+// What the test environments of tox and nox install and run, read without running either.
 
 interface Session {
   readonly source: string;
@@ -237,11 +238,11 @@ interface Session {
 
 export const sessionsOf = (tree: Tree): readonly Session[] =>
   [
-    toxIni(readText(tree, "tox.ini") ?? "", "tox.ini"),
-    toxIni(readText(tree, "setup.cfg") ?? "", "setup.cfg"),
-    toxToml(readToml(tree, "tox.toml"), "tox.toml"),
-    toxToml(field(readToml(tree, "pyproject.toml"), "tool", "tox"), "pyproject.toml"),
-    nox(readText(tree, "noxfile.py") ?? ""),
+    readToxIni(readText(tree, "tox.ini") ?? "", "tox.ini"),
+    readToxIni(readText(tree, "setup.cfg") ?? "", "setup.cfg"),
+    readToxToml(readToml(tree, "tox.toml"), "tox.toml"),
+    readToxToml(field(readToml(tree, "pyproject.toml"), "tool", "tox"), "pyproject.toml"),
+    readNoxfile(readText(tree, "noxfile.py") ?? ""),
   ].filter(({ commands }) => commands.length > 0);
 
 /** A command line's words, without their quotes. */
@@ -259,7 +260,7 @@ function iniLines(text: string, section: string, key: string): readonly string[]
   return (value ?? "").split("\n").flatMap((line) => line.trim() || []);
 }
 
-const substituted = (text: string): string =>
+const substituteToxValues = (text: string): string =>
   text
     .replaceAll("{/}", "/")
     .replace(/\{(?:toxinidir|tox_root)\}/g, ".")
@@ -267,14 +268,14 @@ const substituted = (text: string): string =>
     .replace(/\{posargs:?([^{}]*)\}|(?<= )\[\]/g, "$1");
 
 /** Of lines that depend on an environment's name, those for one that is called `tests` stay. */
-function unconditional(line: string): readonly string[] {
+function lineIfApplies(line: string): readonly string[] {
   const [, condition, rest = ""] = /^([\w!{][\w.!{}, -]*): +(.*)$/.exec(line) ?? [];
   if (condition === undefined) return [line];
   const holds = (factors: string) => factors.split("-").every((one) => /^(?:!|tests?$)/.test(one));
   return condition.split(/, */).some(holds) ? [rest] : [];
 }
 
-function toxIni(text: string, source: string): Session {
+function readToxIni(text: string, source: string): Session {
   const lines = (key: string): readonly string[] =>
     (
       ["testenv:tests", "testenv:test", "testenv"]
@@ -285,8 +286,8 @@ function toxIni(text: string, source: string): Session {
         const [, section, other = ""] = /^\{\[(.+)\](\w+)\}$/.exec(line) ?? [];
         return section === undefined ? line : iniLines(text, section, other);
       })
-      .map(substituted)
-      .flatMap(unconditional);
+      .map(substituteToxValues)
+      .flatMap(lineIfApplies);
   return {
     source,
     requirements: lines("deps"),
@@ -296,19 +297,19 @@ function toxIni(text: string, source: string): Session {
   };
 }
 
-function toxToml(settings: unknown, source: string): Session {
+function readToxToml(settings: unknown, source: string): Session {
   const list = (key: string): readonly unknown[] =>
     [field(settings, "env_run_base", key) ?? []].flat();
   const legacy = field(settings, "legacy_tox_ini");
   if (typeof legacy === "string") {
     const indent = /^[ \t]*(?=\[)/m.exec(legacy)?.[0] ?? "";
-    return toxIni(`\n${legacy}`.replaceAll(`\n${indent}`, "\n"), source);
+    return readToxIni(`\n${legacy}`.replaceAll(`\n${indent}`, "\n"), source);
   }
   const words = (command: unknown): readonly string[] =>
     [command]
       .flat()
       .flatMap((word) => stringsOf(field(word, "default") ?? word))
-      .flatMap((word) => substituted(word) || []);
+      .flatMap((word) => substituteToxValues(word) || []);
   return {
     source,
     requirements: words(list("deps")),
@@ -320,7 +321,7 @@ function toxToml(settings: unknown, source: string): Session {
   };
 }
 
-function nox(text: string): Session {
+function readNoxfile(text: string): Session {
   const running = text.split(/^def /m).filter((one) => /["'](?:pytest|unittest)["']/.test(one));
   const body = running.find((one) => /^tests?\(/.test(one)) ?? running[0] ?? "";
   const calls = (method: string): readonly (readonly string[])[] =>
@@ -349,25 +350,25 @@ function nox(text: string): Session {
   };
 }
 
-// § The formatters and linters of Python.
+// The formatters and linters of Python.
 
 const extensions = "py pyi";
-const project = ["pyproject.toml"];
-const shared = ["setup.cfg", "tox.ini"];
+const projectFiles = ["pyproject.toml"];
+const sharedSettings = ["setup.cfg", "tox.ini"];
 
 /** In tox.ini, a name without arguments is a dependency. */
-const scripts = (tree: Tree) =>
+const toxCommands = (tree: Tree) =>
   linesAsCommands(tree, "tox.ini", /(?<=^commands ?=|^[ \t]) *\w[\w.-]* [\w{.-].*/gmu);
 
 export const style: readonly StyleRow[] = [
   {
     name: "isort",
-    scripts,
+    scripts: toxCommands,
     extensions,
     options: /(?:--profile|--line-length|-l)[ =]\S+/u,
     configuredIn: (tree) =>
       fileLike(tree, /^\.isort\.cfg$/u) ??
-      fileWith(tree, [...project, ...shared], /^\[(?:tool[.:])?isort\]/mu),
+      fileWith(tree, [...projectFiles, ...sharedSettings], /^\[(?:tool[.:])?isort\]/mu),
     commands: (options) => ({
       format: `isort${options} --filter-files "$@"`,
       probe: "isort --version",
@@ -375,21 +376,25 @@ export const style: readonly StyleRow[] = [
   },
   {
     name: "black",
-    scripts,
+    scripts: toxCommands,
     extensions,
     call: /^black(?:-jupyter)?(?= |$)/u,
     options: /-[SC]\b|--(?:skip-[\w-]+|preview)|(?:-[lt]|--line-length|--target-version)[ =]\S+/u,
-    configuredIn: (tree) => fileWith(tree, project, /^\[tool\.black\]/mu),
+    configuredIn: (tree) => fileWith(tree, projectFiles, /^\[tool\.black\]/mu),
     commands: (options) => ({ format: `black${options} "$@"`, probe: "black --version" }),
   },
   {
     name: "ruff format",
-    scripts,
+    scripts: toxCommands,
     extensions,
     call: /^ruff[ -]format\b/u,
     options: /--preview|--(?:config|line-length)[ =]\S+/u,
     configuredIn: (tree) =>
-      fileWith(tree, [...project, "ruff.toml", ".ruff.toml"], /^\[(?:tool\.ruff\.)?format\]/mu),
+      fileWith(
+        tree,
+        [...projectFiles, "ruff.toml", ".ruff.toml"],
+        /^\[(?:tool\.ruff\.)?format\]/mu,
+      ),
     commands: (options) => ({
       format: `ruff format${options} --force-exclude "$@"`,
       probe: "ruff --version",
@@ -397,12 +402,12 @@ export const style: readonly StyleRow[] = [
   },
   {
     name: "ruff check",
-    scripts,
+    scripts: toxCommands,
     extensions,
     call: /^ruff(?:-check)?(?= (?!format)|$)/u,
     options: /--preview|--(?:config|line-length|(?:extend-)?select|ignore)[ =]\S+/u,
     configuredIn: (tree) =>
-      fileLike(tree, /^\.?ruff\.toml$/u) ?? fileWith(tree, project, /^\[tool\.ruff[\].]/mu),
+      fileLike(tree, /^\.?ruff\.toml$/u) ?? fileWith(tree, projectFiles, /^\[tool\.ruff[\].]/mu),
     commands: (options) => ({
       lint: `ruff check${options} --force-exclude --output-format=pylint "$@"`,
       fix: `ruff check${options} --force-exclude --fix --output-format=pylint "$@"`,
@@ -411,10 +416,10 @@ export const style: readonly StyleRow[] = [
   },
   {
     name: "flake8",
-    scripts,
+    scripts: toxCommands,
     extensions: "py",
     options: /--(?:config|max-line-length|(?:extend-)?(?:select|ignore))[ =]\S+/u,
-    configuredIn: (tree) => fileWith(tree, [".flake8", ...shared], /^\[flake8\]/mu),
+    configuredIn: (tree) => fileWith(tree, [".flake8", ...sharedSettings], /^\[flake8\]/mu),
     commands: (options) => ({
       lint: `flake8${options} --jobs=1 --format=default "$@"`,
       probe: "flake8 --version",

@@ -72,7 +72,7 @@ const outlivesCall: Outlives = (name, fn, code, parsed) => {
   const [said, first] = code.split(
     new RegExp(`\\b(?:global|nonlocal)\\b[^\\n]*\\b${escaped(name)}\\b`),
   );
-  // What it sets before a function inside of it says so is its own.
+  // A name that the function assigns before a nested function declares it nonlocal is local.
   return (
     first !== undefined && !new RegExp(`^[ \\t]+${escaped(name)}\\s*=(?!=)`, "m").test(said ?? "")
   );

@@ -1,4 +1,4 @@
-// Reads pytest: its XML, else the lines of -v (xdist's too), else the short summary of -rA.
+// Reads the output of pytest and unittest: each test's result, and why the failed ones failed.
 import {
   collect,
   eachRun,
@@ -18,34 +18,46 @@ import {
   type Status,
 } from "../../core/test-output/reader.ts";
 
-const words = "PASSED|FAILED|ERROR|SKIPPED|XFAIL|XPASS|RERUN";
+const resultWords = "PASSED|FAILED|ERROR|SKIPPED|XFAIL|XPASS|RERUN";
 const nodeId = String.raw`\S(?:[^:]|:[^:])*::.+?`;
-const verbose = new RegExp(`^(${nodeId}) (${words})(?: \\(.*\\))?(?: +\\[.*\\])?$`, "u");
-const spread = new RegExp(`^\\[gw\\d+\\] \\[ *\\d+%\\] (${words}) (${nodeId}) ?$`, "u");
+const verboseResult = new RegExp(
+  `^(${nodeId}) (${resultWords})(?: \\(.*\\))?(?: +\\[.*\\])?$`,
+  "u",
+);
+const xdistResult = new RegExp(`^\\[gw\\d+\\] \\[ *\\d+%\\] (${resultWords}) (${nodeId}) ?$`, "u");
 /** A result interrupted by test output: another line could pass for it. */
-const broken = new RegExp(`(?:${words})(?: \\(.*\\))? +\\[ *\\d+%\\]$`, "u");
+const interruptedResult = new RegExp(`(?:${resultWords})(?: \\(.*\\))? +\\[ *\\d+%\\]$`, "u");
 /** With -s or `log_cli`, what a test prints comes between its name and its result. */
-const begun = /^(\S+\.\w+::[^\s[]+(?:\[.*?\])?) /u;
-const ended = new RegExp(`(?<!SUB)(${words})(?: \\(.*\\))?(?: +\\[[ \\d%/]+\\])?$`, "u");
-const listed =
+const testStart = /^(\S+\.\w+::[^\s[]+(?:\[.*?\])?) /u;
+const resultAtEnd = new RegExp(
+  `(?<!SUB)(${resultWords})(?: \\(.*\\))?(?: +\\[[ \\d%/]+\\])?$`,
+  "u",
+);
+const listedResult =
   /^(PASSED|FAILED|ERROR|XFAIL|XPASS) (\S.*?::[^\s[]+(?:\[.*?\])?)(?: - .*| [^\]]*)?$/u;
-const unloaded = /^ERROR ([^\s:]+)(?: - .*)?$/u;
+const unloadedFile = /^ERROR ([^\s:]+)(?: - .*)?$/u;
 /** A subtest's own line; its description may go on over further lines. */
-const subtest = /^(?:\S+::.+? |\[gw\d+\] \[ *\d+%\] )?SUB(?:PASSED|FAILED|SKIPPED|XFAIL)[[( ]/u;
+const pytestSubtest =
+  /^(?:\S+::.+? |\[gw\d+\] \[ *\d+%\] )?SUB(?:PASSED|FAILED|SKIPPED|XFAIL)[[( ]/u;
 const shortSummary = /^=+ short test summary info =+$/u;
 const sums = "no tests ran|\\d+ [a-z ]+(?:, \\d+ [a-z ]+)*";
-const summary = new RegExp(`^(?:=+ )?(${sums}) in [\\d.]+s(?: \\([\\d:]+\\))?(?: =+)?$`, "u");
+const pytestSummary = new RegExp(`^(?:=+ )?(${sums}) in [\\d.]+s(?: \\([\\d:]+\\))?(?: =+)?$`, "u");
 
+/** Prefers the XML, then the lines of -v (xdist's too), then the short summary of -rA. */
 export const readPytest: Reader = (lines, whole) =>
   readPytestXml(whole) ??
-  eachRun(readRun, (line) => summary.test(line), /^=+ test session starts =+$/u)(lines, whole);
+  eachRun(
+    readPytestRun,
+    (line) => pytestSummary.test(line),
+    /^=+ test session starts =+$/u,
+  )(lines, whole);
 
 /** The results must agree with the summary's counts. A skipped module has a count and no line. */
-const readRun: Reader = (lines, whole) => {
-  const end = onlyMatch(lines, summary);
+const readPytestRun: Reader = (lines, whole) => {
+  const end = onlyMatch(lines, pytestSummary);
   if (!end) return null;
   const found = collect();
-  const broken = new Set<string>();
+  const errored = new Set<string>();
   const counts: Record<string, number> = {};
   const { results, garbled } = resultsIn(lines.slice(0, end.index));
   for (const [word, id] of results) {
@@ -54,13 +66,13 @@ const readRun: Reader = (lines, whole) => {
     const path = id.split("::");
     // An error while the test is torn down comes besides its own result.
     const name = path.join(nested);
-    if (word === "ERROR") broken.add(name);
-    else found.add(path, statusOf(word));
+    if (word === "ERROR") errored.add(name);
+    else found.add(path, pytestStatusOf(word));
   }
   const tests = new Map(found.tests);
   const parents = failedSubtests(whole.slice(0, end.index), tests);
   counts["FAILED"] = (counts["FAILED"] ?? 0) + parents.length;
-  for (const name of [...broken, ...parents]) tests.set(name, "failed");
+  for (const name of [...errored, ...parents]) tests.set(name, "failed");
   const text = end.match[1] ?? "";
   const said = (noun: string): number =>
     numberIn(new RegExp(`(?:^|, )(\\d+) ${noun}(?:,|$)`, "u").exec(text));
@@ -83,27 +95,27 @@ function resultsIn(lines: readonly string[]) {
   let garbled = false;
   let open: { readonly id: string; readonly at: number } | null = null;
   for (const text of lines.slice(0, section === -1 ? undefined : section)) {
-    if (subtest.test(text)) continue;
-    const [, spreadWord, spreadId = ""] = spread.exec(text) ?? [];
+    if (pytestSubtest.test(text)) continue;
+    const [, spreadWord, spreadId = ""] = xdistResult.exec(text) ?? [];
     if (spreadWord !== undefined) {
       results.push([spreadWord, spreadId]);
       continue;
     }
-    const [, wholeId, wholeWord] = verbose.exec(text) ?? [];
+    const [, wholeId, wholeWord] = verboseResult.exec(text) ?? [];
     // Only captured runs show progress, and there nothing is printed into the line of a name.
-    const id = broken.test(text) ? wholeId : (begun.exec(text)?.[1] ?? wholeId);
+    const id = interruptedResult.test(text) ? wholeId : (testStart.exec(text)?.[1] ?? wholeId);
     if (id !== undefined) open = { id, at: results.length };
-    const word = wholeWord ?? ended.exec(text)?.[1];
-    if (open === null) garbled ||= broken.test(text);
+    const word = wholeWord ?? resultAtEnd.exec(text)?.[1];
+    if (open === null) garbled ||= interruptedResult.test(text);
     else if (word !== undefined) results[open.at] = [word, open.id];
-    if (broken.test(text)) open = null;
+    if (interruptedResult.test(text)) open = null;
   }
   const short = lines.slice(onlyMatch(lines, shortSummary)?.index ?? lines.length);
   const isVerbose = results.length > 0;
   const passed = new Set(results.flatMap(([word, id]) => (word === "PASSED" ? id : [])));
   for (const text of short) {
-    const [, word, id = ""] = listed.exec(text) ?? [];
-    const file = unloaded.exec(text)?.[1];
+    const [, word, id = ""] = listedResult.exec(text) ?? [];
+    const file = unloadedFile.exec(text)?.[1];
     if (file !== undefined) results.push(["ERROR", file]);
     else if (word !== undefined && !isVerbose) results.push([word, id]);
     else garbled ||= word === "FAILED" && passed.has(id);
@@ -132,14 +144,14 @@ function failedSubtests(lines: readonly string[], tests: ReadonlyMap<string, Sta
   return parents;
 }
 
-function statusOf(word: string): Status {
+function pytestStatusOf(word: string): Status {
   if (word === "PASSED" || word === "XPASS") return "passed";
   return word === "SKIPPED" || word === "XFAIL" ? "skipped" : "failed";
 }
 
 const failureSection = /^=+ (?:FAILURES|ERRORS) =+$/u;
-/** A long title has one stroke on each side; a row of single strokes parts two frames. */
-const title = /^_+ (?!_ )(?:ERROR at (?:setup|teardown) of |ERROR collecting )?(\S.*?) _+$/u;
+/** A long title has one underscore on each side. A row of single ones separates two frames. */
+const pytestTitle = /^_+ (?!_ )(?:ERROR at (?:setup|teardown) of |ERROR collecting )?(\S.*?) _+$/u;
 /** What describes a subtest behind the name of its test. */
 const subtestSuffix = /(?<=^[\w.]+) [[(].*$/u;
 const place = /^(\S.*?:\d+): (?:in .*|(\w[\w.]*))?$/u;
@@ -150,18 +162,20 @@ const place = /^(\S.*?:\d+): (?:in .*|(\w[\w.]*))?$/u;
  */
 export const whyPytest: FailureReader = (lines, whole) => {
   const inXml = tracebacksInXml(whole);
-  if (inXml.length > 0) return inXml.map(({ head, lines: own }) => failure(head, told(own)));
+  if (inXml.length > 0)
+    return inXml.map(({ head, lines: own }) => failure(head, condenseTraceback(own)));
   const start = lines.findIndex((line) => failureSection.test(line));
   if (start < 0) return [];
   const named = (line: string): string | null =>
-    title.exec(line)?.[1]?.replace(subtestSuffix, "") ?? null;
+    pytestTitle.exec(line)?.[1]?.replace(subtestSuffix, "") ?? null;
   return parts(lines.slice(start), named, (line) => /^=+ .* =+$|^-+ Captured /u.test(line)).map(
-    ({ head, lines: own }) => failure(head.replace(/(?<=^\w+)\.(?!py$)/u, nested), told(own)),
+    ({ head, lines: own }) =>
+      failure(head.replace(/(?<=^\w+)\.(?!py$)/u, nested), condenseTraceback(own)),
   );
 };
 
 /** The last error with its type, then the places that it came through. */
-function told(own: readonly string[]): readonly string[] {
+function condenseTraceback(own: readonly string[]): readonly string[] {
   const places = own.filter((line) => place.test(line));
   const type = place.exec(places.at(-1) ?? "")?.[2];
   const from = own.findLastIndex(
@@ -177,24 +191,24 @@ function told(own: readonly string[]): readonly string[] {
   return [head, ...rest, ...places];
 }
 
-// § Reads pytest's JUnit XML. It counts subtests without listing them, and lists a test again for
-// each rerun and for an error in its teardown, so the general reader's checks do not fit it.
+// pytest's JUnit XML counts subtests without listing them, and lists a test again for each rerun
+// and for an error in its teardown, so the general reader's checks do not fit it.
 
-const start =
+const xmlStart =
   /<\?xml [^<>]*>(?=<testsuites name="pytest tests">|<testsuites><testsuite name="pytest")/u;
 const entities: Readonly<Record<string, string>> = { lt: "<", gt: ">", amp: "&", quot: '"' };
 
-const plain = (text: string): string =>
+const decodeEntities = (text: string): string =>
   text.replace(/&(lt|gt|amp|quot);/gu, (_, name: string) => entities[name] ?? "");
 
 const attribute = (tag: string, name: string): string =>
-  plain(tag.split(">", 1)[0]?.split(` ${name}="`)[1]?.split('"', 1)[0] ?? "");
+  decodeEntities(tag.split(">", 1)[0]?.split(` ${name}="`)[1]?.split('"', 1)[0] ?? "");
 
 /** pytest escapes every `<` of a text, so each one that is left starts a tag. */
 const documentsIn = (lines: readonly string[]) =>
   lines
     .join("\n")
-    .split(start)
+    .split(xmlStart)
     .slice(1)
     .map((text) => {
       const [body = "", after] = text.split("</testsuites>", 2);
@@ -236,7 +250,7 @@ const tracebacksInXml = (lines: readonly string[]) =>
     .flatMap((one) =>
       [...one.matchAll(/<(?:failure|error)\b[^<>]*>([^<]*)/gu)].map(([, text = ""]) => ({
         head: nameOf(one),
-        lines: shortLines(plainLines(plain(text).replaceAll("#x1B", "\u001b"))),
+        lines: shortLines(plainLines(decodeEntities(text).replaceAll("#x1B", "\u001b"))),
       })),
     );
 
@@ -254,20 +268,20 @@ function nameOf(testcase: string): string {
   return [file, ...parts.slice(depth), ...name.split("::")].join(nested);
 }
 
-// § Reads `python3 -m unittest -v`: a name, what the test prints, its result; then failures and sums.
+// `python3 -m unittest -v` prints each test's name, output and result, then failures and counts.
 
-const summary__unittest = /^Ran (\d+) tests? in [\d.]+s$/u;
+const unittestSummary = /^Ran (\d+) tests? in [\d.]+s$/u;
 const verdict = /^(?:OK|FAILED|NO TESTS RAN)(?: \((.*)\))?$/u;
 /** Above each failure, and above the sums where there is none. */
 const rule = /^(?:={70}|-{70})$/u;
 /** A generated test's name need not be an identifier. */
-const title__unittest = String.raw`([\w.]+|test\S+) \(([\w.]+|[\w.]+\.test\S+)\)`;
-const begun__unittest = new RegExp(String.raw`^${title__unittest}(?: \.\.\. |$)`, "u");
-/** A test begins in the line of one without a result of its own, or of Django's last migration. */
-const within = /(?<= \.\.\. |\w\.\.\.)(?=[\w.]+ \([\w.]+\)(?: \.\.\. |$))/u;
-const results = "ok|FAIL|ERROR|expected failure|unexpected success|skipped ['\"].*['\"]";
-const result = new RegExp(`(?:${results})$`, "u");
-const subtest__unittest = /^ {2}\S.* \.\.\. skipped ['"]/u;
+const unittestTitle = String.raw`([\w.]+|test\S+) \(([\w.]+|[\w.]+\.test\S+)\)`;
+const unittestStart = new RegExp(String.raw`^${unittestTitle}(?: \.\.\. |$)`, "u");
+/** A test's name can start mid-line: after a test without a result, or a migration of Django. */
+const startWithinLine = /(?<= \.\.\. |\w\.\.\.)(?=[\w.]+ \([\w.]+\)(?: \.\.\. |$))/u;
+const unittestWords = "ok|FAIL|ERROR|expected failure|unexpected success|skipped ['\"].*['\"]";
+const unittestResult = new RegExp(`(?:${unittestWords})$`, "u");
+const skippedSubtest = /^ {2}\S.* \.\.\. skipped ['"]/u;
 const fixture = /^(?:setUp|tearDown)(?:Class|Module)$/u;
 
 /** A test, or a fixture of a class, and what was printed from its name up to the next. */
@@ -283,21 +297,21 @@ interface Segment {
  * printed does not. Python 3.12.1 and 3.12.2 do not count tests that are skipped, and up to 3.8
  * fixtures of classes have no name: where those skip or fail, a report is not complete.
  */
-const readRun__unittest: Reader = (lines) => {
-  const sum = onlyMatch(lines, summary__unittest);
+const readUnittestRun: Reader = (lines) => {
+  const sum = onlyMatch(lines, unittestSummary);
   if (!sum) return null;
   const found = collect();
   const listed = failuresIn(lines);
   const counts = { ran: 0, skipped: 0, expected: 0, unexpected: 0 };
   let garbled = false;
   for (const { path, isFixture, lines: own } of segmentsIn(lines)) {
-    const said = own.flatMap((text) => result.exec(text)?.[0] ?? []).at(-1) ?? "";
-    const status = said === "" ? "failed" : statusOf__unittest(said);
+    const said = own.flatMap((text) => unittestResult.exec(text)?.[0] ?? []).at(-1) ?? "";
+    const status = said === "" ? "failed" : unittestStatusOf(said);
     found.add(path, status);
     counts.ran += isFixture ? 0 : 1;
     counts.expected += said === "expected failure" ? 1 : 0;
     counts.unexpected += said === "unexpected success" ? 1 : 0;
-    const skips = own.filter((text) => subtest__unittest.test(text)).length;
+    const skips = own.filter((text) => skippedSubtest.test(text)).length;
     counts.skipped += skips > 0 || !said.startsWith("skipped") ? skips : 1;
     const fails = status === "failed" && said !== "unexpected success";
     garbled ||= fails !== listed.names.has(path.join(nested));
@@ -321,17 +335,17 @@ const readRun__unittest: Reader = (lines) => {
 };
 
 export const readUnittest = eachRun(
-  readRun__unittest,
-  (_, i, lines) => summary__unittest.test(lines[i - 2] ?? ""),
-  begun__unittest,
+  readUnittestRun,
+  (_, i, lines) => unittestSummary.test(lines[i - 2] ?? ""),
+  unittestStart,
 );
 
 /** All above the first rule, cut before each name. */
 function segmentsIn(lines: readonly string[]): readonly Segment[] {
   const end = lines.findIndex((text) => rule.test(text));
   const segments: Segment[] = [];
-  for (const piece of lines.slice(0, end).flatMap((text) => text.split(within))) {
-    const [head, name = "", group = ""] = begun__unittest.exec(piece) ?? [];
+  for (const piece of lines.slice(0, end).flatMap((text) => text.split(startWithinLine))) {
+    const [head, name = "", group = ""] = unittestStart.exec(piece) ?? [];
     if (head === undefined) segments.at(-1)?.lines.push(piece);
     else {
       const lines = [piece.slice(head.length)];
@@ -352,7 +366,7 @@ function failuresIn(lines: readonly string[]) {
   const names = new Set<string>();
   const count = { FAIL: 0, ERROR: 0 };
   for (const [i, text] of lines.entries()) {
-    const [, word, name = "", group = ""] = listing.exec(text) ?? [];
+    const [, word, name = "", group = ""] = unittestFailure.exec(text) ?? [];
     if ((word !== "FAIL" && word !== "ERROR") || !rule.test(lines[i - 1] ?? "")) continue;
     count[word] += 1;
     names.add(unittestPath(name, group).join(nested));
@@ -361,9 +375,9 @@ function failuresIn(lines: readonly string[]) {
 }
 
 /** A failure's title; a subtest is named behind it. */
-const listing = new RegExp(`^(FAIL|ERROR): ${title__unittest}(?: .*)?$`, "u");
+const unittestFailure = new RegExp(`^(FAIL|ERROR): ${unittestTitle}(?: .*)?$`, "u");
 
-function statusOf__unittest(said: string): Status {
+function unittestStatusOf(said: string): Status {
   if (said === "ok") return "passed";
   return said.startsWith("skipped") || said === "expected failure" ? "skipped" : "failed";
 }
@@ -373,7 +387,7 @@ export const whyUnittest: FailureReader = (lines) =>
   parts(
     lines,
     (line) => {
-      const [, , name, group = ""] = listing.exec(line) ?? [];
+      const [, , name, group = ""] = unittestFailure.exec(line) ?? [];
       return name === undefined ? null : unittestPath(name, group).join(nested);
     },
     (line) => /^={70}$|^Std(?:out|err):$|^Ran \d+ tests?\b/u.test(line),

@@ -1,4 +1,7 @@
-// Scripts in Python: each top-level statement and each imported name may fail by itself.
+// Runs Python code for verification: agents' scripts, documented examples, contracts, and varied
+// calls. The programs that do this in the sandbox are in the folder `programs`.
+import { packageText } from "../../core/package-files.ts";
+import { fillTemplate, openPrompts } from "../../core/text/templates.ts";
 import {
   isSameEntry,
   parseStoredPath,
@@ -21,27 +24,22 @@ import {
   type Variation,
 } from "../scripts.ts";
 import { supervised, withFiles } from "../supervisor.ts";
-import { findPip, registries } from "./install.ts";
+import { registries } from "./install.ts";
+
+const prompts = openPrompts("src/languages/python/scripts.yaml");
 
 /** The shell words that start a program of the folder `programs`. */
 const pythonProgram = (name: string): string =>
   `env PYTHONHASHSEED=0 python3 -u .quorum-programs/python/quorum_${name}.py`;
 
-/** The harness for scripts about a Python file. */
+/** In a script, each top-level statement and each imported name may fail by itself. */
 export function pythonHarness(path: Path, tree: Tree): Harness {
   const { root, name } = moduleOf(path, tree);
   const setupExample = `import ${name}`;
   return {
     language: "Python",
     setupExample,
-    instructions: [
-      "The script is Python, in the repository's root. Import the code as its users do:",
-      setupExample,
-      "show() is predefined and prints one row: the value or the exception.",
-      'show(lambda: f("a", 1))',
-      `show.source('x = f("b"); x.add(1); x.size')`,
-      "Names that do not exist yet fail only the rows that use them.",
-    ].join("\n"),
+    instructions: prompts("instructions", { setupExample }),
     job(on, script) {
       const files = { ".quorum-script": script, ".quorum-root": root };
       const job: ProbeJob = supervised(on, files, pythonProgram("script"));
@@ -68,7 +66,7 @@ function rootDepth(parts: readonly string[], paths: ReadonlySet<string>): number
   return source >= 0 ? source + 1 : Math.max(top, 0);
 }
 
-// § Examples in Python: code blocks, and doctests, which Python's own module compares.
+// Examples are code blocks and doctests. Python's own module compares a doctest's results.
 
 const isDoctest = (code: string): boolean => /^\s*>>> /mu.test(code);
 
@@ -91,9 +89,7 @@ export const examples: Examples = {
     const names = `vars(__import__("sys").modules[${module}]).items()`;
     const own = `globals().update((k, v) for k, v in ${names} if k[:2] != "__" and k != "show")`;
     const setup = `${setupExample}\n${own}`;
-    if (isDoctest(example)) {
-      return { script: `${setup}\n${doctests(JSON.stringify(`${example}\n`))}`, stated: [] };
-    }
+    if (isDoctest(example)) return { script: `${setup}\n${doctestScript(example)}`, stated: [] };
     const { script, stated } = withRows(example, (call) => scriptOf("", [call]));
     return { script: `${setup}\n${script}`, stated };
   },
@@ -101,39 +97,17 @@ export const examples: Examples = {
   wrong: /ImportError: cannot import name.*/u,
 };
 
-/** A row for each example. @param text a string literal. */
-const doctests = (text: string): string => `
-def _run_doctests(text, scope):
-    import doctest
-    class Shown(str):
-        __repr__ = str.__str__
-    flags = doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE | doctest.IGNORE_EXCEPTION_DETAIL
-    def run(example):
-        test = doctest.DocTest([example], {}, "example", None, 0, None)
-        test.globs = scope
-        try: doctest.DebugRunner(verbose=False, optionflags=flags).run(test, clear_globs=False)
-        except doctest.UnexpectedException as error: raise error.exc_info[1]
-        except doctest.DocTestFailure as error:
-            return Shown("%s, not %s" % (error.got.strip(), example.want.strip()) if example.want
-                         else "${asStated}")
-        return Shown("${asStated}")
-    for example in doctest.DocTestParser().get_examples(text):
-        if example.options.get(doctest.SKIP): raise SyntaxError("the example is skipped")
-        show(example.source.strip(), lambda: run(example))
-_run_doctests(${text}, dict(globals()))`;
+const doctestRunner = fillTemplate(packageText("src/languages/python/templates/doctests.py"), {
+  asStated,
+}).replace(/^[^]*?(?=\ndef )/u, "");
 
-// § Contracts in Python, as tests of Hypothesis.
+/** A script with one row for each example of a doctest. */
+const doctestScript = (example: string): string =>
+  `${doctestRunner}_run_doctests(${JSON.stringify(`${example}\n`)}, dict(globals()))`;
 
-/** Outside the repository's environment, so that its tests and its versions stay as they are. */
-const folder = 'os.path.expanduser("~/.quorum-hypothesis")';
+// Contracts run as tests of Hypothesis.
 
-/** An older Python gets the last version that supports it. */
-const installer = `import glob, os, sys, sysconfig
-${findPip}
-os.environ.pop("PIP_NO_INDEX", None)
-os.execv(pip[0], [*pip, "install", "--only-binary=:all:", "--no-cache-dir", "--retries=1",
-                  "--disable-pip-version-check", "--target", ${folder}, "hypothesis<=6.150.0"])
-`;
+const installer = packageText("src/languages/python/templates/install_hypothesis.py");
 
 export const properties: PropertyRunner = {
   library: "hypothesis",
@@ -152,14 +126,14 @@ export const properties: PropertyRunner = {
   module: moduleOf,
 };
 
-// § The jobs that record and vary calls in Python. Their programs are in `programs`.
+// The jobs that record the calls of tests, and vary them.
 
 const recordedMark = "@@quorum-python-calls ";
 
 export const variation = {
   record: (tests, change) => ({
     ...tests,
-    tree: withFiles(tests.tree, { ".quorum-change.json": JSON.stringify(describe(change)) }),
+    tree: withFiles(tests.tree, { ".quorum-change.json": JSON.stringify(describeChange(change)) }),
     programs: [...(tests.programs ?? []), "python"],
     command:
       `${pythonProgram("suite")} install; (${tests.command}\n); code=$?; ` +
@@ -174,7 +148,7 @@ export const variation = {
     const added = [...change.head.keys()].filter((path) => !change.base.has(path));
     return {
       tree: withFiles(withBase(tree, change.base), {
-        ".quorum-change.json": JSON.stringify({ ...describe(change), added, limitMs }),
+        ".quorum-change.json": JSON.stringify({ ...describeChange(change), added, limitMs }),
         ".quorum-recorded": JSON.stringify(samples),
       }),
       command: `${pythonProgram("vary")} '${variedMark}'`,
@@ -185,7 +159,7 @@ export const variation = {
 } satisfies Variation;
 
 /** The changed sources, and both texts of every changed Python file, tests included. */
-function describe({ base, head, lines }: Compared) {
+function describeChange({ base, head, lines }: Compared) {
   const sources = [...lines].filter(([path]) => path.endsWith(".py"));
   const texts = [...head]
     .filter(([path, entry]) => path.endsWith(".py") && !isSameEntry(entry, base.get(path)))

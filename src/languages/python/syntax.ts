@@ -1,4 +1,5 @@
-// What Python trees mean for keys, imports, indents and tests.
+// What Python's syntax trees mean: tokens that do not matter, declarations, indentation, places for
+// coverage markers, imports, and the names of tests.
 import {
   anyPath,
   folderOf,
@@ -31,7 +32,7 @@ import {
 import { anyFile, anyProgram } from "../testing.ts";
 
 /** The encoding of the file; all other comments are dropped. */
-const meaningful = /^#.*coding[:=]\s*[-\w.]+/;
+const meaningfulComment = /^#.*coding[:=]\s*[-\w.]+/;
 
 const commaLists = new Set([
   "argument_list",
@@ -45,8 +46,8 @@ const commaLists = new Set([
   "type_parameter",
 ]);
 
-function dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boolean {
-  if (node.type === "comment") return !meaningful.test(text.slice(node.start, node.end));
+function isDropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boolean {
+  if (node.type === "comment") return !meaningfulComment.test(textOf(node, text));
   if (node.type === "line_continuation") return true;
   if (node.named) return false;
   if (node.type === ",") return parent !== null && commaLists.has(parent.type);
@@ -60,7 +61,7 @@ function importKind(node: SyntaxNode): string | null {
     : null;
 }
 
-/** Behind the hashbang, the comments that open the file, the docstring and `__future__`. */
+/** Where the hashbang, the opening comments, the docstring and the `__future__` imports end. */
 function headEnd(root: SyntaxNode, text: string): number {
   let end = 0;
   for (const [n, node] of root.children.entries()) {
@@ -76,7 +77,7 @@ function headEnd(root: SyntaxNode, text: string): number {
 }
 
 export const rules: Rules = {
-  dropped,
+  dropped: isDropped,
   verbatim: new Set(["string"]),
   importKind,
   headEnd,
@@ -91,7 +92,7 @@ export const rules: Rules = {
   testNames,
 };
 
-// § Declarations of Python: functions, classes, assigned names; also inside `if` and `try`.
+// Declarations are functions, classes and assigned names, also inside `if` and `try`.
 
 const branches = new Set([
   "block",
@@ -105,17 +106,17 @@ const branches = new Set([
 
 export const declarations: Declaring = {
   decorator: "decorator",
-  top: (root, text) => listed(root, text, false),
-  members: ({ body }, text) => (body ? listed(body, text, true) : []),
+  top: (root, text) => declarationsIn(root, text, false),
+  members: ({ body }, text) => (body ? declarationsIn(body, text, true) : []),
 };
 
 /** @param owner a file, class or branch; comments at its top stand before its body. */
-function listed(owner: SyntaxNode, text: string, member: boolean): readonly Declared[] {
+function declarationsIn(owner: SyntaxNode, text: string, member: boolean): readonly Declared[] {
   const among = owner.children.flatMap((child) =>
     child.field === "body" ? child.children : child,
   );
   return among.flatMap((node): readonly Declared[] => {
-    if (branches.has(node.type)) return listed(node, text, member);
+    if (branches.has(node.type)) return declarationsIn(node, text, member);
     const declared = fromStatement(node, text, member);
     return declared === null ? [] : [{ ...declared, among }];
   });
@@ -151,30 +152,18 @@ function fromAssignment(node: SyntaxNode, text: string): Declared | null {
   return { ...place, name, kind: "variable", bodyStart, body: null };
 }
 
-// § Which modules the imports of Python name.
-
-const statement__imports =
-  /^[ \t]{0,80}(?:from|import) (?:[^(\n\\]|\\\n){1,2000}(?:\([^)]{0,20000})?/gmu;
-
-/** Every name in an import, since `from a import b` may mean a module `b`. Needs no parser. */
-export const importsIn = (text: string): readonly string[] => [
-  ...(text.match(statement__imports) ?? []).flatMap((one) => one.match(/\w+/gu) ?? []),
-  ...(/import_module|__import__|pkgutil|spec_from_file|runpy/u.test(text) ? [anyFile] : []),
-  ...(/subprocess|pytester/u.test(text) ? [anyProgram] : []),
-];
-
-// § Checks Python's indentation rules, which the grammar does not enforce.
+// Checks Python's indentation rules, which the grammar does not enforce.
 
 /**
  * One sentence per line that stands deeper or less deep than its block allows, at most the first
- * ten. Source: Python reference, §2.1.8.
+ * ten. Source: Python reference, section 2.1.8.
  */
 export function indentationErrors(root: SyntaxNode, text: string): readonly string[] {
   const errors: string[] = [];
   const levels = [0];
   let opens = false;
   let last = 1;
-  for (const { line, indent, opener } of logicalLines(masked(root, text))) {
+  for (const { line, indent, opener } of logicalLines(maskStringsAndComments(root, text))) {
     last = line;
     const top = levels.at(-1) ?? 0;
     if (opens && indent <= top) errors.push(`line ${line}: an indented block is missing`);
@@ -192,13 +181,13 @@ export function indentationErrors(root: SyntaxNode, text: string): readonly stri
 }
 
 /** The text with its comments blank and its strings as one word without line ends. */
-function masked(root: SyntaxNode, text: string): string {
+function maskStringsAndComments(root: SyntaxNode, text: string): string {
   let out = "";
   let at = 0;
   const walk = (node: SyntaxNode): void => {
     if (node.type !== "string" && node.type !== "comment") return node.children.forEach(walk);
     if (node.start < at) return;
-    const inside = text.slice(node.start, node.end);
+    const inside = textOf(node, text);
     const cover = node.type === "string" ? "s" : " ";
     // A line end inside a string is counted, but ends no line.
     out += text.slice(at, node.start) + inside.replace(/[^\n]/g, cover).replaceAll("\n", "\f");
@@ -227,7 +216,7 @@ function* logicalLines(text: string): Generator<LogicalLine> {
     number += 1 + (written.match(/\f/g)?.length ?? 0);
     const code = written.replaceAll("\f", "s");
     if (open === null && code.trim() === "") continue;
-    open ??= { line, indent: columns(code), code: "" };
+    open ??= { line, indent: indentOf(code), code: "" };
     open.code += code;
     for (const char of code) {
       if ("([{".includes(char)) depth += 1;
@@ -243,7 +232,7 @@ function* logicalLines(text: string): Generator<LogicalLine> {
   }
 }
 
-function columns(line: string): number {
+function indentOf(line: string): number {
   let column = 0;
   for (const char of line) {
     if (char === " ") column += 1;
@@ -253,7 +242,7 @@ function columns(line: string): number {
   return column;
 }
 
-// § Markers of coverage in Python. No statement may precede a compound one on its line, so those are
+// Where coverage markers go. No statement may precede a compound one on its line, so those are
 // marked in their condition or their body.
 
 const expression = { before: "(@ or (", after: "))" };
@@ -265,7 +254,7 @@ function isInert({ node }: Place): boolean {
   return /string$|^ellipsis$/u.test(part?.type ?? "");
 }
 
-/** Tests often replace `open` and the members of `os`, but not this module below them. */
+/** Tests often mock `open` and the members of `os`, but not this module, on which `os` builds. */
 const posix = '__import__("posix")';
 
 export const marking: Marking = {
@@ -292,7 +281,17 @@ export const marking: Marking = {
     `quorum${id}=${posix}.close(${posix}.open("${file}", ${posix}.O_CREAT))))`,
 };
 
-// § Finds and resolves the imports of Python.
+// Finds and resolves the imports of Python.
+
+const importStatement =
+  /^[ \t]{0,80}(?:from|import) (?:[^(\n\\]|\\\n){1,2000}(?:\([^)]{0,20000})?/gmu;
+
+/** Every name in an import, since `from a import b` may mean a module `b`. Needs no parser. */
+export const importsIn = (text: string): readonly string[] => [
+  ...(text.match(importStatement) ?? []).flatMap((one) => one.match(/\w+/gu) ?? []),
+  ...(/import_module|__import__|pkgutil|spec_from_file|runpy/u.test(text) ? [anyFile] : []),
+  ...(/subprocess|pytester/u.test(text) ? [anyProgram] : []),
+];
 
 export const modules: Modules = {
   namedBy(node, text) {
@@ -306,7 +305,7 @@ export const modules: Modules = {
   },
   optionalIn: (node) => (node.type === "try_statement" ? "all" : null),
   packageOf: ({ name, relative }) => (relative ? null : (name.split(".")[0] ?? name)),
-  resolve,
+  resolve: checkImport,
 };
 
 /** What a manifest calls packages whose modules have another name. */
@@ -339,8 +338,8 @@ const pythonManifests = new RegExp(
     "Pipfile(?:\\.lock)?|environment.*\\.ya?ml|(?:poetry|uv|pdm)\\.lock|tox\\.ini|noxfile\\.py)$",
 );
 
-function resolve({ name, relative }: Named, place: ImportPlace): Found {
-  if (relative) return besidePython(name, place);
+function checkImport({ name, relative }: Named, place: ImportPlace): Found {
+  if (relative) return checkRelativeImport(name, place);
   const top = name.split(".")[0] ?? name;
   if (standardLibrary.has(top)) return true;
   const own = (path: string): boolean =>
@@ -352,7 +351,7 @@ function resolve({ name, relative }: Named, place: ImportPlace): Found {
   return manifests.some((text) => text.includes(called));
 }
 
-function besidePython(name: string, place: ImportPlace): Found {
+function checkRelativeImport(name: string, place: ImportPlace): Found {
   const dots = /^\.+/.exec(name)?.[0].length ?? 0;
   const folder = joined(folderOf(place.path), "../".repeat(dots - 1));
   if (folder === null) return false;
@@ -363,7 +362,7 @@ function besidePython(name: string, place: ImportPlace): Found {
   return anyPath(place, (path) => path.startsWith(`${target}/`) || path.startsWith(`${target}.`));
 }
 
-/** Top level names; ones that newer versions took away are kept. */
+/** The top-level modules of Python, including those that newer versions have removed. */
 const standardLibrary = wordSet([
   "__future__ __main__ _thread abc aifc annotationlib antigravity argparse array ast asynchat",
   "asyncio asyncore atexit audioop base64 bdb binascii bisect builtins bz2 cProfile calendar cgi",
@@ -387,7 +386,7 @@ const standardLibrary = wordSet([
   "zipimport zlib zoneinfo",
 ]);
 
-// § The tests of a Python file as pytest names them: `test_a`, `TestB > test_c`.
+// The tests of a Python file as pytest names them: `test_a`, `TestB > test_c`.
 
 /** Functions `test…` of the top level and of classes `Test…` or subclasses of a `TestCase`. */
 function testNames({ root, text }: SyntaxTree): readonly string[] {
@@ -396,7 +395,7 @@ function testNames({ root, text }: SyntaxTree): readonly string[] {
     for (const node of partsOf(body)) {
       const inner = childAt(node, "definition") ?? node;
       const name = childAt(inner, "name");
-      const shown = name ? text.slice(name.start, name.end) : "";
+      const shown = textOf(name, text);
       const block = childAt(inner, "body");
       if (inner.type === "function_definition" && shown.startsWith("test")) {
         found.push([...above, shown].join(" > "));
@@ -412,8 +411,5 @@ function testNames({ root, text }: SyntaxTree): readonly string[] {
 
 function isSuite(node: SyntaxNode, name: string, text: string): boolean {
   const bases = childAt(node, "superclasses");
-  return (
-    name.startsWith("Test") ||
-    (bases ? /TestCase\b/.test(text.slice(bases.start, bases.end)) : false)
-  );
+  return name.startsWith("Test") || /TestCase\b/.test(textOf(bases, text));
 }

@@ -65,7 +65,7 @@ export function testCandidates(tree: Tree, hints: readonly Found[]): readonly Te
     ...(hasFile(tree, "manage.py")
       ? candidate("runner settings", "manage.py", ["manage.py", "test"])
       : []),
-    ...(pytest === undefined ? discoveries(tree) : []).flatMap((words) =>
+    ...(pytest === undefined ? discoveryArguments(tree) : []).flatMap((words) =>
       candidate("runner settings", "the test files", ["unittest", ...words]),
     ),
     ...hints.flatMap(({ command, source }) => candidate("hint", source, wordsOf(command))),
@@ -74,7 +74,7 @@ export function testCandidates(tree: Tree, hints: readonly Found[]): readonly Te
 }
 
 /** unittest does not look into folders that are not packages. */
-function discoveries(tree: Tree): readonly (readonly string[])[] {
+function discoveryArguments(tree: Tree): readonly (readonly string[])[] {
   const files = testFilesOf(tree);
   if (files.length === 0) return [];
   const pattern = files.every((path) => /(?:^|\/)test[^/]*$/.test(path)) ? [] : ["-p", "*test*.py"];
@@ -114,14 +114,16 @@ function callOf(words: readonly string[], options: readonly string[]): string | 
   return ["python3 -m pytest", ...rest, ...options, report].join(" ");
 }
 
-const unwanted =
+const unwantedOption =
   /^(?:-[vqx]+$|--(?:verbose|quiet|exitfirst|failfast|no-cov|cov-branch|cov-append))/;
 const unwantedWithValue = /^(?:-n|--(?:cov|junit|maxfail|numprocesses|dist|durations))/;
 
 /** Leaves out options for reports and parallel runs, and those whose value is not known. */
 function argumentsOf(words: readonly string[]): readonly string[] {
   const end = words.findIndex((word) => /^(?:[|&;<#]|\d?>|\$\{\{)/.test(word));
-  const known = words.slice(0, end < 0 ? undefined : end).filter((word) => !unwanted.test(word));
+  const known = words
+    .slice(0, end < 0 ? undefined : end)
+    .filter((word) => !unwantedOption.test(word));
   const isUnknown = (word = "") => /[{}$]/.test(word);
   const hasValue = (i: number) =>
     /^(?:-\w|--[\w-]+)$/.test(known[i] ?? "") && /^[^-]/.test(known[i + 1] ?? "");

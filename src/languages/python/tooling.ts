@@ -1,4 +1,5 @@
-// How Python repositories are installed and tested.
+// The tools of Python repositories: how they are installed and tested, how a package is added, and
+// how a new project starts.
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
 import { field, hasFile, readText, readToml, shellWord, stringsOf } from "../manifests.ts";
@@ -23,8 +24,7 @@ export const tooling: Tooling = {
   testCandidates: (tree, hints) => (usesPython(tree) ? testCandidates(tree, hints) : []),
 };
 
-// § Adds a package with uv or Poetry, or to a requirements file.
-
+/** Adds a package with uv or Poetry, or to a requirements file. */
 export const packaging: Packaging = {
   manifests: /(?:^|\/)pyproject\.toml$|requirements(?:[-_./]\w+)?\.txt$/u,
   names: /^[\w.-]+$/u,
@@ -34,12 +34,17 @@ export const packaging: Packaging = {
     const foreign = ["Pipfile.lock", "pdm.lock", "pylock.toml"].find((one) => hasFile(tree, one));
     if (foreign) return no(`Quorum cannot update ${foreign}, so a person has to add packages`);
     const lock = ["uv.lock", "poetry.lock"].find((one) => hasFile(tree, one));
-    if (wanted.manifest.endsWith(".toml")) return toProject(tree, wanted, lock);
-    return lock ? no(`packages come from ${lock}; name pyproject.toml`) : toList(tree, wanted);
+    if (wanted.manifest.endsWith(".toml")) return addToProject(tree, wanted, lock);
+    return lock
+      ? no(`packages come from ${lock}; name pyproject.toml`)
+      : addToRequirements(tree, wanted);
   },
 };
 
-function toList(tree: Tree, { name, version, manifest }: Package): Result<Addition, string> {
+function addToRequirements(
+  tree: Tree,
+  { name, version, manifest }: Package,
+): Result<Addition, string> {
   const text = readText(tree, manifest) ?? "";
   if (/--hash=|^#.*(?:generated|pip.compile)/imu.test(text)) {
     return no(`${manifest} is generated, so a person has to add packages`);
@@ -52,12 +57,12 @@ function toList(tree: Tree, { name, version, manifest }: Package): Result<Additi
   return ok({ text: `${text.replace(/(?<=.)$/u, "\n")}${name}${pin}\n` });
 }
 
-/** A local run uses the checkout's own environment, which has no package manager. */
-const provided = (program: string): string =>
+/** Starts a package manager, installing it if need be: a local checkout's environment has none. */
+const managerCommand = (program: string): string =>
   `PATH=$PATH:/tmp/manager/bin && { command -v ${program} || { python3 -m venv /tmp/manager && ` +
   `/tmp/manager/bin/pip install -q --only-binary=:all: ${program}; }; } && ${program}`;
 
-function toProject(tree: Tree, wanted: Package, lock?: string): Result<Addition, string> {
+function addToProject(tree: Tree, wanted: Package, lock?: string): Result<Addition, string> {
   const { name, version, dev, manifest } = wanted;
   const [folder, project] = [folderOf(wanted), readToml(tree, manifest)];
   if (folder !== "" && lock !== "uv.lock") return no(`tests do not use ${manifest}`);
@@ -67,7 +72,7 @@ function toProject(tree: Tree, wanted: Package, lock?: string): Result<Addition,
   const rest = { registries, lockfiles: lock ? [lock] : [] };
   if (lock ? lock === "poetry.lock" : field(project, "tool", "poetry", "dependencies")) {
     const group = dev ? (option("--group", "tool", "poetry", "group") ?? " --group dev") : "";
-    return ok({ ...rest, command: `${provided("poetry")} add --lock -n${group} ${spec}` });
+    return ok({ ...rest, command: `${managerCommand("poetry")} add --lock -n${group} ${spec}` });
   }
   const table = field(project, "project");
   if (!table || stringsOf(field(table, "dynamic")).includes("dependencies")) {
@@ -79,10 +84,8 @@ function toProject(tree: Tree, wanted: Package, lock?: string): Result<Addition,
     " --dev";
   const how = lock ? `--no-sync --no-build-package ${name}` : "--frozen";
   const add = `add --directory ${shellWord(`./${folder}`)} --python python3 ${how}`;
-  return ok({ ...rest, command: `${provided("uv")} ${add}${dev ? group : ""} ${spec}` });
+  return ok({ ...rest, command: `${managerCommand("uv")} ${add}${dev ? group : ""} ${spec}` });
 }
-
-// § A new Python package.
 
 const moduleOf = (name: string): string => name.replaceAll("-", "_");
 
