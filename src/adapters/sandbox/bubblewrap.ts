@@ -1,4 +1,5 @@
-// The exact command that isolates one run: real uid dropped, limits set, then bubblewrap.
+// The exact command that isolates one job: it drops the real uid, sets limits, and starts
+// bubblewrap. Also chooses the uids, and finds the open files that a job must not inherit.
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import type { Mount, Outside, Provision } from "./provision.ts";
 
@@ -101,8 +102,8 @@ export function options(
   ].flat();
 }
 
-/** Run by the shell inside: nothing generated has run before the word $1 is printed. */
-const inside = ({ copies }: Storage, { shell, start, stop }: Script): string =>
+/** The script of the shell inside. It prints the mark, $1, before any generated code runs. */
+const insideScript = ({ copies }: Storage, { shell, start, stop }: Script): string =>
   [
     "exec 2>&1",
     ...copies.map(
@@ -162,7 +163,7 @@ export function isolated(
     "--",
     "/bin/sh",
     "-c",
-    inside(storage, job),
+    insideScript(storage, job),
     "sh",
     job.mark,
     job.setup,
@@ -170,11 +171,9 @@ export function isolated(
   ];
 }
 
-// § Which open files of this process a child would inherit beside the standard three.
-
 const closeOnExec = 0o2000000;
 
-/** @returns descriptors above 2 without close-on-exec; a child sees what they are open on. */
+/** The open files that a child would inherit beside the standard three. */
 export function inheritedDescriptors(): readonly number[] {
   return readdirSync("/proc/self/fdinfo").flatMap((name) => {
     const descriptor = Number(name);
@@ -182,7 +181,7 @@ export function inheritedDescriptors(): readonly number[] {
   });
 }
 
-/** Flags of an open descriptor; closed in the meantime counts as close-on-exec. */
+/** A descriptor that was closed in the meantime counts as close-on-exec. */
 function flagsOf(name: string): number {
   try {
     const info = readFileSync(`/proc/self/fdinfo/${name}`, "utf8");
@@ -192,7 +191,7 @@ function flagsOf(name: string): number {
   }
 }
 
-// § The host uid of each slot: never 0, and distinct so that resource limits are not shared.
+// Each slot has a uid on the host: never 0, and distinct so that resource limits are not shared.
 
 /** Ids that neither distributions nor systemd hand out: 60578 to 61183. */
 const firstId = 60_600;
@@ -203,9 +202,9 @@ const families = 72;
 
 export const slotsMax = idsEach;
 
-let opened = 0;
+let sandboxesOpened = 0;
 
-/** One uid per place and one gid for all; null when this process is not root and keeps its own. */
+/** One uid per slot and one gid for all; null when this process is not root and keeps its own. */
 export interface Identities {
   /** Owns the layers, and runs the jobs that use or make one. */
   readonly owner: Outside;
@@ -215,8 +214,8 @@ export interface Identities {
 /** Different for every sandbox of this process, and most likely for other processes' too. */
 export function newIdentities(): Identities {
   if (process.getuid?.() !== 0) return { owner: null, outside: () => null };
-  const family = (process.pid + opened) % families;
-  opened += 1;
+  const family = (process.pid + sandboxesOpened) % families;
+  sandboxesOpened += 1;
   const first = firstId + family * idsEach;
   return { owner, outside: (slot) => ({ uid: first + slot, gid: owner.gid }) };
 }

@@ -31,7 +31,7 @@ interface Access {
   readonly signal: JobSignal | undefined;
 }
 
-/** A package that was missing may appear, so a lasting failure is not remembered for longer. */
+/** A missing package may be published later, so even a lasting failure is forgotten after this. */
 const failureLifeMs = 10 * 60_000;
 /** The index is large, and is read only for an environment that is not in the cache. */
 const indexLifeMs = 7 * 24 * 60 * 60_000;
@@ -40,7 +40,7 @@ const searchResult = z.object({
   result: z.object({ pkgs: z.array(z.object({ version: z.string() })) }),
 });
 
-const withoutClient =
+const micromambaMissing =
   "conda-forge is not used, because micromamba is not on PATH. Install micromamba 2.9 or newer " +
   "(https://mamba.readthedocs.io); in a workflow, add the step " +
   "`uses: mamba-org/setup-micromamba@v2`.";
@@ -74,7 +74,7 @@ export function routesToChannel(
   if (settings.micromamba === "off") {
     return refuse("conda-forge is not used, because QUORUM_MICROMAMBA is off.");
   }
-  if (settings.micromamba === "") return refuse(withoutClient);
+  if (settings.micromamba === "") return refuse(micromambaMissing);
   const { channel } = micromamba;
   const routes = routesFor(settings.registries, id, settings.allowsPublic ? [channel] : []);
   if (resolve(routes, new URL(`${channel}noarch/`)) !== null) return ok(routes);

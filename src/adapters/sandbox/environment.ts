@@ -1,4 +1,5 @@
-// The variables that a command inside sees: a fixed few, and what the job adds after a check.
+// What a command in the sandbox learns about its machine: its variables, and an /etc without the
+// host's credentials.
 import {
   chmodSync,
   existsSync,
@@ -14,7 +15,7 @@ import { makeFolders } from "./folders.ts";
 import type { Mount } from "./provision.ts";
 import { resolved } from "./refusal.ts";
 
-const secretive = /TOKEN|SECRET|KEY|PASS|CREDENTIAL|AUTH|PRIVATE/iu;
+const secretName = /TOKEN|SECRET|KEY|PASS|CREDENTIAL|AUTH|PRIVATE/iu;
 const valueLengthMax = 1024;
 
 /** What every command gets. `home` and `temporary` are folders that it may write. */
@@ -37,7 +38,7 @@ export function refusedVariable(env: Readonly<Record<string, string>>): string |
       return `${JSON.stringify(name)} is not a valid variable name.`;
     }
     if (reservedVariable.test(name)) return `The variable ${name} is set by the sandbox itself.`;
-    if (secretive.test(name)) return `The variable ${name} could hold a secret.`;
+    if (secretName.test(name)) return `The variable ${name} could hold a secret.`;
     if (value.length > valueLengthMax || value.includes("\0")) {
       return `The value of ${name} has a zero byte or more than ${valueLengthMax} characters.`;
     }
@@ -45,9 +46,9 @@ export function refusedVariable(env: Readonly<Record<string, string>>): string |
   return null;
 }
 
-// § The /etc of the inside: the settings that toolchains need to start, without credentials.
+// /etc holds only the settings that toolchains need to start.
 
-const own = {
+const ownFiles = {
   passwd: "user:x:1000:1000:user:/home/u:/bin/sh\n",
   group: "user:x:1000:\n",
   // Java and many Django settings look up the machine's own name.
@@ -56,7 +57,7 @@ const own = {
   "maven/settings.xml": "<settings/>\n",
 } as const;
 
-const copied = [
+const copiedPatterns = [
   "{ld.so.cache,os-release,debian_version,mime.types,protocols,services,fonts/fonts.conf}",
   "{java*,crypto-policies/back-ends/java.config,m2.conf,maven/m2.conf,maven/logging}",
   "{php.ini,php.d,php/php.ini,php/conf.d,php/*/cli,ocamlfind.conf}",
@@ -68,7 +69,7 @@ const settingsName = /\.(?:ini|properties|conf|cfg)$/u;
 const privateLine = /^[^=]*(?:passw|_pw|secret|token|licen[cs]e|key|auth|dsn)[^=]*=|:\/\/\S*[@?]/iu;
 
 /** Package managers installed below /usr, which jobs see, keep their credentials in these. */
-const hidden = [
+const hiddenPatterns = [
   "{,local/}{etc/npmrc,etc/yarnrc,etc/gemrc,etc/gitconfig,etc/pip.conf,pip.conf}",
   "local/{cargo/credentials,cargo/credentials.toml,cargo/config.toml,bundle/config}",
   "local/share/{.npmrc,.yarnrc}",
@@ -96,12 +97,12 @@ export function writeEtc(folder: string, root = "/"): readonly Mount[] {
     const content = readFileSync(from);
     write(name, settingsName.test(name) ? withoutSecrets(content.toString()) : content);
   };
-  for (const name of globSync(copied, { cwd: join(root, "etc") })) copy(name);
-  for (const [name, text] of Object.entries(own)) write(name, text);
+  for (const name of globSync(copiedPatterns, { cwd: join(root, "etc") })) copy(name);
+  for (const [name, text] of Object.entries(ownFiles)) write(name, text);
   // /etc is read-only inside, so the folders that mounts cover must exist beforehand.
   for (const name of ["alternatives", "chromium.d"]) makeFolders(folder, name);
   const usr = join(root, "usr");
-  const covers = globSync(hidden, { cwd: usr })
+  const covers = globSync(hiddenPatterns, { cwd: usr })
     .flatMap((name) => resolved(join(usr, name)) ?? [])
     .filter((at) => at.startsWith(`${usr}/`) && (statSync(dirname(at)).mode & 0o005) === 0o005)
     .map((at) => ({

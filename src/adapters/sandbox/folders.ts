@@ -1,4 +1,4 @@
-// Operations on whole folders whose contents are untrusted: no link is followed.
+// Walks, mirrors, measures and removes folders whose contents are untrusted. No link is followed.
 import { execFile, spawnSync } from "node:child_process";
 import {
   chmodSync,
@@ -18,7 +18,7 @@ import { dirname, join } from "node:path";
 import { setImmediate as breathe } from "node:timers/promises";
 import type { Outside } from "./provision.ts";
 
-const entriesAtOnce = 500;
+const walkedAtOnce = 500;
 const pageBytes = 4096;
 
 /** Paths are bytes, because a name need not be valid UTF-8. */
@@ -32,7 +32,7 @@ export async function walk(top: string, visit: (path: Buffer) => void): Promise<
       if (entry.isDirectory()) open.push(path);
       else visit(path);
       entries += 1;
-      if (entries % entriesAtOnce === 0) await breathe();
+      if (entries % walkedAtOnce === 0) await breathe();
     }
   }
 }
@@ -58,9 +58,10 @@ export async function sizeMb(folders: readonly string[]): Promise<number> {
   return Math.ceil((pages * pageBytes) / 1024 / 1024);
 }
 
-// § Makes the host's files readable for jobs, by hard links or copies. The originals never change.
+// A mirror makes the host's files readable for jobs, by hard links or copies. The originals never
+// change.
 
-const entriesAtOnce__mirror = 200;
+const mirroredAtOnce = 200;
 
 interface Mirroring {
   /** Whether a relative path is left out. */
@@ -87,7 +88,7 @@ export async function mirror(from: string, to: string, how: Mirroring = {}): Pro
       } else if (entry.isFile()) linkOrCopy(old, made, mayLink);
       else if (entry.isSymbolicLink()) symlinkSync(retarget(readlinkSync(old)), made);
       entries += 1;
-      if (entries % entriesAtOnce__mirror === 0) await breathe();
+      if (entries % mirroredAtOnce === 0) await breathe();
     }
   }
 }
@@ -119,39 +120,39 @@ export function linkOrCopy(from: string, to: string, mayLink?: Mirroring["mayLin
   chmodSync(to, (mode & 0o100) === 0 ? 0o644 : 0o755);
 }
 
-// § File operations on what an install wrote. None of them follows a link.
+// Operations on what an install or a command wrote.
 
 const env = { PATH: "/usr/bin:/bin" };
 
 /** Coreutils handle any depth, any name, and folders that change meanwhile; node:fs does not. */
-const coreutil = (program: string, ...args: string[]): Promise<string> =>
+const runCoreutil = (program: string, ...args: string[]): Promise<string> =>
   new Promise((resolve) => {
     execFile(program, args, { env }, (_, output) => resolve(output));
   });
 
 /** Disk usage of all that can be read. */
 export const bytesIn = async (folder: string): Promise<number> =>
-  (Number.parseInt(await coreutil("du", "-sk", "--", folder), 10) || 0) * 1024;
+  (Number.parseInt(await runCoreutil("du", "-sk", "--", folder), 10) || 0) * 1024;
 
 /** The number of files and folders that can be read. */
 export const entriesIn = async (folder: string): Promise<number> =>
-  Number.parseInt(await coreutil("du", "-s", "--inodes", "--", folder), 10) || 0;
+  Number.parseInt(await runCoreutil("du", "-s", "--inodes", "--", folder), 10) || 0;
 
 /** Makes every folder readable, and changes no file. Nothing may write meanwhile. */
 export async function revealFolders(folder: string): Promise<void> {
   const closed = ["-type", "d", "!", "-perm", "-500"];
-  await coreutil("find", folder, ...closed, "-exec", "chmod", "u+rx", "{}", ";");
+  await runCoreutil("find", folder, ...closed, "-exec", "chmod", "u+rx", "{}", ";");
 }
 
 /** Package managers leave read-only folders. The path itself must not be a link. */
 export async function makeWritable(folder: string): Promise<void> {
-  await coreutil("chmod", "-fR", "u+rwX", "--", folder);
+  await runCoreutil("chmod", "-fR", "u+rwX", "--", folder);
 }
 
 /** The path itself must not be a link. */
 export async function removeFolder(folder: string): Promise<void> {
   await makeWritable(folder);
-  await coreutil("rm", "-rf", "--", folder);
+  await runCoreutil("rm", "-rf", "--", folder);
 }
 
 /** The same for a caller that cannot wait. */

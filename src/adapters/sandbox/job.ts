@@ -1,4 +1,4 @@
-// Runs one job: writes its tree, builds its command, and reads its outcome.
+// Runs one job within its limits: writes its tree, builds its command, and reads its outcome.
 import { randomBytes } from "node:crypto";
 import { chmodSync, closeSync, mkdirSync, openSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -27,6 +27,35 @@ import type { SandboxRefusal } from "./refusal.ts";
 import { copied, kept, overlaid, persistent } from "./storage.ts";
 import { aborted, awaitNamespaceEnd, supervise, type Ended } from "./supervise.ts";
 import { ageFiles, writeTree } from "./write-tree.ts";
+
+/** How much memory and space one job gets. */
+export interface Limits {
+  /** Memory of a job's processes in MiB. */
+  readonly memoryMaxMb: number;
+  /** MiB that a job may add to its tree; HOME and /tmp get half as much each. Held in memory. */
+  readonly spaceMaxMb: number;
+}
+
+const defaultMaxMb = 4096;
+const settingMinMb = 64;
+
+/** @returns the operator's limits, or defaults that fit this machine; or which setting is wrong. */
+export function limitsOf(env: NodeJS.ProcessEnv): Result<Limits, SandboxRefusal> {
+  const totalMb = Math.min(totalmem(), process.constrainedMemory() || Infinity) / 1024 / 1024;
+  const read = (name: string, share: number): Result<number, SandboxRefusal> => {
+    const text = env[name]?.trim() ?? "";
+    if (text === "") return ok(Math.min(defaultMaxMb, Math.floor(totalMb * share)));
+    if (/^\d{1,7}$/u.test(text) && Number(text) >= settingMinMb) return ok(Number(text));
+    return no({
+      because: `${name} is ${JSON.stringify(text)}, which is not a valid limit.`,
+      remedy: `Set it to a whole number of MiB, ${settingMinMb} or more.`,
+    });
+  };
+  const memory = read("QUORUM_SANDBOX_MEMORY_MB", 1 / 2);
+  if (!memory.ok) return memory;
+  const space = read("QUORUM_SANDBOX_SPACE_MB", 1 / 4);
+  return space.ok ? ok({ memoryMaxMb: memory.value, spaceMaxMb: space.value }) : space;
+}
 
 /** What all jobs of a sandbox share. */
 export interface Machine {
@@ -170,7 +199,7 @@ function launch(
   return ending;
 }
 
-/** A limit counts first; then only a run that printed our mark and reported its exit code. */
+/** A reached limit decides. Otherwise a job has finished only with its mark and an exit code. */
 function outcomeOf(ended: Ended, mark: string, { servers }: Provision): SandboxOutcome {
   const { limit, ms } = ended;
   const started = ended.output.startsWith(`${mark}\n`);
@@ -186,34 +215,4 @@ function outcomeOf(ended: Ended, mark: string, { servers }: Provision): SandboxO
     return unavailable("The sandbox was terminated before its command finished.");
   }
   return { kind: "finished", code: Number(code), output, ms };
-}
-
-// § How much memory and space one job gets.
-
-export interface Limits {
-  /** Memory of a job's processes in MiB. */
-  readonly memoryMaxMb: number;
-  /** MiB that a job may add to its tree; HOME and /tmp get half as much each. Held in memory. */
-  readonly spaceMaxMb: number;
-}
-
-const defaultMaxMb = 4096;
-const settingMinMb = 64;
-
-/** @returns the operator's limits, or defaults that fit this machine; or which setting is wrong. */
-export function limitsOf(env: NodeJS.ProcessEnv): Result<Limits, SandboxRefusal> {
-  const totalMb = Math.min(totalmem(), process.constrainedMemory() || Infinity) / 1024 / 1024;
-  const read = (name: string, share: number): Result<number, SandboxRefusal> => {
-    const text = env[name]?.trim() ?? "";
-    if (text === "") return ok(Math.min(defaultMaxMb, Math.floor(totalMb * share)));
-    if (/^\d{1,7}$/u.test(text) && Number(text) >= settingMinMb) return ok(Number(text));
-    return no({
-      because: `${name} is ${JSON.stringify(text)}, which is not a valid limit.`,
-      remedy: `Set it to a whole number of MiB, ${settingMinMb} or more.`,
-    });
-  };
-  const memory = read("QUORUM_SANDBOX_MEMORY_MB", 1 / 2);
-  if (!memory.ok) return memory;
-  const space = read("QUORUM_SANDBOX_SPACE_MB", 1 / 4);
-  return space.ok ? ok({ memoryMaxMb: memory.value, spaceMaxMb: space.value }) : space;
 }

@@ -1,4 +1,5 @@
-// The commands that use micromamba. Each runs in a sandbox, as an install does.
+// The commands that use micromamba, and the specs of packages that they accept. Each command runs
+// in a sandbox, as an install does.
 import semver from "semver";
 import type { Brand } from "../../core/kernel.ts";
 import { shellWord } from "../../languages/manifests.ts";
@@ -62,7 +63,7 @@ export function createCommand(prefix: string, specs: readonly Spec[], isAlone: b
   return `${create} && chmod -R a+rX ${results.environment}`;
 }
 
-// § Which packages and versions are asked of conda-forge. Other text never reaches micromamba.
+// Only text that was parsed as a spec reaches micromamba.
 
 /** One package, with the versions that will do. It names no channel, address, file or option. */
 export type Spec = Brand<string, "Spec">;

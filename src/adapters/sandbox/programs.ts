@@ -1,4 +1,5 @@
-// Supplies each language's programs, which run beside a repository's code in the sandbox.
+// Adds to a job what runs beside the repository's code: a language's programs, and the library for
+// property tests.
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire, stripTypeScriptTypes } from "node:module";
 import { dirname, join } from "node:path";
@@ -9,7 +10,7 @@ import { supported } from "../../languages/table.ts";
 import type { Install } from "../../languages/tooling.ts";
 import type { Provision } from "./provision.ts";
 
-const folders = new Map<string, readonly (readonly [path: string, text: string])[]>();
+const programsByLanguage = new Map<string, readonly (readonly [path: string, text: string])[]>();
 
 /** A `.cts` file becomes a `.cjs` file, because the repository's Node may not read types. */
 function readPrograms(name: string) {
@@ -38,13 +39,13 @@ function withoutTypes(text: string): string {
 /** They are added here, so that they never travel to another worker. */
 export function withPrograms(job: SandboxJob): SandboxJob {
   const files = (job.programs ?? []).flatMap((name) => {
-    if (!folders.has(name)) folders.set(name, readPrograms(name));
-    return folders.get(name) ?? [];
+    if (!programsByLanguage.has(name)) programsByLanguage.set(name, readPrograms(name));
+    return programsByLanguage.get(name) ?? [];
   });
   return job.programs ? { ...job, tree: withFiles(job.tree, Object.fromEntries(files)) } : job;
 }
 
-// § Supplies the property-testing library that a job names, for repositories that have none.
+// A job can name a property-testing library, which is supplied for repositories that have none.
 
 export const libraryInstalls = supported.flatMap(({ properties }) => properties?.install ?? []);
 
@@ -52,7 +53,7 @@ export const libraryInstalls = supported.flatMap(({ properties }) => properties?
 export const libraryInstall = ({ library }: SandboxJob): Install | undefined =>
   supported.find(({ properties }) => properties?.library === library)?.properties?.install;
 
-/** Tells a job why its library is missing, and whether that may pass. */
+/** Tells a job why its library is missing, and whether the cause is temporary. */
 export const withoutLibrary = ({ because, lasting }: PrepareFailure): Partial<Provision> => ({
   env: {
     QUORUM_LIBRARY_PROBLEM: because.replaceAll("\0", "").slice(0, 1000),
@@ -60,18 +61,21 @@ export const withoutLibrary = ({ because, lasting }: PrepareFailure): Partial<Pr
   },
 });
 
-let files: Readonly<Record<string, string>> | null = null;
+let knownLibraryFiles: Readonly<Record<string, string>> | null = null;
 
 /**
  * The CommonJS files of Quorum's own fast-check and of its one dependency, by a path that starts
  * with `node_modules/`. The release bundle copies them. Throws where they are not installed.
  */
 export function libraryFiles(): Readonly<Record<string, string>> {
-  if (files !== null) return files;
+  if (knownLibraryFiles !== null) return knownLibraryFiles;
   const main = createRequire(import.meta.url).resolve("fast-check");
   const random = createRequire(main).resolve("pure-rand/utils/skipN");
-  files = Object.fromEntries([...filesOf("fast-check", main), ...filesOf("pure-rand", random)]);
-  return files;
+  knownLibraryFiles = Object.fromEntries([
+    ...filesOf("fast-check", main),
+    ...filesOf("pure-rand", random),
+  ]);
+  return knownLibraryFiles;
 }
 
 /** @param entry a file two folders below the top of its package. */

@@ -26,14 +26,14 @@ import { openServices } from "./services/services.ts";
 import type { RunFromSnapshot } from "./snapshots/snapshots.ts";
 import { aborted } from "./supervise.ts";
 
-function managerOf(install: Install): readonly Install[] {
+function managerInstallOf(install: Install): readonly Install[] {
   const { managerOnly: command, manager, registries, programs, env } = install;
   const source = "its registry";
   return command ? [{ command, source, manager, registries, programs, env, inputs: [] }] : [];
 }
 
-/** A build may read the copies and add to their sources, so they are refreshed around it. */
-function refreshed(job: SandboxJob): SandboxJob {
+/** Renews installed copies of local packages before the build reads them, and after it. */
+function withRefresh(job: SandboxJob): SandboxJob {
   const steps = job.project ? installsOf(job.project).flatMap(({ refresh }) => refresh ?? []) : [];
   if (steps.length === 0) return job;
   const all = job.setup ? [...steps, job.setup, ...steps] : steps;
@@ -64,7 +64,7 @@ async function planFor(
   const all = installsOf(project);
   const missing = all.filter((install) => !host.covers(install));
   const covered = all.filter((install) => !missing.includes(install));
-  const wanted = [...missing, ...covered.flatMap(managerOf)];
+  const wanted = [...missing, ...covered.flatMap(managerInstallOf)];
   const scope = [checkout, project.id, ...host.identities, ...host.provision.path];
   const taskOf = (install: Install, tree = install.tree ?? project.manifests) => {
     const routes = routesOf(settings, project, install.registries);
@@ -182,7 +182,8 @@ export function openProjects(
           provisions.push({ ...environmentOf(task.install), layers: [layerIn(folder)] });
         }
         provisions.push(await library(job, job.project, releases));
-        if (!job.registries) return await runBuilt(refreshed(job), combined(...provisions), scope);
+        if (!job.registries)
+          return await runBuilt(withRefresh(job), combined(...provisions), scope);
         const registries = [job, ...installsOf(job.project)].flatMap((one) => one.registries ?? []);
         // The variables of installs would keep the package manager offline.
         const env = { ...host.provision.env, ...withoutProxySettings(job.project.recipe?.env) };

@@ -1,4 +1,5 @@
-// Why nothing may be executed on this machine, and what a person can do about it.
+// Finds the programs that the sandbox needs, and says why nothing may be executed on this machine
+// and what a person can do about it.
 import { accessSync, constants, realpathSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { no, ok, type Result } from "../../core/kernel.ts";
@@ -14,13 +15,13 @@ export interface SandboxRefusal {
 }
 
 const container = "a Linux container that allows user namespaces";
-const elsewhere: Readonly<Record<string, readonly [name: string, way: string]>> = {
+const otherSystems: Readonly<Record<string, readonly [name: string, way: string]>> = {
   darwin: ["macOS", "a Linux virtual machine"],
   win32: ["Windows", "WSL 2 (`wsl --install`)"],
 };
 
 export function notLinux(platform: string, arch: string): SandboxRefusal {
-  const [name, way] = elsewhere[platform] ?? [platform, "an x64 or arm64 Linux virtual machine"];
+  const [name, way] = otherSystems[platform] ?? [platform, "an x64 or arm64 Linux virtual machine"];
   return {
     because: `The sandbox needs Linux on x64 or arm64; this is ${name} on ${arch}.`,
     remedy:
@@ -80,9 +81,9 @@ export const notTight = (findings: readonly string[]): SandboxRefusal => ({
   remedy: "Let CI alone verify on this machine until bwrap, the kernel or Node is fixed.",
 });
 
-// § Where the programs that build the sandbox are, and where npm is.
+// Where the programs that build the sandbox are, and where npm is.
 
-/** Fixed folders: a PATH that somebody else can set decides nothing here. */
+/** The tools are looked for only here, because somebody else may be able to set PATH. */
 export const systemFolders = ["/usr/bin", "/bin", "/usr/sbin", "/sbin", "/usr/local/bin"] as const;
 
 /** @returns the absolute paths of all four programs, or the name of the first that is missing. */

@@ -84,16 +84,15 @@ export function openRunner(
   return { run, workspaces };
 }
 
-// § A fixed number of slots for concurrent jobs. Waiting jobs are served by project in turn.
-
+/** A fixed number of slots for concurrent jobs. Waiting jobs form a fair queue by project. */
 interface Slots {
-  /** Resolves with the number of a free place, from 0. */
+  /** Resolves with the number of a free slot, from 0. */
   take(project?: string): Promise<number>;
   give(slot: number): void;
   readonly taken: number;
 }
 
-/** @param count places, at least 1. */
+/** @param count at least 1. */
 export function openSlots(count: number): Slots {
   const free = Array.from({ length: count }, (_, i) => i).reverse();
   const waiting = new Turns__turns<(slot: number) => void>();

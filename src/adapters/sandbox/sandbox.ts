@@ -94,7 +94,7 @@ export async function openSandbox(
     const generated = wanted.generated ?? new Map();
     const machine = { ...staged, tools: tools.value, limits, generated };
     const options = { ...wanted, install: install.value, arch };
-    const sandbox = assemble(machine, stage, identities, options);
+    const sandbox = assembleSandbox(machine, stage, identities, options);
     const refusal = await selfTest(sandbox, arch, stage.folder);
     if (refusal === null) return ok(sandbox);
     await sandbox.close();
@@ -121,7 +121,7 @@ async function stageAll(stage: Stage, wanted: SandboxOptions, arch: Arch) {
   return { system: { etc: writeEtc(stage.newFolder()), node, npm }, seccomp };
 }
 
-function assemble(
+function assembleSandbox(
   machine: Omit<Machine, "end">,
   stage: Stage,
   identities: Identities,
@@ -146,7 +146,7 @@ function assemble(
   const snapshots = openSnapshots(builder, wanted.install);
   const projects = openProjects(workshop, snapshots, wanted.install, local?.path);
   const test = () => selfTest(projects, wanted.arch, stage.folder);
-  const work = retested(projects, test, wanted.retest ?? {}, end.signal);
+  const work = withRetests(projects, test, wanted.retest ?? {}, end.signal);
   const running = new Set<Promise<unknown>>();
   let closed = false;
 
@@ -193,8 +193,6 @@ function assemble(
   };
 }
 
-// § Repeats the self-test during operation, because an update of the machine can weaken the sandbox.
-
 interface Retest {
   /** Jobs between two self-tests, counting the first self-test; 100 by default. */
   readonly jobsMax?: number;
@@ -206,11 +204,12 @@ interface Retest {
 const ageMsMax = 600_000;
 
 /**
+ * Repeats the self-test during operation, because an update of the machine can weaken the sandbox.
  * @param test has just passed.
- * @param end kills every job, so a self-test that fails after it has found nothing.
- * @returns the sandbox, in which nothing starts from a failed self-test until one passes.
+ * @param end kills every job, so a self-test that fails afterwards is not reported.
+ * @returns the sandbox, which starts nothing after a failed self-test until another one passes.
  */
-function retested(
+function withRetests(
   sandbox: Required<Pick<Sandbox, "run" | "prepare">>,
   test: () => Promise<SandboxRefusal | null>,
   { jobsMax = 100, failed }: Retest,

@@ -1,4 +1,5 @@
-// The sandbox's seccomp program as classic BPF: refuses what no test needs and escapes begin with.
+// The sandbox's seccomp program, in classic BPF. It refuses system calls that no test needs and
+// that an escape could start with.
 
 export const errno = { notPermitted: 1, noSuchCall: 38, noSuchFamily: 97 } as const;
 
@@ -77,7 +78,7 @@ const x32From = 0x40000000;
 /** CLONE_NEWNS, NEWCGROUP, NEWUTS, NEWIPC, NEWUSER, NEWPID and NEWNET. */
 const newNamespace = 0x7e020000;
 /** Terminal requests that type into the caller's terminal: TIOCSTI and TIOCLINUX. */
-const typing = [0x5412, 0x541c] as const;
+const typingRequests = [0x5412, 0x541c] as const;
 /** AF_UNIX, AF_INET, AF_INET6, AF_NETLINK. AF_VSOCK would reach a cloud machine's hypervisor. */
 const families = [1, 2, 10, 16] as const;
 
@@ -125,7 +126,7 @@ export function seccompProgram(arch: Arch, alsoHidden: readonly SystemCall[] = [
   for (const call of [...hidden, ...alsoHidden]) when(call, [refusal(errno.noSuchCall)]);
   const eperm = refusal(errno.notPermitted);
   when("clone", [load(argumentAt(0)), anyBit(newNamespace, 0, 1), eperm, allowed]);
-  const [first, second] = typing;
+  const [first, second] = typingRequests;
   when("ioctl", [load(argumentAt(1)), equal(first, 1, 0), equal(second, 0, 1), eperm, allowed]);
   for (const call of ["socket", "socketpair"] as const) {
     const tests = families.map((family, i) => equal(family, families.length - i, 0));
@@ -149,12 +150,12 @@ function encode(program: readonly Instruction[]): Uint8Array {
   return new Uint8Array(bytes.buffer);
 }
 
-// § Numbers of the system calls that the filter denies and the self-test tries, per architecture.
+// The numbers of the system calls that the filter denies and the self-test tries.
 
 export type Arch = "x64" | "arm64";
 
 /** Name to [x64, arm64]; null where the architecture has no such call. From Linux's unistd.h. */
-const numbers = {
+const callNumbers = {
   acct: [163, 89],
   add_key: [248, 217],
   adjtimex: [159, 171],
@@ -232,11 +233,11 @@ const numbers = {
   write: [1, 64],
 } as const satisfies Readonly<Record<string, readonly [number, number | null]>>;
 
-export type SystemCall = keyof typeof numbers;
+export type SystemCall = keyof typeof callNumbers;
 
 /** The call's number; null when the architecture does not have it. */
 export function numberOf(call: SystemCall, arch: Arch): number | null {
-  return numbers[call][arch === "x64" ? 0 : 1];
+  return callNumbers[call][arch === "x64" ? 0 : 1];
 }
 
 /** The architecture that this process runs on; null when no filter exists for it. */

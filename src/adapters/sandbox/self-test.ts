@@ -14,7 +14,7 @@ import { notStarted, notTight, type SandboxRefusal } from "./refusal.ts";
 import { errno, numberOf, type Arch, type SystemCall } from "./seccomp.ts";
 
 const limitMs = 10_000;
-/** Fewer than the probe makes on any machine: it must not end early and look clean. */
+/** The probe makes more attempts on any machine. With fewer, it ended early and proves nothing. */
 const triedMin = 60;
 
 const newUserNamespace = 0x10000000;
@@ -76,7 +76,7 @@ export async function selfTest(
       case "limit":
         return notTight([`the probe did not end within its ${outcome.which} limit`]);
       case "finished":
-        return judge(outcome.output);
+        return judgeReport(outcome.output);
       default:
         return unreachable(outcome);
     }
@@ -85,7 +85,7 @@ export async function selfTest(
   }
 }
 
-function judge(output: string): SandboxRefusal | null {
+function judgeReport(output: string): SandboxRefusal | null {
   const last = output.trimEnd().split("\n").at(-1) ?? "";
   const parsed = report.safeParse(jsonIn(last));
   if (!parsed.success) {
@@ -109,14 +109,14 @@ function probeTree(arch: Arch, laid: object): Tree {
   const source = readFileSync(packageFile("src/adapters/sandbox/probe.ts"), "utf8");
   const attempts = calls.map(([attempt]) => attempt);
   return new Map<Path, Entry>([
-    [named("probe.ts"), { mode: "100644", content: source }],
-    [named("package.json"), { mode: "100644", content: '{"type":"module"}' }],
-    [named("bait.json"), { mode: "100644", content: JSON.stringify(laid) }],
-    [named("calls"), { mode: "100755", content: probeProgram(arch, attempts) }],
+    [requirePath("probe.ts"), { mode: "100644", content: source }],
+    [requirePath("package.json"), { mode: "100644", content: '{"type":"module"}' }],
+    [requirePath("bait.json"), { mode: "100644", content: JSON.stringify(laid) }],
+    [requirePath("calls"), { mode: "100755", content: probeProgram(arch, attempts) }],
   ]);
 }
 
-function named(text: string): Path {
+function requirePath(text: string): Path {
   const path = parsePath(text);
   assert(path !== null, `${text} is no path`);
   return path;
@@ -136,7 +136,7 @@ function listen(
   });
 }
 
-// § A tiny ELF program, assembled here, that tries system calls: no compiler is needed to probe.
+// A tiny ELF program tries the system calls. It is assembled here, so the host needs no compiler.
 
 /** A call and up to six arguments, unsigned. */
 export type Attempt = readonly [call: SystemCall, ...values: number[]];
@@ -178,7 +178,7 @@ export function probeProgram(arch: Arch, attempts: readonly Attempt[]): Uint8Arr
   return bytes;
 }
 
-function known(call: SystemCall, arch: Arch): number {
+function requireCallNumber(call: SystemCall, arch: Arch): number {
   const number = numberOf(call, arch);
   assert(number !== null, `${call} does not exist on ${arch}`);
   return number;
@@ -198,13 +198,13 @@ function codeX64(attempts: readonly Attempt[]): Uint8Array {
   const syscall = [0x0f, 0x05];
   const code = [0x48, 0x81, 0xec, ...littleEndian(attempts.length * 8, 4)];
   for (const [i, [call, ...values]] of attempts.entries()) {
-    code.push(...set(0, known(call, "x64")));
+    code.push(...set(0, requireCallNumber(call, "x64")));
     for (let j = 0; j < 6; j += 1) code.push(...set(j + 1, values[j] ?? 0));
     code.push(...syscall, 0x48, 0x89, 0x84, 0x24, ...littleEndian(i * 8, 4));
   }
-  code.push(...set(0, known("write", "x64")), ...set(1, 1), 0x48, 0x89, 0xe6);
+  code.push(...set(0, requireCallNumber("write", "x64")), ...set(1, 1), 0x48, 0x89, 0xe6);
   code.push(...set(3, attempts.length * 8), ...syscall);
-  code.push(...set(0, known("exit", "x64")), ...set(1, 0), ...syscall);
+  code.push(...set(0, requireCallNumber("exit", "x64")), ...set(1, 0), ...syscall);
   return new Uint8Array(code);
 }
 
@@ -220,16 +220,16 @@ function codeArm64(attempts: readonly Attempt[]): Uint8Array {
   const syscall = 0xd4000001;
   words.push(0xd1000000 | ((attempts.length * 16) << 10) | (stack << 5) | stack);
   for (const [i, [call, ...values]] of attempts.entries()) {
-    set(8, known(call, "arm64"));
+    set(8, requireCallNumber(call, "arm64"));
     for (let j = 0; j < 6; j += 1) set(j, values[j] ?? 0);
     words.push(syscall, 0xf9000000 | (i << 10) | (stack << 5));
   }
-  set(8, known("write", "arm64"));
+  set(8, requireCallNumber("write", "arm64"));
   set(0, 1);
   words.push(0x910003e1);
   set(2, attempts.length * 8);
   words.push(syscall);
-  set(8, known("exit", "arm64"));
+  set(8, requireCallNumber("exit", "arm64"));
   set(0, 0);
   words.push(syscall);
   return new Uint8Array(words.flatMap((word) => littleEndian(word >>> 0, 4)));

@@ -1,4 +1,5 @@
-// The private folder from which the sandbox mounts: what the dropped uid could not reach otherwise.
+// The private folder that holds what the sandbox mounts and the dropped uid could not otherwise
+// reach.
 import {
   chmodSync,
   chownSync,
@@ -36,10 +37,10 @@ export interface Stage {
  */
 export function openStage(gid: number | null, near: string): Stage {
   const temporary =
-    gid === null && deviceOf(near) === deviceOf(tmpdir()) ? tmpdir() : traversable(near);
-  sweep(temporary);
+    gid === null && deviceOf(near) === deviceOf(tmpdir()) ? tmpdir() : findTraversableFolder(near);
+  removeOrphans(temporary);
   const folder = mkdtempSync(join(temporary, stagePrefix));
-  claim(folder);
+  claimStage(folder);
   if (gid !== null) {
     chownSync(folder, 0, gid);
     chmodSync(folder, 0o710);
@@ -68,7 +69,7 @@ export function openStage(gid: number | null, near: string): Stage {
 const deviceOf = (path: string) => statSync(path, { throwIfNoEntry: false })?.dev;
 
 /** A temporary folder that everybody may pass through, if possible on the same file system. */
-function traversable(near: string): string {
+function findTraversableFolder(near: string): string {
   const open = [tmpdir(), "/var/tmp", "/tmp"].filter(isOpen);
   return open.find((folder) => deviceOf(folder) === deviceOf(near)) ?? open[0] ?? tmpdir();
 }
@@ -84,7 +85,7 @@ export function isOpen(path: string): boolean {
   }
 }
 
-// § Removes staged files of sandboxes whose process was killed and could not tidy up by itself.
+// A process that is killed leaves its stage behind. The next one to open a stage removes it.
 
 const stagePrefix = "stage-";
 const ownerFile = "owner";
@@ -105,7 +106,7 @@ function startedAt(pid: number): string | null {
 const namespace = (): string => readlinkSync("/proc/self/ns/pid");
 
 /** Says in a stage's folder whose it is. */
-function claim(folder: string): void {
+function claimStage(folder: string): void {
   const mine = { pid: process.pid, started: startedAt(process.pid), namespace: namespace() };
   writeFileSync(join(folder, ownerFile), JSON.stringify(mine), { mode: 0o600 });
 }
@@ -114,7 +115,7 @@ function claim(folder: string): void {
  * Removes stages in a temporary folder that were claimed by processes which are gone. Another
  * user's, another container's (their process numbers mean nothing here) and unclaimed ones stay.
  */
-function sweep(temporary: string): void {
+function removeOrphans(temporary: string): void {
   for (const name of readdirSync(temporary)) {
     const folder = join(temporary, name);
     if (name.startsWith(stagePrefix) && isOrphan(folder)) {

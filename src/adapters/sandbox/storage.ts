@@ -12,7 +12,7 @@ interface Space {
 
 const parts = ["tree", "home"] as const;
 
-const bound = ({ tree, home }: Layer): readonly string[] =>
+const bindOptions = ({ tree, home }: Layer): readonly string[] =>
   [
     ["--bind", tree, insideTree],
     ["--bind", home, insideHome],
@@ -50,7 +50,7 @@ export function copied(tree: string, layers: readonly Layer[], space: Space): St
 /** Folders of the host, which keep what the job writes. Shows the tree at /src. */
 export const persistent = (tree: string, into: Layer): Storage => ({
   wrapper: [],
-  options: [...readOnly(tree, "/src"), ...bound(into)],
+  options: [...readOnly(tree, "/src"), ...bindOptions(into)],
   copies: [],
 });
 
@@ -72,7 +72,7 @@ export function overlaid(folder: string, layers: readonly Layer[], space: Space)
     ...["upper", "work"].flatMap((name) => ["--dir", `/sys/${part}/${name}`]),
   ];
   const options = [...folders("tree", space.treeMb), ...folders("home", space.homeMb)];
-  return wrapped(folder, options, [mount("tree", ["tree"]), mount("home", [])]);
+  return wrappedStorage(folder, options, [mount("tree", ["tree"]), mount("home", [])]);
 }
 
 /**
@@ -85,7 +85,7 @@ export function kept(folder: string, { top, layers: use }: Kept, provision: Prov
   const temporary = ["--bind", join(top, "tmp"), "/tmp"];
   if (use !== "overlay") {
     const copying = copiedLayers(use === "copy" ? layers : []);
-    const own = bound({ tree: join(top, "tree"), home: join(top, "home") });
+    const own = bindOptions({ tree: join(top, "tree"), home: join(top, "home") });
     return { ...copying, options: [...copying.options, ...own, ...temporary] };
   }
   symlinkSync(top, join(folder, "kept"));
@@ -99,7 +99,7 @@ export function kept(folder: string, { top, layers: use }: Kept, provision: Prov
       mountOverlay(part, `index=off,volatile,lowerdir=${lower},${own}`),
     ];
   });
-  const overlays = wrapped(folder, [], steps);
+  const overlays = wrappedStorage(folder, [], steps);
   return { ...overlays, options: [...overlays.options, ...temporary] };
 }
 
@@ -134,7 +134,11 @@ const mountOverlay = (part: keyof Layer, settings: string): string =>
  * Mounts overlays in a user namespace around the sandbox's own. The sandbox mounts nothing from
  * /sys, so they can be kept in its place.
  */
-function wrapped(folder: string, options: readonly string[], steps: readonly string[]): Storage {
+function wrappedStorage(
+  folder: string,
+  options: readonly string[],
+  steps: readonly string[],
+): Storage {
   const merged = { tree: "/sys/tree/merged", home: "/sys/home/merged" };
   return {
     wrapper: [
@@ -143,7 +147,7 @@ function wrapped(folder: string, options: readonly string[], steps: readonly str
       [...options, "--dir", merged.tree, "--dir", merged.home],
       ["--", "/bin/sh", "-c", [...steps, 'exec /usr/bin/env -i "$@"'].join(" && "), "sh"],
     ].flat(),
-    options: bound(merged),
+    options: bindOptions(merged),
     copies: [],
   };
 }

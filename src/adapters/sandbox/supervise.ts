@@ -53,7 +53,7 @@ const timerMaxMs = 2 ** 31 - 1;
 const coverableMax = 1023;
 
 /** Keeps the first bytes of a stream and counts all of them. */
-function keep(stream: Readable | null, max: number, arrived?: (total: number) => void) {
+function captureStream(stream: Readable | null, max: number, arrived?: (total: number) => void) {
   const chunks: Buffer[] = [];
   let kept = 0;
   let total = 0;
@@ -97,7 +97,7 @@ function watchChild(child: ChildProcess, launch: Launch) {
     isKillOwed = pid === undefined;
     kill(pid);
   };
-  const status = keep(reportOf(child, launch), statusKeptBytes, () => {
+  const status = captureStream(reportOf(child, launch), statusKeptBytes, () => {
     if (isKillOwed) killReported();
   });
   const killAll = (): void => {
@@ -110,9 +110,9 @@ function watchChild(child: ChildProcess, launch: Launch) {
 /** Never rejects: a program that cannot be started ends with a complaint. */
 export function supervise(launch: Launch): Promise<Ended> {
   const began = performance.now();
-  const child = start(launch);
+  const child = startChild(launch);
   if (typeof child === "string") {
-    return Promise.resolve({ ...nothing, complaint: child });
+    return Promise.resolve({ ...notStarted, complaint: child });
   }
   return new Promise((resolve) => {
     let limit: Ended["limit"] = null;
@@ -120,10 +120,10 @@ export function supervise(launch: Launch): Promise<Ended> {
       limit ??= which;
       killAll();
     };
-    const output = keep(child.stdout, outputMaxBytes, (total) => {
+    const output = captureStream(child.stdout, outputMaxBytes, (total) => {
       if (total > outputMaxBytes) stop("output");
     });
-    const complaint = keep(child.stderr, complaintKeptBytes);
+    const complaint = captureStream(child.stderr, complaintKeptBytes);
     const { status, killAll } = watchChild(child, launch);
     const stopAfter = (ms: number) => setTimeout(() => stop("wall"), Math.min(ms, timerMaxMs));
     let wall = stopAfter(launch.startLimitMs ?? launch.limitMs);
@@ -192,7 +192,7 @@ export async function awaitNamespaceEnd({ status }: Ended): Promise<boolean> {
   return true;
 }
 
-const nothing: Ended = {
+const notStarted: Ended = {
   code: null,
   signal: null,
   limit: null,
@@ -203,26 +203,26 @@ const nothing: Ended = {
 };
 
 /**
- * Terminals and editors leave open files behind that every child inherits; the child gets nothing
- * in their place. No other code runs between looking and starting.
+ * Terminals and editors leave open files behind that every child inherits; the child gets
+ * /dev/null in their place. No other code runs between looking and starting.
  * @returns the child, or why none could be made.
  */
-function start(launch: Launch): ChildProcess | string {
+function startChild(launch: Launch): ChildProcess | string {
   const stdio: ("ignore" | "pipe" | number)[] = ["ignore", "pipe", "pipe", ...launch.files];
   if (launch.reports) stdio.push("pipe");
-  const nothing = openSync("/dev/null", "r");
+  const devNull = openSync("/dev/null", "r");
   try {
     for (const inherited of inheritedDescriptors()) {
       if (inherited > coverableMax) return `the open file ${inherited} would be inherited`;
       while (stdio.length <= inherited) stdio.push("ignore");
-      if (inherited >= 3 + launch.files.length) stdio[inherited] = nothing;
+      if (inherited >= 3 + launch.files.length) stdio[inherited] = devNull;
     }
     const { program, args, folder: cwd } = launch;
     return spawn(program, args, { cwd, env: { ...launch.env }, detached: true, stdio });
   } catch (error) {
     return error instanceof Error ? error.message : "unknown";
   } finally {
-    closeSync(nothing);
+    closeSync(devNull);
   }
 }
 
@@ -232,7 +232,7 @@ function reportOf(child: ChildProcess, launch: Launch): Readable | null {
   return stream && "read" in stream ? stream : null;
 }
 
-// § How much memory a process and all its descendants hold, read from /proc.
+// The memory of a process and all its descendants is read from /proc.
 
 /** A fork bomb is bounded elsewhere; this only bounds the time that one reading takes. */
 const processesMax = 2000;
@@ -248,12 +248,12 @@ function heldBytes(root: number): number {
   for (let pid = open.pop(); pid !== undefined; pid = open.pop()) {
     if (seen.has(pid) || seen.size >= processesMax) continue;
     seen.add(pid);
-    const status = read(`/proc/${pid}/status`);
+    const status = readOrEmpty(`/proc/${pid}/status`);
     for (const [, amount] of status.matchAll(/^Rss(?:Anon|Shmem):\s+(\d+) kB$/gmu)) {
       kilobytes += Number(amount);
     }
-    for (const task of list(`/proc/${pid}/task`)) {
-      const children = read(`/proc/${pid}/task/${task}/children`);
+    for (const task of listOrEmpty(`/proc/${pid}/task`)) {
+      const children = readOrEmpty(`/proc/${pid}/task/${task}/children`);
       open.push(
         ...children
           .split(" ")
@@ -267,10 +267,10 @@ function heldBytes(root: number): number {
 
 /** Whether this kernel tells the children of a process, without which nothing can be summed. */
 export const canReadChildren = (): boolean =>
-  list("/proc/self/task/").length > 0 &&
-  list(`/proc/self/task/${process.pid}`).includes("children");
+  listOrEmpty("/proc/self/task/").length > 0 &&
+  listOrEmpty(`/proc/self/task/${process.pid}`).includes("children");
 
-function read(path: string): string {
+function readOrEmpty(path: string): string {
   try {
     return readFileSync(path, "utf8");
   } catch {
@@ -278,7 +278,7 @@ function read(path: string): string {
   }
 }
 
-function list(path: string): readonly string[] {
+function listOrEmpty(path: string): readonly string[] {
   try {
     return readdirSync(path);
   } catch {

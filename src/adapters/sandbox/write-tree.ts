@@ -6,16 +6,16 @@ import { checkedOut } from "../../core/checkout/files.ts";
 import { unreachable } from "../../core/kernel.ts";
 import type { Entry, Tree } from "../../core/tree.ts";
 
-/** Files written before other work gets its turn. */
+/** Files written before the event loop may do other work. */
 const filesAtOnce = 100;
 
-interface Unwritten {
+interface WriteFailure {
   readonly because: string;
-  /** The tree itself is what stands in the way: another try changes nothing. */
+  /** The tree itself is the cause, so trying again does not help. */
   readonly lasting: boolean;
 }
 
-/** Names and targets that GitHub can hold and this machine cannot: no other try helps. */
+/** Error codes for names and link targets that GitHub can hold and this machine cannot. */
 const unnameable = new Set(["ENAMETOOLONG", "ERR_INVALID_ARG_VALUE"]);
 
 /**
@@ -23,7 +23,7 @@ const unnameable = new Set(["ENAMETOOLONG", "ERR_INVALID_ARG_VALUE"]);
  * files come before links, so a path below a link is refused.
  * @returns why the tree was not written, as a sentence; null when it was.
  */
-export async function writeTree(tree: Tree, folder: string): Promise<Unwritten | null> {
+export async function writeTree(tree: Tree, folder: string): Promise<WriteFailure | null> {
   const made = new Set<string>(["."]);
   const links = new Map<string, Entry["content"]>();
   try {
@@ -74,7 +74,7 @@ export async function ageFiles(tree: Tree, folder: string, { atMs, except }: Age
   }
 }
 
-export function explainUnwritten(error: unknown): Unwritten {
+export function explainUnwritten(error: unknown): WriteFailure {
   const code: unknown = error instanceof Error ? Reflect.get(error, "code") : null;
   const why = error instanceof Error ? error.message.slice(0, 300) : "unknown";
   const because = `The tree could not be written: ${why}.`;

@@ -52,7 +52,7 @@ interface HostOptions {
 }
 
 /** A result, and until when jobs use it. */
-interface Known {
+interface CachedProvision {
   readonly hosted: Hosted;
   readonly until: number;
 }
@@ -78,7 +78,7 @@ export function openHost(
   const toolchains = openToolchains(stage, run, { env, excluded }, node, workflow && { screen });
   const repositoryOf = openRepositories(stage, local?.origin ?? null);
   const staged = once<Partial<Provision>>();
-  const byOptions = new Map<string, WeakMap<Tree, Known>>();
+  const byOptions = new Map<string, WeakMap<Tree, CachedProvision>>();
 
   /** Null if its interpreter does not start inside. */
   async function provide(one: Installed, { path }: Local): Promise<Provision | null> {
@@ -101,7 +101,7 @@ export function openHost(
       const { folder, installs = [], toolchains: builtWith = [] } = own ?? {};
       // The checkout's packages are those of its top.
       if (project.folder !== undefined && folder !== "") continue;
-      const other = local && differing(one, installs, project, local);
+      const other = local && findDifferingInput(one, installs, project, local);
       const provision = local && !other ? await provide(one, local) : null;
       if (provision === null) {
         const why = other
@@ -146,7 +146,7 @@ export function openHost(
   return async (project, { signal, isRetried = false } = {}) => {
     const { install, usesOwnNode, folder, recipe, manifests, id } = project;
     const options = JSON.stringify([id, install.enabled, usesOwnNode, folder, recipe]);
-    const known = byOptions.get(options) ?? new WeakMap<Tree, Known>();
+    const known = byOptions.get(options) ?? new WeakMap<Tree, CachedProvision>();
     byOptions.set(options, known);
     let found = isRetried ? null : takeIfValid(known.get(manifests));
     if (found === null) {
@@ -162,7 +162,7 @@ export function openHost(
 }
 
 /** Marks its environments as used. @returns null if it has expired, or one of them was evicted. */
-function takeIfValid(known: Known | undefined): Hosted | null {
+function takeIfValid(known: CachedProvision | undefined): Hosted | null {
   if (known === undefined || known.until < Date.now()) return null;
   const entries = known.hosted.provision.mounts.flatMap(({ entry }) => entry ?? []);
   for (const entry of entries) hold(entry)();
@@ -193,7 +193,12 @@ function needsOf(project: Project, all: ReturnType<typeof dependenciesOf>): read
 }
 
 /** A manifest or lockfile in which the project and the checkout's last commit differ. */
-function differing(one: Installed, installs: readonly Install[], project: Project, local: Local) {
+function findDifferingInput(
+  one: Installed,
+  installs: readonly Install[],
+  project: Project,
+  local: Local,
+) {
   const paths = new Set([...installs.flatMap(({ inputs }) => inputs), ...one.inputs]);
   return [...paths].find((name) => {
     const path = parseStoredPath(name);
@@ -202,7 +207,7 @@ function differing(one: Installed, installs: readonly Install[], project: Projec
   });
 }
 
-// § The `.git` that jobs see: one commit, built from the base's tree, so nothing else can be in it.
+// The `.git` that jobs see has one commit, built from the base's tree, so nothing else is in it.
 
 /** What a local checkout knows about its last commit. */
 interface Origin {
@@ -226,7 +231,8 @@ function openRepositories(stage: Stage, origin: Origin | null) {
     const key = `${id} ${base.head}`;
     const from = kept.get(key)?.from ?? stage.newFolder();
     const failure =
-      kept.get(key)?.failure ?? build(program, from, base.tree, origin).then(() => null, String);
+      kept.get(key)?.failure ??
+      buildRepository(program, from, base.tree, origin).then(() => null, String);
     kept.set(key, { from, failure, usedAt: performance.now() });
     for (const [name, old] of kept) {
       if (performance.now() - old.usedAt < unusedMaxMs) continue;
@@ -238,7 +244,7 @@ function openRepositories(stage: Stage, origin: Origin | null) {
   };
 }
 
-async function build(program: string, folder: string, tree: Tree, origin: Origin | null) {
+async function buildRepository(program: string, folder: string, tree: Tree, origin: Origin | null) {
   const top = join(folder, "checkout/.git");
   const write = (name: string, text: string): void => writeFileSync(join(top, name), `${text}\n`);
   const git = (args: string, input: Iterable<string | Uint8Array> = []) =>
@@ -249,7 +255,7 @@ async function build(program: string, folder: string, tree: Tree, origin: Origin
   write("config", "[core]\n\trepositoryformatversion = 0\n\tfilemode = true\n\tbare = false");
   write("info/exclude", "node_modules\n/.venv\n.quorum*");
   const packed = "-c pack.compression=1 -c fastimport.unpackLimit=0 fast-import --quiet --depth=0";
-  const treeId = /[\da-f]{40}/u.exec(await git(packed, imported(tree)))?.[0];
+  const treeId = /[\da-f]{40}/u.exec(await git(packed, fastImportOf(tree)))?.[0];
   if (origin?.commit.startsWith(`tree ${treeId}\n`)) {
     const head = await git("hash-object -w --literally -t commit --stdin", [origin.commit]);
     write("refs/heads/main", head);
@@ -268,7 +274,7 @@ async function build(program: string, folder: string, tree: Tree, origin: Origin
 }
 
 /** The input of git-fast-import(1) for one commit; it answers with the id of the tree. */
-function* imported(tree: Tree): Generator<string | Uint8Array> {
+function* fastImportOf(tree: Tree): Generator<string | Uint8Array> {
   yield `commit refs/heads/main\nmark :1\ncommitter ${signature}\ndata 5\nBase\n`;
   for (const [path, { mode, content }] of tree) {
     const quoted = `"${path.replace(/["\\]/gu, "\\$&").replaceAll("\n", "\\n")}"`;
@@ -302,9 +308,10 @@ function outputOf(
   });
 }
 
-// § A recipe's native libraries and programs, and the variables by which builds and tests find them.
-
-/** @param fetch null if nothing may be installed. */
+/**
+ * A recipe's native libraries and programs, and the variables by which builds and tests find them.
+ * @param fetch null if nothing may be installed.
+ */
 async function providePackages(
   packages: readonly string[],
   fetch: Fetch | null,

@@ -1,4 +1,5 @@
-// What a developer has installed in a checkout, as layers. The checkout is never written.
+// Turns what a developer has installed in a checkout into layers, without its credentials and with
+// its paths adapted to the sandbox. The checkout is never written.
 import {
   chmodSync,
   existsSync,
@@ -84,7 +85,7 @@ export async function stageGenerated(stage: Stage, owner: Outside, files: Tree, 
   return { layers: [layer] };
 }
 
-// § Which files of installed packages are withheld from jobs, because they hold credentials.
+// Files of installed packages that hold credentials are withheld from jobs.
 
 /** A dependency that was cloned keeps its remote's token in `.git`. */
 const credentialFile =
@@ -116,10 +117,10 @@ export function openScreen(secrets: readonly string[], found: (path: string) => 
   };
 }
 
-// § A checkout's Python environment inside: it imports the tree under test.
+// A checkout's Python environment is adapted so that it imports the tree under test.
 
 /** People keep passwords in pip.conf and in activation scripts; neither is needed. */
-const needed = /^(?:pyvenv\.cfg$|(?:bin|include|lib|lib64|share|src)(?:\/|$))/u;
+const neededPath = /^(?:pyvenv\.cfg$|(?:bin|include|lib|lib64|share|src)(?:\/|$))/u;
 const activation = /^bin\/(?:pre|post)?(?:de)?activate/iu;
 const interpreter = /^bin\/python[\d.]*$/u;
 const editable = /\.(?:pth|egg-link)$|^_.*\.py$/u;
@@ -128,7 +129,7 @@ const editable = /\.(?:pth|egg-link)$|^_.*\.py$/u;
 const treeFirst = `import sys; sys.path[-1:-1] = ["${insideTree}/src", "${insideTree}"]\n`;
 
 const isLeftOut = (path: string): boolean =>
-  !needed.test(path) || activation.test(path) || interpreter.test(path);
+  !neededPath.test(path) || activation.test(path) || interpreter.test(path);
 
 /** Of an interpreter's folder, the packages and their programs make an environment. */
 const isNoPackage = (path: string): boolean =>
@@ -144,7 +145,7 @@ interface Origin {
 
 /** Makes the mirror of an environment work inside. Throws when it cannot be read. */
 function adaptVenv(from: string, { original: folder, checkout, python }: Origin): void {
-  if (!holds(from, "bin")) throw new Error(`${folder} has no folder bin of its own`);
+  if (!holdsFolder(from, "bin")) throw new Error(`${folder} has no folder bin of its own`);
   const at = `${insideTree}/${basename(from)}`;
   const moves = [
     [realpathSync(folder), at],
@@ -153,7 +154,7 @@ function adaptVenv(from: string, { original: folder, checkout, python }: Origin)
   relocate(from, "bin", /./u, moves);
   for (const version of readdirSync(join(from, "lib"))) {
     const site = `lib/${version}/site-packages`;
-    if (!holds(from, site)) continue;
+    if (!holdsFolder(from, site)) continue;
     relocate(from, site, editable, moves);
     if (hasLocalCopy(join(from, site))) replaceFile(join(from, site, "00-tree.pth"), treeFirst);
   }
@@ -178,12 +179,12 @@ function hasLocalCopy(site: string): boolean {
   });
 }
 
-// § Changes files of a mirror. They are hard links to the host's: each is replaced, never written to.
+// A mirror's files may be hard links to the host's, so each is replaced and never written to.
 
 const scriptBytesMax = 256 * 1024;
 
 /** Whether a folder lies in the mirror itself, with no link on the way that could lead out. */
-function holds(mirror: string, folder: string): boolean {
+function holdsFolder(mirror: string, folder: string): boolean {
   const path = join(realpathSync(mirror), folder);
   return existsSync(path) && realpathSync(path) === path;
 }
@@ -205,7 +206,7 @@ function relocate(
   names: RegExp,
   moves: readonly (readonly [host: string, inside: string])[],
 ): void {
-  if (!holds(mirror, folder)) return;
+  if (!holdsFolder(mirror, folder)) return;
   const hosts = moves.map(([host]) => host.replace(/[\\^$.*+?()[\]{}|]/gu, "\\$&"));
   const paths = new RegExp(`(?<![\\w./-])(?:${hosts.join("|")})(?![\\w.-])`, "gu");
   const inside = new Map(moves);

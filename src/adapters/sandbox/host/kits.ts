@@ -1,4 +1,5 @@
-// The toolchains that can be chosen by version: where they are installed, and which parts jobs see.
+// The toolchains that can be chosen by version: where they are installed, which parts jobs see, and
+// how their installations are found on the host.
 import { execFile } from "node:child_process";
 import { globSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -236,7 +237,7 @@ const kits: Readonly<Record<string, Kit>> = {
 export const kitOf = (program: string): Kit =>
   kits[program] ?? { title: program, plugins: [], places: [], version: "--version", parts: [] };
 
-// § Finds the installations of a toolchain on the host. Nothing of a repository is run for it.
+// The search for installations runs nothing of a repository.
 
 export interface Search {
   readonly env: NodeJS.ProcessEnv;
@@ -275,7 +276,7 @@ export async function* installationsOf(program: string, search: Search): AsyncGe
   for (const file of filesOf(program, search)) {
     const real = resolved(file);
     if (real === null || !isAllowed(real, search)) continue;
-    const found = shim.test(real) ? await behindShim(program, file, search) : real;
+    const found = shim.test(real) ? await resolveShim(program, file, search) : real;
     if (found !== null && isAllowed(found, search)) yield found;
   }
 }
@@ -296,17 +297,18 @@ function* filesOf(program: string, search: Search): Generator<string> {
     const [, name, pattern = ""] = /^(?:\$(\w+))?\/(.*)$/u.exec(`${place}/bin/${program}`) ?? [];
     const usual = name && homes[name] && join(env["HOME"] ?? "", homes[name]);
     const top = name === undefined ? "/" : env[name] || usual;
-    if (top?.startsWith("/")) yield* matches(top, [pattern]);
+    if (top?.startsWith("/")) yield* globNewestFirst(top, [pattern]);
   }
-  for (const folder of path) yield* matches(folder, variants).filter((file) => !shim.test(file));
+  for (const folder of path)
+    yield* globNewestFirst(folder, variants).filter((file) => !shim.test(file));
 }
 
-const matches = (cwd: string, patterns: readonly string[]): readonly string[] =>
+const globNewestFirst = (cwd: string, patterns: readonly string[]): readonly string[] =>
   globSync([...patterns], { cwd })
     .sort((a, b) => b.localeCompare(a, "en", { numeric: true }))
     .map((name) => join(cwd, name));
 
-async function behindShim(program: string, file: string, search: Search): Promise<string | null> {
+async function resolveShim(program: string, file: string, search: Search): Promise<string | null> {
   const [name, ...args] = kitOf(program).locate ?? [];
   const said = name === undefined ? "" : await outputOf(join(dirname(file), name), args, search);
   const real = said.startsWith("/") ? resolved(said) : null;

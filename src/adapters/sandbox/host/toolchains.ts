@@ -45,7 +45,7 @@ export interface Need extends ToolchainNeed {
   readonly prefersHost?: boolean;
 }
 
-interface Chosen {
+interface ChosenToolchain {
   /** Its folder on the host, or "conda-forge". */
   readonly origin: string;
   readonly version: string;
@@ -53,9 +53,9 @@ interface Chosen {
 }
 
 /** The best that the host has. */
-interface Found {
+interface HostMatch {
   readonly asked: ToolchainNeed;
-  readonly chosen: Chosen | null;
+  readonly chosen: ChosenToolchain | null;
   /** The ranges that would be closer to the request, and that the host has nothing for. */
   readonly closer: readonly string[];
   /** Programs that do not start inside. */
@@ -75,7 +75,7 @@ export function openToolchains(
 ) {
   const versions = once<string | null>();
   const exposed = once<Provision | null>();
-  const searches = once<Found>();
+  const searches = once<HostMatch>();
 
   /** Null if it does not start inside, as when its libraries lie elsewhere on the host. */
   async function provide({ program, hasPackages }: Need, file: string): Promise<Provision | null> {
@@ -83,7 +83,13 @@ export function openToolchains(
     if (file === ownNode && file.includes("/node_modules/")) {
       return combined({ mounts: hasPackages ? await mountOwnHeaders() : [] });
     }
-    const provision = await expose(stage, program, file, hasPackages, workflow?.screen ?? null);
+    const provision = await exposeInstallation(
+      stage,
+      program,
+      file,
+      hasPackages,
+      workflow?.screen ?? null,
+    );
     const { version, versionIn } = kitOf(program);
     if (file.startsWith("/usr/") || versionIn) return provision;
     const command = `/opt/toolchains/${program}/${program} ${version}`;
@@ -108,7 +114,7 @@ export function openToolchains(
   const at = (need: Need, file: string) =>
     exposed(`${need.hasPackages} ${file}`, () => provide(need, file));
 
-  async function findOnHost(need: Need): Promise<Found> {
+  async function findOnHost(need: Need): Promise<HostMatch> {
     const { program } = need;
     const broken = new Set<string>();
     const versionAt = (file: string) => versions(file, () => versionOf(program, file, search));
@@ -140,10 +146,11 @@ export function openToolchains(
   /** @param fetch null if only the host's toolchains may be used. */
   async function choose(need: Need, fetch: Fetch | null): Promise<Part> {
     const found = await searches(JSON.stringify(need), () => findOnHost(need));
-    if (fetch === null || (need.prefersHost && found.chosen !== null)) return describe(found, null);
+    if (fetch === null || (need.prefersHost && found.chosen !== null))
+      return describeChoice(found, null);
     const fetched = await fetchToolchain(need.program, found.closer, fetch);
-    if (!fetched.ok) return describe(found, fetched.error);
-    return describe({ ...found, chosen: fetched.value ?? found.chosen }, null);
+    if (!fetched.ok) return describeChoice(found, fetched.error);
+    return describeChoice({ ...found, chosen: fetched.value ?? found.chosen }, null);
   }
 
   /** A runtime that is too new for the tool that it has to run is replaced by an older one. */
@@ -175,7 +182,7 @@ async function fetchToolchain(
   program: string,
   closer: readonly string[],
   fetch: Fetch,
-): Promise<Result<Chosen | null, PrepareFailure>> {
+): Promise<Result<ChosenToolchain | null, PrepareFailure>> {
   const { conda, env } = kitOf(program);
   const ranges = closer.filter((range) => semver.validRange(range) !== null);
   if (conda === undefined || ranges.length === 0) return ok(null);
@@ -202,11 +209,16 @@ async function fetchToolchain(
 }
 
 /** A channel, such as rustup's `nightly`, is the start of the installation's name. */
-const satisfies = ({ origin, version }: Omit<Chosen, "provision">, range: string): boolean =>
-  semver.satisfies(version, range) || basename(origin).startsWith(`${range}-`);
+const satisfies = (
+  { origin, version }: Omit<ChosenToolchain, "provision">,
+  range: string,
+): boolean => semver.satisfies(version, range) || basename(origin).startsWith(`${range}-`);
 
 /** @param failure why conda-forge gave nothing better. */
-function describe({ asked, chosen, broken }: Found, failure: PrepareFailure | null): Part {
+function describeChoice(
+  { asked, chosen, broken }: HostMatch,
+  failure: PrepareFailure | null,
+): Part {
   const { title } = kitOf(asked.program);
   const { range, source } = asked.version ?? { range: "*", source: null };
   const warnings = [...broken].map((file) => `${file} does not start in the sandbox.`);
@@ -235,14 +247,13 @@ function describe({ asked, chosen, broken }: Found, failure: PrepareFailure | nu
   return { provision, lines, warnings: [...warnings, because], ...lack, version: chosen?.version };
 }
 
-// § Shows an installation to jobs at its own path, because programs find their libraries by it.
-
 /**
+ * Shows an installation to jobs at its own path, because programs find their libraries by it.
  * Throws when the installation cannot be read.
  * @param file the real path of the program.
  * @param screen for packages that were installed into it; null shows them as they are.
  */
-async function expose(
+async function exposeInstallation(
   stage: Stage,
   program: string,
   file: string,
@@ -264,7 +275,7 @@ async function expose(
   const { packages } = kitOf(program);
   if (screen && packages && !file.startsWith("/usr/")) {
     for (const part of globSync(packages, { cwd: rootOf(file) })) {
-      mounts.push(await screened(stage, join(rootOf(file), part), screen, unneeded));
+      mounts.push(await mountScreened(stage, join(rootOf(file), part), screen, unneeded));
     }
   }
   return combined({
@@ -274,7 +285,7 @@ async function expose(
   });
 }
 
-async function screened(stage: Stage, at: string, screen: Screen, unneeded?: RegExp) {
+async function mountScreened(stage: Stage, at: string, screen: Screen, unneeded?: RegExp) {
   const from = stage.newFolder();
   const without = (path: string): boolean =>
     unneeded?.test(join(basename(at), path)) === true || screen.withholds(join(at, path));
@@ -298,8 +309,7 @@ async function mountsOf(stage: Stage, file: string, parts: readonly string[], un
   return mounts;
 }
 
-// § Does a piece of work once per key; work that failed is done again.
-
+/** Does a piece of work once per key. Work that failed is done again. */
 export function once<T>(): (key: string, work: () => Promise<T>) => Promise<T> {
   const started = new Map<string, Promise<T>>();
   return (key, work) => {

@@ -1,5 +1,6 @@
-// Finished installs, a folder each. A folder appears and disappears by rename, so it is always
-// complete. Its modification time is its last use, which works across processes and containers.
+// The cache of installs and of downloaded packages. Each install is a folder that appears and
+// disappears by rename, so it is always complete. Its modification time is its last use, which
+// works across processes and containers.
 import { hash, randomUUID } from "node:crypto";
 import {
   chmodSync,
@@ -42,7 +43,7 @@ export const layerIn = (folder: string): Layer => ({
   home: join(folder, "home"),
 });
 
-/** Keeps a folder, which need not exist yet, from eviction. @returns what ends that. */
+/** Keeps a folder, which need not exist yet, from eviction. @returns the release function. */
 export function hold(folder: string): () => void {
   const touch = (): void => {
     try {
@@ -94,7 +95,7 @@ export async function publish(draft: string, folder: string, warnings: readonly 
   }
 }
 
-/** Removes abandoned drafts, and installs and downloads that are old or, by last use, too much. */
+/** Removes abandoned drafts, old entries, and the least recently used ones above the size. */
 export async function evict(cache: string, bytesMax: number): Promise<void> {
   const folders = (await readdir(cache))
     .filter((name) => ownName.test(name))
@@ -104,11 +105,7 @@ export async function evict(cache: string, bytesMax: number): Promise<void> {
   for (const { name, idle } of folders) {
     const folder = join(cache, name);
     if (name.startsWith(downloadsPrefix)) {
-      const kept = await trimDownloads(folder, {
-        bytesMax: bytesMax - bytes,
-        unusedMsMax,
-        leaseMs,
-      });
+      const kept = await trimDownloads(folder, bytesMax - bytes);
       bytes += kept;
       if (kept === 0) await rmdir(folder).catch(() => null);
       continue;
@@ -134,12 +131,13 @@ function idleMs(folder: string): number {
   return status?.isDirectory() ? Date.now() - status.mtimeMs : 0;
 }
 
-// § Creates the cache folder, which only Quorum and the sandbox's user may enter.
-
 /** Started as root, the sandbox runs as another user, who cannot enter root's private folders. */
 const rootFolder = "/var/cache/quorum-dependencies";
 
-/** @returns the folder to use. Throws if it cannot be created or belongs to someone else. */
+/**
+ * Creates the cache folder, which only Quorum and the sandbox's user may enter.
+ * @returns the folder to use. Throws if it cannot be created or belongs to someone else.
+ */
 export function makeCacheFolder(wanted: string, owner: Outside): string {
   const missing: string[] = [];
   let above = dirname(wanted);
@@ -148,10 +146,10 @@ export function makeCacheFolder(wanted: string, owner: Outside): string {
     return makeCacheFolder(rootFolder, owner);
   }
   for (const folder of missing) {
-    create(folder);
+    ensureFolder(folder);
     if (owner !== null) chmodSync(folder, 0o711);
   }
-  create(wanted);
+  ensureFolder(wanted);
   if (lstatSync(wanted).uid !== process.getuid?.()) {
     throw new Error(`${wanted} belongs to another user`);
   }
@@ -160,7 +158,7 @@ export function makeCacheFolder(wanted: string, owner: Outside): string {
   return wanted;
 }
 
-function create(folder: string): void {
+function ensureFolder(folder: string): void {
   try {
     mkdirSync(folder, { mode: 0o700 });
   } catch (error) {
@@ -168,7 +166,7 @@ function create(folder: string): void {
   }
 }
 
-// § The packages that the proxy has downloaded for one repository, so that an install that was
+// The packages that the proxy has downloaded for one repository, so that an install that was
 // interrupted, or whose lockfile changed, need not download them again. No sandbox sees them.
 
 export interface Downloads {
@@ -181,7 +179,7 @@ export interface Downloads {
 }
 
 const downloadsPrefix = "downloads-";
-const partial = "partial-";
+const partialPrefix = "partial-";
 const archive =
   /\.(?:tgz|tar\.\w+|zip|whl|metadata|crate|gem|jar|pom|module|sha1|mod|info|conda)$|\/download$/u;
 
@@ -211,7 +209,7 @@ export function openDownloads(folder: string, roomBytes: number): Downloads {
     },
 
     async *keep(name, body) {
-      const draft = join(folder, partial + randomUUID());
+      const draft = join(folder, partialPrefix + randomUUID());
       const handle = await mkdir(folder, { recursive: true, mode: 0o700 })
         .then(() => open(draft, "wx", 0o600))
         .catch(() => null);
@@ -250,10 +248,7 @@ export function openDownloads(folder: string, roomBytes: number): Downloads {
  * that is reading one of them can finish.
  * @returns the bytes that remain.
  */
-async function trimDownloads(
-  folder: string,
-  limits: Readonly<Record<"bytesMax" | "unusedMsMax" | "leaseMs", number>>,
-): Promise<number> {
+async function trimDownloads(folder: string, bytesMax: number): Promise<number> {
   const names = await readdir(folder).catch(() => []);
   const files = await Promise.all(
     names.map(async (name) => {
@@ -263,8 +258,8 @@ async function trimDownloads(
   );
   let bytes = 0;
   for (const { name, size, idleMs } of files.toSorted((a, b) => a.idleMs - b.idleMs)) {
-    const idleMsMax = name.startsWith(partial) ? limits.leaseMs : limits.unusedMsMax;
-    if (idleMs <= idleMsMax && bytes + size <= limits.bytesMax) bytes += size;
+    const idleMsMax = name.startsWith(partialPrefix) ? leaseMs : unusedMsMax;
+    if (idleMs <= idleMsMax && bytes + size <= bytesMax) bytes += size;
     else await rm(join(folder, name), { force: true });
   }
   return bytes;

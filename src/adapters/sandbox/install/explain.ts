@@ -10,7 +10,7 @@ type Problems = ReadonlyMap<string, Problem>;
 
 const outputCharactersMax = 6000;
 const failedBuildsMax = 10;
-/** The line of a failed build that says most, best first. */
+/** Patterns that find the most telling line of a failed build, best first. */
 const causePatterns = [
   /^timeout: /u,
   /fatal error|: error[: ]|: not found$|No such file/u,

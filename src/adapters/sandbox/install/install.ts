@@ -1,4 +1,5 @@
-// Runs one install in a sandbox of its own, within limits of time and disk.
+// Runs what may reach package registries, within limits of time and disk: an install in a sandbox
+// of its own, or an online job.
 import { statfs } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { withSubmodules } from "../../../core/checkout/files.ts";
@@ -14,8 +15,17 @@ import { insideHome, insideTree } from "../bubblewrap.ts";
 import { bytesIn, makeWritable, removePaths } from "../folders.ts";
 import { combined, type Provision, type Workbench, type Workshop } from "../provision.ts";
 import { layerIn, type Downloads } from "./cache.ts";
-import * as explain from "./explain.ts";
-import { describeProblems, hasOutage } from "./explain.ts";
+import {
+  buildFailureOf,
+  describeFailedBuilds,
+  describeProblems,
+  describeScripts,
+  describeWishes,
+  failure,
+  failureOf,
+  hasOutage,
+  tooLarge,
+} from "./explain.ts";
 import { mebibyte, type InstallSettings, type Route } from "./registries.ts";
 
 export interface InstallTask {
@@ -35,7 +45,7 @@ interface Attempt {
   readonly downloads: Downloads | undefined;
 }
 
-interface Installed {
+interface InstallResult {
   readonly warnings: readonly string[];
   /** False if a download failed and the package manager carried on without it. */
   readonly isComplete: boolean;
@@ -70,7 +80,7 @@ export async function runInstall(
   settings: InstallSettings,
   { install, tree, toolchains, routes, env: stated }: InstallTask,
   { draft, signal, downloads }: Attempt,
-): Promise<Result<Installed, PrepareFailure>> {
+): Promise<Result<InstallResult, PrepareFailure>> {
   // Loaded on demand: most starts install nothing.
   const { withRegistries } = await import("./proxy.ts");
   const layer = layerIn(draft);
@@ -94,17 +104,15 @@ export async function runInstall(
       install.build,
       (command, access) => run(command, combined({ env: variables }, access)),
     );
-    const wishes = explain.describeWishes(outcome, problems, routes);
-    const failure = explain.buildFailureOf(install, outcome, wishes, settings);
-    return failure === null
-      ? ok([...explain.describeFailedBuilds(outcome), ...wishes])
-      : no(failure);
+    const wishes = describeWishes(outcome, problems, routes);
+    const failure = buildFailureOf(install, outcome, wishes, settings);
+    return failure === null ? ok([...describeFailedBuilds(outcome), ...wishes]) : no(failure);
   }
 
-  async function steps(): Promise<Result<Installed, PrepareFailure>> {
+  async function steps(): Promise<Result<InstallResult, PrepareFailure>> {
     const network = { routes, outbound: settings.outbound, downloads };
     const { outcome, problems } = await withRegistries(workshop, network, install.command, run);
-    const failure = explain.failureOf(install, outcome, problems, settings);
+    const failure = failureOf(install, outcome, problems, settings);
     if (failure !== null) {
       // A private registry may have replaced a file. The retry downloads it again.
       const isStale = mismatch.test(failure.output ?? "") && (await downloads?.discardUsed());
@@ -115,16 +123,16 @@ export async function runInstall(
     if (install.precompile !== undefined) await run(install.precompile, { env });
     await makeWritable(draft);
     await removePaths(layer.tree, withSubmodules(tree).keys());
-    const failedBuilds = [...explain.describeFailedBuilds(outcome), ...built.value];
+    const failedBuilds = [...describeFailedBuilds(outcome), ...built.value];
     return ok({
       warnings: [
-        ...explain.describeScripts(install, "output" in outcome ? outcome.output : ""),
+        ...describeScripts(install, "output" in outcome ? outcome.output : ""),
         ...failedBuilds,
-        ...explain
-          .describeProblems(install, problems, settings)
-          .map((text) => `${install.manager} finished without some downloads. ${text}`),
+        ...describeProblems(install, problems, settings).map(
+          (text) => `${install.manager} finished without some downloads. ${text}`,
+        ),
       ],
-      isComplete: !explain.hasOutage(problems),
+      isComplete: !hasOutage(problems),
       hasGaps:
         failedBuilds.length > 0 || [...problems.values()].some(({ kind }) => kind !== "blocked"),
     });
@@ -134,10 +142,10 @@ export async function runInstall(
     for (;;) {
       const isRunning = await sleep(diskCheckMs, true, { signal: stop.signal }).catch(() => false);
       const bytes = await bytesIn(draft);
-      if (bytes > settings.installBytesMax) return explain.tooLarge(install, settings);
+      if (bytes > settings.installBytesMax) return tooLarge(install, settings);
       const disk = await statfs(draft).catch(() => null);
       if (disk !== null && disk.bavail * disk.bsize < freeBytesMin) {
-        return explain.failure(install, "The disk is full. Free space or set QUORUM_CACHE.", false);
+        return failure(install, "The disk is full. Free space or set QUORUM_CACHE.", false);
       }
       if (!isRunning) return null;
     }
@@ -148,9 +156,10 @@ export async function runInstall(
   return overflow === null ? result : no(overflow);
 }
 
-// § A job that reaches package registries as an install does. Nothing that it writes is kept.
-
-/** A job that fails because of the proxy or a registry is `unavailable`, with the cause. */
+/**
+ * Runs a job that reaches package registries as an install does. Nothing that it writes is cached.
+ * If it fails because of the proxy or a registry, it is `unavailable`, with the cause.
+ */
 export async function runOnline(
   workshop: Workshop,
   settings: InstallSettings,

@@ -20,7 +20,7 @@ import { failure } from "./explain.ts";
 import { runInstall, type InstallTask } from "./install.ts";
 import type { InstallSettings } from "./registries.ts";
 
-type Obtained = Result<
+type InstallLookup = Result<
   {
     readonly folder: string;
     readonly warnings: readonly string[];
@@ -56,7 +56,7 @@ export function cacheKey(task: InstallTask, scope: readonly string[]): string {
   return hash("sha256", JSON.stringify(parts)).slice(0, 32);
 }
 
-/** An install with gaps serves only until something changes that could close them. */
+/** An install with failed builds or downloads is cached only until a possible cause changes. */
 function keyWithGaps(key: string, { routes }: InstallTask, settings: InstallSettings): string {
   const parts = [
     [key, settings.limitMs, process.env["NODE_EXTRA_CA_CERTS"]],
@@ -68,17 +68,17 @@ function keyWithGaps(key: string, { routes }: InstallTask, settings: InstallSett
 
 /** Touches no file until something is to be installed. */
 export function openInstaller(workshop: Workbench, settings: InstallSettings) {
-  const share = sharedWork<Obtained>();
+  const share = sharedWork<InstallLookup>();
   /** Lasting failures and incomplete installs. Jobs reuse them; the next run tries again. */
-  const setbacks = new Map<string, Obtained>();
+  const setbacks = new Map<string, InstallLookup>();
 
-  function remember(key: string, result: Obtained): Obtained {
+  function remember(key: string, result: InstallLookup): InstallLookup {
     if (setbacks.size >= setbacksMax) setbacks.clear();
     setbacks.set(key, result);
     return result;
   }
 
-  async function find(key: string, task: InstallTask, signal: AbortSignal): Promise<Obtained> {
+  async function find(key: string, task: InstallTask, signal: AbortSignal): Promise<InstallLookup> {
     const cache = makeCacheFolder(settings.folder, workshop.owner);
     const setback = setbacks.get(key);
     if (setback?.ok === false) return setback;
@@ -113,7 +113,7 @@ export function openInstaller(workshop: Workbench, settings: InstallSettings) {
     /** Lets the next `obtain` retry what failed. */
     forget: (key: string): void => void setbacks.delete(key),
     /** Never rejects. The caller must `hold` the folder while it uses it. */
-    async obtain(key: string, task: InstallTask, signal?: JobSignal): Promise<Obtained> {
+    async obtain(key: string, task: InstallTask, signal?: JobSignal): Promise<InstallLookup> {
       try {
         const result = await share(key, signal, (stop) => find(key, task, stop));
         return result ?? no(failure(task.install, "The install was aborted.", false));
@@ -128,15 +128,16 @@ export function openInstaller(workshop: Workbench, settings: InstallSettings) {
   };
 }
 
-// § Does work once for all who ask at the same time, and aborts it when the last of them has left.
-
 interface Work<T> {
   readonly result: Promise<T>;
   readonly stop: AbortController;
   waiting: number;
 }
 
-/** @returns a function that joins or starts the work of a key; it gives null once aborted. */
+/**
+ * Does work once for all who ask at the same time, and aborts it when the last of them has left.
+ * @returns a function that joins or starts the work of a key; it gives null once aborted.
+ */
 export function sharedWork<T>() {
   const running = new Map<string, Work<T>>();
   return async function join(

@@ -1,4 +1,5 @@
-// What an install's sandbox gets instead of a network: the proxy's socket and its certificate.
+// The registry proxy, which an install's sandbox gets instead of a network. It terminates every
+// tunnel with a certificate of its own, so it sees each whole request and relays only allowed ones.
 import { KeyObject, webcrypto } from "node:crypto";
 import type { LookupAddress } from "node:dns";
 import { lookup } from "node:dns/promises";
@@ -85,8 +86,6 @@ export async function withRegistries<Outcome>(
 
 const accessTo = (from: string) => ({ mounts: [{ from, at: inside }], env });
 
-// § The registry proxy of one install. It terminates every tunnel, so it sees each whole request.
-
 interface RegistryProxy {
   /** The certificate that clients must trust, in PEM format. */
   readonly certificate: string;
@@ -157,8 +156,8 @@ export async function openProxy(
   const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
     const path = request.url ?? "";
     const url = URL.parse(path.startsWith("/") ? (tunnels.get(request.socket) ?? "") + path : path);
-    if (url === null) answer(response, 400, "not a proxy request");
-    else void relay({ routes, dispatcher, record, downloads }, url, request, response);
+    if (url === null) sendAnswer(response, 400, "not a proxy request");
+    else void relayRequest({ routes, dispatcher, record, downloads }, url, request, response);
   });
   server.maxConnections = connectionsMax;
   server.on("connection", (socket) => {
@@ -180,7 +179,7 @@ export async function openProxy(
   };
 }
 
-// § Relays one request to a registry. Each redirect is checked like a new request.
+// Relaying one request to a registry. Each redirect is checked like a new request.
 
 /** `blocked` by the proxy, `denied` by the registry, or an `outage` that a retry may get past. */
 export type Problem =
@@ -200,22 +199,22 @@ const requestHeaders = /^(?:accept(?:-encoding)?|user-agent|range|if-[a-z-]+)$/u
 const responseHeaders =
   /^(?:content-(?:type|length|encoding|range)|accept-ranges|etag|last-modified|cache-control)$/u;
 
-const only = (headers: IncomingHttpHeaders, names: RegExp) =>
+const pickHeaders = (headers: IncomingHttpHeaders, names: RegExp) =>
   Object.fromEntries(Object.entries(headers).filter(([name]) => names.test(name)));
 
-export function answer(response: ServerResponse, status: number, text: string): void {
+function sendAnswer(response: ServerResponse, status: number, text: string): void {
   response.writeHead(status, { "content-type": "text/plain" }).end(`Quorum's proxy: ${text}\n`);
 }
 
 /** Never rejects: a failure is answered and recorded. */
-export async function relay(
+async function relayRequest(
   context: Relay,
   url: URL,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   try {
-    await follow(context, url, request, response);
+    await followRedirects(context, url, request, response);
   } catch (error) {
     const detail = error instanceof Error && "code" in error ? String(error.code) : "no response";
     // The client hung up.
@@ -225,18 +224,18 @@ export async function relay(
     // Package managers retry a 502 for minutes, which does not help on a machine that is offline.
     const isOffline = /^(?:ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ENETUNREACH)$/u.test(detail);
     if (response.headersSent) response.destroy();
-    else answer(response, isOffline || kind === "untrusted" ? 424 : 502, detail);
+    else sendAnswer(response, isOffline || kind === "untrusted" ? 424 : 502, detail);
   }
 }
 
-async function follow(
+async function followRedirects(
   { routes, dispatcher, record, downloads }: Relay,
   asked: URL,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   const { method } = request;
-  if (method !== "GET" && method !== "HEAD") return answer(response, 405, "only GET and HEAD");
+  if (method !== "GET" && method !== "HEAD") return sendAnswer(response, 405, "only GET and HEAD");
   const name = downloads ? downloadName(routes, asked, request) : null;
   const file = name === null ? null : await downloads?.find(name);
   if (file) {
@@ -254,7 +253,7 @@ async function follow(
     if (allowed === null) {
       // The path of a redirect may be signed.
       record(redirects === 0 ? url : new URL("/", url), { kind: "blocked" });
-      return answer(response, 403, "not an allowed registry");
+      return sendAnswer(response, 403, "not an allowed registry");
     }
     const { route, target } = allowed;
     const { authorization } = route;
@@ -263,7 +262,7 @@ async function follow(
       path: target.pathname + target.search,
       method,
       headers: {
-        ...only(request.headers, requestHeaders),
+        ...pickHeaders(request.headers, requestHeaders),
         ...(name !== null && { "accept-encoding": "identity" }),
         ...(authorization && { authorization }),
       },
@@ -273,13 +272,16 @@ async function follow(
     if (statusCode < 300 || statusCode === 304) {
       const isKept = name !== null && statusCode === 200 && isCheckable(headers);
       const passed = isKept && downloads ? downloads.keep(name, body) : body;
-      return pipeline(passed, response.writeHead(statusCode, only(headers, responseHeaders)));
+      return pipeline(
+        passed,
+        response.writeHead(statusCode, pickHeaders(headers, responseHeaders)),
+      );
     }
     // An error page may repeat the request's credentials.
     await body.dump();
     const { location } = headers;
     if (statusCode >= 400 || typeof location !== "string") {
-      return answer(response, statusCode, `the registry answered ${statusCode}`);
+      return sendAnswer(response, statusCode, `the registry answered ${statusCode}`);
     }
     url = new URL(location, target);
     // Relative links need the final address. A signed URL is a credential and stays here.
@@ -288,7 +290,7 @@ async function follow(
       return void response.writeHead(statusCode, { location: moved }).end();
     }
   }
-  answer(response, 424, "too many redirects");
+  sendAnswer(response, 424, "too many redirects");
 }
 
 /** Null for what is not kept. A repository that loses a registry also loses its downloads. */
@@ -311,8 +313,7 @@ function problemOf(status: number): Problem | null {
   return status >= 500 || status === 408 || status === 429 ? { kind: "outage", detail } : null;
 }
 
-// § A certificate authority that only one install trusts. Its keys never leave memory.
-
+/** A certificate authority that only one install trusts. Its keys never leave memory. */
 interface Authority {
   /** The authority's certificate in PEM format. */
   readonly certificate: string;

@@ -1,7 +1,8 @@
-// The registries that an install may read. The list comes from Quorum and its operator only.
+// The operator's settings for installs: registries, limits and the cache folder. Only Quorum and
+// its operator decide which registries an install may read.
 import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
-import { isAbsolute, join, resolve as resolve__node_path } from "node:path";
+import { isAbsolute, join, resolve as resolvePath } from "node:path";
 import { unescape } from "node:querystring";
 import { parse } from "yaml";
 import { z } from "zod";
@@ -11,6 +12,8 @@ import { registerSecrets } from "../../../engine/secrets.ts";
 import { npm } from "../../../languages/tooling.ts";
 import { proxiesIn } from "../../http.ts";
 import { isExecutable } from "../refusal.ts";
+
+type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Requests below `url` are sent to the same place below `upstream`. Both end with a slash. */
 export interface Route {
@@ -38,7 +41,7 @@ const repository = z
   .toLowerCase()
   .regex(/^(?:\*|[\w.-]+\/(?:\*|[\w.-]+))$/u, "must be owner/name, owner/* or *");
 
-function schema(env: Readonly<Record<string, string | undefined>>) {
+function registriesSchema(env: Environment) {
   const credential = z
     .string()
     .transform((text) => text.replace(/^\$\{(\w+)\}$/u, (_, name: string) => env[name] ?? ""))
@@ -63,12 +66,12 @@ function schema(env: Readonly<Record<string, string | undefined>>) {
   return z.array(z.strictObject(fields, { error }), "must be a list");
 }
 
-type Entry = z.output<ReturnType<typeof schema>>[number];
+type Entry = z.output<ReturnType<typeof registriesSchema>>[number];
 
 /** Reads the operator's YAML file. A mistake never quotes it, because it holds credentials. */
 export function parseRegistries(
   text: string,
-  env: Readonly<Record<string, string | undefined>>,
+  env: Environment,
 ): Result<readonly Registry[], readonly string[]> {
   let value: unknown;
   try {
@@ -76,7 +79,7 @@ export function parseRegistries(
   } catch {
     return no(["the file is not valid YAML"]);
   }
-  const read = schema(env).safeParse(value ?? []);
+  const read = registriesSchema(env).safeParse(value ?? []);
   if (!read.success) {
     return no(
       read.error.issues.map(({ path: [index, key], message }) => {
@@ -173,9 +176,7 @@ function mayTraverse(path: string): boolean {
   }
 }
 
-// § The operator's settings for installs: registries, limits and the cache folder.
-
-type Environment = Readonly<Record<string, string | undefined>>;
+// The settings, as they are read from variables.
 
 export interface InstallSettings {
   readonly registries: readonly Registry[];
@@ -246,7 +247,7 @@ export function readInstallSettings(
     micromamba: micromamba || findOnPath("micromamba", text("PATH")),
     isShared: data !== null,
     outbound: proxiesIn(env),
-    folder: resolve__node_path(text("QUORUM_CACHE") || (data ?? userCache()), "dependencies"),
+    folder: resolvePath(text("QUORUM_CACHE") || (data ?? userCache()), "dependencies"),
     limitMs: count("QUORUM_INSTALL_SECONDS", 900) * 1000,
     installBytesMax: count("QUORUM_INSTALL_MB", 5000) * mebibyte,
     cacheBytesMax: count("QUORUM_CACHE_MB", 20_000) * mebibyte,

@@ -35,7 +35,7 @@ const launchers = [
   ["playwright", "puppeteer", "karma-chrome-launcher", "@web/test-runner", "testem"],
   ["chromedp", "cuprite"],
 ].flat();
-const driven = ["selenium", "chromedriver", "webdriverio", "symfony/panther"];
+const driverPackages = ["selenium", "chromedriver", "webdriverio", "symfony/panther"];
 
 /**
  * Chromium's own sandbox needs namespaces, which the sandbox around it refuses. /dev/shm is too
@@ -103,34 +103,36 @@ const env = {
   SE_OFFLINE: "true",
 };
 
-const found = new WeakMap<Tree, readonly string[]>();
+const launchersByTree = new WeakMap<Tree, readonly string[]>();
 
 /** Asked for every job, so each tree is read once. */
 function findLaunchers(tree: Tree): readonly string[] {
-  const known = found.get(tree);
+  const known = launchersByTree.get(tree);
   if (known !== undefined) return known;
   const texts = [...tree]
     .filter(([path]) => manifestNames.some((name) => name.test(path)))
     .map(([, { content }]) => decodeText(content));
-  const names = [...launchers, ...driven].filter((name) => texts.some((one) => one.includes(name)));
-  found.set(tree, names);
+  const names = [...launchers, ...driverPackages].filter((name) =>
+    texts.some((one) => one.includes(name)),
+  );
+  launchersByTree.set(tree, names);
   return names;
 }
 
-const none: Browser = { provision: {}, installEnv: {}, lines: [], warnings: [] };
+const noBrowser: Browser = { provision: {}, installEnv: {}, lines: [], warnings: [] };
 
 /** @param places where Chromium may be. Jobs see only what lies below /usr. */
 export function openBrowser(folder: string, places: readonly string[] = usualPlaces) {
   const stage = openStagedFiles(folder);
   return function browserOf({ recipe, manifests }: Project): Browser {
     const used = recipe === undefined ? [] : findLaunchers(manifests);
-    if (used.length === 0) return none;
+    if (used.length === 0) return noBrowser;
     const chromium = places.find((place) => resolved(place)?.startsWith("/usr/"));
     if (chromium === undefined) {
       const warning =
         `The project uses ${used[0]}, but this machine has no Chromium, so tests that start ` +
         "a browser fail. Install it, for example with `apt-get install chromium`.";
-      return { ...none, installEnv, warnings: [warning] };
+      return { ...noBrowser, installEnv, warnings: [warning] };
     }
     const from = stage(chromium, () => listFiles(chromium));
     const fonts = existsSync("/etc/fonts/fonts.conf") ? ["/etc/fonts"] : [];
@@ -142,7 +144,7 @@ export function openBrowser(folder: string, places: readonly string[] = usualPla
       ...fonts.map((at) => ({ from: at, at })),
     ];
     const hasDriver = existsSync(driver);
-    const needsDriver = used.find((name) => driven.includes(name));
+    const needsDriver = used.find((name) => driverPackages.includes(name));
     const warning =
       `The project uses ${needsDriver}, but this machine has no ${driver}, so tests that need it ` +
       "fail. Install it, for example with `apt-get install chromium-driver`.";

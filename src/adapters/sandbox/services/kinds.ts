@@ -41,7 +41,7 @@ interface Kind {
 const preload = "/opt/services/common/preload.so";
 export const mysqlSocket = "/tmp/mysql.sock";
 
-const run = (...command: string[]) => ({ kind: "run", anyOf: [command] }) as const;
+const runStep = (...command: string[]) => ({ kind: "run", anyOf: [command] }) as const;
 const toHex = (text: string): string => Buffer.from(text).toString("hex");
 
 /**
@@ -108,10 +108,13 @@ function setUpPostgres({ service, port, bin, data, settings }: Site): Setup {
       { kind: "run", anyOf: locales.map((locale) => [...initdb, ...locale]) },
     ],
     afterStart: [
-      { ...run(...psql, "-q", `-vuser=${user}`, `-vpassword=${password}`), input: nameSuperuser },
+      {
+        ...runStep(...psql, "-q", `-vuser=${user}`, `-vpassword=${password}`),
+        input: nameSuperuser,
+      },
       ...[...databases]
         .filter((name) => !["postgres", "template0", "template1"].includes(name))
-        .map((name) => run(`${bin}/createdb`, ...connection, `--username=${user}`, "--", name)),
+        .map((name) => runStep(`${bin}/createdb`, ...connection, `--username=${user}`, "--", name)),
     ],
   };
 }
@@ -180,10 +183,10 @@ function setUpMysql({ service, port, isFirst, bin, data }: Site): Setup {
     readyText: "mysqld: ready for connections",
     stopSignal: "SIGTERM",
     locks: [`${socket}.lock`],
-    beforeStart: [run(...mysqld, "--initialize-insecure")],
+    beforeStart: [runStep(...mysqld, "--initialize-insecure")],
     afterStart: [
-      run("/bin/sh", "-c", loadZones, `${bin}/mysql_tzinfo_to_sql`, ...client),
-      { ...run(...client), input: writeMysqlAccounts(service) },
+      runStep("/bin/sh", "-c", loadZones, `${bin}/mysql_tzinfo_to_sql`, ...client),
+      { ...runStep(...client), input: writeMysqlAccounts(service) },
     ],
   };
 }

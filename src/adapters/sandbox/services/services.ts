@@ -33,7 +33,7 @@ import { kinds, mysqlSocket } from "./kinds.ts";
 import { assemblePreload } from "./preload.ts";
 import type { Server } from "./server.ts";
 
-interface Served {
+interface ServiceProvision {
   /** Without the services that failed. */
   readonly provision: Partial<Provision>;
   readonly lines: readonly string[];
@@ -41,7 +41,7 @@ interface Served {
 }
 
 /** A service whose programs are there. */
-interface Planned {
+interface PlannedService {
   readonly service: Service;
   readonly server: Server;
   /** The folder inside that holds its settings and its prepared data. */
@@ -64,7 +64,10 @@ const keyOf = (...parts: unknown[]): string => hash("sha256", JSON.stringify(par
 const portOf = ({ kind, port }: Service): number => port ?? kinds[kind].port;
 
 /** The job's variables are meant for its tests, and could redirect Node or a server. */
-const control = (verb: "prepare" | "start" | "stop", all: readonly Planned[]): string =>
+const controlCommand = (
+  verb: "prepare" | "start" | "stop",
+  all: readonly PlannedService[],
+): string =>
   [`/usr/bin/env -i ${insideNode} --no-warnings ${inside}/common/${controlName} ${verb}`]
     .concat(all.map(({ place }) => place))
     .join(" ");
@@ -87,7 +90,7 @@ function findFault(service: Service, earlier: readonly Service[]): string | null
     : null;
 }
 
-function describe({ service, server }: Planned): string {
+function describeService({ service, server }: PlannedService): string {
   const hosts = ["localhost", ...(service.hosts ?? [])].map((host) => `${host}:${server.port}`);
   return `service: ${server.name} at ${[...new Set(hosts)].join(", ")}`;
 }
@@ -103,7 +106,7 @@ function listCommonFiles(): StagedFiles {
 }
 
 /** What lets the job's own programs find the servers. */
-function listClientFiles(all: readonly Planned[]): StagedFiles {
+function listClientFiles(all: readonly PlannedService[]): StagedFiles {
   const names = new Set(["localhost", ...all.flatMap(({ service }) => service.hosts ?? [])]);
   const line = [...names].join(" ");
   const clients = all.toReversed().flatMap(({ service, bin, mounts }) => {
@@ -133,7 +136,7 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
     earlier: readonly Service[],
     project: Project,
     signal?: JobSignal,
-  ): Promise<Result<Planned, PrepareFailure>> {
+  ): Promise<Result<PlannedService, PrepareFailure>> {
     const fault = project.install.enabled === false ? notInstalled : findFault(service, earlier);
     if (fault !== null) return no({ because: fault, lasting: true });
     const kind = kinds[service.kind];
@@ -163,14 +166,14 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
   }
 
   /** @returns the cache's folder with the data, which the server itself makes, once. */
-  async function prepareData(planned: Planned, signal: AbortSignal) {
+  async function prepareData(planned: PlannedService, signal: AbortSignal) {
     const cache = makeCacheFolder(settings.folder, workshop.owner);
     const folder = join(cache, planned.key);
     const release = hold(folder);
     if ((await readEntry(folder).finally(release)) !== null) return ok(folder);
     await evict(cache, settings.cacheBytesMax);
     return withDraft(cache, async (draft): Promise<Result<string, PrepareFailure>> => {
-      const command = control("prepare", [planned]);
+      const command = controlCommand("prepare", [planned]);
       const job = { tree: new Map(), command, limitMs: prepareLimitMs, signal };
       const provision = combined({ mounts: [common(), ...planned.mounts] });
       const outcome = await workshop.run(job, provision, layerIn(draft));
@@ -187,7 +190,7 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
     });
   }
 
-  async function withData(planned: Planned, isRetried: boolean, signal?: JobSignal) {
+  async function withData(planned: PlannedService, isRetried: boolean, signal?: JobSignal) {
     const known = isRetried ? undefined : failures.get(planned.key);
     if (known !== undefined) return no(known);
     failures.delete(planned.key);
@@ -206,7 +209,7 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
     return ok({ ...planned, mounts: [...planned.mounts, mount] });
   }
 
-  function provisionOf(all: readonly Planned[]): Partial<Provision> {
+  function provisionOf(all: readonly PlannedService[]): Partial<Provision> {
     if (all.length === 0) return {};
     const from = stage(`clients of ${all.map(({ key }) => key).join()}`, () =>
       listClientFiles(all),
@@ -224,7 +227,11 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
         ...places.map(([name, at]) => ({ from: join(from, name), at })),
       ],
       path: [`${inside}/clients/bin`],
-      servers: { start: control("start", all), stop: control("stop", all), startLimitMs },
+      servers: {
+        start: controlCommand("start", all),
+        stop: controlCommand("stop", all),
+        startLimitMs,
+      },
     };
   }
 
@@ -232,7 +239,7 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
   return async function serve(
     project: Project,
     { isRetried, signal }: { readonly isRetried: boolean; readonly signal: JobSignal | undefined },
-  ): Promise<Served> {
+  ): Promise<ServiceProvision> {
     const services = project.recipe?.services ?? [];
     const results = await Promise.all(
       services.map(async (service, index) => {
@@ -256,18 +263,19 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
     };
     return {
       provision: provisionOf(ready),
-      lines: ready.map(describe),
+      lines: ready.map(describeService),
       failure: failed.length > 0 ? failure : null,
     };
   };
 }
 
-// § Folders of Quorum's own files that jobs mount. Each is written once for a sandbox.
-
 /** By relative path. Every file can be executed; a link's target is a path inside the sandbox. */
 export type StagedFiles = Readonly<Record<string, string | Buffer | { readonly link: string }>>;
 
-/** @returns a function that gives the folder of a key, and lists its files only the first time. */
+/**
+ * Writes folders of Quorum's own files for jobs to mount, each once for a sandbox.
+ * @returns a function that gives the folder of a key, and lists its files only the first time.
+ */
 export function openStagedFiles(parent: string) {
   const staged = new Map<string, string>();
   return function stage(key: string, list: () => StagedFiles): string {

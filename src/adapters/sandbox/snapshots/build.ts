@@ -4,6 +4,8 @@ import { chmodSync, lchownSync, lstatSync, mkdirSync, renameSync, unlinkSync } f
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkedOut } from "../../../core/checkout/files.ts";
+import { packageText } from "../../../core/package-files.ts";
+import { fillTemplate } from "../../../core/text/templates.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
 import type { BuildCache } from "../../../languages/testing.ts";
@@ -53,19 +55,10 @@ const outputCharsMax = 1024 * 1024;
 /** File times advance in steps of up to this length. */
 const clockTickMs = 10;
 const copyGit = `[ ! -d ${insideGit} ] || cp -a ${insideGit}/checkout/. . || exit`;
-
-/** Leaves a mark unless `setup` had an effect that no layer holds. Tools' caches do not count. */
-const markIfContained = `
-  others() {
-    for p in /proc/[0-9]*; do case \${p#/proc/} in 1|$$) ;; *) return 0;; esac; done; false
-  }
-  for _ in 1 2 3 4 5 6 7 8 9 10; do others && sleep 0.1; done
-  others && exit 0
-  ls -A /tmp /dev/shm | grep -qvE \\
-    '^$|^/.*:$|^(node|v8)-compile-cache|^(hsperfdata_|yarn--|tsx-|(node-)?jiti$)' && exit
-  [ ! -d ${insideGit} ] ||
-    diff -rq -x index ${insideGit}/checkout/.git .git >/dev/null 2>&1 || exit 0
-  mkdir /tmp/quorum-contained`;
+const markIfContained = fillTemplate(
+  packageText("src/adapters/sandbox/snapshots/templates/mark-if-contained.sh"),
+  { insideGit },
+);
 
 /**
  * Throws when a file cannot be written or moved.
@@ -89,7 +82,9 @@ export async function buildBase(
   await sleep(clockTickMs);
 
   const setup = { setup: `${copyGit}\n${job.setup}`, command: markIfContained };
-  const built = job.setup ? await launch(builder, { ...job, ...setup }, provision, draft) : null;
+  const built = job.setup
+    ? await runWithinSpace(builder, { ...job, ...setup }, provision, draft)
+    : null;
   if (built && (built.kind !== "finished" || built.code !== 0)) return built;
   const isContained = built === null || isPresent(join(draft, "tmp/quorum-contained"));
   await removePaths(output.tree, [".git"]);
@@ -157,7 +152,12 @@ function makeFolders({ owner }: Builder, top: string, names: readonly string[]):
 }
 
 /** Runs a job in a folder that keeps what it writes, with as much space as a workspace has. */
-async function launch(builder: Builder, job: SandboxJob, provision: Provision, top: string) {
+async function runWithinSpace(
+  builder: Builder,
+  job: SandboxJob,
+  provision: Provision,
+  top: string,
+) {
   const done = new AbortController();
   const [bytes, share] = [await measureIdleSpace(top), shareBytes(builder)];
   const space = { bytes, bytesMax: bytes + share, shareBytes: share };
@@ -177,13 +177,13 @@ async function fillCaches(builder: Builder, { job, provision, caches }: BuildTas
   const top = join(draft, "fill");
   makeFolders(builder, draft, ["fill"]);
   makeFolders(builder, top, ["tree", "home", "tree-work", "home-work"]);
-  // The servers' data is there.
+  // The servers keep their data in /tmp, and these commands may need it.
   renameSync(join(draft, "tmp"), join(top, "tmp"));
   for (const { paths } of caches) movePaths(builder, paths, layerIn(draft), layerIn(top));
   const steps = caches.flatMap(({ fill }) => (fill === undefined ? [] : `(${fill}\n)`));
   if (steps.length === 0) return null;
   const step = { ...job, setup: copyGit, command: steps.join("; ") };
-  return launch(
+  return runWithinSpace(
     builder,
     step,
     { ...provision, layers: [...provision.layers, layerIn(draft)] },

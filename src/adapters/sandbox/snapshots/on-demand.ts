@@ -103,8 +103,8 @@ export async function traceSteps(
 
 /**
  * Runs only these steps before the command, after removing what they wrote on the base.
- * @returns the outcome and the files of the list that were read or renewed; null if the outcome
- * might be another after the whole build, whichever those are.
+ * @returns the outcome and the files of the list that were read or renewed; null if the whole
+ * build might give another outcome, no matter which files were read.
  */
 export async function runAfter(steps: readonly Step[], watched: Watched) {
   const { job, base, changes, folder, run } = watched;

@@ -35,7 +35,7 @@ import {
 } from "./on-demand.ts";
 
 type Snapshot = Built & { readonly folder: string };
-type Obtained = Snapshot | SandboxOutcome | null;
+type SnapshotLookup = Snapshot | SandboxOutcome | null;
 
 /** A job, what it gets in any case, and how its tree differs from the base. */
 interface Request extends Omit<BuildTask, "tree"> {
@@ -120,7 +120,7 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
     const found = await store(request, [project.base.head, ...scope], isWorthBuilding);
     if (job.signal?.aborted) return aborted;
     if (found === null || "kind" in found) {
-      // The job would only wait as long again.
+      // On the unchanged base, the job would reach the same limit as the build did.
       const isFinal = found?.kind === "limit" && changes.length === 0 && !job.workspace;
       return isFinal ? found : builder.run(job, provision);
     }
@@ -181,7 +181,7 @@ function openOnDemand(builder: Builder) {
   };
 }
 
-/** The build's version of such a file, or its absence, shows where the job's tree has none. */
+/** Leaves out unchanged files that the build wrote or deleted, so that its result shows. */
 function withoutRewritten({ job, changes }: Request, { rewritten }: Snapshot): Tree {
   if (rewritten.length === 0) return job.tree;
   const hidden = new Set(rewritten);
@@ -216,7 +216,7 @@ function provisionFor(request: Request, snapshot: Snapshot, hasOutput: boolean):
 
 /** @returns a function that finds or builds the snapshot for a job. It never rejects. */
 function openStore(builder: Builder, settings: InstallSettings) {
-  const share = sharedWork<Obtained>();
+  const share = sharedWork<SnapshotLookup>();
   const fingerprintOf = openFingerprints(builder.folder);
   const failed = new Map<string, true>();
 
@@ -263,7 +263,7 @@ function openStore(builder: Builder, settings: InstallSettings) {
     return isOwn || (built !== null && !("kind" in built)) ? built : null;
   }
 
-  return (request: Request, scope: readonly string[], mayBuild: boolean): Promise<Obtained> =>
+  return (request: Request, scope: readonly string[], mayBuild: boolean): Promise<SnapshotLookup> =>
     obtain(request, scope, mayBuild).catch(() => null);
 }
 
@@ -277,11 +277,12 @@ async function readSnapshot(folder: string): Promise<Snapshot | null> {
   return built !== null && built.endedAtMs <= Date.now() ? { ...built, folder } : null;
 }
 
-// § Tells whether the layers below a snapshot are still those that it was built on.
+const installedPath = /\/(?:node_modules|\.venv)\//u;
 
-const installed = /\/(?:node_modules|\.venv)\//u;
-
-/** @param stage holds the copies of a checkout's own files, which each process makes anew. */
+/**
+ * A layer's fingerprint tells whether it is still the one that a snapshot was built on.
+ * @param stage holds the copies of a checkout's own files, which each process makes anew.
+ */
 export function openFingerprints(stage: string) {
   const listings = once<string>();
   return async ({ tree }: Layer): Promise<string> =>
@@ -300,7 +301,7 @@ async function digestFiles(folder: string): Promise<string> {
   await walk(folder, (path) => {
     const [name, entry] = [path.toString().slice(folder.length), lstatSync(path)];
     if (!entry.isFile()) return;
-    const isAsInstalled = installed.test(name) && entry.mtimeMs < performance.timeOrigin;
+    const isAsInstalled = installedPath.test(name) && entry.mtimeMs < performance.timeOrigin;
     const state = isAsInstalled ? [entry.size, entry.mtimeMs] : hash("sha256", readFileSync(path));
     lines.push(JSON.stringify([name, state]));
   });

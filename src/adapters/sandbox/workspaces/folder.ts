@@ -1,4 +1,4 @@
-// One workspace's folder: how it is made, and how a command runs in it.
+// One workspace's folder: how it is made, how a command runs in it, and how its size is bounded.
 import { lchownSync, mkdirSync, writeFileSync } from "node:fs";
 import { statfs } from "node:fs/promises";
 import { join } from "node:path";
@@ -47,7 +47,7 @@ export interface Folder {
   isNew: boolean;
 }
 
-type Ran = Exclude<SandboxOutcome, { kind: "unavailable" }>;
+type CommandOutcome = Exclude<SandboxOutcome, { kind: "unavailable" }>;
 
 const mebibyte = 1024 * 1024;
 const preparingLimitMs = 10 * 60_000;
@@ -56,7 +56,7 @@ const setupOutputCharsMax = 4000;
 const commandBytesMax = 127 * 1024;
 /** File times advance in steps of up to this length. */
 const clockTickMs = 10;
-const kept = ["tree", "home", "tmp"];
+const keptNames = ["tree", "home", "tmp"];
 
 /** As much as a test job's tree, HOME and /tmp hold together. */
 export const shareBytes = ({ spaceMaxMb }: Pick<Site, "spaceMaxMb">): number =>
@@ -64,7 +64,7 @@ export const shareBytes = ({ spaceMaxMb }: Pick<Site, "spaceMaxMb">): number =>
 
 export function makeFolder(site: Site): Folder {
   const top = site.newFolder();
-  for (const name of [...kept, "tree-work", "home-work"]) {
+  for (const name of [...keptNames, "tree-work", "home-work"]) {
     mkdirSync(join(top, name), { mode: 0o700 });
     if (site.owner) lchownSync(join(top, name), site.owner.uid, site.owner.gid);
   }
@@ -207,20 +207,23 @@ async function runSetup(visit: Visit): Promise<string> {
   return `[The setup command ${how}. Its output ends with:]\n${end}\n[Your command's output:]\n`;
 }
 
-/** Many systems have only `python3`. A function reaches no script, which thus runs as in a test. */
+/** Many systems lack `python`. Scripts do not inherit a function, so they run as in a test job. */
 function withPython(job: SandboxJob): SandboxJob {
   if (!/\bpython\s/u.test(job.command)) return job;
   const alias = 'command -v python >/dev/null || python() { python3 "$@"; }';
   return { ...job, command: `${alias}; ${job.command}` };
 }
 
-function refuseCommand(command: string): Ran | null {
+function refuseCommand(command: string): CommandOutcome | null {
   if (!command.includes("\0") && Buffer.byteLength(command) <= commandBytesMax) return null;
   const output = "[The command did not run: it has a zero byte, or is longer than 127 KiB.]\n";
   return { kind: "finished", code: 126, output, ms: 0 };
 }
 
-async function runWatched({ site, folder, provision }: Visit, job: SandboxJob): Promise<Ran> {
+async function runWatched(
+  { site, folder, provision }: Visit,
+  job: SandboxJob,
+): Promise<CommandOutcome> {
   const { top, layers, bytes, bytesMax } = folder;
   const done = new AbortController();
   // A write in the tick of a file's stamp would not change that stamp.
@@ -234,7 +237,7 @@ async function runWatched({ site, folder, provision }: Visit, job: SandboxJob): 
     .launch({ ...job, setup: null }, provision, { top, layers, stop })
     .finally(() => done.abort());
   if (outcome.kind === "unavailable") throw new Unavailable(outcome);
-  for (const name of kept) openUp(join(top, name));
+  for (const name of keptNames) openUp(join(top, name));
   if (!stop.aborted) return outcome;
   folder.isUsable = false;
   const why =
@@ -255,11 +258,11 @@ async function checkSpace({ site, folder }: Visit): Promise<string> {
   );
 }
 
-// § Bounds the disk that a workspace takes. Its folder outlasts each command, so it cannot be a file
-// system of a fixed size as that of a test job is; it is watched, as memory is.
+// A workspace's folder outlasts each command, so it cannot be a file system of a fixed size as
+// that of a test job is. Its size is watched instead, as memory is.
 
 const pollMs = 50;
-/** Deletions elsewhere on the disk can hide growth from the cheap look. */
+/** Polling reads only the disk's free space, in which deletions elsewhere can hide growth. */
 const measureEveryMs = 3000;
 /** The journal may be on the same disk. */
 const freeBytesMin = 200 * 1024 * 1024;

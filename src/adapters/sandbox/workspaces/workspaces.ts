@@ -16,7 +16,7 @@ export interface Workspaces {
   close(): Promise<void>;
 }
 
-interface Idle {
+interface IdleWorkspace {
   readonly folder: Folder;
   /** A folder serves only jobs of the same project with the same dependencies. */
   readonly key: string;
@@ -33,10 +33,10 @@ export function openWorkspaces(
   { foldersMax, sharesMax, idleMaxMs } = bounds,
 ): Workspaces {
   /** The one that has been idle longest comes first. */
-  const idle = new Map<string, Idle>();
-  const inTurn = makeTurns();
+  const idle = new Map<string, IdleWorkspace>();
+  const withLock = makeTurns();
 
-  function take(name: string): Idle | undefined {
+  function take(name: string): IdleWorkspace | undefined {
     const found = idle.get(name);
     idle.delete(name);
     clearTimeout(found?.expiry);
@@ -44,12 +44,12 @@ export function openWorkspaces(
   }
 
   const release = (name: string): Promise<void> =>
-    inTurn(name, async () => {
+    withLock(name, async () => {
       const found = take(name);
       if (found) await removeFolder(found.folder.top);
     });
 
-  async function keep(name: string, kept: Omit<Idle, "expiry">): Promise<void> {
+  async function keep(name: string, kept: Omit<IdleWorkspace, "expiry">): Promise<void> {
     const expiry = setTimeout(() => void release(name), idleMaxMs).unref();
     idle.set(name, { ...kept, expiry });
     const surplus: Folder[] = [];
@@ -95,7 +95,7 @@ export function openWorkspaces(
       const name = job.workspace?.name ?? null;
       return name === null
         ? run(null, job, provision)
-        : inTurn(name, () => run(name, job, provision));
+        : withLock(name, () => run(name, job, provision));
     },
     release,
     async close() {
