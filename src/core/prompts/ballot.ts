@@ -25,7 +25,7 @@ export function numbered(findings: readonly Finding[]): readonly Finding[] {
   return [...Map.groupBy(sorted, twinKey).values()].flatMap((twins) => twins.slice(0, 1));
 }
 
-/** The marks on numbered findings, and the same for those that `numbered` left out as repeats. */
+/** Copies the mark of each numbered finding to the repeats that `numberFindings` left out. */
 export function markRepeats(marks: readonly Mark[], all: readonly Finding[]): readonly Mark[] {
   const groups = [...Map.groupBy(all, twinKey).values()];
   const twins = new Map(groups.flatMap((group) => group.map(({ id }) => [id, group] as const)));
@@ -47,18 +47,18 @@ export function askReview(
   const findings = given.findings.map((one) =>
     isNew && one.kind === "result" && absent.test(one.today) ? { ...one, today: "" } : one,
   );
-  const review = { ...given, findings };
-  const failing = review.suites.filter(({ key }) =>
+  const ballot = { ...given, findings };
+  const failing = ballot.suites.filter(({ key }) =>
     findings.some((one) => one.kind === "case" && one.suite === key),
   );
   const hasCalls = findings.some(({ kind }) => kind === "result");
-  const listed = (required: boolean): string => {
+  const listFindings = (required: boolean): string => {
     const some = findings.filter((one) => one.required === required);
     const rows = Map.groupBy(some, (one) => (one.kind === "result" ? one.row : one.id));
     return [...rows.values()]
       .map((row) =>
-        byCall(row)
-          .map((call) => escaped(rowText(call, review)))
+        groupByCall(row)
+          .map((call) => escaped(rowText(call, ballot)))
           .join("\n(a different call, in a later script) "),
       )
       .join("\n");
@@ -68,14 +68,14 @@ export function askReview(
     form: isNew ? reviewForm : prompts("form"),
     sections: [
       ...sections,
-      ["refused earlier, whatever the unit says", review.refusals?.join("\n") ?? ""],
+      ["refused earlier, whatever the unit says", ballot.refusals?.join("\n") ?? ""],
       ...failing.map(({ diff }): Section => ["new tests", diff]),
       [
         "what the calls rely on",
         hasCalls ? scriptsText(withoutRepeatedImports(given.scripts)) : "",
       ],
-      ["findings", listed(true)],
-      ["unchanged", listed(false)],
+      ["findings", listFindings(true)],
+      ["unchanged", listFindings(false)],
     ],
   };
 }
@@ -88,7 +88,7 @@ const withoutRepeatedImports = (scripts: readonly string[]): readonly string[] =
   );
 
 /** A version has two results in a row only where two scripts use one label for different calls. */
-function byCall(row: readonly Finding[]): readonly (readonly Finding[])[] {
+function groupByCall(row: readonly Finding[]): readonly (readonly Finding[])[] {
   const keys = row.flatMap((one) => one.versions);
   if (new Set(keys).size === keys.length) return [row];
   return [...Map.groupBy(row, (one) => one.kind === "result" && one.script).values()];
@@ -131,7 +131,8 @@ const nothing = /^\W*(?:$|none\b|nothing\b|n\/a\b)/iu;
 function markOf(finding: Finding, verdict: Mark["verdict"], why: string): Mark {
   const mark = { finding: finding.id, verdict, why };
   if (finding.kind !== "result") return mark;
-  // Only a change can be asked for; otherwise the choice of a word would divide the vote.
+  // Only a change can be asked for. Ballots that accept an unchanged result with different words
+  // must not count as disagreeing.
   if (finding.result === finding.today)
     return verdict === "asked" ? { ...mark, verdict: "fine" } : mark;
   return verdict === "fine" && works(finding.today) ? { ...mark, isSideEffect: true } : mark;

@@ -1,4 +1,5 @@
-// The question for a brief.
+// The question for a brief, and the ballot on briefs. A ballot names every brief that would do, so
+// that equally good ones cannot tie.
 import { contractRule } from "../../features/contracts/prompts.ts";
 import { approvalRule, modulesRule } from "../../features/modules/prompts.ts";
 import { sectionsRule } from "../../features/specification/model/brief.ts";
@@ -15,12 +16,21 @@ import type { Asked, Section } from "./question.ts";
 
 const prompts = openPrompts("src/core/prompts/brief.yaml");
 
-const languageRule = (language: string): string => prompts("languageRule", { language });
+function packagesRule(manifests: readonly string[], parts: boolean): string {
+  const rule = prompts("packagesRule", {
+    packageForm,
+    manifests: manifests.slice(0, 3).join(", "),
+  });
+  return parts ? `${rule} ${prompts("packagesOfParts")}` : rule;
+}
 
-const packagesRule = (manifests: readonly string[], parts: boolean): string =>
-  "Only if a unit cannot reasonably do without a new package, give it a line " +
-  `\`package: ${packageForm}\` (${manifests.slice(0, 3).join(", ")}) for each; it then waits ` +
-  `for a person.${parts ? " A part gets its packages from a unit before it." : ""}`;
+/** How the work is to be divided into units. */
+function unitsRule(bounds: Bounds): string {
+  const { unitsMax, linesMax, filesMax, modules, splits } = bounds;
+  if (unitsMax === 1) return prompts("oneUnit");
+  if (modules) return modulesRule(bounds, modules);
+  return splits ? prompts("severalUnits") : prompts("fewUnits", { linesMax, filesMax });
+}
 
 /** @param setup an example of an import; null where no example can be run. */
 export function askBrief(
@@ -28,59 +38,38 @@ export function askBrief(
   bounds: Bounds,
   setup: string | null,
 ): Asked {
-  const { given, unitsMax, linesMax, filesMax, parts, metrics, packages } = bounds;
+  const { given, unitsMax, parts, metrics, packages } = bounds;
   const settled = given.length > 0;
   const stated =
     setup === null
-      ? prompts("requirements").replace(/\n(?:call|gives):.*/gu, "")
-      : prompts("requirements");
-  const examples =
-    "call (optional) is a single call that a reader can paste, not a list of calls; it is run on " +
-    "today's code after setup. gives is its literal result afterwards, or `throws SomeError`.";
+      ? prompts("requirementsExample").replace(/\n(?:call|gives):.*/gu, "")
+      : prompts("requirementsExample");
   const own = [
-    "Write one must for each demand, with a quote copied from the issue, and up to 2 stays for " +
-      "nearby behaviour that could break. Add `check: read` to a must that no test can show.",
-    ...(setup === null ? [] : [examples]),
+    prompts("requirementsRule"),
+    ...(setup === null ? [] : [prompts("examplesRule")]),
     ...(metrics.length > 0
-      ? [`A must may set a bar for ${metrics.join(", ")}: \`measure: ${metrics[0]} <= 200\`.`]
+      ? [prompts("measureRule", { metrics: metrics.join(", "), first: metrics[0] ?? "" })]
       : []),
-    "If the issue asks for no change, write only `kind: answer` and `reply:` with a helpful " +
-      "answer in its author's language; if all that it asks for is true today, `kind: holds`, " +
-      "`command:` with a short shell command whose output shows it, and `reply:`.",
+    prompts("noChangeRule"),
   ];
   const form = [
     "kind: change",
     ...(settled || setup === null ? [] : [`setup: ${setup}`]),
-    prompts("unit"),
+    prompts("unitExample"),
     settled ? `covers: ${given[0]?.id}` : stated,
     "",
     bounds.runsCommands ? `${prompts("keysRule")} ${prompts("generateRule")}` : prompts("keysRule"),
     ...(packages ? [packagesRule(packages.manifests, parts)] : []),
-    ...(settled ? ["The requirements are settled. covers: those that hold after the unit."] : own),
+    ...(settled ? [prompts("settledRule")] : own),
     ...(bounds.spec ? [sectionsRule(bounds.spec)] : []),
-    unitsMax === 1
-      ? "Write exactly one unit."
-      : bounds.modules
-        ? modulesRule(bounds, bounds.modules)
-        : bounds.splits
-          ? "Write at least two units: repeat from `unit:`, with `after: 1` where one needs unit 1."
-          : "Each unit costs several agents, so one fix or feature is one unit. Split only " +
-            `independent features, or what exceeds ${linesMax} lines or ${filesMax} files of ` +
-            `code, into as few units as possible: repeat from \`unit:\`, with \`after: 1\` where ` +
-            "one needs unit 1.",
-    ...(parts && !bounds.modules
-      ? [`Beyond ${unitsMax} units, write \`part:\` for \`unit:\`; it is split later.`]
-      : []),
-    prompts("question"),
-    ...(bounds.language ? [languageRule(bounds.language)] : []),
+    unitsRule(bounds),
+    ...(parts && !bounds.modules ? [prompts("partsRule", { unitsMax })] : []),
+    prompts("questionRule"),
+    ...(bounds.language ? [prompts("languageRule", { language: bounds.language })] : []),
     ...(bounds.contracts && !settled ? [contractRule] : []),
   ];
-  return { task: prompts("task"), sections, form: form.join("\n") };
+  return { task: prompts("briefTask"), sections, form: form.join("\n") };
 }
-
-// § The ballot on briefs: it names every one that would do, so that equally good ones cannot tie.
-
-const replyForm = "`approve: A`, or a line `fault: …` and then\napprove: none";
 
 const hasInterfaces = (brief: Brief): boolean =>
   brief.kind === "change" && brief.units.some((unit) => unit.interface);
@@ -97,11 +86,11 @@ export const askApproval = (sections: readonly Section[], briefs: readonly Brief
   task: isOneAnswer(briefs)
     ? prompts("replyTask")
     : [
-        prompts("task__approval"),
+        prompts("approvalTask"),
         ...(briefs.some(hasInterfaces) ? [approvalRule] : []),
         ...(briefs.some(hasContracts) ? [prompts("contractsRule")] : []),
       ].join(" "),
-  form: isOneAnswer(briefs) ? replyForm : prompts("form"),
+  form: isOneAnswer(briefs) ? prompts("replyForm") : prompts("approvalForm"),
   sections: [
     ...sections,
     ...briefs.map((one, i): Section => [`brief ${letterOf(i)}`, briefText(one)]),

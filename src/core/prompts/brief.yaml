@@ -1,13 +1,13 @@
-# The question for a brief.
+# The question for a brief, and the ballot on briefs.
 
-task: >-
+briefTask: >-
   You are an experienced maintainer. Write the brief for this issue, from which several agents each
   build and test the change. They read the issue and the code too, so repeat neither, and leave the
   how to them. Demand nothing that the issue does not ask for: results that it does not speak of
   stay as today. Where it leaves a choice, follow the code's habits and say so. State only what you
   saw in the code.
 
-unit: |-
+unitExample: |-
   unit: Round halves away from zero
   does: Two or three sentences, and any new names, signatures and errors that the issue leaves open.
   lines: 5
@@ -16,17 +16,13 @@ unit: |-
   tests: test/round.test.js
   outdated: rounds -2.5 to -2
 
-requirements: |-
+requirementsExample: |-
   must: Negative halves are rounded away from zero.
   quote: round(-2.5) should be -3
   call: round(-2.5)
   gives: -3
   stays: Positive halves are rounded up.
   call: round(2.5)
-
-question: >-
-  Only if readings of the issue differ so much that a guess would waste the work: `kind: question`,
-  `question: …`, and a line `option: …` for each reading.
 
 keysRule: >-
   files: the path#symbol or path of all that changes besides tests, new files and documents too,
@@ -41,19 +37,69 @@ keysRule: >-
 generateRule: >-
   `generate: npm run codegen` for a command that writes committed files which must change.
 
+packagesRule: >-
+  Only if a unit cannot reasonably do without a new package, give it a line `package:
+  {{packageForm}}` ({{manifests}}) for each; it then waits for a person.
+
+packagesOfParts: >-
+  A part gets its packages from a unit before it.
+
+settledRule: >-
+  The requirements are settled. covers: those that hold after the unit.
+
+requirementsRule: >-
+  Write one must for each demand, with a quote copied from the issue, and up to 2 stays for nearby
+  behaviour that could break. Add `check: read` to a must that no test can show.
+
+examplesRule: >-
+  call (optional) is a single call that a reader can paste, not a list of calls; it is run on
+  today's code after setup. gives is its literal result afterwards, or `throws SomeError`.
+
+measureRule: >-
+  A must may set a bar for {{metrics}}: `measure: {{first}} <= 200`.
+
+noChangeRule: >-
+  If the issue asks for no change, write only `kind: answer` and `reply:` with a helpful answer in
+  its author's language; if all that it asks for is true today, `kind: holds`, `command:` with a
+  short shell command whose output shows it, and `reply:`.
+
+oneUnit: >-
+  Write exactly one unit.
+
+severalUnits: >-
+  Write at least two units: repeat from `unit:`, with `after: 1` where one needs unit 1.
+
+fewUnits: >-
+  Each unit costs several agents, so one fix or feature is one unit. Split only independent
+  features, or what exceeds {{linesMax}} lines or {{filesMax}} files of code, into as few units as
+  possible: repeat from `unit:`, with `after: 1` where one needs unit 1.
+
+partsRule: >-
+  Beyond {{unitsMax}} units, write `part:` for `unit:`; it is split later.
+
+questionRule: >-
+  Only if readings of the issue differ so much that a guess would waste the work: `kind: question`,
+  `question: …`, and a line `option: …` for each reading.
+
 languageRule: >-
   Write all that people read in {{language}}, whatever the issue's language: unit, does, must,
   stays, question, option and reply. Keys, kind, check, code and paths stay as shown, and quotes as
   they are in the issue.
 
-task__approval: >-
+# The ballot on briefs.
+
+approvalTask: >-
   You are an experienced maintainer. Others wrote briefs for this issue. Approve every brief that
   would do, so all of them if they are equally good. A brief would do if the issue is settled after
   it, nothing else breaks, nothing unasked is built, and its statements and examples are right.
   Results after "gives today" were measured; those after "afterwards" are its author's claim.
   Wording, and choices that the issue leaves open, are no faults.
 
-form: >-
+contractsRule: >-
+  Code that breaks a contract is refused, so one that right code would break for some of its inputs
+  is a fault. Having no contract is none.
+
+approvalForm: >-
   demand: negative halves round away from zero => A:R1 B:R1
 
   demand: the same for ceil => A:R2
@@ -67,10 +113,12 @@ form: >-
   brief (A:reply where a reply settles it, A:none where nothing does). One fault line for each brief
   that you do not approve. Last, approve: the letters of all that would do, or none.
 
+# The ballot on a lone brief that only replies to the issue.
+
 replyTask: >-
   You are an experienced maintainer. Approve the brief if no work should start on this issue, and
   what the brief says to its author is right.
 
-contractsRule: >-
-  Code that breaks a contract is refused, so one that right code would break for some of its inputs
-  is a fault. Having no contract is none.
+replyForm: |-
+  `approve: A`, or a line `fault: …` and then
+  approve: none

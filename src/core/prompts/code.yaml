@@ -1,6 +1,18 @@
-# The questions for a unit's code, and for the repair of its best version.
+# The questions for a unit's code and its tests, and for the repair or correction of either.
 
-rules: >-
+# Code.
+
+writeCode: >-
+  You write the code of one unit of work. Build what the unit says and nothing else, the way a
+  maintainer of this repository would.
+
+repairCode: >-
+  The change shown was made for the unit, and reviewers refuse some of its results. It is already
+  applied to the code that you see and edit. Fix the cause of those results, for every input that it
+  affects, and keep its other results as they are. Where the unit prescribes what was refused, the
+  reviewers win. Tests for those results are added afterwards.
+
+codeRules: >-
   Make the smallest change that does this and alters nothing else for callers. What works today must
   keep its result, also with unusual input and other options. That wins over what the unit says;
   only a result that the issue itself asks for wins over that. Update comments and types that
@@ -22,32 +34,46 @@ withTests: >-
   nothing that issue and unit leave open. Correct or remove the existing tests that the unit calls
   outdated, and change no others.
 
-write: >-
-  You write the code of one unit of work. Build what the unit says and nothing else, the way a
-  maintainer of this repository would.
+# Tests that come with code, or are written before it.
 
-repair: >-
-  The change shown was made for the unit, and reviewers refuse some of its results. It is already
-  applied to the code that you see and edit. Fix the cause of those results, for every input that it
-  affects, and keep its other results as they are. Where the unit prescribes what was refused, the
-  reviewers win. Tests for those results are added afterwards.
+writeTests: >-
+  You write the tests of one unit of work before its code exists; others write the code. Write a few
+  cases through the public interface: for what must hold afterwards (they fail today), and for what
+  stays if no test covers it (they pass today). Assert nothing that issue and unit leave open.
+  Correct or remove the existing tests that the unit calls outdated, and change no others.
 
-write__only_tests: >-
-  You write the tests that one unit of work asks for, the way a maintainer of this repository would.
-  The code stays as it is.
+writeTestsWithSpec: >-
+  You write the tests of one unit of work before its code exists; others write the code. Write cases
+  through the public interface: for what must hold afterwards (they fail today), and for what stays
+  if no test covers it (they pass today). Assert nothing that issue, specification and unit leave
+  open. Correct or remove the existing tests that the unit calls outdated, and change no others.
 
-repair__only_tests: >-
-  The tests shown were written for the unit, and reviewers refuse them. They are already applied to
-  the files that you see and edit. Fix what was refused.
-
-rules__only_tests: >-
-  Change only tests and their data. Each new test must pass on today's code, and fail if the
-  behaviour that it names breaks. Keep the existing tests. If your edits fail a check, you are told
-  and can correct them.
-
-amend: >-
+correctTests: >-
   The tests shown were written for the unit, and are already applied to the files that you see and
   edit. Remove or correct each case listed as rejected, if any. Add a case for each call listed to
   keep, if any: some version of the code got it wrong, and the result given was accepted. Assert
   only what matters in it, and skip a call that a case already covers; with nothing to do, reply
   `ANSWER as it is`.
+
+testStyle: >-
+  They are merged, so they must read like their neighbours: same file, style and helpers, titles
+  that differ, no requirement ids. Add new rows at the end of a table.
+
+testStyleWithSpec: >-
+  They are merged, so they must read like their neighbours: same file, style and helpers, titles
+  that differ. Add new rows at the end of a table.
+
+# A unit whose work is tests of code that stays as it is.
+
+writeOnlyTests: >-
+  You write the tests that one unit of work asks for, the way a maintainer of this repository would.
+  The code stays as it is.
+
+repairOnlyTests: >-
+  The tests shown were written for the unit, and reviewers refuse them. They are already applied to
+  the files that you see and edit. Fix what was refused.
+
+onlyTestsRules: >-
+  Change only tests and their data. Each new test must pass on today's code, and fail if the
+  behaviour that it names breaks. Keep the existing tests. If your edits fail a check, you are told
+  and can correct them.

@@ -3,7 +3,7 @@ import { applyEdits } from "../patch/apply.ts";
 import type { Edit } from "../patch/edit.ts";
 import { isSameEntry, type Path, type Tree } from "../tree.ts";
 
-const rewrites = (a: Edit, b: Edit): boolean =>
+const createSameFile = (a: Edit, b: Edit): boolean =>
   a.path === b.path && a.kind === "create" && b.kind === "create";
 
 /**
@@ -27,7 +27,7 @@ export function redrafted(
     if (same && !isTakenBack(tree, edits, same)) continue;
     // A file that could not be moved is not deleted.
     if (edit.kind === "delete" && unmoved.has(edit.path)) continue;
-    const again = edits.some((one) => rewrites(one, edit));
+    const again = edits.some((one) => createSameFile(one, edit));
     const next = [...edits.filter(({ path }) => !again || path !== edit.path), edit];
     const applied = applyEdits(tree, next);
     const source = edit.kind === "copy" ? forbidden(edit.from) : null;
@@ -51,7 +51,7 @@ function isTakenBack(tree: Tree, edits: readonly Edit[], edit: Edit): boolean {
   return isSameEntry(before, now);
 }
 
-/** Like `redrafted`, but a reply that fits only the original files starts over. */
+/** Like `extendEdits`, but a reply that fits only the original files starts over. */
 export const redraftedOrAnew: typeof redrafted = (tree, earlier, fresh, forbidden) => {
   const onTop = redrafted(tree, earlier, fresh, forbidden);
   if (onTop.errors.length === 0 || earlier.length === 0 || fresh.length < earlier.length) {

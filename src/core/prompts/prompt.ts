@@ -84,7 +84,7 @@ export interface Draw {
   readonly seed: number;
   /** Absent: as the server does by default. */
   readonly effort?: Effort;
-  /** Waiting calls are served by repository in turn. Absent in a local run. */
+  /** Waiting calls stand in a fair queue by repository. Absent in a local run. */
   readonly repository?: number;
   /** The slot of the model's limit that the sender of a job holds for it. */
   readonly slot?: string;

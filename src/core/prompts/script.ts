@@ -13,22 +13,15 @@ export const rowsRule = prompts("rowsRule");
 /** What an author is told after the problem with a script. */
 export const nextScript = {
   corrected: "Send the corrected script, whole.",
-  wider:
-    "Send the whole script again, with as many more rows as run these lines. If no caller can " +
-    "reach them, answer `none`.",
+  wider: prompts("widerScript"),
 } as const;
 
-const angles = [
-  "each demand of the issue at its limits, and every other path through the changed " +
-    "lines, also from other functions.",
-  "what works today, with empty and missing values, other accepted types, options " +
-    "together, reuse and mutation of objects, order, and errors.",
-] as const;
+const angles = [prompts("anglePaths"), prompts("angleToday")] as const;
 
-const choices = (versions: TaskOf<"script">["versions"]): string =>
+const choicesText = (versions: TaskOf<"script">["versions"]): string =>
   versions.flatMap((one, i) => (one.choices ?? []).map((c) => `${letterOf(i)}: ${c}`)).join("\n");
 
-/** Authors take turns in the angles, and one who is alone takes them all. */
+/** Each author gets the next of the angles, and one who is alone gets them all. */
 const angleOf = (all: readonly string[], n: number, isAlone: boolean): string =>
   isAlone ? `Cover ${all.join(" Also cover ")}` : `Your part: ${all[n % all.length]}`;
 
@@ -49,5 +42,5 @@ export const askScript = (
   ].join(" "),
   angle: angleOf(isNew ? scriptAngles : angles, n, isAlone),
   form: `the script in one fenced block. ${instructions}`,
-  sections: [...sections, ["choices of their authors", choices(versions)]],
+  sections: [...sections, ["choices of their authors", choicesText(versions)]],
 });

@@ -15,3 +15,19 @@ differences: >-
 rowsRule: >-
   Each row is one call that a reader can paste: literal arguments, no helper function of yours, no
   loop, and no label in words.
+
+# What each author concentrates on. Both follow "Your part:" or "Cover".
+
+anglePaths: >-
+  each demand of the issue at its limits, and every other path through the changed lines, also from
+  other functions.
+
+angleToday: >-
+  what works today, with empty and missing values, other accepted types, options together, reuse and
+  mutation of objects, order, and errors.
+
+# What an author is told whose script leaves changed lines unreached.
+
+widerScript: >-
+  Send the whole script again, with as many more rows as run these lines. If no caller can reach
+  them, answer `none`.

@@ -1,4 +1,5 @@
-// An agent's tools: how they are offered, and which of them a reply uses, as calls or as text.
+// An agent's tools and replies: how tools are offered, and how a reply is read as uses of tools, as
+// an answer, or as requests.
 import { z } from "zod";
 import { readRequests } from "../context/requests.ts";
 import type { Spoiled } from "../election/election.ts";
@@ -27,18 +28,13 @@ export const toolsOffered = (names: readonly ToolName[]): NonNullable<Prompt["to
 
 /** What a prompt says about the tools. */
 export function toolsText(names: readonly ToolName[]): string {
-  if (names.includes("try")) return prompts("setupToolsText");
+  if (names.includes("try")) return prompts("setupTools");
   const edits = names.includes("edit");
   return [
-    "shell runs a command in your own copy of the repository, with dependencies and no network.",
-    edits
-      ? "Your answer includes all that you changed there, so keep scratch files in /tmp. The " +
-        "answer may hold edits itself."
-      : "Your changes there are thrown away.",
-    "Every reply costs money: answer in the first if what is shown is enough, and otherwise do " +
-      "all that you can in one, with short output.",
-    "Without tool calls, write a line SHELL and a fenced command" +
-      (edits ? ", or a line EDIT and edits." : "."),
+    prompts("shell"),
+    edits ? prompts("changesCount") : prompts("changesDiscarded"),
+    prompts("thrift"),
+    edits ? prompts("writtenShellOrEdit") : prompts("writtenShell"),
   ].join(" ");
 }
 
@@ -50,7 +46,7 @@ export type Use =
   | { readonly kind: "requests"; readonly lines: readonly string[] }
   | { readonly kind: "invalid"; readonly problem: string };
 
-/** The uses in their order; with tool calls, one for each call. Total. */
+/** The uses in their order; with tool calls, one for each call. Never throws. */
 export function readUses(
   sample: Answered,
   offered: readonly ToolName[],
@@ -94,7 +90,7 @@ function useOf(tool: ToolName, text: string): Use {
     case "answer": {
       const hasHead = /^\W*ANSWER\b/u.test(text);
       const hasMode = /^(?:as it is|anew)\b/u.test(text);
-      return handedIn(hasHead ? text : `ANSWER${hasMode ? " " : "\n"}${text}`);
+      return readAnswer(hasHead ? text : `ANSWER${hasMode ? " " : "\n"}${text}`);
     }
   }
 }
@@ -130,9 +126,7 @@ function closerOf(line: string): RegExp | null {
   return /^<{7,} old/u.test(line) ? /^>{7,} new/u : null;
 }
 
-// § What one reply of an agent is: an answer, requests, or nothing that can be used.
-
-/** A model call that brought something; one that failed is made again and never read. */
+/** The result of a model call that did not fail. A failed call is made again and never read. */
 export type Answered = Exclude<Sample, { readonly kind: "faltered" }>;
 
 export interface Handed {
@@ -154,7 +148,7 @@ export const spoiled = (flag: string, cause: string): Spoiled => ({
 export const thinkingUsedUp = (tokens: number): string =>
   `thinking used up the output limit of ${tokens} tokens`;
 
-/** Total. A reply without requests and without the line `ANSWER` is read as an answer whole. */
+/** A reply without requests and without the line `ANSWER` is read as an answer whole. */
 export function readReply(sample: Answered, outputTokensMax: number): Reply {
   if (sample.kind === "refused") return spoiled("refusal", `the model refused: ${sample.text}`);
   if (sample.finish === "filter") return spoiled("filter", "the provider withheld the reply");
@@ -168,13 +162,13 @@ export function readReply(sample: Answered, outputTokensMax: number): Reply {
   if (text.trim() === "") return spoiled("empty", "the reply was empty");
   if (text.length > outputTokensMax * 8) return spoiled("length", `the reply exceeds ${limit}`);
   const lines = answerHead.test(text) || /^@@ /mu.test(text) ? [] : readRequests(text);
-  return lines.length > 0 ? { kind: "requests", lines } : handedIn(text);
+  return lines.length > 0 ? { kind: "requests", lines } : readAnswer(text);
 }
 
 const answerHead = /^[#*` ]{0,8}ANSWER\b[:*`, ]*(as it is|anew)?[.*`]*/mu;
 
 /** What follows the line `ANSWER`, or else all of the text. */
-function handedIn(text: string): Handed {
+function readAnswer(text: string): Handed {
   const head = answerHead.exec(text);
   if (!head) return { kind: "answer", body: text, mode: null };
   const mode = head[1] === "as it is" || head[1] === "anew" ? head[1] : null;

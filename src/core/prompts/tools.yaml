@@ -1,6 +1,28 @@
-# An agent's tools: how they are offered, and which of them a reply uses, as calls or as text.
+# What agents are told about their tools.
 
-setupToolsText: >-
+shell: >-
+  shell runs a command in your own copy of the repository, with dependencies and no network.
+
+changesCount: >-
+  Your answer includes all that you changed there, so keep scratch files in /tmp. The answer may
+  hold edits itself.
+
+changesDiscarded: >-
+  Your changes there are thrown away.
+
+thrift: >-
+  Every reply costs money: answer in the first if what is shown is enough, and otherwise do all that
+  you can in one, with short output.
+
+writtenShell: >-
+  Without tool calls, write a line SHELL and a fenced command.
+
+writtenShellOrEdit: >-
+  Without tool calls, write a line SHELL and a fenced command, or a line EDIT and edits.
+
+# The setup agent reads this in place of all the above.
+
+setupTools: >-
   try runs a recipe from nothing and shows the result. answer does the same, and ends your work if
   the recipe is accepted, so answer at once where the cause is plain. shell runs a command in a
   scratch copy with the environment of the last recipe, at first the detected one; a command that

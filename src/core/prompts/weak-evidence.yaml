@@ -1,0 +1,13 @@
+# What agents are told where a repository's tests are missing, nameless or long.
+
+noTests: >-
+  This repository has no tests, and nothing could run one: plan and write none. Quorum
+  {{runsChecks}}compares what the code does before and after, and asks a person to review.
+
+exitCodeOnly: >-
+  Only the exit code of the test command counts. Put new cases where that command runs them: it must
+  fail with them on today's code.
+
+longSuite: >-
+  The whole suite takes {{takes}}, and a shell command is stopped after {{shellLimit}}. Run only
+  single test files yourself. Quorum runs those that your change affects.
