@@ -23,7 +23,7 @@ const perNameMax = 2;
  * At most two; tests define nothing.
  */
 export function definitionsOf(name: string, from: Seen, sources: Sources): readonly Place[] {
-  const own = named(from, name);
+  const own = symbolsEndingIn(from, name);
   if (own.length > 0) return own.slice(0, perNameMax);
   const paths = defining(sources.index, name).filter(
     (path) =>
@@ -38,14 +38,14 @@ export function definitionsOf(name: string, from: Seen, sources: Sources): reado
   const near = nearestFirst(likely, from.path).slice(0, lookedAtMax);
   const found = near.map((path) => {
     const seen = seenAt(path, sources);
-    return seen === null ? [] : named(seen, name).filter((one) => visible(from, one));
+    return seen === null ? [] : symbolsEndingIn(seen, name).filter((one) => visible(from, one));
   });
   const first = found.find((places) => places.length > 0) ?? [];
   return (sure ? first : found.flat()).slice(0, perNameMax);
 }
 
 /** Symbols of a file by their last part, top-level ones first. */
-function named(seen: Seen, name: string): readonly Place[] {
+function symbolsEndingIn(seen: Seen, name: string): readonly Place[] {
   const found = seen.skim.symbols.filter((s) => lastPart(s.name) === name);
   return found
     .sort((a, b) => a.name.length - b.name.length || a.start - b.start)

@@ -49,7 +49,7 @@ function targetsOf(refs: readonly string[], sources: Sources, view: View): reado
   return [...new Set(parsed.map(({ path }) => path))].flatMap((path) => {
     const file = fileAt(path, sources);
     if (file === null) {
-      view.note(`${path} ${absence(path, sources)}`);
+      view.note(`${path} ${absenceText(path, sources)}`);
       return [];
     }
     const resolve = (ref: Ref): readonly Range[] => {
@@ -62,7 +62,7 @@ function targetsOf(refs: readonly string[], sources: Sources, view: View): reado
   });
 }
 
-function absence(path: Path, { tree }: Sources): string {
+function absenceText(path: Path, { tree }: Sources): string {
   if (tree.has(path)) return "is not a text file.";
   return hasFolder(tree, path)
     ? `is a folder: LIST ${path}/`
@@ -188,8 +188,32 @@ function isMeant({ seen, symbol }: Place, from: Seen, receiver: string | undefin
 }
 
 function signatureOf({ seen }: File, { span }: Definition): string {
-  return seen ? [shownAs(seen, span), docLine(seen, span)].filter(Boolean).join(" — ") : "";
+  return seen ? [declarationLine(seen, span), docLine(seen, span)].filter(Boolean).join(" — ") : "";
 }
+
+const valueCharsMax = 100;
+
+/** The signature of a symbol on one line; a short variable with its value. */
+function declarationLine(seen: Seen, symbol: SymbolSpan): string {
+  const text = seen.text.slice(symbol.start, symbol.end);
+  const value = text.slice(Math.max(0, text.indexOf(symbol.signature)));
+  const short = symbol.kind === "variable" && value.length <= valueCharsMax;
+  return cutLine((short ? value : symbol.signature).replace(/\s+/g, " ").trim(), 600);
+}
+
+/** What a doc comment or docstring says first, without its marks; "" when there is none. */
+export function docLine(seen: Seen, symbol: SymbolSpan): string {
+  const text = seen.text.slice(symbol.start, symbol.end);
+  const at = Math.max(0, text.indexOf(symbol.signature));
+  const above = text.slice(0, at).split("\n");
+  const lines = above.map((line) => line.replace(/^[\s/*#!-]+|(?<![\s*/])[\s*/]+$/g, ""));
+  const said = lines.find((line) => /\p{L}/u.test(line) && !/^[@[]/.test(line));
+  const body = text.slice(at + symbol.signature.length);
+  return oneLine(said ?? docstring.exec(body)?.[1] ?? "");
+}
+
+/** A docstring is the first line of the body. */
+const docstring = /^\s*[rRuU]?(?:"""|'''|")\s*([^\n"]*)/;
 
 /** Declarations with the first line of their doc comments, without bodies, within `charsMax`. */
 export function signatures(refs: readonly string[], sources: Sources, charsMax: number): string {
@@ -351,29 +375,3 @@ function addTests(view: View, { file, ranges }: Target, topic: Topic, costMax: n
   }
   return best;
 }
-
-// § A symbol in short: its declaration, and the first line of its doc comment.
-
-const valueCharsMax = 100;
-
-/** The signature of a symbol on one line; a short variable with its value. */
-function shownAs(seen: Seen, symbol: SymbolSpan): string {
-  const text = seen.text.slice(symbol.start, symbol.end);
-  const value = text.slice(Math.max(0, text.indexOf(symbol.signature)));
-  const short = symbol.kind === "variable" && value.length <= valueCharsMax;
-  return cutLine((short ? value : symbol.signature).replace(/\s+/g, " ").trim(), 600);
-}
-
-/** What a doc comment or docstring says first, without its marks; "" when there is none. */
-export function docLine(seen: Seen, symbol: SymbolSpan): string {
-  const text = seen.text.slice(symbol.start, symbol.end);
-  const at = Math.max(0, text.indexOf(symbol.signature));
-  const above = text.slice(0, at).split("\n");
-  const lines = above.map((line) => line.replace(/^[\s/*#!-]+|(?<![\s*/])[\s*/]+$/g, ""));
-  const said = lines.find((line) => /\p{L}/u.test(line) && !/^[@[]/.test(line));
-  const body = text.slice(at + symbol.signature.length);
-  return oneLine(said ?? docstring.exec(body)?.[1] ?? "");
-}
-
-/** A docstring is the first line of the body. */
-const docstring = /^\s*[rRuU]?(?:"""|'''|")\s*([^\n"]*)/;

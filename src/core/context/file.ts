@@ -1,9 +1,42 @@
-// A text file as numbered lines, with the line ranges of its symbols, imports and doc comments.
+// A text file as numbered lines, with the ranges of its symbols, imports and doc comments; and
+// which files are likely to import each other.
 import type { SymbolSpan } from "../../languages/syntax.ts";
 import { languageOf, supportAt, supported } from "../../languages/table.ts";
 import type { Skim, Syntax } from "../patch/edit.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { Index } from "./index.ts";
+
+/** A tree, and the means to read its code. */
+export interface Sources {
+  readonly tree: Tree;
+  readonly syntax: Syntax;
+  /** Of the same tree. */
+  readonly index: Index;
+  isTest(path: Path): boolean;
+}
+
+export interface Seen {
+  readonly path: Path;
+  readonly text: string;
+  readonly skim: Skim;
+}
+
+/** A symbol in its file. */
+export interface Place {
+  readonly seen: Seen;
+  readonly symbol: SymbolSpan;
+}
+
+/** A file that a grammar reads; null for every other. */
+export function seenAt(path: Path, { tree, syntax }: Sources): Seen | null {
+  const language = languageOf(path);
+  const text = textAt(tree, path);
+  const skim = language === null || text === null ? null : syntax.skim(language, text);
+  return skim === null || text === null ? null : { path, text, skim };
+}
+
+/** `member` of `Class.member`: the word that code uses. */
+export const lastPart = (name: string): string => name.slice(name.lastIndexOf(".") + 1);
 
 /** Lines from 1, both ends included; empty where `to` is less than `from`. */
 export interface Range {
@@ -145,39 +178,6 @@ export function folded(file: File, symbol: Definition, docCharsMax: number): rea
   const long = doc.to - doc.from > 5 && textIn(file, doc).length > docCharsMax;
   return long ? without(symbol, [{ from: doc.from + 2, to: doc.to - 1 }]) : [symbol];
 }
-
-// § Files with their symbols, and which files are likely to import each other.
-
-export interface Sources {
-  readonly tree: Tree;
-  readonly syntax: Syntax;
-  /** Of the same tree. */
-  readonly index: Index;
-  isTest(path: Path): boolean;
-}
-
-export interface Seen {
-  readonly path: Path;
-  readonly text: string;
-  readonly skim: Skim;
-}
-
-/** A symbol in its file. */
-export interface Place {
-  readonly seen: Seen;
-  readonly symbol: SymbolSpan;
-}
-
-/** A file that a grammar reads; null for every other. */
-export function seenAt(path: Path, { tree, syntax }: Sources): Seen | null {
-  const language = languageOf(path);
-  const text = textAt(tree, path);
-  const skim = language === null || text === null ? null : syntax.skim(language, text);
-  return skim === null || text === null ? null : { path, text, skim };
-}
-
-/** `member` of `Class.member`: the word that code uses. */
-export const lastPart = (name: string): string => name.slice(name.lastIndexOf(".") + 1);
 
 /** No more than this is taken for the start of a file that has no functions and no types. */
 const headCharsMax = 20_000;

@@ -1,13 +1,13 @@
-// An index of a repository at one commit: which files mention, define or use a name.
+// An index of a repository at one commit: which files mention, define or use a name, and which are
+// likeliest to match a query.
 import { memoizeByText } from "../kernel.ts";
 import type { Names } from "../patch/edit.ts";
 import type { Path } from "../tree.ts";
 
-// § What an index keeps of one text: words, names defined and names used, as ascending hashes.
-
 /**
- * Two words that share a hash are taken for one word: about ten pairs in 300,000 words. A name
- * that is found by its hash is looked at in its file before anything is shown.
+ * What an index keeps of one text: words, names defined and names used, as ascending hashes. Two
+ * words that share a hash are taken for one word: about ten pairs in 300,000 words. A name that is
+ * found by its hash is looked at in its file before anything is shown.
  */
 export interface Facts {
   /** Distinct words. */
@@ -23,7 +23,7 @@ export interface Facts {
   readonly imports: Uint32Array;
 }
 
-/** Beyond it a text is data or generated, and its first words say enough. */
+/** A longer text is data or generated, and its first words say enough. */
 const readCharsMax = 200_000;
 const minifiedCharsMin = 5000;
 const minifiedLineChars = 400;
@@ -85,7 +85,7 @@ export const bytesOf = (facts: Facts): number =>
   (facts.defines.length + facts.uses.length + facts.imports.length) * 4 +
   300;
 
-// § Words of code and prose: identifiers whole and in their parts, as spans of a text.
+// Words of code and prose: identifiers whole and in their parts, as spans of a text.
 
 const [other, lower, upper, digit, joint] = [0, 1, 2, 3, 4] as const;
 
@@ -169,9 +169,9 @@ export function nameHash(name: string): number {
   return hash >>> 0;
 }
 
-// § An index of a repository at one commit: which files mention, define or use a name.
+// The index of all files.
 
-interface Indexed<P extends string = Path> {
+interface IndexedFile<P extends string = Path> {
   readonly path: P;
   readonly facts: Facts;
   /** The words of the path. */
@@ -180,7 +180,7 @@ interface Indexed<P extends string = Path> {
 
 /** In the order of the tree. Facts are shared between commits; a new commit costs only a list. */
 export interface Index<P extends string = Path> {
-  readonly files: readonly Indexed<P>[];
+  readonly files: readonly IndexedFile<P>[];
   /** How many of them are known by their path alone, since all together were too much to read. */
   readonly unread: number;
 }
@@ -207,7 +207,7 @@ export function using(index: Index, name: string): readonly Path[] {
   return index.files.flatMap((f) => (positionOf(hash, f.facts.uses) < 0 ? [] : [f.path]));
 }
 
-// § Ranks files for a query: BM25 over their words plus half of BM25 over their paths.
+// Ranking files for a query: BM25 over their words plus half of BM25 over their paths.
 
 /** Robertson and Zaragoza, "The Probabilistic Relevance Framework: BM25 and Beyond", 2009. */
 const [k1, b] = [1.2, 0.75] as const;
@@ -217,7 +217,7 @@ const askedMax = 400;
 /** The weight of files that define and use no names: prose mentions every topic. */
 const proseWeight = 0.5;
 
-interface Ranked<P> {
+interface RankedFile<P> {
   readonly path: P;
   /** Above 0. */
   readonly score: number;
@@ -229,13 +229,13 @@ interface Ranked<P> {
  * query × log(words of a file) once a question, and nothing when a commit changes.
  * @param query any text; its 400 most frequent words count.
  */
-export function rank<P extends string>(index: Index<P>, query: string): readonly Ranked<P>[] {
-  const asked = askedIn(query);
-  const content = scores(
+export function rank<P extends string>(index: Index<P>, query: string): readonly RankedFile<P>[] {
+  const asked = queryWordsOf(query);
+  const content = scoreFiles(
     index.files.map((f) => f.facts),
     asked,
   );
-  const paths = scores(
+  const paths = scoreFiles(
     index.files.map((f) => f.named),
     asked,
   );
@@ -248,20 +248,20 @@ export function rank<P extends string>(index: Index<P>, query: string): readonly
     .sort((one, two) => two.score - one.score || (one.path < two.path ? -1 : 1));
 }
 
-interface Asked {
+interface QueryWord {
   readonly hash: number;
   readonly weight: number;
 }
 
 /** A word that is said again counts more, but less each time. */
-function askedIn(query: string): readonly Asked[] {
+function queryWordsOf(query: string): readonly QueryWord[] {
   const { words, counts } = wordsOf(query);
   return Array.from(words, (hash, i) => ({ hash, weight: 1 + Math.log(counts[i] ?? 1) }))
     .sort((one, two) => two.weight - one.weight)
     .slice(0, askedMax);
 }
 
-function scores(files: readonly Facts[], asked: readonly Asked[]): Float64Array {
+function scoreFiles(files: readonly Facts[], asked: readonly QueryWord[]): Float64Array {
   const sums = new Float64Array(files.length);
   const mean = files.reduce((sum, f) => sum + f.length, 0) / Math.max(1, files.length);
   const times = new Uint16Array(files.length);

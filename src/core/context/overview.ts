@@ -28,7 +28,7 @@ const scoreShareMin = 0.4;
 /** How surely a word must name a symbol: as code or in the title, and defined in few files. */
 const namedMin = 0.5;
 /** The weight of a file outside the project. */
-const outside = 0.1;
+const outsideWeight = 0.1;
 
 /**
  * @param words the issue, its title on the first line.
@@ -43,7 +43,8 @@ export function overview(
   { folder = "", onlyNamed = false } = {},
 ): { readonly text: string; readonly paths: readonly string[] } {
   const query = keywords(`${words.split("\n", 1).join("")}\n${words}`);
-  const weight = (path: string) => (isInFolder(folder, path) || words.includes(path) ? 1 : outside);
+  const weight = (path: string) =>
+    isInFolder(folder, path) || words.includes(path) ? 1 : outsideWeight;
   const scores = new Map(
     rank(sources.index, query).map(({ path, score }) => [path, score * weight(path)]),
   );
@@ -105,7 +106,7 @@ function namesIn(words: string, sources: Sources): Scores {
   );
 }
 
-interface Scored {
+interface ScoredFile {
   readonly file: File;
   readonly score: number;
 }
@@ -117,7 +118,7 @@ interface Clues {
   readonly weight: (path: string) => number;
 }
 
-function likelyFiles(sources: Sources, words: string, clues: Clues): Scored[] {
+function likelyFiles(sources: Sources, words: string, clues: Clues): ScoredFile[] {
   const { scores, names } = clues;
   const all = [...sources.tree.keys()].filter((path) => !sources.isTest(path));
   const pools = [
@@ -151,7 +152,7 @@ function likelyFiles(sources: Sources, words: string, clues: Clues): Scored[] {
     });
 }
 
-function likelySymbols(files: readonly Scored[], query: string, names: Scores): Located[] {
+function likelySymbols(files: readonly ScoredFile[], query: string, names: Scores): Located[] {
   const all = files.flatMap(({ file, score }) =>
     leavesOf(file).map((symbol) => {
       const text = textIn(file, symbol);

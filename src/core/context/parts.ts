@@ -1,4 +1,5 @@
-// The named parts of a file (symbols, tests, sections), and which of them a text is about.
+// The named parts of a file (symbols, tests, sections): which of them a text is about, and which a
+// reference means.
 import { supportAt } from "../../languages/table.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../tree.ts";
 import {
@@ -157,8 +158,7 @@ export function addRelevant(
   }
 }
 
-// § References to code as models write them: `path`, `path#symbol` and `path 10-80`.
-
+/** A reference to code as models write it: `path`, `path#symbol` or `path 10-80`. */
 export interface Ref {
   readonly path: Path;
   readonly symbol: string | null;

@@ -1,5 +1,7 @@
-// Look-ups that a model asks for in plain text, answered from the tree within a size limit.
+// Look-ups that a model asks for in plain text: reading, searching and listing, answered from the
+// tree within a size limit.
 import { languageOf } from "../../languages/table.ts";
+import { openPrompts } from "../text/templates.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import {
   contains,
@@ -17,19 +19,14 @@ import { outlineOf, parseRef, rangesOf, similarPaths } from "./parts.ts";
 import { isAuxiliary, isVendored } from "./places.ts";
 import { cutLine, fitting, headingOf, openView, sharesOf, shortened } from "./view.ts";
 
+const prompts = openPrompts("src/core/context/requests.yaml");
+
 const requestsMax = 8;
 /** A common word matches without end, and every result is sent again with each later call. */
 const matchesCharsMax = 3000;
 
 /** What a prompt says about look-ups. */
-export const requestForm = `To look something up, reply only with requests, one per line, at most 8:
-READ path
-READ path 120-260
-READ path#symbol
-SYMBOL name (its definition and uses)
-FIND literal text
-FIND literal text IN path
-LIST folder`;
+export const requestForm = prompts("requestForm");
 
 const bullet = /^(?:[-*+•>]|\d+[.)]) +/;
 const requestLine = /^([`*]{0,3})(READ|SYMBOL|FIND|LIST)([`*:]*)(?: (.*))?$/;
@@ -52,13 +49,13 @@ export function readRequests(reply: string): readonly string[] {
   return [...new Set(requests)].slice(0, requestsMax);
 }
 
-/** A result at any size. */
-type Result = (charsMax: number) => string;
+/** Writes the result of a request in at most so many characters. */
+type Rendering = (charsMax: number) => string;
 
 /** Results in order, together at most `charsMax`; a request that fails gets a sentence. */
 export function lookUp(requests: readonly string[], sources: Sources, charsMax: number): string {
   const results = requests.map((request) => {
-    const result = resultOf(request, sources);
+    const result = answerRequest(request, sources);
     return { request, result, whole: result(charsMax) };
   });
   const needs = results.map(({ whole }) => whole.length || charsMax);
@@ -72,24 +69,24 @@ export function lookUp(requests: readonly string[], sources: Sources, charsMax: 
     .join("\n\n");
 }
 
-function resultOf(request: string, sources: Sources): Result {
+function answerRequest(request: string, sources: Sources): Rendering {
   const [verb, ...rest] = request.split(" ");
   const argument = rest.join(" ").trim();
-  if (verb === "READ") return read(argument, sources);
-  if (verb === "LIST") return list(argument, sources);
-  if (verb === "FIND") return find(argument, sources);
-  if (verb === "SYMBOL") return symbol(argument.replace(/\(\)$/, ""), sources);
+  if (verb === "READ") return answerRead(argument, sources);
+  if (verb === "LIST") return answerList(argument, sources);
+  if (verb === "FIND") return answerFind(argument, sources);
+  if (verb === "SYMBOL") return answerSymbol(argument.replace(/\(\)$/, ""), sources);
   return () => `Not a request: ${shortened(request)}`;
 }
 
-function missing(name: string, { tree }: Sources): Result {
+function answerMissing(name: string, { tree }: Sources): Rendering {
   const nearest = similarPaths(name, tree.keys()).slice(0, 3).join(", ");
   return () => `${shortened(name)} does not exist.${nearest && ` Nearest: ${nearest}`}`;
 }
 
-function read(argument: string, sources: Sources): Result {
+function answerRead(argument: string, sources: Sources): Rendering {
   const ref = parseRef(argument, sources.tree);
-  if (ref === null || !sources.tree.has(ref.path)) return list(argument, sources);
+  if (ref === null || !sources.tree.has(ref.path)) return answerList(argument, sources);
   const file = fileAt(ref.path, sources);
   if (file === null) return () => `${ref.path} is not a text file.`;
   const ranges = rangesOf(file, ref);
@@ -106,12 +103,12 @@ function read(argument: string, sources: Sources): Result {
       return `${heading}\n${cutLine(textIn(file, first), charsMax - heading.length - 45)}`;
     }
     const places = ranges.map((range) => ({ file, range }));
-    return show(places, charsMax, ref.range !== null);
+    return showRanges(places, charsMax, ref.range !== null);
   };
 }
 
 /** @param exact lines were asked for by number: nothing is folded or replaced by an outline. */
-function show(
+function showRanges(
   places: readonly { readonly file: File; readonly range: Range }[],
   charsMax: number,
   exact: boolean,
@@ -138,8 +135,8 @@ function show(
   return view.text();
 }
 
-function symbol(name: string, sources: Sources): Result {
-  if (/\/|\.\w+#/.test(name)) return read(name, sources);
+function answerSymbol(name: string, sources: Sources): Rendering {
+  if (/\/|\.\w+#/.test(name)) return answerRead(name, sources);
   const dotted = name.replace(/::|\b#/g, ".");
   const word = lastPart(dotted);
   const owners = new Set(defining(sources.index, dotted.split(".").at(-2) ?? word));
@@ -159,7 +156,7 @@ function symbol(name: string, sources: Sources): Result {
     const room = Math.min(matchesCharsMax / 2, charsMax * (places.length > 0 ? 0.3 : 0.7));
     const used = `Uses of ${word}:\n${showMatches(word, uses, room) || "none"}`;
     if (places.length === 0) return `No definition of ${name} was found.\n${used}`;
-    return `${show(places, charsMax - used.length - 1, false)}\n${used}`;
+    return `${showRanges(places, charsMax - used.length - 1, false)}\n${used}`;
   };
 }
 
@@ -174,7 +171,7 @@ function scopeOf(
   return { name, range: ref?.range ?? { from: 1, to: Infinity } };
 }
 
-function find(argument: string, sources: Sources): Result {
+function answerFind(argument: string, sources: Sources): Rendering {
   const [, before, where = ""] = /^(.+) IN (.+)$/.exec(argument) ?? [];
   const { name, range } = scopeOf(where, sources);
   const paths = pathsUnder(sources.tree, name);
@@ -192,14 +189,14 @@ function find(argument: string, sources: Sources): Result {
     return (charsMax) =>
       heading + showMatches(text, matches, Math.min(matchesCharsMax, charsMax - heading.length));
   }
-  if (!scoped && /^[\w./-]+$/.test(where)) return missing(name, sources);
+  if (!scoped && /^[\w./-]+$/.test(where)) return answerMissing(name, sources);
   return () => `FIND ${argument}\nNo matches (the search is literal and case-sensitive).`;
 }
 
-function list(argument: string, sources: Sources): Result {
+function answerList(argument: string, sources: Sources): Rendering {
   const { name, range } = scopeOf(argument, sources);
   const paths = pathsUnder(sources.tree, name);
-  if (paths.length === 0) return missing(name || ".", sources);
+  if (paths.length === 0) return answerMissing(name || ".", sources);
   if (paths[0] === name) return () => `${name} is a file: READ ${name}`;
   const entries = entriesOf(paths, name).slice(range.from - 1, range.to);
   const heading = `LIST ${name || "."}/`;
@@ -211,7 +208,7 @@ function list(argument: string, sources: Sources): Result {
   };
 }
 
-// § Searches and listings of a tree: source first, then tests, then the rest.
+// Searches and listings show source first, then tests, then the rest.
 
 /** 0 for source, 1 for tests, 2 for the rest, 3 for what is vendored or built. */
 export function tierOf(path: Path, sources: Sources): number {
@@ -282,7 +279,9 @@ function showMatches(sought: string, all: readonly Matches[], charsMax: number):
 }
 
 function showFile(sought: string, { path, lines }: Matches, charsMax: number): string {
-  const rows = lines.slice(0, 200).map(({ at, text }) => `${at}: ${around(text.trim(), sought)}`);
+  const rows = lines
+    .slice(0, 200)
+    .map(({ at, text }) => `${at}: ${clipAroundMatch(text.trim(), sought)}`);
   const whole = [path, ...rows].join("\n");
   if (rows.length === lines.length && whole.length <= charsMax) return whole;
   const kept = fitting(rows, charsMax - 2 * path.length - sought.length - 40);
@@ -291,7 +290,7 @@ function showFile(sought: string, { path, lines }: Matches, charsMax: number): s
   return [path, ...kept, more].join("\n");
 }
 
-function around(line: string, sought: string): string {
+function clipAroundMatch(line: string, sought: string): string {
   const from = line.length <= 160 ? 0 : Math.max(0, line.indexOf(sought) - 60);
   const part = line.slice(from, from + 160).replace(/\p{Cs}/gu, "");
   return `${from > 0 ? "[…]" : ""}${part}${from + 160 < line.length ? "[…]" : ""}`;

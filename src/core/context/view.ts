@@ -1,8 +1,14 @@
-// Lines chosen from files: verbatim, in file order, none twice, and never above a size limit.
+// Parts of texts that are too long to be shown whole: verbatim, in order, none twice, and never
+// above a size limit. What is left out is always said.
 import type { Path } from "../tree.ts";
 import { textIn, without, type File, type Range } from "./file.ts";
 import { eachWord, wordHash } from "./index.ts";
 
+/** The size that the material of a first prompt is measured by, whichever model is asked. */
+export const openingTokens = (limits: { readonly contextTokensMax?: number | undefined }): number =>
+  limits.contextTokensMax ?? 24_000;
+
+/** Lines chosen from files, and notes below them. */
 export interface View {
   /** Characters that are left. */
   room(): number;
@@ -19,7 +25,7 @@ export interface View {
   text(): string;
 }
 
-interface Chosen {
+interface ChosenLines {
   readonly shown: readonly Range[];
   readonly wanted: readonly Range[];
   readonly text: string;
@@ -30,14 +36,14 @@ interface Chosen {
  * @param request stands before missing lines, for an agent that reads on with look-ups.
  */
 export function openView(charsMax: number, request = ""): View {
-  const files = new Map<Path, Chosen>();
+  const files = new Map<Path, ChosenLines>();
   const notes = new Set<string>();
   let room = charsMax;
   const priced = (file: File, ranges: readonly Range[], of: Range | undefined) => {
     const before = files.get(file.path) ?? { shown: [], wanted: [], text: "" };
-    const shown = merged(file, [...before.shown, ...ranges]);
-    const wanted = of ? merged(file, [...before.wanted, of]) : before.wanted;
-    const text = render(file, shown, wanted, request);
+    const shown = mergeRanges(file, [...before.shown, ...ranges]);
+    const wanted = of ? mergeRanges(file, [...before.wanted, of]) : before.wanted;
+    const text = renderFile(file, shown, wanted, request);
     return { shown, wanted, text, cost: text.length - before.text.length };
   };
   const add: View["add"] = (file, ranges, costMax = room, of) => {
@@ -76,7 +82,7 @@ export function openView(charsMax: number, request = ""): View {
 }
 
 /** A gap that is shorter than a heading is shown rather than skipped. */
-function merged(file: File, ranges: readonly Range[]): readonly Range[] {
+function mergeRanges(file: File, ranges: readonly Range[]): readonly Range[] {
   const all: Range[] = [];
   for (const range of ranges.filter((r) => r.from <= r.to).sort((a, b) => a.from - b.from)) {
     const last = all.at(-1);
@@ -92,7 +98,12 @@ function merged(file: File, ranges: readonly Range[]): readonly Range[] {
 export const headingOf = (file: File, { from, to }: Range): string =>
   `--- ${file.path} ${from}-${to}${to === file.to ? " (to the end)" : ""}`;
 
-function render(file: File, shown: readonly Range[], wanted: readonly Range[], request: string) {
+function renderFile(
+  file: File,
+  shown: readonly Range[],
+  wanted: readonly Range[],
+  request: string,
+) {
   const texts = shown.map((range) => {
     const lines = file.lines.slice(range.from - 1, range.to);
     const body = lines.map((line) => (line.length > 1000 ? cutLine(line, 200) : line)).join("\n");
@@ -128,8 +139,6 @@ export function sharesOf(needs: readonly number[], total: number): readonly numb
   }
   return needs;
 }
-
-// § Parts of a text that is too long to be shown whole; what is left out is always said.
 
 const lineCharsMax = 200;
 
@@ -208,7 +217,3 @@ function hitsIn(line: string, sought: ReadonlySet<number>): number {
   });
   return hits.size;
 }
-
-/** The size that the material of a first prompt is measured by, whichever model is asked. */
-export const openingTokens = (limits: { readonly contextTokensMax?: number | undefined }): number =>
-  limits.contextTokensMax ?? 24_000;

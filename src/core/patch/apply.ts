@@ -1,6 +1,8 @@
-// Applies edits to a tree, exactly: old text is found once or the edit fails, never guessed.
+// Applies edits to a tree, exactly: old text is found once or the edit fails, never guessed. Also
+// tells which files the edits move.
 import { no, ok, type Result } from "../kernel.ts";
 import { fromBase64 } from "../text/encoding.ts";
+import { openPrompts } from "../text/templates.ts";
 import {
   isSameEntry,
   textAt,
@@ -13,6 +15,8 @@ import {
 } from "../tree.ts";
 import { compareLines, endingOf, linesOf } from "./diff.ts";
 import { hashContent, type Edit } from "./edit.ts";
+
+const prompts = openPrompts("src/core/patch/apply.yaml");
 
 /**
  * One change for each file that differs afterwards; each edit sees the result of those before it.
@@ -31,7 +35,7 @@ export function applyEdits(tree: Tree, edits: readonly Edit[]): Result<readonly 
     if (entry) after.set(path, entry);
   }
   for (const edit of edits) {
-    const entry = edited(after, edit, tree);
+    const entry = applyEdit(after, edit, tree);
     if (!entry.ok) return entry;
     if (entry.value === null) after.delete(edit.path);
     else after.set(edit.path, entry.value);
@@ -43,7 +47,7 @@ export function applyEdits(tree: Tree, edits: readonly Edit[]): Result<readonly 
   );
 }
 
-function edited(tree: Tree, edit: Edit, base: Tree): Result<Entry | null, string> {
+function applyEdit(tree: Tree, edit: Edit, base: Tree): Result<Entry | null, string> {
   const { path } = edit;
   const entry = tree.get(path);
   if (edit.kind === "copy") {
@@ -67,7 +71,10 @@ function edited(tree: Tree, edit: Edit, base: Tree): Result<Entry | null, string
     const old = textAt(base, path);
     const usual = base.get(path)?.mode ?? modeOfNew(base, path, edit.text);
     const mode = usual === "100755" ? usual : "100644";
-    return ok({ mode, content: old === null ? edit.text : restored(old, plain(edit.text)) });
+    return ok({
+      mode,
+      content: old === null ? edit.text : restoreEndings(old, plainText(edit.text)),
+    });
   }
   if (!entry) {
     const or = edit.kind === "delete" ? "" : `, or create it with "@@ ${path} new"`;
@@ -80,18 +87,20 @@ function edited(tree: Tree, edit: Edit, base: Tree): Result<Entry | null, string
   }
   const old = textAt(tree, path);
   if (old === null) return no(`${path} is not a text file. Leave it as it is.`);
-  const text = plain(old);
+  const text = plainText(old);
   const now =
     edit.kind === "append"
-      ? ok(text + (text === "" || text.endsWith("\n") ? "" : "\n") + plain(edit.text))
-      : replaced(text, plain(edit.old), plain(edit.new));
+      ? ok(text + (text === "" || text.endsWith("\n") ? "" : "\n") + plainText(edit.text))
+      : replaceOnce(text, plainText(edit.old), plainText(edit.new));
   if (!now.ok) return no(`In ${path}, ${now.error}`);
-  return ok({ mode: entry.mode, content: restored(old, now.value) });
+  return ok({ mode: entry.mode, content: restoreEndings(old, now.value) });
 }
 
-const plain = (text: string): string => text.replace(/^\uFEFF/, "").replaceAll("\r\n", "\n");
+/** Without a byte order mark, and with LF for CRLF. */
+export const plainText = (text: string): string =>
+  text.replace(/^\uFEFF/, "").replaceAll("\r\n", "\n");
 
-function replaced(text: string, old: string, now: string): Result<string, string> {
+function replaceOnce(text: string, old: string, now: string): Result<string, string> {
   if (old === "") {
     if (text === "") return ok(now);
     return no("the old text is empty. Copy a line next to the place, or use append.");
@@ -114,13 +123,13 @@ function replaced(text: string, old: string, now: string): Result<string, string
 }
 
 /** A plain text with the BOM and line endings of the text that it was made from. */
-function restored(old: string, now: string): string {
+function restoreEndings(old: string, now: string): string {
   const mark = old.startsWith("\uFEFF") ? "\uFEFF" : "";
   if (!old.includes("\r\n")) return mark + now;
   const [lines, usual] = [linesOf(old.slice(mark.length)), endingOf(old)];
   let [out, at] = [mark, 0];
   let removed: string[] = [];
-  for (const { sign, text } of compareLines(linesOf(plain(old)), linesOf(now))) {
+  for (const { sign, text } of compareLines(linesOf(plainText(old)), linesOf(now))) {
     if (sign === "+") {
       out += text.replace("\n", removed.shift() ?? usual);
       continue;
@@ -133,13 +142,14 @@ function restored(old: string, now: string): string {
   return out;
 }
 
-// § The lines that a model most likely meant when its old text is not in the file.
-
 const comparedLinesMax = 60;
 const shownLinesMax = 20;
 const lineCharsMax = 300;
 
-/** A sentence and the lines of `text` that share most words with `old`, around its first error. */
+/**
+ * Tells a model whose old text is not in the file which lines it most likely meant: those that
+ * share most words with `old`, around the first line that differs.
+ */
 function closestLines(text: string, old: string): string {
   const [lines, wanted] = [text.split("\n"), old.split("\n")];
   const [have, want] = [lines.map(wordsOf), wanted.slice(0, comparedLinesMax).map(wordsOf)];
@@ -168,15 +178,13 @@ function likeness(one: ReadonlySet<string>, other: ReadonlySet<string> = new Set
   return shared === 0 ? 0 : shared / (one.size + other.size - shared);
 }
 
-// § The mode of a new file. Unless an edit states it, it follows from the text and its neighbours.
-
 /** Whether a file starts with a shebang line. */
 export const isScript = (content: Entry["content"]): boolean =>
   typeof content === "string" && /^#![ \t]*\//.test(content);
 
 /**
- * A script is executable, unless most scripts in its folder (or else in the tree) are not.
- * A command such as `bin/name` always is.
+ * The mode of a new file whose edit states none. A script is executable, unless most scripts in its
+ * folder (or else in the tree) are not. A command such as `bin/name` always is.
  */
 function modeOfNew(tree: Tree, path: Path, text: string): Mode {
   if (!isScript(text)) return "100644";
@@ -189,7 +197,7 @@ function modeOfNew(tree: Tree, path: Path, text: string): Mode {
   return executable.length * 2 >= neighbours.length ? "100755" : "100644";
 }
 
-// § Moved files are compared with their old text, so that only what changes in them counts.
+// Moved files are compared with their old text, so that only what changes in them counts.
 
 /** The old path of each moved file, by its new path. */
 export type Moves = ReadonlyMap<Path, Path>;
@@ -221,6 +229,5 @@ export const movesText = (moves: Moves): string =>
 /** Added to the form of edits for a unit that speaks of moving a file. */
 export const moveForm = (unit: string): string =>
   /\b(?:mov|renam|relocat)(?:e|es|ed|ing)\b.{0,80}(?:\bfile|\bmodule|\bfolder|\w\/\w)/iu.test(unit)
-    ? "\n@@ src/old.ts move to src/new.ts\nEdits after a move use the new path. Authors of code " +
-      "update the code that imports the file, and authors of tests the existing tests that do."
+    ? `\n${prompts("moveForm")}`
     : "";

@@ -1,7 +1,7 @@
 // The edits that turn one tree into another. They are as small as they can be, because they are
 // applied again to a base that has moved, and together with the edits of other agents.
 import { isSameEntry, textAt, type Entry, type Path, type Tree } from "../tree.ts";
-import { applyEdits, isScript } from "./apply.ts";
+import { applyEdits, isScript, plainText } from "./apply.ts";
 import { compareLines, linesOf } from "./diff.ts";
 import { putEntry, type Edit } from "./edit.ts";
 
@@ -86,13 +86,9 @@ function shareInCommon(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
   return size([...a].filter((line) => b.has(line))) / Math.max(size([...a]), size([...b]));
 }
 
-// § Small edits between two texts, so that they still apply when the file changes elsewhere.
-
-const plain = (text: string): string => text.replace(/^\uFEFF/u, "").replaceAll("\r\n", "\n");
-
 /** The edits that give a text file the wanted lines. It keeps its line endings and BOM. */
 export function rewrite(tree: Tree, path: Path, wanted: string): readonly Edit[] {
-  const [from, to] = [plain(textAt(tree, path) ?? ""), plain(wanted)];
+  const [from, to] = [plainText(textAt(tree, path) ?? ""), plainText(wanted)];
   const lines = [...linesOf(from)];
   const edits: Edit[] = [];
   let [at, removed] = [0, 0];
@@ -102,7 +98,11 @@ export function rewrite(tree: Tree, path: Path, wanted: string): readonly Edit[]
     else if (sign === "+") added.push(text);
     else {
       if (removed + added.length > 0) {
-        edits.push({ kind: "replace", path, ...unique(lines, at, removed, added.join("")) });
+        edits.push({
+          kind: "replace",
+          path,
+          ...widenUntilUnique(lines, at, removed, added.join("")),
+        });
         lines.splice(at, removed, ...added);
       }
       [at, removed, added] = [at + added.length + 1, 0, []];
@@ -112,7 +112,7 @@ export function rewrite(tree: Tree, path: Path, wanted: string): readonly Edit[]
 }
 
 /** The replacement with as many lines around it as make it unambiguous. */
-function unique(lines: readonly string[], at: number, count: number, added: string) {
+function widenUntilUnique(lines: readonly string[], at: number, count: number, added: string) {
   const text = lines.join("");
   // An empty replacement would also remove an empty line after it.
   for (let around = added === "" ? 1 : 0; ; around += Math.max(1, around >> 2)) {

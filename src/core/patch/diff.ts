@@ -1,5 +1,78 @@
-// A change as a unified diff for models and people to read; it is never applied.
+// Compares and merges texts by lines, and writes a change as a unified diff for models and people
+// to read. Such a diff is never applied.
 import { isSameEntry, type Change, type Entry, type Tree } from "../tree.ts";
+
+/** A line that is kept, removed or added. */
+export interface Row {
+  readonly sign: " " | "-" | "+";
+  readonly text: string;
+}
+
+/** Time and memory grow with the square of this. */
+const distanceMax = 2000;
+
+/** Every line with its line ending; the last may have none. */
+export const linesOf = (text: string): readonly string[] => text.match(/[^\n]*\n|[^\n]+/g) ?? [];
+
+/** The line ending that most lines of a text have; `\n` for a text of one line. */
+export function endingOf(text: string): "\n" | "\r\n" {
+  const windows = text.split("\r\n").length - 1;
+  return windows * 2 > text.split("\n").length - 1 ? "\r\n" : "\n";
+}
+
+/**
+ * All lines of both lists with the fewest removed and added (Myers 1986, "An O(ND) difference
+ * algorithm"). Beyond 2,000 of those, all between the first and last difference count as replaced.
+ */
+export function compareLines(old: readonly string[], now: readonly string[]): readonly Row[] {
+  const most = Math.min(old.length, now.length);
+  let [head, tail] = [0, 0];
+  while (head < most && old[head] === now[head]) head += 1;
+  while (head + tail < most && old.at(-1 - tail) === now.at(-1 - tail)) tail += 1;
+  const [a, b] = [old.slice(head, old.length - tail), now.slice(head, now.length - tail)];
+  return [
+    ...withSign(" ", old.slice(0, head)),
+    ...(findShortestEdit(a, b) ?? [...withSign("-", a), ...withSign("+", b)]),
+    ...withSign(" ", old.slice(old.length - tail)),
+  ];
+}
+
+const withSign = (sign: Row["sign"], lines: readonly string[]): readonly Row[] =>
+  lines.map((text) => ({ sign, text }));
+
+/** A path through the edit graph that has used up `x` old lines, last row first. */
+interface Trail extends Row {
+  readonly x: number;
+  readonly before: Trail | null;
+}
+
+/** The `diff` package breaks ties differently, which would change the diffs in prompts. */
+function findShortestEdit(a: readonly string[], b: readonly string[]): readonly Row[] | null {
+  if (a.length === 0 || b.length === 0) return null;
+  const furthest = new Map<number, Trail>([[0, { sign: " ", text: "", x: 0, before: null }]]);
+  for (let distance = 1; distance <= distanceMax; distance += 1) {
+    for (let k = -distance; k <= distance; k += 2) {
+      const [left, above] = [furthest.get(k - 1), furthest.get(k + 1)];
+      let at: Trail;
+      if (above && (!left || left.x < above.x)) {
+        at = { sign: "+", text: b[above.x - k - 1] ?? "", x: above.x, before: above };
+      } else if (left) at = { sign: "-", text: a[left.x] ?? "", x: left.x + 1, before: left };
+      else continue;
+      while (at.x < a.length && a[at.x] === b[at.x - k]) {
+        at = { sign: " ", text: a[at.x] ?? "", x: at.x + 1, before: at };
+      }
+      if (at.x === a.length && at.x - k === b.length) return unwindTrail(at);
+      furthest.set(k, at);
+    }
+  }
+  return null;
+}
+
+function unwindTrail(last: Trail): readonly Row[] {
+  const found: Row[] = [];
+  for (let at = last; at.before; at = at.before) found.push({ sign: at.sign, text: at.text });
+  return found.reverse();
+}
 
 const contextLines = 3;
 const lineCharsMax = 400;
@@ -41,7 +114,7 @@ function fileDiff(tree: Tree, change: Change): readonly string[] {
     ...head,
     `--- ${old ? `a/${path}` : "/dev/null"}`,
     `+++ ${entry ? `b/${path}` : "/dev/null"}`,
-    ...hunks(rows),
+    ...hunkLines(rows),
   ];
 }
 
@@ -51,7 +124,7 @@ function modeLines(old: Entry | undefined, now: Entry | null): readonly string[]
   return old ? [`old mode ${old.mode}`, `new mode ${now.mode}`] : [`new file mode ${now.mode}`];
 }
 
-function hunks(rows: readonly Row[]): readonly string[] {
+function hunkLines(rows: readonly Row[]): readonly string[] {
   const spans: { start: number; end: number }[] = [];
   for (const [n, { sign }] of rows.entries()) {
     if (sign === " ") continue;
@@ -65,17 +138,17 @@ function hunks(rows: readonly Row[]): readonly string[] {
       const count = (some: readonly Row[]) => some.filter(({ sign }) => sign !== without).length;
       return `${count(rows.slice(0, start)) + Math.min(1, count(own))},${count(own)}`;
     };
-    return [`@@ -${range("+")} +${range("-")} @@`, ...own.map(shown)];
+    return [`@@ -${range("+")} +${range("-")} @@`, ...own.map(rowText)];
   });
 }
 
-function shown({ sign, text }: Row, n: number, hunk: readonly Row[]): string {
+function rowText({ sign, text }: Row, n: number, hunk: readonly Row[]): string {
   const line = text.replace(/\r?\n$/, "");
   const note = line === text && sign !== " " ? "\n\\ No newline at end of file" : "";
   if (line.length <= lineCharsMax) return sign + line + note;
   if (sign === " ") return ` ${line.slice(0, contextChars)}…`;
   // What is new is shown in full: a reviewer must be able to see all of it.
-  const other = counterpart(n, hunk).replace(/\r?\n$/, "");
+  const other = counterpartOf(n, hunk).replace(/\r?\n$/, "");
   const most = Math.min(line.length, other.length);
   let [head, tail] = [0, 0];
   while (head < most && line[head] === other[head]) head += 1;
@@ -91,89 +164,13 @@ function shown({ sign, text }: Row, n: number, hunk: readonly Row[]): string {
 }
 
 /** The line that replaces row `n` or is replaced by it, by position; "" when there is none. */
-function counterpart(n: number, hunk: readonly Row[]): string {
+function counterpartOf(n: number, hunk: readonly Row[]): string {
   const start = hunk.findLastIndex(({ sign }, at) => at < n && sign === " ") + 1;
   const end = hunk.findIndex(({ sign }, at) => at > n && sign === " ");
   const same = ({ sign }: Row): boolean => sign === hunk[n]?.sign;
   const others = hunk.slice(start, end < 0 ? undefined : end).filter((row) => !same(row));
   return others[hunk.slice(start, n).filter(same).length]?.text ?? "";
 }
-
-// § The lines of a text, and which of them two texts share. The `diff` package would replace only the
-// search below, and it breaks ties differently, which would change the diffs in prompts.
-
-/** A line that is kept, removed or added. */
-export interface Row {
-  readonly sign: " " | "-" | "+";
-  readonly text: string;
-}
-
-/** Time and memory grow with the square of this. */
-const distanceMax = 2000;
-
-/** Every line with its line ending; the last may have none. */
-export const linesOf = (text: string): readonly string[] => text.match(/[^\n]*\n|[^\n]+/g) ?? [];
-
-/** The line ending that most lines of a text have; `\n` for a text of one line. */
-export function endingOf(text: string): "\n" | "\r\n" {
-  const windows = text.split("\r\n").length - 1;
-  return windows * 2 > text.split("\n").length - 1 ? "\r\n" : "\n";
-}
-
-/**
- * All lines of both lists with the fewest removed and added (Myers 1986, "An O(ND) difference
- * algorithm"). Beyond 2,000 of those, all between the first and last difference count as replaced.
- */
-export function compareLines(old: readonly string[], now: readonly string[]): readonly Row[] {
-  const most = Math.min(old.length, now.length);
-  let [head, tail] = [0, 0];
-  while (head < most && old[head] === now[head]) head += 1;
-  while (head + tail < most && old.at(-1 - tail) === now.at(-1 - tail)) tail += 1;
-  const [a, b] = [old.slice(head, old.length - tail), now.slice(head, now.length - tail)];
-  return [
-    ...rows(" ", old.slice(0, head)),
-    ...(shortest(a, b) ?? [...rows("-", a), ...rows("+", b)]),
-    ...rows(" ", old.slice(old.length - tail)),
-  ];
-}
-
-const rows = (sign: Row["sign"], lines: readonly string[]): readonly Row[] =>
-  lines.map((text) => ({ sign, text }));
-
-/** A path through the edit graph that has used up `x` old lines, last row first. */
-interface Trail extends Row {
-  readonly x: number;
-  readonly before: Trail | null;
-}
-
-function shortest(a: readonly string[], b: readonly string[]): readonly Row[] | null {
-  if (a.length === 0 || b.length === 0) return null;
-  const furthest = new Map<number, Trail>([[0, { sign: " ", text: "", x: 0, before: null }]]);
-  for (let distance = 1; distance <= distanceMax; distance += 1) {
-    for (let k = -distance; k <= distance; k += 2) {
-      const [left, above] = [furthest.get(k - 1), furthest.get(k + 1)];
-      let at: Trail;
-      if (above && (!left || left.x < above.x)) {
-        at = { sign: "+", text: b[above.x - k - 1] ?? "", x: above.x, before: above };
-      } else if (left) at = { sign: "-", text: a[left.x] ?? "", x: left.x + 1, before: left };
-      else continue;
-      while (at.x < a.length && a[at.x] === b[at.x - k]) {
-        at = { sign: " ", text: a[at.x] ?? "", x: at.x + 1, before: at };
-      }
-      if (at.x === a.length && at.x - k === b.length) return unwound(at);
-      furthest.set(k, at);
-    }
-  }
-  return null;
-}
-
-function unwound(last: Trail): readonly Row[] {
-  const found: Row[] = [];
-  for (let at = last; at.before; at = at.before) found.push({ sign: at.sign, text: at.text });
-  return found.reverse();
-}
-
-// § A three-way merge of one text by lines. As in Git, changes that touch each other conflict.
 
 /** Replaces the lines of the common text from `start` up to `end`. */
 interface Hunk {
@@ -183,7 +180,10 @@ interface Hunk {
   readonly isOurs: boolean;
 }
 
-/** @returns the merged text, which has `theirs` wherever the two conflict. */
+/**
+ * A three-way merge by lines. As in Git, changes that touch each other conflict.
+ * @returns the merged text, which has `theirs` wherever the two conflict.
+ */
 export function mergeText(common: string, ours: string, theirs: string) {
   const lines = linesOf(common);
   const hunks = [...hunksOf(lines, ours, true), ...hunksOf(lines, theirs, false)];
@@ -199,10 +199,10 @@ export function mergeText(common: string, ours: string, theirs: string) {
   const chosen = groups.flatMap(({ start, end, hunks: all }) => {
     const [own, other] = [all.filter((one) => one.isOurs), all.filter((one) => !one.isOurs)];
     if (own.length === 0 || other.length === 0) return all;
-    isClean &&= applied(lines, own, start, end) === applied(lines, other, start, end);
+    isClean &&= applyHunks(lines, own, start, end) === applyHunks(lines, other, start, end);
     return other;
   });
-  return { text: applied(lines, chosen, 0, lines.length), isClean };
+  return { text: applyHunks(lines, chosen, 0, lines.length), isClean };
 }
 
 function hunksOf(common: readonly string[], changed: string, isOurs: boolean): readonly Hunk[] {
@@ -221,7 +221,7 @@ function hunksOf(common: readonly string[], changed: string, isOurs: boolean): r
   return hunks;
 }
 
-function applied(lines: readonly string[], hunks: readonly Hunk[], start: number, end: number) {
+function applyHunks(lines: readonly string[], hunks: readonly Hunk[], start: number, end: number) {
   let [text, at] = ["", start];
   for (const hunk of hunks) {
     text += lines.slice(at, hunk.start).join("") + hunk.text;

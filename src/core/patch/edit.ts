@@ -1,4 +1,5 @@
-// One edit of one file; an answer is a list of them, applied in order.
+// One edit of one file, splices of a text, and the Syntax port through which the core reads code.
+// An answer is a list of edits, applied in order.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import type { SymbolSpan, SyntaxTree } from "../../languages/syntax.ts";
@@ -40,26 +41,14 @@ export const putEntry = (path: Path, old: Entry | undefined, { mode, content }: 
   over: hashContent(old),
 });
 
-// § The parsed text of a file, and stretches of it.
-
 /** A stretch of a text, offsets in UTF-16 code units. */
 export interface Span {
   readonly start: number;
   readonly end: number;
 }
 
-/** The text at a path, parsed; null when no grammar fits, it is no text, or it cannot be parsed. */
-export function parsedAt(tree: Tree, path: Path, syntax: Syntax): ParsedText | null {
-  const language = languageOf(path);
-  const text = textAt(tree, path);
-  return language === null || text === null ? null : syntax.parse(language, text);
-}
-
-// § Replacing stretches of a text by offset, with the text's own end of line.
-
-export interface Splice {
-  readonly start: number;
-  readonly end: number;
+/** Replaces a stretch of a text. */
+export interface Splice extends Span {
   readonly text: string;
 }
 
@@ -77,8 +66,6 @@ export function spliced(text: string, splices: readonly Splice[], ending: "\n" |
   }
   return out + text.slice(at);
 }
-
-// § The Syntax port: parsers behind plain values, so that the core never sees a parser's own objects.
 
 export interface ParsedText extends SyntaxTree {
   readonly language: Language;
@@ -105,6 +92,7 @@ export interface Names {
   readonly used: readonly string[];
 }
 
+/** Parsers behind plain values, so that the core never sees a parser's own objects. */
 export interface Syntax {
   /** The language by file name, or null when no grammar fits. */
   languageOf(path: Path): Language | null;
@@ -119,7 +107,12 @@ export interface Syntax {
   names(language: Language, text: string): Names | null;
 }
 
-// § The names of the tests that a text holds, as reporters print them.
+/** The text at a path, parsed; null when no grammar fits, it is no text, or it cannot be parsed. */
+export function parsedAt(tree: Tree, path: Path, syntax: Syntax): ParsedText | null {
+  const language = languageOf(path);
+  const text = textAt(tree, path);
+  return language === null || text === null ? null : syntax.parse(language, text);
+}
 
 /** `suite > name` of every test whose name is plain in the text, in its order. */
 export const testNamesIn = (parsed: ParsedText): readonly string[] =>

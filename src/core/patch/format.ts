@@ -1,28 +1,21 @@
-// Edits as plain text: prose around them is ignored, but no edit is ever dropped silently.
+// Edits as plain text: reads them from a reply, and writes them. Prose around them is ignored, but
+// no edit is ever dropped silently.
 import { assert, no, ok, type Result } from "../kernel.ts";
+import { openPrompts } from "../text/templates.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../tree.ts";
 import type { Edit } from "./edit.ts";
 
+const prompts = openPrompts("src/core/patch/format.yaml");
+
 /** Explains the form in a prompt. */
-export const editForm: string = [
-  "Write edits like this, as many as needed, also under one @@ line. They are applied in order.",
-  "@@ src/changed.ts",
-  "<<<<<<< old",
-  "lines, or part of one, copied exactly from the file, just enough to be found once",
-  "=======",
-  "the lines that replace them",
-  ">>>>>>> new",
-  "@@ src/created.ts new",
-  "```",
-  "the whole text of a new file",
-  "```",
-  "@@ src/extended.ts append",
-  "```",
-  "lines added at the end of an existing file",
-  "```",
-  "@@ src/removed.ts delete",
-  "@@ bin/command mode 755",
-].join("\n");
+export const editForm = prompts("editForm");
+
+const header = /^(?:#+ |\*\*|`)?@@\s/;
+const opener = /^(<{5,}) ?(?:old|search|original)?$/i;
+const closer = /^(>{5,}) ?(?:new|replace|updated)?$/i;
+const fence = /^(`{3,}|~{3,})([^`]*)$/;
+/** Below a fenced block whose text has no final newline. */
+const noNewline = "\\ No newline at end of file";
 
 /**
  * All edits in a reply, in order; none when it is only prose. CRLF is read as LF.
@@ -53,8 +46,6 @@ export function readEdits(text: string, tree: Tree = new Map()): Result<readonly
   }
   return ok(edits);
 }
-
-const header = /^(?:#+ |\*\*|`)?@@\s/;
 
 interface Header {
   readonly path: Path;
@@ -114,43 +105,6 @@ function readHeader(lines: readonly string[], at: number, tree: Tree): Result<He
   return ok({ path, edit: { kind: how === "new" ? "create" : "append", path, text }, end });
 }
 
-/** The text that readEdits() reads as these edits; markers grow where the content has its own. */
-export function writeEdits(edits: readonly Edit[]): string {
-  return edits
-    .filter((_, i) => edits[i - 1]?.kind !== "copy")
-    .map(written)
-    .join("\n");
-}
-
-function written(edit: Edit): string {
-  const path = / \(?(?:new|append|delete)\)?$/i.test(edit.path) ? `"${edit.path}"` : edit.path;
-  if (edit.kind === "copy") return `@@ ${edit.from} move to ${edit.path}`;
-  if (edit.kind === "delete") return `@@ ${path} delete`;
-  assert(edit.kind !== "put", "only commands write whole entries, which have no text form");
-  if (edit.kind === "mode") return `@@ ${edit.path} mode ${edit.mode.slice(3)}`;
-  if (edit.kind === "replace") {
-    const width = Math.max(7, longest(`${edit.old}\n${edit.new}`, /^[^\S\n]*[<=>]{5,}/gm) + 3);
-    const [open, divide, close] = ["<", "=", ">"].map((sign) => sign.repeat(width));
-    const parts = [`@@ ${path}`, `${open} old`, edit.old, divide, edit.new, `${close} new`];
-    return parts.filter((part) => part !== "").join("\n");
-  }
-  const { text } = edit;
-  const ticks = "`".repeat(Math.max(text.includes("@@") ? 4 : 3, longest(text, /^`+/gm) + 1));
-  const end = text === "" || text.endsWith("\n") ? ticks : `\n${ticks}\n${noNewline}`;
-  return `@@ ${path} ${edit.kind === "create" ? "new" : "append"}\n${ticks}\n${text}${end}`;
-}
-
-const longest = (text: string, runs: RegExp): number =>
-  [...text.matchAll(runs)].reduce((most, [run]) => Math.max(most, run.length), 0);
-
-// § Where the blocks of an edit end, also when their content looks like their own markers.
-
-const opener = /^(<{5,}) ?(?:old|search|original)?$/i;
-const closer = /^(>{5,}) ?(?:new|replace|updated)?$/i;
-const fence = /^(`{3,}|~{3,})([^`]*)$/;
-/** Below a fenced block whose text has no final newline. */
-const noNewline = "\\ No newline at end of file";
-
 /** Reads the old/new block that opens at line `start`; `end` is its last line. */
 function readReplacement(
   lines: readonly string[],
@@ -168,7 +122,7 @@ function readReplacement(
   const near = [...body.keys()].filter((n) => is(/^(=+)$/, start + 1 + n));
   const exact = near.filter((n) => body[n]?.trimEnd().length === width);
   if (near.length === 0) return no('a block has no "=======" line between old and new. Add it.');
-  const at = divider(body, exact.length > 0 ? exact : near);
+  const at = findDivider(body, exact.length > 0 ? exact : near);
   if (at === undefined) {
     return no(
       'a block has several "=======" lines. If some are content, make the three markers longer: ' +
@@ -178,8 +132,8 @@ function readReplacement(
   return ok({ old: body.slice(0, at).join("\n"), new: body.slice(at + 1).join("\n"), end });
 }
 
-/** The one of some lines of `=` that underlines no heading; undefined where that is unclear. */
-function divider(body: readonly string[], found: readonly number[]): number | undefined {
+/** Of several lines of `=`, the one that underlines no heading; undefined where that is unclear. */
+function findDivider(body: readonly string[], found: readonly number[]): number | undefined {
   const above = found.map((n) => body[n - 1] ?? "");
   const half = Math.floor(found.length / 2);
   const sameHeadings = above.slice(0, half).every((line, n) => line === above[half + 1 + n]);
@@ -227,3 +181,32 @@ function readFenced(
     .join("");
   return ok({ text: lines[end + 1] === noNewline ? text.slice(0, -1) : text, end });
 }
+
+/** The text that readEdits() reads as these edits; markers grow where the content has its own. */
+export function writeEdits(edits: readonly Edit[]): string {
+  return edits
+    .filter((_, i) => edits[i - 1]?.kind !== "copy")
+    .map(writeEdit)
+    .join("\n");
+}
+
+function writeEdit(edit: Edit): string {
+  const path = / \(?(?:new|append|delete)\)?$/i.test(edit.path) ? `"${edit.path}"` : edit.path;
+  if (edit.kind === "copy") return `@@ ${edit.from} move to ${edit.path}`;
+  if (edit.kind === "delete") return `@@ ${path} delete`;
+  assert(edit.kind !== "put", "only commands write whole entries, which have no text form");
+  if (edit.kind === "mode") return `@@ ${edit.path} mode ${edit.mode.slice(3)}`;
+  if (edit.kind === "replace") {
+    const width = Math.max(7, longestRun(`${edit.old}\n${edit.new}`, /^[^\S\n]*[<=>]{5,}/gm) + 3);
+    const [open, divide, close] = ["<", "=", ">"].map((sign) => sign.repeat(width));
+    const parts = [`@@ ${path}`, `${open} old`, edit.old, divide, edit.new, `${close} new`];
+    return parts.filter((part) => part !== "").join("\n");
+  }
+  const { text } = edit;
+  const ticks = "`".repeat(Math.max(text.includes("@@") ? 4 : 3, longestRun(text, /^`+/gm) + 1));
+  const end = text === "" || text.endsWith("\n") ? ticks : `\n${ticks}\n${noNewline}`;
+  return `@@ ${path} ${edit.kind === "create" ? "new" : "append"}\n${ticks}\n${text}${end}`;
+}
+
+const longestRun = (text: string, runs: RegExp): number =>
+  [...text.matchAll(runs)].reduce((most, [run]) => Math.max(most, run.length), 0);

@@ -1,4 +1,5 @@
-// Edits of workflow files. Quorum never commits them, and hands them to a person as a patch.
+// Files that agents may not simply edit: workflow files, whose edits are handed to a person as a
+// patch, and generated files, where an edit by hand would be lost.
 import { attributeIn } from "../checkout/attributes.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import { applyEdits } from "./apply.ts";
@@ -8,7 +9,10 @@ import type { Edit } from "./edit.ts";
 /** A longer patch would have to be cut, and then could not be applied. */
 export const withheldCharsMax = 4000;
 
-/** The diff of those edits; null if there are none, they do not apply, or it is too long. */
+/**
+ * The diff of the edits of workflow files; null if there are none, they do not apply, or it is too
+ * long.
+ */
 export function withheldDiff(tree: Tree, edits: readonly Edit[]): string | null {
   const own = edits.filter(({ path }) => path.startsWith(".github/workflows/"));
   const changes = applyEdits(tree, own);
@@ -16,11 +20,11 @@ export function withheldDiff(tree: Tree, edits: readonly Edit[]): string | null 
   return diff === "" || diff.length > withheldCharsMax ? null : diff;
 }
 
-/** Only then are agents told of this, so that other prompts stay short. */
+/**
+ * Agents are told about workflow files only for such an issue, so that other prompts stay short.
+ */
 export const mentionsWorkflows = (issue: string): boolean =>
   /\.github\/workflows|\bworkflows?\b|\bGitHub Actions\b|\bCI\b/iu.test(issue);
-
-// § Files that say that a program wrote them, so that an edit by hand would be lost or out of step.
 
 const headerCharsMax = 3000;
 /** Comments, and what a language wants before them. A banner further down is a generator's text. */
@@ -43,13 +47,13 @@ function hasBanner(tree: Tree, path: Path): boolean {
   return marks.some((mark) => mark.test(header));
 }
 
-const known = new WeakMap<Tree, (path: Path) => string | boolean | undefined>();
+const generatedAttributes = new WeakMap<Tree, (path: Path) => string | boolean | undefined>();
 
 /** By a banner at its top, or by `linguist-generated` in `.gitattributes`, which decides. */
 export function isMarkedGenerated(tree: Tree, path: Path): boolean {
   if (!tree.has(path)) return false;
-  const attributeOf = known.get(tree) ?? attributeIn(tree, "linguist-generated");
-  known.set(tree, attributeOf);
+  const attributeOf = generatedAttributes.get(tree) ?? attributeIn(tree, "linguist-generated");
+  generatedAttributes.set(tree, attributeOf);
   const stated = attributeOf(path);
   return stated === undefined ? hasBanner(tree, path) : stated === true || stated === "true";
 }

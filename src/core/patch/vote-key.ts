@@ -47,13 +47,12 @@ function formOf(tree: Tree, path: Path, parsed: ParsedText | null): unknown {
   return form(parsed.root);
 }
 
-// § The canonical form of syntax nodes: their tokens and nesting, without comments and layout.
-
 /** Kinds of quotes mean the same around text without escapes and substitutions. */
 const singleQuoted = /^'([^'"\\#$]*)'$/u;
 
 /**
- * An S-expression of types, fields and quoted leaves. Unreadable text is quoted as it stands.
+ * The canonical form of nodes, without comments and layout: an S-expression of types, fields and
+ * quoted leaves. Unreadable text is quoted as it stands.
  * @param respell writes a node in another way, or returns null.
  */
 export function canonicalOf(
