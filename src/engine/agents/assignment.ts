@@ -1,4 +1,4 @@
-// One agent's job: what it works with, and how its answers are checked.
+// One agent's assignment: what it is shown, and how its answers are checked.
 import { setupHeading, type Unit } from "../../core/brief/brief.ts";
 import { issueText, requirementsText, unitText } from "../../core/brief/issue.ts";
 import { excerpts } from "../../core/context/excerpts.ts";
@@ -13,6 +13,7 @@ import { spoiled, type Handed } from "../../core/prompts/tools.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
 import type { Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
@@ -20,8 +21,11 @@ import { isNewCode } from "../../features/modules/model/brief.ts";
 import { designSection, interfaceSections } from "../../features/modules/run.ts";
 import { droppedText, reasonsText } from "../../features/plan-edits/run/wishes.ts";
 import { specSection, unitSpecText } from "../../features/specification/run.ts";
+import type { RunSandbox } from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";
 import type { Draft } from "./workspace.ts";
+
+const prompts = openPrompts("src/engine/agents/assignment.yaml");
 
 export interface Context extends Workplace {
   /** The unit's index in the plan; null for the run's brief. */
@@ -30,14 +34,16 @@ export interface Context extends Workplace {
   readonly syntax: Syntax;
   /** Characters that the whole conversation may hold. */
   readonly room: number;
-  /** What is made of a tree; other work has its turn meanwhile. */
+  /** Makes something of a tree's sources, in time slices so that other work can go on. */
   read<Made>(tree: Tree, make: (sources: Sources) => Made): Promise<Made>;
 }
 
 export type UnitContext = Context & { readonly index: number; readonly unit: Unit };
 
+export type SandboxedContext = UnitContext & { readonly sandbox: RunSandbox };
+
 export interface Checked<Result = Answer> {
-  /** What the sample comes to if nothing better follows. */
+  /** The result of the sample, unless the agent hands in a better answer. */
   readonly answer: Result | Spoiled;
   /** What failed, and what the agent can do about it; absent where the answer is final. */
   readonly feedback?: { readonly problem: string; readonly next: string };
@@ -114,10 +120,7 @@ export const recipeSection = ({ findings }: Run): Section => [
 
 export const projectSection = ({ started: { project } }: Run): Section => [
   "project",
-  project
-    ? `The issue is about the project ${project.name} in ${project.path}/. Only its tests are ` +
-      "run. Change files outside that folder only if you must. Paths start at the repository's top."
-    : "",
+  project ? prompts("project", { name: project.name, path: project.path }) : "",
 ];
 
 /** Those who judge get no guides: they hold a change against the issue alone. */
@@ -138,8 +141,7 @@ export function guideSection({ role }: Task, { run, unit, tree, room }: Context)
 /** An amendment lists its pull request's tests as outdated only so that they may be changed. */
 const unitWords = ({ run, unit, index }: UnitContext): string =>
   isAmendment(run, index) && unit.outdated.length > 0
-    ? `${unitText({ ...unit, outdated: [] })}\n` +
-      "The tests that this pull request added stay, except where what is asked for outdates them."
+    ? prompts("addedTestsStay", { unit: unitText({ ...unit, outdated: [] }) })
     : unitText(unit);
 
 /** A unit with its requirements. */
@@ -147,8 +149,9 @@ export const wordsOf = (context: UnitContext): string =>
   `${unitWords(context)}\n${requirementsText(requirementsOf(context.run, context.index))}`;
 
 /**
- * Those who come after the solutions follow what the unit prescribes, even against the issue. So
- * they read how it is to be built only where that tells them which part of the work is this unit's.
+ * The unit without how it is to be built. Agents who probe or judge solutions would follow that
+ * even against the issue, so they read it only where it tells them which part of the work is this
+ * unit's.
  */
 export function unitWithoutMeans(context: UnitContext): string {
   const { run, unit, index } = context;
@@ -158,7 +161,7 @@ export function unitWithoutMeans(context: UnitContext): string {
   );
 }
 
-/** The same with its requirements. */
+/** That text with the unit's requirements. */
 export const goalsOf = (context: UnitContext): string =>
   `${unitWithoutMeans(context)}\n${requirementsText(requirementsOf(context.run, context.index))}`;
 
@@ -202,7 +205,7 @@ export const isLarge = ({ lines }: Unit): boolean => lines > 40;
 export const searchesItself = ({ sandbox, run: { started } }: Context): boolean =>
   sandbox !== null && !started.config.shortPrompts && started.config.limits.repliesMax !== 1;
 
-/** Characters of code for a first prompt: what is wanted, as far as room stays for the rest. */
+/** Characters of code for a first prompt: as many as wanted, if the rest still has room. */
 export const share = ({ room, run, unit }: Context, wanted: number): number =>
   Math.min(wanted, Math.floor(Math.max(room / 4, room * 0.72 - unitSpecText(run, unit).length)));
 

@@ -1,4 +1,5 @@
-// What changes for callers: the jobs of writing scripts and judging results, and the runs between.
+// What changes for callers: the assignments of writing scripts and judging their results, and the
+// runs of those scripts on each version.
 import { letterOf } from "../../core/brief/brief.ts";
 import { requirementsText } from "../../core/brief/issue.ts";
 import { unreachedText } from "../../core/comparison/coverage.ts";
@@ -22,6 +23,7 @@ import type { ActionOf } from "../../core/run/action.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { clipped } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
 import { textAt, type Tree } from "../../core/tree.ts";
 import { withContract } from "../../features/contracts/model/brief.ts";
 import { comparable } from "../../features/modules/engine.ts";
@@ -30,7 +32,7 @@ import { provedSection } from "../../features/proofs/engine.ts";
 import { checkedSection } from "../../features/whole-program/engine/checks.ts";
 import type { Harness, ProbeJob } from "../../languages/scripts.ts";
 import { changesBetween } from "../tree/trees.ts";
-import { ran, type RunSandbox } from "../verification/sandbox.ts";
+import { ran } from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";
 import {
   codeOf,
@@ -44,6 +46,7 @@ import {
   type Checked,
   type Context,
   type Job,
+  type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
 import { recordCalls, runProbe, variationsOf, varyCalls } from "./probes.ts";
@@ -56,6 +59,8 @@ import {
   unreachedBy,
 } from "./scripts.ts";
 import { edited, failuresIn, leavesIn, tryTests } from "./suites.ts";
+
+const prompts = openPrompts("src/engine/agents/behaviour.yaml");
 
 /** @returns null where no script can call the unit's code. */
 export async function scriptJob(task: TaskOf<"script">, context: UnitContext): Promise<Job | null> {
@@ -88,7 +93,7 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
     ),
     effort: 1 / 2,
     check({ body }) {
-      // Only the first author's part is every path through the change.
+      // Only the first author is asked to cover every path through the change.
       const covered = task.n === 0 ? versions : [];
       const trying = { ...context, sandbox, harness, version: versions[0] ?? tree, covered };
       return checkScript(fencedIn(body), latest, trying);
@@ -99,12 +104,13 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
 /** A script that works, while its author is asked once for a better one. */
 interface LatestScript {
   usable: Answer | null;
-  /** If it was asked only for more coverage, the unreached lines that a better one may leave. */
+  /**
+   * If its author was asked only for coverage: the most unreached lines that a new one may leave.
+   */
   linesMax: number | null;
 }
 
-interface Trying extends UnitContext {
-  readonly sandbox: RunSandbox;
+interface ScriptContext extends SandboxedContext {
   readonly harness: Harness;
   readonly version: Tree;
   /** The versions whose changed lines the script should run. */
@@ -114,7 +120,7 @@ interface Trying extends UnitContext {
 async function checkScript(
   text: string | null,
   latest: LatestScript,
-  trying: Trying,
+  trying: ScriptContext,
 ): Promise<Checked<Answer>> {
   const { usable, linesMax } = latest;
   if (text === null) {
@@ -152,7 +158,7 @@ async function checkScript(
 }
 
 /** The changed lines that neither a script nor the brief's examples run, with their text. */
-async function findUnreachedIn(script: string, trying: Trying) {
+async function findUnreachedIn(script: string, trying: ScriptContext) {
   const { harness, covered, run, index } = trying;
   const scripts = [script, examplesScript(harness, requirementsOf(run, index))];
   const all = covered.map(async (version, i) =>
@@ -187,7 +193,41 @@ function versionSections(versions: readonly Patch[], base: Tree): readonly Secti
   });
 }
 
-const documented = "The repository expects documentation with a change; its wording is free.";
+/** Recording costs a run of the suite, which pays only if that is quick and makes many calls. */
+const [testsMin, suiteMsMax] = [100, 30_000];
+const [versionsMax, callsMax, limitMs] = [2, 8, 5000];
+
+/**
+ * What varying the calls of today's tests shows about a unit's versions. A script's author chooses
+ * among these calls, so that no input which only a machine would send divides an election.
+ */
+async function variedSection(versions: readonly Tree[], context: Context): Promise<Section> {
+  const name = "calls whose result a version changes, found by machine; include those of real use";
+  const { run, tree: base, sandbox, syntax } = context;
+  const [{ findings }, { test: command }] = [run, commandsOf(run)];
+  const isQuick = !findings?.test.part && (findings?.test.time?.baseMs ?? Infinity) <= suiteMsMax;
+  const isWorthIt = isQuick && (findings?.counts.passed ?? 0) >= testsMin;
+  if (!sandbox || !command || !isWorthIt) return [name, ""];
+
+  const outputOf = async (job: ProbeJob) => ran(await sandbox.command(job, 1)).output;
+  const lines = new Set<string>();
+  let recorded: readonly string[] | null = null;
+  for (const [i, tree] of versions.slice(0, versionsMax).entries()) {
+    // No test of today calls a new file.
+    const edited = changedSources(base, tree).filter((path) => base.has(path));
+    const change = compareTrees(base, tree, edited);
+    if (variationsOf(change).length === 0) continue;
+    recorded ??= [await outputOf(recordCalls({ tree, command }, change, syntax))];
+    const { probes } = await varyCalls(change, { tree, recorded, syntax, limitMs }, outputOf);
+    const calls = probes.flatMap(({ setup, suspects }) =>
+      suspects.map(({ call }) => ({ setup, call })),
+    );
+    for (const { setup, call } of calls.slice(0, callsMax)) {
+      lines.add(setup).add(`${letterOf(i)}: ${clipped(call, 300)}`);
+    }
+  }
+  return [name, [...lines].join("\n")];
+}
 
 /** A ballot on results. Every other one sees the versions in reverse, so no place is favoured. */
 export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
@@ -203,7 +243,10 @@ export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
     ...unitSections(context, `${unitWithoutMeans(context)}\n${sentences}`),
     checkedSection(context),
     provedSection(context),
-    ["documentation", versions.some(({ docs }) => docs?.brought.length) ? documented : ""] as const,
+    [
+      "documentation",
+      versions.some(({ docs }) => docs?.brought.length) ? prompts("documentation") : "",
+    ] as const,
     ...versionSections(versions, context.tree),
   ];
   const shown = { ...task, scripts: [setup, ...task.scripts] };
@@ -247,39 +290,4 @@ export async function observe(
     suites: tried,
     ...(unreached.length > 0 && { unreached: unreached.map(unreachedText) }),
   };
-}
-
-// § What varying the calls of today's tests shows about a unit's versions. A script's author chooses
-// among these calls, so that no input which only a machine would send divides an election.
-
-/** Recording costs a run of the suite, which pays only if that is quick and makes many calls. */
-const [testsMin, suiteMsMax] = [100, 30_000];
-const [versionsMax, callsMax, limitMs] = [2, 8, 5000];
-
-async function variedSection(versions: readonly Tree[], context: Context): Promise<Section> {
-  const name = "calls whose result a version changes, found by machine; include those of real use";
-  const { run, tree: base, sandbox, syntax } = context;
-  const [{ findings }, { test: command }] = [run, commandsOf(run)];
-  const isQuick = !findings?.test.part && (findings?.test.time?.baseMs ?? Infinity) <= suiteMsMax;
-  const isWorthIt = isQuick && (findings?.counts.passed ?? 0) >= testsMin;
-  if (!sandbox || !command || !isWorthIt) return [name, ""];
-
-  const outputOf = async (job: ProbeJob) => ran(await sandbox.command(job, 1)).output;
-  const lines = new Set<string>();
-  let recorded: readonly string[] | null = null;
-  for (const [i, tree] of versions.slice(0, versionsMax).entries()) {
-    // No test of today calls a new file.
-    const edited = changedSources(base, tree).filter((path) => base.has(path));
-    const change = compareTrees(base, tree, edited);
-    if (variationsOf(change).length === 0) continue;
-    recorded ??= [await outputOf(recordCalls({ tree, command }, change, syntax))];
-    const { probes } = await varyCalls(change, { tree, recorded, syntax, limitMs }, outputOf);
-    const calls = probes.flatMap(({ setup, suspects }) =>
-      suspects.map(({ call }) => ({ setup, call })),
-    );
-    for (const { setup, call } of calls.slice(0, callsMax)) {
-      lines.add(setup).add(`${letterOf(i)}: ${clipped(call, 300)}`);
-    }
-  }
-  return [name, [...lines].join("\n")];
 }

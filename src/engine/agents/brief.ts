@@ -1,4 +1,5 @@
-// The jobs of proposing a brief and of approving briefs: for a run, a part, or a unit that failed.
+// The assignments of proposing a brief and of approving briefs: for a run, a part, or a unit that
+// failed. A proposed brief is tried on today's code.
 import { pathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
 import { requirementsText, unitText } from "../../core/brief/issue.ts";
 import { briefMistakes, type Bounds } from "../../core/brief/mistakes.ts";
@@ -17,6 +18,7 @@ import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { clipped } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
 import { resolvePath, type Tree } from "../../core/tree.ts";
 import { isOutdated } from "../../core/verify/cases.ts";
 import { homeOf } from "../../core/verify/dependencies.ts";
@@ -62,13 +64,16 @@ import { runProbe } from "./probes.ts";
 import { examplesScript, harnessOf, isSlip } from "./scripts.ts";
 import { checksOf, reportOf } from "./suites.ts";
 
-/** A requirement for it could only be read, and would make the unit wait for a person. */
+const prompts = openPrompts("src/engine/agents/brief.yaml");
+
+/**
+ * A requirement for the changelog could only be read, and would make the unit wait for a person.
+ */
 const docsSection = ({ run }: Context): Section => [
   "done without a requirement or a unit of its own",
   run.started.conventions?.changelog ? "Each unit's authors add its changelog entry." : "",
 ];
 
-/** The job of a brief's author. */
 export async function briefJob(task: TaskOf<"brief">, context: Context): Promise<Job> {
   const { tree, sandbox, unit, read } = context;
   const bounds = { ...boundsOf(context), ...moduleBounds(context) };
@@ -83,7 +88,7 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
   const contracts = bounds.given.length === 0 && offersContracts(bounds.issue, paths, context);
   const faults: Section = ["faults of earlier briefs", task.faults.join("\n")];
   const sections = [
-    ...situation(context),
+    ...situationSections(context),
     docsSection(context),
     faults,
     ["repository", text] as const,
@@ -102,14 +107,7 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
       const parsed = readBrief(body, bounds.given, bounds.spec);
       if (!parsed.ok) return malformed(parsed.error);
       const again = "Send the corrected brief, whole.";
-      const proposed = withModules(
-        withProofs(
-          withRunnableTests(withTestUnits(parsed.value, bounds.isTest), context.run),
-          context.run,
-        ),
-        bounds.modules,
-        bounds.issue,
-      );
+      const proposed = completeBrief(parsed.value, bounds, context.run);
       const problem = [
         ...briefMistakes(proposed, bounds),
         ...proofMistakes(proposed, context),
@@ -133,10 +131,17 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
         e ? `${e.call} gives ${e.today}` : [],
       );
       if (doubts.length === 0) return { answer: latest.tried };
-      const next = `${again} Or reply \`ANSWER as it is\`: ${leftOut(contracts)} left out.`;
+      const next = `${again} Or reply \`ANSWER as it is\`: ${leftOutText(contracts)} left out.`;
       return { answer: latest.tried, feedback: { problem: doubts.join("\n"), next } };
     },
   };
+}
+
+/** Adds to a brief what follows from it and from the run, so that its author need not write it. */
+function completeBrief(written: Brief, bounds: Bounds, run: Run): Brief {
+  const tested = withRunnableTests(withTestUnits(written, bounds.isTest), run);
+  const proved = withProofs(tested, run);
+  return withModules(proved, bounds.modules, bounds.issue);
 }
 
 /** No agent is asked for tests that nothing can run. */
@@ -145,12 +150,12 @@ function withRunnableTests(brief: Brief, { findings }: Run): Brief {
   return { ...brief, units: brief.units.map((unit) => ({ ...unit, tests: [], outdated: [] })) };
 }
 
-const leftOut = (contracts: boolean): string =>
+const leftOutText = (contracts: boolean): string =>
   contracts
     ? "examples and contracts that did not run, and contracts of a stays that fail today, are"
     : "examples that did not run are";
 
-/** They are not about the new brief of a unit that failed. */
+/** People's wishes concern the run's plan, and not the new brief of a unit that failed. */
 const wishesOf = ({ run }: Context) => (run.phase.kind === "briefing" ? run.planning : undefined);
 
 /**
@@ -174,17 +179,15 @@ async function tryHolds(
   const output = clipped(outcome?.output.trim() ?? "", 1500);
   if (outcome?.kind === "finished" && outcome.code === 0) return withRun(`$ ${command}\n${output}`);
   const problem = outcome ? `The command fails:\n${output}` : "No command shows that it holds.";
-  const next =
-    "Send the brief again with a `command:` before `reply:`, or reply `ANSWER as it is` if it " +
-    "can only be read.";
+  const next = prompts("showCommand");
   return { answer: withEvidence("This was read, not run."), feedback: { problem, next } };
 }
 
 /** A ballot on briefs. Every other one sees them in reverse, so that no place is favoured. */
 export async function approvalJob(task: TaskOf<"approval">, context: Context): Promise<Job> {
   const { tree, read, run } = context;
-  const turned = <T>(list: readonly T[]) => (task.n % 2 === 0 ? list : list.toReversed());
-  const briefs = turned(task.briefs);
+  const inShownOrder = <T>(list: readonly T[]) => (task.n % 2 === 0 ? list : list.toReversed());
+  const briefs = inShownOrder(task.briefs);
   const units = briefs.flatMap((brief) => (brief.kind === "change" ? brief.units : []));
   const refs = toRead({ files: units.flatMap((unit) => unit.files) });
   const [words, chars] = [issueOf(run), share(context, 5000)];
@@ -196,14 +199,14 @@ export async function approvalJob(task: TaskOf<"approval">, context: Context): P
   return {
     task: { ...task, briefs },
     asked: withWishes(
-      askApproval([...situation(context), ["today's code", code]], briefs),
+      askApproval([...situationSections(context), ["today's code", code]], briefs),
       wishesOf(context),
     ),
     effort: 1 / 2,
     check({ body }) {
       const ballot = readApproval(body, briefs.length);
       return ballot.ok
-        ? { answer: { kind: "approval", briefs: turned(ballot.value) } }
+        ? { answer: { kind: "approval", briefs: inShownOrder(ballot.value) } }
         : malformed(ballot.error);
     },
   };
@@ -250,25 +253,11 @@ function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
   };
 }
 
-const workflowNote =
-  "Quorum cannot change workflow files, so leave them out of `files:`. Say in `does:` what must " +
-  "change there: a maintainer gets that as a patch. If nothing else is asked for, write " +
-  "`kind: answer`, with the change as a diff in the reply.";
-
-const imageNote =
-  "For a demand that only an image shows, quote the words of the issue that point to the image, " +
-  "or its title, and put what the image shows into the `must:`.";
-
-const partLimits =
-  "A part cannot add packages or change the files of other parts. Do without, for example with " +
-  "an adapter in its own files. If that is impossible, ask a question that names the package or " +
-  "the change, and says that it needs a new run on the top issue.";
-
-const toSplit = (unit: Unit): string =>
+const unitToSplitText = (unit: Unit): string =>
   `${unitText(unit)}\nFiles: ${unit.files.join(", ")}. Tests: ${unit.tests.join(", ")}.`;
 
 /** The issue, and what is known beyond it. */
-function situation(context: Context): readonly Section[] {
+function situationSections(context: Context): readonly Section[] {
   const { run, unit, index } = context;
   const phase = index === null ? undefined : run.units[index]?.phase;
   const failure =
@@ -276,7 +265,7 @@ function situation(context: Context): readonly Section[] {
   const merged = run.plan.units.filter((_, i) => run.units[i]?.phase.kind === "merged");
   return [
     ...issueSections(run),
-    ["quotes", run.started.material?.images.length ? imageNote : ""],
+    ["quotes", run.started.material?.images.length ? prompts("imageQuotes") : ""],
     projectSection(run),
     recipeSection(run),
     ...outlineSections(run, unit),
@@ -286,11 +275,11 @@ function situation(context: Context): readonly Section[] {
     ["what Quorum adds", index === null && verifiesWhole(run) ? wholeNote : ""],
     designSection(run),
     ...interfaceSections(run, unit),
-    ["limits of this part", run.started.parent ? partLimits : ""],
-    ["workflows", mentionsWorkflows(issueOf(run)) ? workflowNote : ""],
+    ["limits of this part", run.started.parent ? prompts("partLimits") : ""],
+    ["workflows", mentionsWorkflows(issueOf(run)) ? prompts("workflows") : ""],
     ["merged already, and no part of the brief", merged.map(({ title }) => title).join("\n")],
     ["settled requirements, all that the brief is for", requirementsText(boundsOf(context).given)],
-    ["the unit to split", unit && run.planning?.split ? toSplit(unit) : ""],
+    ["the unit to split", unit && run.planning?.split ? unitToSplitText(unit) : ""],
     ["the unit that the brief replaces, and whose failure it has to avoid", failure],
     faultsSection(context),
     [
@@ -306,18 +295,17 @@ function situation(context: Context): readonly Section[] {
   ];
 }
 
-// § The try of a brief: examples and contracts run on today's code, and outdated tests must exist.
-
-type Change = Extract<Brief, { readonly kind: "change" }>;
+type ChangeBrief = Extract<Brief, { readonly kind: "change" }>;
 
 /**
+ * Runs examples and contracts on today's code, and checks that the outdated tests exist.
  * @returns the brief with today's result in each example and without those that did not run, and
  * what its author should look at again.
  */
-async function tryBrief(brief: Change, place: Workplace) {
+async function tryBrief(brief: ChangeBrief, place: Workplace) {
   const { tree, sandbox } = place;
   const doubts = [
-    ...(await unknownTests(brief, place)),
+    ...(await doubtOutdatedTests(brief, place)),
     ...(await doubtGenerators(brief.units, place)),
   ];
   const results = new Map<string, string>();
@@ -353,10 +341,7 @@ async function tryBrief(brief: Change, place: Workplace) {
     musts.length > 0 &&
     musts.every(({ example: e }) => e && plain(e.today) === plain(e.expected))
   ) {
-    doubts.push(
-      "Every must's example gives its result on today's code already. If all that the issue " +
-        "asks for holds, answer with `kind: holds`; otherwise give an example that fails today.",
-    );
+    doubts.push(prompts("holdsAlready"));
   }
   return { brief: { ...brief, requirements }, doubts };
 }
@@ -371,8 +356,8 @@ function staysMissing(result: string, unit: Unit, tree: Tree): boolean {
   return pathsOf({ ...unit, tests: [] }).every((path) => known.has(path));
 }
 
-async function unknownTests(
-  { units }: Change,
+async function doubtOutdatedTests(
+  { units }: ChangeBrief,
   { run, sandbox, tree }: Workplace,
 ): Promise<readonly string[]> {
   // Only a whole suite that names its tests shows which do not exist.

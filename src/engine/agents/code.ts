@@ -1,4 +1,5 @@
-// The job of writing or repairing code. A try runs types, tests, refused inputs and contracts.
+// The assignment of writing or repairing code, and of a unit whose work is only tests. A try runs
+// types, tests, refused inputs and contracts.
 import { filesMaxOf } from "../../core/brief/brief.ts";
 import { testExcerpts } from "../../core/context/excerpts.ts";
 import { isDocument } from "../../core/context/places.ts";
@@ -10,6 +11,7 @@ import { spoiled } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/paths.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { openPrompts } from "../../core/text/templates.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { affectedTests } from "../../core/verify/affected-tests.ts";
 import { isOutdated } from "../../core/verify/cases.ts";
@@ -49,6 +51,7 @@ import {
   wordsOf,
   type Checked,
   type Job,
+  type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
 import { failed, patching } from "./patching.ts";
@@ -64,23 +67,14 @@ import {
 } from "./suites.ts";
 import { testSections, trySuite } from "./tests.ts";
 
-const workflowNote =
-  "If the unit needs a change to a workflow file, send that edit with the others. It will be " +
-  "refused, and handed to a maintainer as a patch.";
-
-const notApplied =
-  " The change that CI ran on is not in the code: write all of it again, with the failure fixed.";
-
-const missedNote =
-  " The change that failed passed the tests near it, but not the whole suite. It is not in the " +
-  "code: write all of it again, with the failure fixed.";
+const prompts = openPrompts("src/engine/agents/code.yaml");
 
 type LaterCheck = (checked: Checked, context: UnitContext) => Checked | Promise<Checked>;
 
-/** The job of an author of code; a repair starts from the version that it repairs. */
+/** A repair starts from the version that it repairs. */
 export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitContext): Promise<Job> {
   const { unit, read } = context;
-  if (unit.onlyTests) return onlyTestsJob(task, context);
+  if (unit.onlyTests) return onlyTestsAssignment(task, context);
   const withTests = task.role === "code" && task.withTests === true;
   const reviewed = (["code", "tests"] as const)
     .slice(0, withTests ? 2 : 1)
@@ -120,7 +114,7 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     ["the change that CI ran on", red],
     ["the change that failed", missed],
     ...(await dutySections(context)),
-    ["workflows", mentionsWorkflows(issueOf(context.run)) ? workflowNote : ""],
+    ["workflows", mentionsWorkflows(issueOf(context.run)) ? prompts("workflows") : ""],
     proofSection(context),
     checksOf(context.run),
     ["code", code],
@@ -133,17 +127,19 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     context,
   );
   const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
-  const note = missed === "" ? (red === "" ? "" : notApplied) : missedNote;
-  const told = asked.task + (start.length === 0 ? note : "");
+  const lost = missed ? prompts("failedInSuite") : red && prompts("failedInCi");
+  const told = lost && start.length === 0 ? `${asked.task} ${lost}` : asked.task;
   const effort = isLarge(unit) || withTests ? 1 : 2 / 3;
   const memory = { ...patches.memory, found };
-  return asModuleJob(
-    withSummary(
-      { task, asked: { ...asked, task: told, form }, effort, ...patches, memory, finish },
-      context,
-    ),
-    context,
-  );
+  const assignment = {
+    task,
+    asked: { ...asked, task: told, form },
+    effort,
+    ...patches,
+    memory,
+    finish,
+  };
+  return asModuleJob(withSummary(assignment, context), context);
 }
 
 const failedTry = ({ diff }: Patch, cause: string) => ({ ...spoiled("check", cause), draft: diff });
@@ -156,41 +152,44 @@ async function tryCode(
 ): Promise<Checked> {
   const { sandbox, tree, unit } = context;
   const answer = { kind: "code", ...patch } as const;
-  const out = (cause: string) => failedTry(patch, cause);
   const after = edited(tree, patch.edits);
   const missing = listed(missingExports(unit.interface, after, context.syntax));
   if (missing !== "") {
-    return failed(out(`exports are missing: ${missing}`), `Declared, but not exported: ${missing}`);
+    return failed(
+      failedTry(patch, `exports are missing: ${missing}`),
+      `Declared, but not exported: ${missing}`,
+    );
   }
   if (sandbox === null || onlyProves(context.run)) return { answer };
-  const types = await typeErrors(sandbox, tree, after, patch);
+  const types = await findTypeErrors(sandbox, tree, after, patch);
   if (types.length > 0) {
     const cause = `the type check fails: ${types[0]?.replace(/\(\d+,\d+\)/u, "")}`;
-    return failed(out(cause), `New type errors:\n${types.slice(0, 10).join("\n")}`);
+    return failed(failedTry(patch, cause), `New type errors:\n${types.slice(0, 10).join("\n")}`);
   }
   const existing = await tryExisting(patch, after, { ...context, sandbox }, tests);
   if (existing) return existing;
-  const repeated = await repeatedIn(after, lessons, { ...context, sandbox });
+  const repeated = await findRepeatedRefusals(after, lessons, { ...context, sandbox });
   if (repeated.length === 0)
-    return { answer: { ...answer, ...(await typed(patch, after, context)) } };
+    return { answer: { ...answer, ...(await markTypesOnly(patch, after, context)) } };
   const problem = `Your code gives results that were refused:\n${refusedText(repeated)}`;
   return failed(answer, problem, "If that cannot be avoided");
 }
 
 /**
- * The existing tests run as they are, so that no edit of a test can hide what the code breaks.
- * @param tests those of the same author, whose own try settles what fails for lack of new ones.
- * @returns null where they find nothing.
+ * Runs the existing tests as they are, so that no edit of a test can hide what the code breaks.
+ * @param tests the same author's new tests. With them, a failure that new or rewritten tests may
+ * cure is left to their own try.
+ * @returns null where the existing tests find nothing.
  */
 async function tryExisting(
   patch: Patch,
   after: Tree,
-  context: UnitContext & { readonly sandbox: RunSandbox },
+  context: SandboxedContext,
   tests: Patch | undefined,
 ): Promise<Checked | null> {
   const { unit } = context;
   const answer = { kind: "code", ...patch } as const;
-  const wanted = await wantedFor(after, tests, context);
+  const wanted = await testFilesFor(after, tests, context);
   const rewritten = tests?.edits.map(({ path }) => path);
   const tried = await tryTests(context, unit, patch.edits, [], wanted, rewritten);
   if (context.run.findings?.test.isBuildOnly && failuresIn(tried).length > 0) {
@@ -237,10 +236,10 @@ async function tryExisting(
 }
 
 /**
- * The test files of a try. None, which means all, once an attempt at the unit has failed, and where
- * its author edits other existing tests: later runs see those only as they are edited.
+ * The test files that a try runs; empty means all. All run once an attempt at the unit has failed,
+ * and where the author edits unrelated tests, because later runs see those only as edited.
  */
-async function wantedFor(after: Tree, tests: Patch | undefined, context: UnitContext) {
+async function testFilesFor(after: Tree, tests: Patch | undefined, context: UnitContext) {
   const { run, index, tree, read } = context;
   const canRunAll = !run.findings?.test.part;
   if (canRunAll && run.units[index]?.evidence.length) return [];
@@ -251,21 +250,24 @@ async function wantedFor(after: Tree, tests: Patch | undefined, context: UnitCon
   return canRunAll && editsOthers ? [] : affected;
 }
 
-async function typed(
+/**
+ * Marks a patch that only declares types, if a planted error shows that the type check reads it.
+ */
+async function markTypesOnly(
   patch: Patch,
   after: Tree,
   context: UnitContext,
 ): Promise<Pick<Patch, "typesOnly">> {
   const control = typesControl(patch, after, context);
   if (control === null || context.sandbox === null) return {};
-  const errors = await typeErrors(context.sandbox, after, control, patch);
+  const errors = await findTypeErrors(context.sandbox, after, control, patch);
   const areRead = patch.edits.every(
     ({ path }) => isDocument(path) || errors.some((line) => line.startsWith(path)),
   );
   return areRead ? { typesOnly: true } : {};
 }
 
-async function typeErrors(sandbox: RunSandbox, before: Tree, after: Tree, { edits }: Patch) {
+async function findTypeErrors(sandbox: RunSandbox, before: Tree, after: Tree, { edits }: Patch) {
   const command = typeCommand(
     before,
     edits.map(({ path }) => path),
@@ -279,10 +281,10 @@ async function typeErrors(sandbox: RunSandbox, before: Tree, after: Tree, { edit
   return errors.filter((line) => !isTestPath(line.split("(", 1)[0] ?? "", before));
 }
 
-async function repeatedIn(
+async function findRepeatedRefusals(
   after: Tree,
   { refused, scripts }: Lessons,
-  { sandbox, tree, unit, run, index }: UnitContext & { readonly sandbox: RunSandbox },
+  { sandbox, tree, unit, run, index }: SandboxedContext,
 ) {
   const results = refused.filter((one) => one.kind === "result");
   const harness = results.length > 0 ? harnessOf(tree, unit) : null;
@@ -294,9 +296,11 @@ async function repeatedIn(
   );
 }
 
-// § The job of a unit whose work is tests. They are elected like code, and must pass on today's code.
-
-async function onlyTestsJob(task: TaskOf<"code" | "repair">, context: UnitContext): Promise<Job> {
+/** For a unit whose work is tests. They are elected like code, and must pass on today's code. */
+async function onlyTestsAssignment(
+  task: TaskOf<"code" | "repair">,
+  context: UnitContext,
+): Promise<Job> {
   const { unit, run, read } = context;
   const start = task.role === "repair" ? task.version.edits : reviewedEdits(context, "tests");
   const patches = patching(context, "tests", start, (patch) => tryOnToday(patch, context));
@@ -323,8 +327,7 @@ async function onlyTestsJob(task: TaskOf<"code" | "repair">, context: UnitContex
 async function tryOnToday(patch: Patch, context: UnitContext): Promise<Checked> {
   const { sandbox, unit, tree } = context;
   if (sandbox === null) return { answer: { kind: "code", ...patch, newCases: [] } };
-  const refuse = (cause: string, problem: string) =>
-    failed({ ...spoiled("check", cause), draft: patch.diff }, problem);
+  const refuse = (cause: string, problem: string) => failed(failedTry(patch, cause), problem);
   const tried = await tryTests({ ...context, sandbox }, unit, [], patch.edits);
   const failures = failuresIn(tried);
   if (failures.length > 0) {
@@ -348,7 +351,7 @@ async function tryOnToday(patch: Patch, context: UnitContext): Promise<Checked> 
 /** An exit code names no cases, but the command fails if a file that it runs is broken. */
 async function showsInExitCode(
   { edits }: Patch,
-  { run, tree, sandbox }: UnitContext & { readonly sandbox: RunSandbox },
+  { run, tree, sandbox }: SandboxedContext,
 ): Promise<boolean> {
   if (!run.findings?.test.byExitCode) return false;
   // Nothing runs them here, so they are read, and a person reviews them.

@@ -49,12 +49,12 @@ const charsPerToken = 3.6;
 const roomMin = 5000;
 
 /** Any result of a conversation. */
-interface Kinded {
+interface AnyResult {
   readonly kind: string;
 }
 
-/** A job, whether or not it belongs to an election. */
-export interface Dialogue<Result = Kinded> extends Omit<Job, "task" | "check" | "finish"> {
+/** An assignment, whether or not it belongs to an election. */
+export interface Dialogue<Result = AnyResult> extends Omit<Job, "task" | "check" | "finish"> {
   check(reply: Handed): Checked<Result> | Promise<Checked<Result>>;
   /** The tool `try`, which the agent gets in place of `edit`. */
   tryRecipe?(text: string): Promise<{ readonly text: string; readonly hasFailed: boolean }>;
@@ -62,7 +62,7 @@ export interface Dialogue<Result = Kinded> extends Omit<Job, "task" | "check" | 
   mustAnswer?(replies: number): boolean;
 }
 
-/** What a conversation knows besides its job. */
+/** What a conversation knows besides its assignment. */
 interface Surroundings extends Pick<Workplace, "saved" | "onStep"> {
   readonly about: About;
   readonly limits: Config["limits"];
@@ -84,8 +84,8 @@ interface Progress {
   /** A reply that is paid for, and not yet carried out. */
   pending: Answered | null;
   /** The last answer that was read, and the last one that counts. */
-  last: Kinded | null;
-  usable: Kinded | null;
+  last: AnyResult | null;
+  usable: AnyResult | null;
   repliesLeft: number;
   answersLeft: number;
   malformed: number;
@@ -96,7 +96,7 @@ interface Progress {
 }
 
 interface Conversation {
-  readonly job: Dialogue;
+  readonly assignment: Dialogue;
   readonly context: Surroundings;
   readonly nonce: string;
   readonly tools: readonly ToolName[];
@@ -109,8 +109,8 @@ interface Conversation {
 }
 
 /**
- * Calls `work` with the characters that its conversation may hold. Where the model's window is not
- * known, what exceeds it goes on in less room.
+ * Calls `work` with the characters that its conversation may hold. The model's window may be
+ * unknown, so after a prompt that was too long, `work` is called again with less room.
  */
 export async function inShrinkingRoom<T>(
   tokens: number,
@@ -134,28 +134,33 @@ export async function inShrinkingRoom<T>(
 }
 
 /** The conversation of a sample in an election. */
-export function converse(job: Job, context: Context, terms: OwnTerms, call: Call): Promise<Answer> {
+export function converse(
+  assignment: Job,
+  context: Context,
+  terms: OwnTerms,
+  call: Call,
+): Promise<Answer> {
   const { run, unit, tree, images = [] } = context;
   const surroundings: Surroundings = {
     ...context,
-    about: { task: job.task, unit, part: run.started.parent?.title ?? null, tree },
+    about: { task: assignment.task, unit, part: run.started.parent?.title ?? null, tree },
     limits: run.started.config.limits,
-    ...(!job.opening && { guides: guideSection(job.task, context) }),
+    ...(!assignment.opening && { guides: guideSection(assignment.task, context) }),
     // Short prompts do not have the issue, and readers of a specification have only its start.
-    images: job.opening || job.task.role === "reading" ? [] : images,
+    images: assignment.opening || assignment.task.role === "reading" ? [] : images,
     lookUp: (lines, files, charsMax) => serveRequests(lines, files, context, charsMax),
   };
-  return converseIn<Answer>(job, surroundings, terms, call);
+  return converseIn<Answer>(assignment, surroundings, terms, call);
 }
 
 /** Talks until an answer passes its check or no reply is left; the last usable one stands. */
-export async function converseIn<Result extends Kinded>(
-  job: Dialogue<Result>,
+export async function converseIn<Result extends AnyResult>(
+  assignment: Dialogue<Result>,
   context: Surroundings,
   terms: OwnTerms,
   call: Call,
 ): Promise<Result | Spoiled> {
-  const { prompt, ...talk } = await begin(job, context, terms);
+  const { prompt, ...talk } = await beginConversation(assignment, context, terms);
   const { progress, workspace } = talk;
   const save = () => context.saved?.save(JSON.stringify(progress));
   try {
@@ -177,22 +182,22 @@ export async function converseIn<Result extends Kinded>(
 }
 
 /** The first messages, the tools, and the progress that was saved, if any. */
-async function begin(job: Dialogue, context: Surroundings, terms: OwnTerms) {
+async function beginConversation(assignment: Dialogue, context: Surroundings, terms: OwnTerms) {
   const { about, limits, room, sandbox, images = [] } = context;
   const { repliesMax, outputTokensMax } = limits;
-  const replies = repliesMax === undefined ? null : Math.ceil(repliesMax * job.effort);
-  const draft = job.draft ?? openDraft(job.tree?.() ?? about.tree);
-  const mayRun = sandbox !== null && !job.opening && !job.readsOnly && replies !== 1;
+  const replies = repliesMax === undefined ? null : Math.ceil(repliesMax * assignment.effort);
+  const draft = assignment.draft ?? openDraft(assignment.tree?.() ?? about.tree);
+  const mayRun = sandbox !== null && !assignment.opening && !assignment.readsOnly && replies !== 1;
   const workspace = mayRun
     ? { name: terms.workspace, draft, sandbox, limitSeconds: commandLimitMs(limits) / 1000 }
     : null;
-  const own: ToolName[] = job.tryRecipe ? ["try"] : job.draft ? ["edit"] : [];
+  const own: ToolName[] = assignment.tryRecipe ? ["try"] : assignment.draft ? ["edit"] : [];
   const tools: ToolName[] = mayRun ? ["shell", ...own, "answer"] : [];
   // The guides have room of their own, so that neither they nor the code are cut for the other.
   const guides = context.guides ?? ["", ""];
-  const asked = within(job.asked, room * 0.9);
+  const asked = within(assignment.asked, room * 0.9);
   const first =
-    job.opening?.(terms.variant ?? 0) ??
+    assignment.opening?.(terms.variant ?? 0) ??
     opening({ ...asked, sections: [guides, ...asked.sections] }, { ...terms, replies, tools });
   const prompt = {
     about,
@@ -201,8 +206,11 @@ async function begin(job: Dialogue, context: Surroundings, terms: OwnTerms) {
     ...(mayRun && { tools: toolsOffered(tools) }),
     outputTokensMax,
   };
-  // An author's work holds however much of the code is shown. Others refer to what they were shown.
-  const question = job.draft ? job.asked.task + job.asked.form : first.system + first.user;
+  // An author's saved draft stays valid if less code is shown after a restart, so only its task
+  // identifies it. Other agents refer to what they were shown, so all of that must be the same.
+  const question = assignment.draft
+    ? assignment.asked.task + assignment.asked.form
+    : first.system + first.user;
   const fresh: Progress = {
     subject: digest(publicFingerprint(draft.first) + question),
     turns: [],
@@ -210,19 +218,20 @@ async function begin(job: Dialogue, context: Surroundings, terms: OwnTerms) {
     last: null,
     usable: null,
     repliesLeft: replies ?? repliesMaxEver,
-    answersLeft: replies ?? Math.ceil(answersMax * job.effort),
+    answersLeft: replies ?? Math.ceil(answersMax * assignment.effort),
     malformed: 0,
     used: [],
     hasRun: false,
-    memory: { draft: draft.memory, ...job.memory },
+    memory: { draft: draft.memory, ...assignment.memory },
   };
-  const progress = restore(fresh, (await context.saved?.load()) ?? null);
+  const progress = restoreProgress(fresh, (await context.saved?.load()) ?? null);
   const free = room + guides[1].length - first.system.length - first.user.length;
-  return { prompt, job, context, nonce: terms.nonce, tools, draft, workspace, free, progress };
+  const { nonce } = terms;
+  return { prompt, assignment, context, nonce, tools, draft, workspace, free, progress };
 }
 
 /** Continues from what was saved, if that is about the same. */
-function restore(fresh: Progress, json: string | null): Progress {
+function restoreProgress(fresh: Progress, json: string | null): Progress {
   const saved = JSON.parse(json ?? "null") as Progress | null;
   if (saved?.subject !== fresh.subject) return fresh;
   for (const [name, part] of Object.entries(fresh.memory)) Object.assign(part, saved.memory[name]);
@@ -230,11 +239,13 @@ function restore(fresh: Progress, json: string | null): Progress {
 }
 
 /** Carries out one reply and adds its turn. @returns the answer, where the conversation ends. */
-async function takeTurn(sample: Answered, talk: Conversation): Promise<Kinded | null> {
-  const { progress, job, nonce, context } = talk;
+async function takeTurn(sample: Answered, talk: Conversation): Promise<AnyResult | null> {
+  const { progress, assignment, nonce, context } = talk;
   const uses = readUses(sample, talk.tools, context.limits.outputTokensMax);
   const { results, checked } =
-    "kind" in uses ? { results: [], checked: unusable(uses, talk) } : await useTools(uses, talk);
+    "kind" in uses
+      ? { results: [], checked: refuseUnusable(uses, talk) }
+      : await useTools(uses, talk);
   const isRepeated = checked ? countAnswer(checked, progress) : false;
   const isSpent = progress.repliesLeft <= 0 || progress.answersLeft <= 0;
   if (checked && (!checked.feedback || isRepeated || isSpent || progress.malformed > malformedMax))
@@ -246,14 +257,14 @@ async function takeTurn(sample: Answered, talk: Conversation): Promise<Kinded | 
     told.push(`${quoted(["problem", problem], nonce)}\n${next}`);
   }
   const isLastChance = checked?.malformed === true && progress.malformed === malformedMax;
-  if (isLastChance || job.mustAnswer?.(progress.used.length)) progress.repliesLeft = 1;
+  if (isLastChance || assignment.mustAnswer?.(progress.used.length)) progress.repliesLeft = 1;
   const notes = [
     !checked && isLooping(progress) ? "You are repeating yourself." : "",
     repliesNote(progress, context),
-    isLastChance ? `Write a line ANSWER, then:\n${job.asked.form}` : "",
+    isLastChance ? `Write a line ANSWER, then:\n${assignment.asked.form}` : "",
   ].filter((note) => note !== "");
   // An author sends the same work again, so it must still see all of it.
-  const isLost = checked?.malformed && (!job.draft || "kind" in uses);
+  const isLost = checked?.malformed && (!assignment.draft || "kind" in uses);
   const reply = isLost ? clipped(sample.text, 2000) : sample.text;
   progress.turns = [...progress.turns, turnOf(sample, reply, told, notes)];
   return null;
@@ -277,7 +288,7 @@ function repliesNote({ repliesLeft }: Progress, { limits }: Surroundings): strin
 
 /** Records a checked answer. @returns whether it is the same draft with the same failure again. */
 function countAnswer(
-  { answer, malformed: isUnread }: Checked<Kinded>,
+  { answer, malformed: isUnread }: Checked<AnyResult>,
   progress: Progress,
 ): boolean {
   if (isUnread) {
@@ -292,7 +303,7 @@ function countAnswer(
   return isRepeated;
 }
 
-function unusable({ flag, cause }: Spoiled, { tools }: Conversation): Checked<never> {
+function refuseUnusable({ flag, cause }: Spoiled, { tools }: Conversation): Checked<never> {
   if (flag === "refusal" || flag === "filter") return { answer: spoiled(flag, cause) };
   const checked = malformed(cause, flag);
   if (flag !== "truncation" || !tools.includes("edit")) return checked;
@@ -306,7 +317,7 @@ const isLooping = (progress: Progress): boolean => timesUsed(progress) > 1;
 
 /** Uses the tools in order, up to the first answer. That is not checked after a tool has failed. */
 async function useTools(uses: readonly Use[], talk: Conversation) {
-  const { progress, draft, job, context } = talk;
+  const { progress, draft, assignment, context } = talk;
   const answer = uses.find((use): use is Handed => use.kind === "answer");
   const others = uses.slice(0, answer ? uses.indexOf(answer) : undefined);
   const isLast = progress.repliesLeft === 1;
@@ -322,7 +333,7 @@ async function useTools(uses: readonly Use[], talk: Conversation) {
   }
   if (answer && (!hasFailed || isLast)) {
     context.onStep?.("is checked");
-    return { results, checked: await job.check(answer) };
+    return { results, checked: await assignment.check(answer) };
   }
   if (answer) results.push("The answer was not taken, because a step before it failed.");
   progress.used = [...progress.used, used];
@@ -332,15 +343,16 @@ async function useTools(uses: readonly Use[], talk: Conversation) {
 }
 
 /** An author who will not stop working is asked again, and then its workspace is its answer. */
-async function withoutAnswer({ progress, job, draft }: Conversation): Promise<Checked<Kinded>> {
-  const hasWork = job.draft !== undefined && draft.toolUses() > 0;
+async function withoutAnswer(talk: Conversation): Promise<Checked<AnyResult>> {
+  const { progress, assignment, draft } = talk;
+  const hasWork = assignment.draft !== undefined && draft.toolUses() > 0;
   return hasWork && progress.malformed > 0
-    ? job.check({ kind: "answer", body: "", mode: "as it is" })
+    ? assignment.check({ kind: "answer", body: "", mode: "as it is" })
     : malformed("No more tools can be used.");
 }
 
 async function useTool(use: Use, talk: Conversation, charsMax: number) {
-  const { job, context, draft, workspace, progress } = talk;
+  const { assignment, context, draft, workspace, progress } = talk;
   if (use.kind === "shell" && workspace) {
     context.onStep?.(`runs ${clipped(use.command.trim().replace(/\s+/gu, " "), 80)}`);
     const { hasRun } = progress;
@@ -353,10 +365,10 @@ async function useTool(use: Use, talk: Conversation, charsMax: number) {
     const problem = draft.applyText(use.text);
     return { text: problem ?? "Applied.", hasFailed: problem !== null };
   }
-  if (use.kind === "try" && job.tryRecipe) return job.tryRecipe(use.text);
+  if (use.kind === "try" && assignment.tryRecipe) return assignment.tryRecipe(use.text);
   if (use.kind === "requests") {
     context.onStep?.("reads");
-    const files = workspace ? draft.tree() : (job.tree?.() ?? context.about.tree);
+    const files = workspace ? draft.tree() : (assignment.tree?.() ?? context.about.tree);
     return { text: await context.lookUp(use.lines, files, charsMax), hasFailed: false };
   }
   return { text: use.kind === "invalid" ? use.problem : "There is no such tool.", hasFailed: true };

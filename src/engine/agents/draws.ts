@@ -1,4 +1,5 @@
-// How each sample is drawn: model, prompt variant, temperature, seed and reasoning effort.
+// How each sample is drawn: model, prompt variant, temperature, seed, reasoning effort and output
+// limit.
 import type { Task } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
 import type { Draw, Effort, Prompt, Sample } from "../../core/prompts/prompt.ts";
@@ -8,7 +9,7 @@ import { modelForRole } from "../../core/run/models.ts";
 import { modelOf, modelsOf, roundOf, variantOf } from "../../core/run/sample-origin.ts";
 import type { Run } from "../../core/run/state.ts";
 
-/** Strata that samples take turns in: models × prompt variants, at most 31. */
+/** Strata that samples rotate through: models × prompt variants, at most 31. */
 export const strataOf = (models: number): number => Math.min(31, models * variants);
 
 /**
@@ -46,7 +47,7 @@ export interface Drawn {
  * The model of the role or the number, or the next one that works: when this sample failed twice,
  * when a person has to act before the model can be used, or when it is not configured any more.
  * @param names the configured models, with at least one of the run's.
- * @param conversation its name, where the action has several. Numbered ones take turns in models.
+ * @param conversation its name, where the action has several. Numbered ones rotate through models.
  */
 export function drawFor(
   run: Run,
@@ -90,9 +91,10 @@ function seedOf(key: string): number {
   return seed;
 }
 
-// § Raises the output limit, once, for a model that uses it up on thinking.
-
-/** Apply it before the call's cost is reserved, so that every budget sees the higher limit. */
+/**
+ * Raises the output limit, once, for a model that uses it up on thinking. Apply it before the
+ * call's cost is reserved, so that every budget sees the higher limit.
+ */
 export const withRaisedLimit = (prompt: Prompt): Prompt => ({
   ...prompt,
   outputTokensMax: 4 * prompt.outputTokensMax,

@@ -1,4 +1,5 @@
-// The agents of a real run: each task becomes a job, and each job a conversation with a model.
+// The agents of a real run: each task becomes an assignment, and each assignment a conversation
+// with a model.
 import type { Role, Task } from "../../core/election/election.ts";
 import { assert, digest } from "../../core/kernel.ts";
 import type { Syntax } from "../../core/patch/edit.ts";
@@ -8,6 +9,7 @@ import { isTestPath } from "../../core/red-flags/paths.ts";
 import { keyOf } from "../../core/run/action.ts";
 import { variantOf } from "../../core/run/sample-origin.ts";
 import { clipped } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
 import { affectedTests } from "../../core/verify/affected-tests.ts";
 import { checkChange } from "../../features/check/engine/check.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
@@ -31,8 +33,10 @@ import { codeJob } from "./code.ts";
 import { converse, inShrinkingRoom } from "./conversation.ts";
 import { testsJob } from "./tests.ts";
 
+const prompts = openPrompts("src/engine/agents/microagents.yaml");
+
 /**
- * @param turns when others have theirs while code is read.
+ * @param turns the time slices in which code is read, so that other work can go on.
  * @param models names of the configured models, at least one, in the order of their indices.
  */
 export function openAgents(
@@ -76,17 +80,17 @@ export function openAgents(
         const own = index !== null && unit ? { ...context, index, unit } : null;
         const refused = own && task.role === "code" ? await refusedUnasked(own) : null;
         if (refused) return refused;
-        const usual = await jobOf(task, context);
+        const usual = await assignmentFor(task, context);
         if (usual === null) return { kind: "script", text: "" };
-        const job = withEnvironmentComplaint(own ? withRemarks(usual, own) : usual, context);
-        const answer = await converse(job, context, terms, measured);
-        return job.finish?.(answer) ?? answer;
+        const assignment = withEnvironmentComplaint(own ? withRemarks(usual, own) : usual, context);
+        const answer = await converse(assignment, context, terms, measured);
+        return assignment.finish?.(answer) ?? answer;
       });
     },
   };
 }
 
-function jobOf(task: Task, context: Context): Job | Promise<Job | null> {
+function assignmentFor(task: Task, context: Context): Job | Promise<Job | null> {
   if (task.role === "reading") return readingJob(task, context);
   const { index, unit } = context;
   const own = index !== null && unit !== null ? { ...context, index, unit } : null;
@@ -98,7 +102,7 @@ function jobOf(task: Task, context: Context): Job | Promise<Job | null> {
   switch (task.role) {
     case "code":
     case "repair":
-      return codeJob(task, own).then((job) => shortened(job, task, own));
+      return codeJob(task, own).then((assignment) => shortened(assignment, task, own));
     case "tests":
     case "amend":
       return testsJob(task, own);
@@ -109,32 +113,33 @@ function jobOf(task: Task, context: Context): Job | Promise<Job | null> {
   }
 }
 
-// § Lets an author say that the test command or the environment is wrong, in place of its answer.
-
-const roles: readonly Role[] = ["brief", "code", "tests"];
+const complainingRoles: readonly Role[] = ["brief", "code", "tests"];
 const wordsCharsMax = 500;
 
-const form =
-  "Only if no right work could pass, because the test command is wrong or the environment lacks " +
-  "something, answer with just one line: `wrong environment: what you saw, and what must change`.";
-
-/** The words of an answer that consists of such a line. */
+/** The words of an answer that consists of a line `wrong environment: …`. */
 function complaintIn(body: string): string | null {
   const words = /^[`* ]*wrong (?:environment|test command):[`* ]*(\S[^]*)/iu.exec(body.trim())?.[1];
   if (words === undefined || /^@@ /mu.test(body)) return null;
   return clipped(words.replace(/\s+/gu, " "), wordsCharsMax);
 }
 
-/** A ballot checks a brief that says so; of a unit's authors of code, it takes two. */
-function withEnvironmentComplaint(job: Job, { sandbox }: Context): Job {
-  if (sandbox === null || job.opening || !roles.includes(job.task.role)) return job;
+/**
+ * Lets an author say that the test command or the environment is wrong, in place of its answer. A
+ * brief that says so goes to a ballot; in a unit, two authors of code have to say so.
+ */
+function withEnvironmentComplaint(assignment: Job, { sandbox }: Context): Job {
+  if (sandbox === null || assignment.opening || !complainingRoles.includes(assignment.task.role))
+    return assignment;
   return {
-    ...job,
-    asked: { ...job.asked, form: `${job.asked.form}\n${form}` },
+    ...assignment,
+    asked: {
+      ...assignment.asked,
+      form: `${assignment.asked.form}\n${prompts("environmentComplaint")}`,
+    },
     check(reply) {
       const text = complaintIn(reply.body);
-      if (text === null) return job.check(reply);
-      if (job.task.role !== "brief")
+      if (text === null) return assignment.check(reply);
+      if (assignment.task.role !== "brief")
         return { answer: { ...spoiled("declined", text), blamesEnvironment: true } };
       const question = { text, options: [] };
       return {

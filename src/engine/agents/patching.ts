@@ -17,6 +17,7 @@ import { redFlags as allFlags } from "../../core/red-flags/table.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { clipped } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
 import { withChanges, type Path } from "../../core/tree.ts";
 import { isOthers } from "../../features/child-runs/run/unit.ts";
 import { isDocumentation } from "../../features/conventions/model/documentation.ts";
@@ -43,23 +44,29 @@ import {
 import { edited } from "./suites.ts";
 import { openDraft, unappliedText, type Draft } from "./workspace.ts";
 
+const prompts = openPrompts("src/engine/agents/patching.yaml");
+
 /** Room for twice the lines that a unit is planned to have. */
 const diffCharsMax = 120_000;
 
-const unchanged =
+const unchangedProblem =
   "the edits leave every file as it is (to make one executable, write `@@ path mode 755`)";
 
-const further =
-  "Reply with ANSWER and only further edits, to the files as they are with yours applied; or " +
-  "with `ANSWER anew` and all your edits, to the files as you first saw them.";
-
 /** An answer that failed its try. @param offer when the agent may let it stand as it is. */
-export const failed = (answer: Answer, problem: string, offer?: string): Checked => ({
-  answer,
-  feedback: { problem, next: offer ? `${further} ${offer}, reply \`ANSWER as it is\`.` : further },
-});
+export function failed(answer: Answer, problem: string, offer?: string): Checked {
+  const further = prompts("furtherEdits");
+  const next = offer ? `${further} ${offer}, reply \`ANSWER as it is\`.` : further;
+  return { answer, feedback: { problem, next } };
+}
+
+/** What an author may edit. */
+type Writes = "code" | "tests" | "both";
+
+/** @param tests the other half of an answer that has both; `patch` is then its code. */
+type Attempt = (patch: Patch, tests?: Patch) => Promise<Checked>;
 
 /**
+ * The parts of an assignment whose answer is edits.
  * @param start edits that are applied before the agent's own.
  * @param attempt tries a patch that applies and carries no spoiling red flag.
  */
@@ -128,14 +135,8 @@ function refuseUnapplied(errors: readonly string[], flag: string | undefined, dr
   );
 }
 
-/** What an author may edit. */
-type Writes = "code" | "tests" | "both";
-
-/** @param tests the other half of an answer that has both; `patch` is then its code. */
-type Attempt = (patch: Patch, tests?: Patch) => Promise<Checked>;
-
 /** `ownTests` come with the code that is judged, which must not special-case them. */
-type Judging = UnitContext & { readonly ownTests?: readonly Edit[] };
+type FlaggingContext = UnitContext & { readonly ownTests?: readonly Edit[] };
 
 /** A snapshot that a generator writes belongs to the code, whoever else has edited it. */
 const withoutGenerated = (tests: readonly Edit[], generated: readonly string[]) =>
@@ -174,11 +175,14 @@ async function tryEdits(
   );
 }
 
-/** One more reply costs less than a new brief, or than other units waiting for a person. */
+/**
+ * Tells the author its red flags: one more reply costs less than a new brief, or than other units
+ * waiting for a person.
+ */
 function withFlagsTold(checked: Checked): Checked {
   const { answer, feedback } = checked;
   if (feedback || !("flags" in answer)) return checked;
-  // Size was decided in the plan, so nobody pays for a shorter version.
+  // The plan decided the size, so the author is not asked for a shorter version.
   const raised = [
     answer,
     ...(answer.kind === "code" && answer.suite ? [answer.suite] : []),
@@ -197,7 +201,7 @@ function withFlagsTold(checked: Checked): Checked {
 
 /** The formatted text is what is flagged, tried and recorded. Complaints never spoil an answer. */
 async function tryStyled(
-  context: Judging,
+  context: FlaggingContext,
   role: "code" | "tests",
   written: Patch,
   attempt: (patch: Patch) => Promise<Checked>,
@@ -246,22 +250,22 @@ async function tryStyled(
 
 /** The edits with what generators add to them, unless a limit or a red flag spoils them. */
 async function patchOf(
-  context: Judging,
+  context: FlaggingContext,
   role: "code" | "tests",
   written: readonly Edit[],
 ): Promise<Patch | Checked> {
   const applies = applyEdits(context.tree, written);
   if (!applies.ok) return failed(spoiled("format", applies.error), applies.error);
   if (role === "tests" && !context.unit.onlyTests)
-    return judgeEdits(context, role, { edits: written });
+    return flagEdits(context, role, { edits: written });
   const made = await regenerateEdits(context, written);
   return made.ok
-    ? judgeEdits(context, role, made.value)
+    ? flagEdits(context, role, made.value)
     : failed(made.error.answer, made.error.problem);
 }
 
-function judgeEdits(
-  context: Judging,
+function flagEdits(
+  context: FlaggingContext,
   role: "code" | "tests",
   given: Pick<Patch, "edits" | "written" | "generation">,
 ): Patch | Checked {
@@ -279,7 +283,7 @@ function judgeEdits(
   const code = changes.filter(({ path }) => !conventions || !isDocumentation(conventions, path));
   const docs = exemptFiles(changes.length, changes.length - code.length);
   if (applied.value.length === 0 && !(edits.length === 0 && isRevision(context))) {
-    return failed(spoiled("format", unchanged), unchanged);
+    return failed(spoiled("format", unchangedProblem), unchangedProblem);
   }
   const files = changes.filter(({ path }) => !isSnapshot(path)).length - moves.size;
   const filesMax = filesMaxOf(unit, limits.filesPerUnitMax);

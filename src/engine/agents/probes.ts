@@ -1,4 +1,5 @@
 // Runs probes on two versions of the code: what differs, which edit causes it, and what never ran.
+// Also makes probes without a model.
 import { markLines, type Unreached } from "../../core/comparison/coverage.ts";
 import {
   findDifferences,
@@ -112,7 +113,8 @@ export async function findCauses(
   return causes;
 }
 
-// § Probes that no model wrote: the calls of the repository's tests, varied until a result differs.
+// Probes that no model wrote are the calls of the repository's tests, varied until a result
+// differs.
 
 /** One for each language of the change whose calls can be varied. */
 export const variationsOf = ({ head, lines }: Compared) =>
@@ -129,7 +131,7 @@ interface VariedProbe extends Probe {
   readonly suspects: readonly { readonly call: string; readonly isExpected: boolean | null }[];
 }
 
-interface Varying {
+interface VariationInputs {
   /** The head, perhaps with markers of coverage. */
   readonly tree: Tree;
   readonly recorded: readonly string[];
@@ -144,7 +146,7 @@ export const recordCalls = (tests: ProbeJob, change: Compared, syntax: Parser): 
 /** @param run gives the output of a job. */
 export async function varyCalls(
   change: Compared,
-  { tree, recorded, syntax, limitMs }: Varying,
+  { tree, recorded, syntax, limitMs }: VariationInputs,
   run: (job: ProbeJob) => Promise<string>,
 ): Promise<{ readonly calls: number; readonly probes: readonly VariedProbe[] }> {
   const probes: VariedProbe[] = [];

@@ -32,7 +32,7 @@ import { machineFault } from "../verification/machine-faults.ts";
 import { ran, withoutFiles, type RunSandbox, type Scope } from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";
 
-/** The tree after edits that were applied to it before. */
+/** The tree with edits that are known to apply, because they were applied to it before. */
 export function edited(tree: Tree, edits: readonly Edit[]): Tree {
   if (edits.length === 0) return tree;
   const changes = applyEdits(tree, edits);
@@ -58,7 +58,7 @@ export async function reportOf(
   return { ...readOutcome(outcome, tested.byExitCode), output: outcome.output, limit, code };
 }
 
-interface Tried extends Pick<Cases, "fresh" | "lost"> {
+interface TriedTests extends Pick<Cases, "fresh" | "lost"> {
   readonly failed: SuiteRun["failed"];
   /** Why the run says nothing about single cases, in a few words; null where it does. */
   readonly broken: string | null;
@@ -79,7 +79,7 @@ export async function tryTests(
   tests: readonly Edit[],
   wanted: readonly string[] = tests.map(({ path }) => path),
   required: readonly Path[] = [],
-): Promise<Tried> {
+): Promise<TriedTests> {
   const paths = tests.map(({ path }) => path);
   const changed = edited(tree, combineEdits(code, tests));
   const byExitCode = run.findings?.test.byExitCode === true;
@@ -150,17 +150,20 @@ const commandOf = (run: Run): string => commandsOf(run).test ?? "";
 const stoppedText = (limit: string): string =>
   limit === "wall" ? "the tests did not end in time" : `the tests hit the ${limit} limit`;
 
-type Reported = Awaited<ReturnType<typeof reportOf>>;
+type SuiteReport = Awaited<ReturnType<typeof reportOf>>;
 
 /** The tests ran when the run began. If they no longer do, no author can help. */
-function requireWorkingBase(base: Reported, sandbox: RunSandbox): void {
+function requireWorkingBase(base: SuiteReport, sandbox: RunSandbox): void {
   if (base.complete && (base.runner !== exitCode || base.code === 0)) return;
   sandbox.forget();
   throw machineFault(`no longer work: ${causeIn(base.output) || "they print nothing"}`);
 }
 
-/** A part of the suite in which every test ends as on the base needs no run of that part there. */
-function asOnBase(base: Reported, part: Reported): Tried | null {
+/**
+ * If every test of a part ends as in the whole suite on the base, that part need not run on the
+ * base alone. Null otherwise.
+ */
+function asOnBase(base: SuiteReport, part: SuiteReport): TriedTests | null {
   const same = [...part.tests].every(([name, status]) => base.tests.get(name) === status);
   if (!same || !part.complete || part.code !== 0 || part.tests.size === 0) return null;
   return { fresh: [], lost: [], failed: [], broken: null, objects: false, tail: "" };
@@ -176,7 +179,7 @@ export const leavesIn = (failed: SuiteRun["failed"]): SuiteRun["failed"] =>
 const failedMax = 20;
 
 /** All that keeps a run from passing, as failing cases. */
-export function failuresIn({ broken, tail, failed, lost }: Tried): SuiteRun["failed"] {
+export function failuresIn({ broken, tail, failed, lost }: TriedTests): SuiteRun["failed"] {
   if (broken !== null) return [{ name: "(all cases)", error: `${broken}\n${tail}` }];
   const gone = lost.slice(0, 3).map((name) => ({ name, error: "It no longer runs." }));
   return [...failed.slice(0, failedMax), ...gone];

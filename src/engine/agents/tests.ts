@@ -1,5 +1,5 @@
-// The job of writing or amending tests, and the try of those that come with a solution. A try on
-// today's code tells new cases from keeping ones.
+// The assignment of writing or correcting tests, and the try of those that come with a solution. A
+// try on today's code tells the cases that show new behaviour from those that pass already.
 import { pathsOf } from "../../core/brief/brief.ts";
 import { signatures, testExcerpts } from "../../core/context/excerpts.ts";
 import type { Patch, Suite, TaskOf } from "../../core/election/election.ts";
@@ -16,7 +16,6 @@ import { testsRule } from "../../features/modules/prompts.ts";
 import { importSection } from "../../features/new-project/prompts.ts";
 import { isRevision, reviewedEdits } from "../../features/review-comments/engine.ts";
 import { testDuties, untested } from "../../features/specification/run.ts";
-import type { RunSandbox } from "../verification/sandbox.ts";
 import {
   evidenceSections,
   goalsOf,
@@ -26,14 +25,13 @@ import {
   wordsOf,
   type Checked,
   type Job,
+  type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
 import { failed, patching } from "./patching.ts";
 import { checksOf, failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
 
-type Running = UnitContext & { readonly sandbox: RunSandbox };
-
-/** The job of an author of tests, who sees today's signatures and never the new code. */
+/** An author of tests sees today's signatures and never the new code. */
 export async function testsJob(
   task: TaskOf<"tests" | "amend">,
   context: UnitContext,
@@ -41,10 +39,12 @@ export async function testsJob(
   const { unit, sandbox, run } = context;
   const start = task.role === "amend" ? task.suite.edits : reviewedEdits(context, "tests");
   const patches = patching(context, "tests", start, async (patch) => {
-    if (sandbox === null) return { answer: untried(patch) };
+    if (sandbox === null) return { answer: untriedSuite(patch) };
     const running = { ...context, sandbox };
     const amends = task.role === "amend";
-    const checked = await (amends ? tryAmended(patch, task, running) : tryNew(patch, running));
+    const checked = await (amends
+      ? tryCorrectedTests(patch, task, running)
+      : tryNewTests(patch, running));
     const owed = amends || checked.feedback ? null : untested(run, unit, patch);
     return owed ? failed(checked.answer, owed, "If this unit cannot show them") : checked;
   });
@@ -88,11 +88,11 @@ export async function testSections(
   ];
 }
 
-const untried = (patch: Patch): Suite => ({ kind: "tests", ...patch, red: false, cases: [] });
+const untriedSuite = (patch: Patch): Suite => ({ kind: "tests", ...patch, red: false, cases: [] });
 
 /**
  * Continues the try of code with its author's tests, which must pass on it and fail without it.
- * Code outlives tests that cannot be used, and a case that keeps failing is left to the ballots.
+ * The code counts even if its tests cannot be used, and ballots judge a case that keeps failing.
  */
 export async function trySuite(
   usual: Checked,
@@ -102,32 +102,32 @@ export async function trySuite(
   const { answer: code, feedback } = usual;
   const { sandbox, run, unit } = context;
   if (!tests || code.kind !== "code") return usual;
-  if (sandbox === null) return { ...usual, answer: { ...code, suite: untried(tests) } };
+  if (sandbox === null) return { ...usual, answer: { ...code, suite: untriedSuite(tests) } };
   const running = { ...context, sandbox };
   const [own, today] = await Promise.all([
     tryTests(running, unit, code.edits, tests.edits),
-    tryNew(tests, running),
+    tryNewTests(tests, running),
   ]);
   const suite = today.answer.kind === "tests" ? today.answer : null;
   const answer = suite ? { ...code, suite } : code;
-  const after = (problem: string, offer?: string) =>
+  const refuse = (problem: string, offer?: string) =>
     failed(answer, feedback ? `${feedback.problem}\n${problem}` : problem, offer);
   const failures = failuresIn(own);
   if (failures.length > 0) {
-    return after(`Your tests fail with your code:\n${failuresText(failures)}`);
+    return refuse(`Your tests fail with your code:\n${failuresText(failures)}`);
   }
-  if (own.objects) return after(`No test fails, but the test command does:\n${own.tail}`);
+  if (own.objects) return refuse(`No test fails, but the test command does:\n${own.tail}`);
   // Tests that pass with the code fail today for lack of it, whatever their error says.
   if (today.feedback && !suite?.red) {
-    return after(today.feedback.problem, suite ? unseenChange : undefined);
+    return refuse(today.feedback.problem, suite ? unseenChange : undefined);
   }
   const owed = untested(run, unit, tests);
-  return owed ? after(owed, "If this unit cannot show them") : { ...usual, answer };
+  return owed ? refuse(owed, "If this unit cannot show them") : { ...usual, answer };
 }
 
 const unseenChange = "If the unit changes nothing that a test can see";
 
-async function tryNew(patch: Patch, context: Running): Promise<Checked> {
+async function tryNewTests(patch: Patch, context: SandboxedContext): Promise<Checked> {
   const tried = await tryTests(context, context.unit, [], patch.edits);
   const { broken, fresh, lost, tail } = tried;
   const red = broken !== null || tried.failed.length > 0;
@@ -148,7 +148,10 @@ async function tryNew(patch: Patch, context: Running): Promise<Checked> {
   if (!red && isRevision(context)) return { answer };
   if (!red && fresh.length === 0) {
     const cause = "the test command runs no new case, and no changed one fails on today's code";
-    return failed(spoiled("check", cause), `With your edits, ${cause}. ${await filesRun(context)}`);
+    return failed(
+      spoiled("check", cause),
+      `With your edits, ${cause}. ${await filesRunText(context)}`,
+    );
   }
   if (!red) {
     const problem = "All your cases pass on today's code, so none shows new behaviour.";
@@ -186,7 +189,7 @@ function lacksNewName(error: string, { unit, tree }: UnitContext): boolean {
 }
 
 /** The test files that the command names in its output, or whose titles it prints. */
-async function filesRun({ sandbox, tree }: Running): Promise<string> {
+async function filesRunText({ sandbox, tree }: SandboxedContext): Promise<string> {
   const { output, tests } = await reportOf(sandbox, tree);
   const titles = [...tests.keys()].slice(0, 200).map((name) => name.split(" > ").at(-1) ?? name);
   const files = [...tree].flatMap(([path, { content }]) => {
@@ -196,10 +199,10 @@ async function filesRun({ sandbox, tree }: Running): Promise<string> {
   return files.length === 0 ? "" : `It runs these files: ${listed(files)}.`;
 }
 
-async function tryAmended(
+async function tryCorrectedTests(
   patch: Patch,
   { winner }: TaskOf<"amend">,
-  context: Running,
+  context: SandboxedContext,
 ): Promise<Checked> {
   const tried = await tryTests(context, context.unit, winner.edits, patch.edits);
   const failures = failuresIn(tried);

@@ -1,0 +1,5 @@
+# What an author of edits is told after a try that failed.
+
+furtherEdits: >-
+  Reply with ANSWER and only further edits, to the files as they are with yours applied; or with
+  `ANSWER anew` and all your edits, to the files as you first saw them.
