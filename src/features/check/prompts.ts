@@ -13,7 +13,7 @@ export const askProbe = (sections: readonly Section[], harnesses: readonly Harne
   task: prompts("probeTask"),
   sections,
   form: [
-    "the probe in a fenced block that names its language, even if you expect no difference.",
+    prompts("probeForm"),
     ...harnesses.map(({ language, instructions }) => `In ${language}: ${instructions}`),
   ].join("\n\n"),
 });
@@ -31,16 +31,16 @@ export function readProbes(answer: string, harnesses: readonly Harness[]) {
   });
 }
 
-type Shown = Pick<Finding, "call" | "before" | "after">;
+type ShownDifference = Pick<Finding, "call" | "before" | "after">;
 
-export const differenceText = ({ call, before, after }: Shown): string =>
+export const differenceText = ({ call, before, after }: ShownDifference): string =>
   escaped(
     `${call}\n  before: ${around(before, [after], 300)}\n  after: ${around(after, [before], 300)}`,
   );
 
 export const askBallot = (
   sections: readonly Section[],
-  differences: readonly (Shown & Pick<Finding, "setup">)[],
+  differences: readonly (ShownDifference & Pick<Finding, "setup">)[],
 ): Asked => ({
   task: prompts("ballotTask"),
   form: prompts("ballotForm"),

@@ -1,4 +1,4 @@
-# What the agents of a check are asked, and how their answers are read.
+# What the agents of a check are asked.
 
 probeTask: >-
   Find out what a change breaks for those who use this code today. Read the diff, predict which
@@ -15,6 +15,9 @@ probeTask: >-
 
   Your shell has the code after the change. Do not run the tests or the probe there: you are shown
   the results of your answer, and can then send another.
+
+probeForm: >-
+  the probe in a fenced block that names its language, even if you expect no difference.
 
 nextProbe: >-
   These rows are kept. Send a probe with only new rows if it can reach an unreached line, correct a

@@ -41,20 +41,20 @@ export function moduleBounds({ run, tree, unit }: Context): Pick<Bounds, "module
 export const mayRebrief = ({ run, index }: UnitContext): boolean =>
   run.started.config.vote.replan && !run.units[index]?.rebriefed;
 
-/** The job of a module's author, who may object to an interface while a new brief is possible. */
-export function asModuleJob(job: Job, context: UnitContext): Job {
+/** A module's author may object to an interface while a new brief is possible. */
+export function asModuleJob(assignment: Job, context: UnitContext): Job {
   const { unit } = context;
-  if (!unit.interface && !unit.creates) return job;
-  const mayObject = job.task.role === "code" && mayRebrief(context);
-  const tests = job.task.role === "code" && job.task.withTests && unit.interface;
+  if (!unit.interface && !unit.creates) return assignment;
+  const mayObject = assignment.task.role === "code" && mayRebrief(context);
+  const tests = assignment.task.role === "code" && assignment.task.withTests && unit.interface;
   const rules = [codeRule(mayObject), tests ? `In tests: ${testsRule}` : []];
-  const task = [job.asked.task, ...rules.flat()].join(" ");
+  const task = [assignment.asked.task, ...rules.flat()].join(" ");
   return {
-    ...job,
-    asked: { ...job.asked, task },
+    ...assignment,
+    asked: { ...assignment.asked, task },
     check(reply) {
       const reason = mayObject ? objectionIn(reply.body) : null;
-      if (reason === null) return job.check(reply);
+      if (reason === null) return assignment.check(reply);
       return { answer: { ...spoiled("check", `an interface is wrong: ${reason}`), objects: true } };
     },
   };

@@ -1,4 +1,5 @@
-// The interfaces that a unit provides and uses, and how a revised one enters the plan.
+// The interfaces and design notes that bind a unit's agents, and how a revision of either enters
+// the plan and reaches other parts.
 import { codePathsOf, owns, type Plan, type Unit } from "../../core/brief/brief.ts";
 import { ancestorsOf } from "../../core/brief/unit-graph.ts";
 import { openingTokens } from "../../core/context/view.ts";
@@ -29,6 +30,15 @@ function upstreamOf({ units }: Plan, unit: Unit): readonly Unit[] {
   const ids = new Set(unit.needs);
   for (const id of ids) for (const need of byId.get(id)?.needs ?? []) ids.add(need);
   return [...ids].flatMap((id) => byId.get(id) ?? []);
+}
+
+/**
+ * Tells whose code the agents of unit `i` find in their tree: that of merged units and, if it began
+ * ahead, of all that it needs.
+ */
+export function builtOn({ plan, units }: Run, i: number): (j: number) => boolean {
+  const needed = units[i]?.ahead ? ancestorsOf(plan)?.[i] : undefined;
+  return (j) => units[j]?.phase.kind === "merged" || needed?.has(j) === true;
 }
 
 const omittedMax = 20;
@@ -137,8 +147,6 @@ export function withPartRevisions({ plan, units }: Run, i: number): Plan {
   return { ...plan, units: declared };
 }
 
-// § Which design notes bind a run's agents, and how a change to one reaches the other parts.
-
 export const designOf = ({ started, plan }: Run): readonly DesignNote[] =>
   mergeDesign(started.parent?.design, plan.design);
 
@@ -156,12 +164,4 @@ export function replacedDesign({ started, plan }: Run): Pick<ChildView, "design"
   const given = new Set(started.parent?.design?.map(({ topic }) => topic));
   const design = plan.design?.filter(({ topic }) => given.has(topic)) ?? [];
   return design.length === 0 ? {} : { design };
-}
-
-// § Whose code the agents of a unit find in their tree.
-
-/** Tells the units that are merged and, if unit `i` began ahead, all that it needs. */
-export function builtOn({ plan, units }: Run, i: number): (j: number) => boolean {
-  const needed = units[i]?.ahead ? ancestorsOf(plan)?.[i] : undefined;
-  return (j) => units[j]?.phase.kind === "merged" || needed?.has(j) === true;
 }

@@ -64,7 +64,7 @@ export function setupQuestion(tree: Tree, folder: string, detected: Detected): A
 }
 
 /** Files that say how a repository is set up, the most telling first. */
-const telling = [
+const setupFiles = [
   /^\.github\/workflows\/[^/]*(?:test|\bci\b|build|main|check)[^/]*\.ya?ml$/iu,
   /^(?:\.gitlab-ci|\.circleci\/config|\.travis|azure-pipelines)\.ya?ml$/u,
   /(?:^|\/)(?:package\.json|pyproject\.toml|tox\.ini|Makefile|\.env\.(?:example|sample|test))$/u,
@@ -84,7 +84,7 @@ function fileSections(tree: Tree, folder: string, workflow: string): readonly Se
   const paths = new Set([
     ...near.filter((path) => path === workflow),
     ...near.filter((path) => testing.has(path)),
-    ...telling.flatMap((shape) => near.filter((path) => shape.test(path))),
+    ...setupFiles.flatMap((shape) => near.filter((path) => shape.test(path))),
   ]);
   const texts: string[] = [];
   const unshown: Path[] = [];
@@ -93,7 +93,7 @@ function fileSections(tree: Tree, folder: string, workflow: string): readonly Se
     const text = textAt(tree, path) ?? "";
     const isOwn = depthOf(path) === 0 || path.startsWith(".");
     // Guides and the other workflows are mostly about something else.
-    const wanted = telling.slice(testing.size > 0 ? 1 : 0, 5);
+    const wanted = setupFiles.slice(testing.size > 0 ? 1 : 0, 5);
     const isWanted =
       testing.has(path) || wanted.some((shape) => shape.test(path)) || texts.length === 0;
     const charsMax = path === workflow ? room : Math.min(fileCharsMax, room);
@@ -157,7 +157,7 @@ export interface Proposal {
   readonly test: string | null;
 }
 
-type Proposed =
+type ProposedAnswer =
   | { readonly kind: "recipe"; readonly proposal: Proposal; readonly note: string }
   | { readonly kind: "given up"; readonly note: string };
 
@@ -169,8 +169,8 @@ const proposedShape = recipeShape.extend({
 
 const noteOf = (text: string): string => clipped(text.replace(/\s+/gu, " ").trim(), 500);
 
-/** Total. @returns the problem of a text that is no recipe. */
-export function readProposed(text: string): Result<Proposed, string> {
+/** Never throws. Fails with the problem of a text that is no recipe. */
+export function readProposed(text: string): Result<ProposedAnswer, string> {
   const body = fencedIn(text) ?? text;
   // A sentence with a colon in it is not valid YAML, so prose is taken out first.
   const cause = /^giveUp:([^]*)/mu.exec(body)?.[1];

@@ -1,4 +1,4 @@
-# What the setup agent is asked and told, and how its recipes are read. It never sees an issue.
+# What the setup agent is asked. It never sees an issue.
 
 task: >-
   Make this repository's tests run in a sandbox, as its CI runs them, by writing a recipe. Automatic

@@ -1,4 +1,5 @@
-// The job of writing code, for a small model: a short prompt, and the same checks as for any other.
+// The assignment of writing code, for a small model: a short prompt, and the same checks as for any
+// other.
 import { parseRef } from "../../core/context/parts.ts";
 import type { TaskOf } from "../../core/election/election.ts";
 import { parsedAt } from "../../core/patch/edit.ts";
@@ -17,12 +18,16 @@ import { isRevision } from "../review-comments/engine.ts";
 import { declarationEdits, declarationsIn } from "./model.ts";
 import { codeIn, shortForm, shortOpening, shortWanted } from "./prompts.ts";
 
-/** The usual job, unless `shortPrompts` is set and the unit rewrites declarations of one file. */
-export function shortened(job: Job, task: TaskOf<"code" | "repair">, context: UnitContext): Job {
+/** Changes nothing unless `shortPrompts` is set and the unit rewrites declarations of one file. */
+export function shortened(
+  assignment: Job,
+  task: TaskOf<"code" | "repair">,
+  context: UnitContext,
+): Job {
   const { run, unit, index, syntax } = context;
-  if (run.started.config.shortPrompts !== true || isRevision(context)) return job;
-  const target = targetOf(context, job.tree?.() ?? context.tree);
-  if (target === null) return job;
+  if (run.started.config.shortPrompts !== true || isRevision(context)) return assignment;
+  const target = targetOf(context, assignment.tree?.() ?? context.tree);
+  if (target === null) return assignment;
   const musts = requirementsOf(run, index).filter(({ kind }) => kind === "must");
   const failures = [refusedText(task.refused), ...evidenceSections(context).map(([, t]) => t)];
   const known = clipped(failures.filter((text) => text !== "").join("\n"), 1000);
@@ -31,15 +36,15 @@ export function shortened(job: Job, task: TaskOf<"code" | "repair">, context: Un
     extension: target.path.split(".").at(-1) ?? "",
     wanted: shortWanted(unit.does, musts) + (known && `\nAvoid these failures:\n${known}`),
   };
-  if (question.code.length + question.wanted.length > context.room / 2) return job;
+  if (question.code.length + question.wanted.length > context.room / 2) return assignment;
   return {
-    ...job,
-    asked: { ...job.asked, form: shortForm },
+    ...assignment,
+    asked: { ...assignment.asked, form: shortForm },
     opening: (variant) => shortOpening(question, variant),
     async check({ body }) {
       const edits = declarationEdits(codeIn(body), target, target.wanted, syntax);
       if (!edits.ok) return malformed(edits.error);
-      const checked = await job.check({
+      const checked = await assignment.check({
         kind: "answer",
         body: writeEdits(edits.value),
         mode: "anew",

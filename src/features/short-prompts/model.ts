@@ -25,8 +25,9 @@ export function declarationsIn({ symbols, root, text }: ParsedText): readonly De
 }
 
 /**
- * Of the rest of the code, only imports and the new declarations that these use are taken, so that
- * example calls stay out. What was exported stays so. Fails with a sentence for the model.
+ * The edits that put the code's declarations in place of the wanted ones. Of the rest of the code,
+ * only imports and the new declarations that these use are taken, so that example calls stay out.
+ * What was exported stays so. Fails with a sentence for the model.
  * @param wanted the file's declarations that may be replaced; at least one must be.
  */
 export function declarationEdits(

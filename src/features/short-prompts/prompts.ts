@@ -2,6 +2,9 @@
 import type { Requirement } from "../../core/brief/brief.ts";
 import { fencedIn } from "../../core/prompts/tools.ts";
 import { clipped } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
+
+const prompts = openPrompts("src/features/short-prompts/prompts.yaml");
 
 interface ShortQuestion {
   /** The declarations that are to change. */
@@ -18,7 +21,7 @@ const endings = [
   "Follow the description exactly.",
 ] as const;
 
-export const shortForm = "Reply with code only, in one fenced block.";
+export const shortForm = prompts("form");
 
 /** The first two messages. Small models repeat tags and examples of a form, so it has neither. */
 export function shortOpening({ code, extension, wanted }: ShortQuestion, variant: number) {
@@ -27,8 +30,8 @@ export function shortOpening({ code, extension, wanted }: ShortQuestion, variant
   const ending = endings[variant % endings.length] ?? "";
   const block = `${fence}${extension}\n${code.trimEnd()}\n${fence}`;
   return {
-    system: `${shortForm} No explanation, comments or examples.`,
-    user: `${block}\nRewrite this code. ${wanted}\n${ending}`,
+    system: prompts("system", { shortForm }),
+    user: prompts("user", { block, wanted, ending }),
   };
 }
 

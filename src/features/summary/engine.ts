@@ -2,15 +2,11 @@
 import type { Job, UnitContext } from "../../engine/agents/assignment.ts";
 import { openRounds } from "../review-comments/run/remarks.ts";
 import { features } from "../table.ts";
-import { accountOf, accountText, readAccount } from "./prompts.ts";
-
-const revised =
-  "The summary so far stays unless you write a new one, and so do the choices; " +
-  "`choice: none` removes them.";
+import { accountOf, accountText, keepAccountRule, readAccount } from "./prompts.ts";
 
 /** A repair and an answer to a review start from the account of the change that they continue. */
-export function withSummary(job: Job, { run, index }: UnitContext): Job {
-  const { task, asked } = job;
+export function withSummary(assignment: Job, { run, index }: UnitContext): Job {
+  const { task, asked } = assignment;
   const before = task.role === "repair" ? task.version : openRounds(run, index)[0]?.before?.won;
   const account = { ...accountOf(before ?? {}) };
   const known = accountText(account);
@@ -19,12 +15,12 @@ export function withSummary(job: Job, { run, index }: UnitContext): Job {
   const form = [
     "First, for the pull request:",
     ...fields.map(({ name, instruction }) => `${name}: ${instruction}`),
-    ...(known === "" ? [] : [revised]),
+    ...(known === "" ? [] : [keepAccountRule]),
     asked.form,
   ].join("\n");
   return {
-    ...job,
-    memory: { ...job.memory, account },
+    ...assignment,
+    memory: { ...assignment.memory, account },
     asked: {
       ...asked,
       form,
@@ -34,7 +30,7 @@ export function withSummary(job: Job, { run, index }: UnitContext): Job {
       const read = readAccount(reply.body, names);
       const stated = read.account.stated && { ...account.stated, ...read.account.stated };
       Object.assign(account, read.account, stated && { stated });
-      const checked = await job.check({ ...reply, body: read.rest });
+      const checked = await assignment.check({ ...reply, body: read.rest });
       const { answer } = checked;
       return answer.kind === "code" ? { ...checked, answer: { ...answer, ...account } } : checked;
     },

@@ -1,6 +1,9 @@
 // What an author of code tells the maintainer: a summary, and the choices that the issue left open.
 import type { Patch } from "../../core/election/election.ts";
 import { clipped } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
+
+const prompts = openPrompts("src/features/summary/prompts.yaml");
 
 type Account = Pick<Patch, "summary" | "choices" | "stated">;
 
@@ -11,18 +14,18 @@ const choicesMax = 5;
 export const summaryFields = [
   {
     name: "summary",
-    instruction:
-      "what was wrong or missing and what the whole change does, in two or three plain sentences",
+    instruction: prompts("summary"),
   },
   {
     name: "choice",
-    instruction:
-      "one line for each thing that callers notice, the issue leaves open, and you decided; " +
-      "usually there is no such line",
+    instruction: prompts("choice"),
   },
 ];
 
-/** An edit begins here, and the text of a file may hold anything. */
+/** For an author who continues a change that has an account already. */
+export const keepAccountRule = prompts("keepAccount");
+
+/** No field is read after the first edit, because the text of a file may hold anything. */
 const editStart = /^\s*(?:(?:#+ |\*\*|`)?@@\s|<{7})/u;
 const otherPart = /^\s*(?:$|```|[-*` ]{0,4}(?:COMMENT \d|wrong interface:))/iu;
 const listItem = /^\s*(?:[-*]|\d+\.) +/u;

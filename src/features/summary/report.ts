@@ -35,7 +35,7 @@ function summariesOf(run: Run, i?: number): readonly string[] {
   );
 }
 
-function listed(texts: readonly string[]): readonly string[] {
+function listSummaries(texts: readonly string[]): readonly string[] {
   if (texts.length < 2) return texts;
   const lines = texts.map((text) => `- ${text}`);
   return [fit(lines, 4000, (left) => `- … and ${many(left, "more unit")}`).join("\n")];
@@ -43,10 +43,10 @@ function listed(texts: readonly string[]): readonly string[] {
 
 /** One block for the pull request of unit `i`, or of the whole run; none before any result. */
 export const summaryMarkdown = (run: Run, i?: number): readonly string[] =>
-  listed(summariesOf(run, i).map((text) => sentence(text, charsMax)));
+  listSummaries(summariesOf(run, i).map((text) => sentence(text, charsMax)));
 
 /** The same for a terminal. */
 export const summaryText = (run: Run): readonly string[] =>
-  listed(summariesOf(run).map((text) => flat(text, charsMax)));
+  listSummaries(summariesOf(run).map((text) => flat(text, charsMax)));
 
 export const summaryFeature: Feature = { authorFields: () => summaryFields };

@@ -14,16 +14,16 @@ export function wholeMarkdown(run: Run): readonly string[] {
   const scripts = run.whole.last.scripts.join("\n\n").trim();
   return [
     `### ${heading}`,
-    ...results(run, (title) => `**${title}**`, neutral),
+    ...resultParagraphs(run, (title) => `**${title}**`, neutral),
     ...(scripts ? [folded("Measurement scripts, written by a model", fenced(scripts, 1500))] : []),
   ];
 }
 
 /** The same results as plain text. */
 export const wholeText = (run: Run): readonly string[] =>
-  run.whole ? [heading, ...results(run, (title) => `${title}:`, flat)] : [];
+  run.whole ? [heading, ...resultParagraphs(run, (title) => `${title}:`, flat)] : [];
 
-function results(
+function resultParagraphs(
   run: Run,
   titled: (title: string) => string,
   safe: typeof flat,

@@ -30,7 +30,10 @@ const answersMax = 3;
 /** Replies with tools, after which an agent has to answer. */
 const toolRepliesMax = { probe: 8, triage: 2 };
 
-/** Another search would try other calls, so a finding could vanish with any new commit. */
+/**
+ * Runs the probes that found something in an earlier commit. A new search would try other calls, so
+ * a finding could otherwise vanish with any new commit.
+ */
 export async function repeatProbes(context: Context): Promise<readonly Observed[]> {
   const harnesses = harnessesFor(context);
   const observed: Observed[] = [];
@@ -67,7 +70,7 @@ export async function askForProbes(
     ["changed lines that nothing has run yet", unreached()],
   ];
   const answer = { kind: "probed" } as const;
-  const end = await talk(context, agent, null, {
+  const end = await converseInCheck(context, agent, null, {
     asked: askProbe(sections, harnesses),
     memory: { probes: memory },
     async check({ body, mode }) {
@@ -116,14 +119,19 @@ export async function askForBallots(
   const votesLike = (ruling: Ruling, index: number) =>
     rulings.filter((one) => one.about.includes(index) && isAlarm(one) === isAlarm(ruling));
   for (let n = 0; n < ballotsMax; n += 1) {
-    const ballot = await talk<{ kind: "ballot"; rulings: readonly Ruling[] }>(context, agent, n, {
-      asked: askBallot(changeSections(context), seen),
-      check({ body }) {
-        const read = readBallot(body, seen.length);
-        if (!read.ok) return malformed(read.error);
-        return { answer: { kind: "ballot", rulings: read.value } as const };
+    const ballot = await converseInCheck<{ kind: "ballot"; rulings: readonly Ruling[] }>(
+      context,
+      agent,
+      n,
+      {
+        asked: askBallot(changeSections(context), seen),
+        check({ body }) {
+          const read = readBallot(body, seen.length);
+          if (!read.ok) return malformed(read.error);
+          return { answer: { kind: "ballot", rulings: read.value } as const };
+        },
       },
-    });
+    );
     if (ballot.kind === "ballot") rulings.push(...ballot.rulings);
     else failure = ballot.cause;
     decided = rulings.map((ruling) => ({
@@ -156,11 +164,11 @@ function changeSections({ base, changes, description }: Context): readonly Secti
 }
 
 /** @param ballot its number from 0; null for the author of the probes. */
-function talk<Answer extends { readonly kind: string }>(
+function converseInCheck<Answer extends { readonly kind: string }>(
   { base, head, sandbox, settings }: Context,
   agent: CheckAgent,
   ballot: number | null,
-  job: Pick<Dialogue<Answer>, "asked" | "check" | "memory">,
+  dialogue: Pick<Dialogue<Answer>, "asked" | "check" | "memory">,
 ) {
   const role = ballot === null ? "probe" : "triage";
   const name = ballot === null ? role : `ballot ${ballot + 1}`;
@@ -190,7 +198,7 @@ function talk<Answer extends { readonly kind: string }>(
   const mustAnswer = (replies: number) => replies >= toolRepliesMax[role] || agent.isShortOfMoney();
   const tokens = conversationTokens(settings, agent.windowTokens);
   return inShrinkingRoom(tokens, agent.call(name), (room, call) =>
-    converseIn({ ...job, effort: 1, mustAnswer }, { ...surroundings, room }, terms, call),
+    converseIn({ ...dialogue, effort: 1, mustAnswer }, { ...surroundings, room }, terms, call),
   ).catch((error: unknown) => {
     if (error instanceof Error && agent.isLasting?.(error)) return spoiled("model", error.message);
     throw error;

@@ -1,4 +1,5 @@
-// Checks a change: runs it beside its base, and says what is different for callers.
+// Checks a change: runs it beside its base, says what is different for callers, and finds the
+// changed line that causes each difference.
 import { addedLines, type Hunk } from "../../../core/comparison/difference.ts";
 import { callKey } from "../../../core/comparison/pasteable-calls.ts";
 import { readRows, works } from "../../../core/comparison/script-output.ts";
@@ -137,7 +138,10 @@ function selectDistinct(seen: readonly Seen[]): readonly Seen[] {
     .toSorted((a, b) => Number(failsNow(b)) - Number(failsNow(a)) || a.call.length - b.call.length);
 }
 
-/** Why finding no regression says too little. New files have no callers yet. */
+/**
+ * Why a pass would mean too little; null if it would not. New files have no callers yet, and so
+ * need no comparison.
+ */
 function findDoubt(context: Context, comparedCalls: number, hasTests: boolean): string | null {
   const { agent, base, changes, syntax } = context;
   const unchanged = voteKey(base.tree, [], syntax);
@@ -158,7 +162,7 @@ function findDoubt(context: Context, comparedCalls: number, hasTests: boolean): 
     : "No test broke, but the tests make no call that can be repeated. A model can write some.";
 }
 
-/** Those that matter in anybody's change. The others are rules for Quorum's own agents. */
+/** The red flags that matter in anybody's change. The others are rules for Quorum's own agents. */
 const shownFlags = new Set(
   (
     "secret named-secret invisible markers breakpoint placeholder stub test-weakened loosened " +
@@ -193,9 +197,9 @@ function findFlags(change: CheckedChange, { syntax }: CheckMeans): readonly Flag
   );
 }
 
-// § Turns judged differences into findings: one for each cause, with the line that causes it.
+// Judged differences become findings, one for each cause.
 
-const order: readonly Finding["kind"][] = ["regression", "difference", "asked", "harmless"];
+const findingOrder: readonly Finding["kind"][] = ["regression", "difference", "asked", "harmless"];
 const findingsMax = 20;
 const probesMax = 6;
 
@@ -232,7 +236,7 @@ async function buildFindings(
       const shown = seen[ruling.about[0] ?? -1];
       return shown ? { ...ruling, shown } : [];
     })
-    .toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+    .toSorted((a, b) => findingOrder.indexOf(a.kind) - findingOrder.indexOf(b.kind));
   const open = groups.filter(needsAttention);
   const causes = await locateCauses(open, context);
 
@@ -247,7 +251,7 @@ async function buildFindings(
     reason: clipped(reason, 600),
     others: about.length - 1,
   }));
-  // Without a proved cause, only failures with the same error are taken to have the same.
+  // Without a proved cause, failures count as having one cause only if their error is the same.
   const keyOf = ({ kind, cause, reason, after }: Finding): string =>
     JSON.stringify([kind, cause, reason, cause?.isProved || works(after) || after.split(":")[0]]);
   return [...Map.groupBy(findings, keyOf).values()].slice(0, findingsMax).flatMap((same) => {
@@ -263,7 +267,7 @@ async function buildFindings(
   });
 }
 
-// § Finds the changed line that causes each finding.
+// Each finding is traced to the changed line that causes it.
 
 /** In a change with more hunks, the first findings are traced one by one. */
 const [hunksMax, tracedMax] = [10, 4];
@@ -273,9 +277,9 @@ async function locateCauses(
   context: Context,
 ): Promise<ReadonlyMap<Seen, Finding["cause"]>> {
   const hunks = rankHunks(open, context);
-  const traces = new Map<Seen, Awaited<ReturnType<typeof trace>>>();
+  const traces = new Map<Seen, Awaited<ReturnType<typeof traceCall>>>();
   for (const { shown } of hunks.length > hunksMax ? open.slice(0, tracedMax) : []) {
-    traces.set(shown, await trace(shown, hunks, context));
+    traces.set(shown, await traceCall(shown, hunks, context));
   }
   const rest = open.flatMap(({ shown }) => (traces.get(shown)?.proved ? [] : shown));
   const causes = await findCauses(rest, hunks, context.head, 10_000);
@@ -291,7 +295,7 @@ async function locateCauses(
 }
 
 /** Runs the call alone, and searches among the hunks that it reaches beyond its set-up. */
-async function trace(shown: Seen, hunks: readonly Hunk[], context: Context) {
+async function traceCall(shown: Seen, hunks: readonly Hunk[], context: Context) {
   const { coverage, head } = context;
   const { harness } = shown.probe;
   const run = (script: string) => runWatched(harness.job(coverage.tree(), script), context);

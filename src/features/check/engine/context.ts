@@ -51,6 +51,14 @@ export interface CheckMeans {
   readonly onStep?: (step: string) => void;
 }
 
+/**
+ * What the engine asks of its agents for a pull request, beside `Agents`. They bring the parser.
+ */
+export interface Checker {
+  /** Throws OutsideError where the model or the sandbox fails. Absent in simulations. */
+  check?(change: CheckedChange, means: Omit<CheckMeans, "syntax">): Promise<CheckResult>;
+}
+
 /** Languages that Quorum cannot parse. Only shell probes compare them. */
 const otherCode = /\.(?:sh|bash|kt|scala|cs|swift|dart|lua|p[lm]|exs?|erl|hs|zig|sql|vue|svelte)$/u;
 
@@ -149,11 +157,4 @@ function openCoverage(compared: Compared, syntax: Syntax) {
       return isUsable ? { lines, ran, unreached } : null;
     },
   };
-}
-
-// § What the engine asks of its agents for a pull request, beside `Agents`. They bring the parser.
-
-export interface Checker {
-  /** Throws OutsideError where the model or the sandbox fails. Absent in simulations. */
-  check?(change: CheckedChange, means: Omit<CheckMeans, "syntax">): Promise<CheckResult>;
 }

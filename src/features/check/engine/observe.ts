@@ -1,4 +1,5 @@
-// Runs the probes of a check, and keeps the differences that concern today's callers.
+// What a check runs. Probes show the differences that concern today's callers; the repository's
+// tests show which of them the change breaks, and which new ones prove nothing.
 import { findHunks, type Difference, type Probe } from "../../../core/comparison/difference.ts";
 import { callsNewCode, wholeSetupFor } from "../../../core/comparison/pasteable-calls.ts";
 import { works } from "../../../core/comparison/script-output.ts";
@@ -91,8 +92,6 @@ export async function observeProbe(probe: Probe, context: Context): Promise<Obse
   return { calls, seen, report: report.filter(Boolean).join("\n") };
 }
 
-// § The repository's tests in a check: those that the change breaks, and those that prove nothing.
-
 export interface Tested {
   readonly broken: readonly string[];
   readonly idle: readonly string[];
@@ -115,17 +114,17 @@ export async function testChange(context: Context, found: Found): Promise<Tested
   const jobOn = (tree: Tree) => ({ tree: withChanges(tree, leftOut), command: found.job.command });
   const run = async ({ terms, tree }: Context["head"], job: ProbeJob = jobOn(tree)) =>
     trialOf(test, ran(await context.sandbox.run({ ...terms, ...job, limitMs })));
-  const runWatched = () =>
+  const runMarked = () =>
     run(head, coverage.watch(recordCalls(jobOn(coverage.tree()), compared, context.syntax)));
 
   const before = test.part ? await run(base) : found.trial;
-  let watched = await runWatched();
+  let watched = await runMarked();
   const isClean = watched.problem === null && newFailures(before, watched).length === 0;
   const after = isClean ? watched : await run(head);
   if (2 * watched.counts.passed < after.counts.passed) {
     coverage.giveUp();
     notes.push("The tests do not run with Quorum's markers, so coverage is not known.");
-    watched = await runWatched();
+    watched = await runMarked();
   }
   coverage.read(watched.outcome.output);
 

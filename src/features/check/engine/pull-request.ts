@@ -116,7 +116,7 @@ export async function publishCheck({ run, github, ports }: ActionContext): Promi
 const hasOpenFinding = ({ findings, brokenTests }: CheckResult): boolean =>
   brokenTests.length > 0 || findings.some(needsAttention);
 
-type Shown = Pick<CheckDraft, "conclusion" | "title" | "summary" | "annotations">;
+type ShownCheck = Pick<CheckDraft, "conclusion" | "title" | "summary" | "annotations">;
 
 /** None is `neutral`, which GitHub counts as a pass of a required check. */
 const conclusions = {
@@ -125,16 +125,21 @@ const conclusions = {
   unjudged: "action_required",
 } as const;
 
-const again = "Someone with write access can comment `/quorum check` to check this commit.";
+const checkAgainHint =
+  "Someone with write access can comment `/quorum check` to check this commit.";
 
 const fixHint =
   "`/quorum fix` opens a pull request with a fix and a test; `/quorum fix 1` does so for one " +
   "finding. If a change is intended, say so in the description and comment `/quorum check`.";
 
-function describeCheck(run: Run): Shown {
+function describeCheck(run: Run): ShownCheck {
   const { phase, checked, started } = run;
   if (checked) {
-    const next = hasOpenFinding(checked) ? [fixHint] : checked.verdict === "passed" ? [] : [again];
+    const next = hasOpenFinding(checked)
+      ? [fixHint]
+      : checked.verdict === "passed"
+        ? []
+        : [checkAgainHint];
     return {
       conclusion: conclusions[checked.verdict],
       title: checkTitle(checked),
@@ -148,20 +153,20 @@ function describeCheck(run: Run): Shown {
     const summary = `Quorum is comparing this commit with its merge base.${waiting}`;
     return { conclusion: null, title: "Checking", summary };
   }
-  if (phase.kind === "failed") return notJudged(phase.because, again);
+  if (phase.kind === "failed") return notJudged(phase.because, checkAgainHint);
   if (phase.kind === "blocked") {
     // On Quorum's own pull request, `/quorum budget` reaches the run that opened it.
     const limit = isOwnBranch(started.check?.branch ?? "") ? undefined : phase.budget;
-    return notJudged(phase.cause, limit ? budgetAsk(run, limit) : again);
+    return notJudged(phase.cause, limit ? budgetAsk(run, limit) : checkAgainHint);
   }
   const summary =
     phase.kind === "stopped"
-      ? `The check was stopped. ${again}`
+      ? `The check was stopped. ${checkAgainHint}`
       : "The pull request was changed or closed, or another check took the place of this one.";
   return { conclusion: "cancelled", title: "Cancelled", summary };
 }
 
-const notJudged = (cause: string, next: string): Shown => ({
+const notJudged = (cause: string, next: string): ShownCheck => ({
   conclusion: conclusions.unjudged,
   title: "Not checked",
   summary: `${sentence(capital(cause), 1200)}\n\n${next}`,

@@ -1,4 +1,5 @@
-// The interfaces that a brief fixes: for each module its path and its exported declarations.
+// What a brief fixes for all units of a large program: each module's exported declarations, and the
+// design notes.
 import type { Field } from "../../../core/brief/fields.ts";
 import { parsedAt, type Syntax } from "../../../core/patch/edit.ts";
 import { codeOnly } from "../../../core/red-flags/changed-code.ts";
@@ -69,9 +70,35 @@ export const pathsIn = (values: readonly string[]): readonly string[] =>
       .flatMap((word) => pathLine.exec(word.replace(/#.*/u, ""))?.[1] ?? []),
   );
 
-// § Design notes: the decisions that all units of a large program share. Only an elected brief adds
-// or replaces one.
+/** Lists of exports, and imports in languages where they export too. */
+const forwarding =
+  /\bexports?\b(?: type)?[\s=]*(?:\{[^}]*|[.*].*)|^(?:from|pub use) [^(\n{]*(?:[({][^)}]*)?/gmu;
 
+/**
+ * The declared files, and names as `path#name`, that the tree lacks. Signatures are left to the
+ * type check and the tests.
+ */
+export function missingExports(declared: string | undefined, tree: Tree, syntax: Syntax): string[] {
+  return modulesIn(declared).flatMap(({ path, code }) => {
+    const found = findPath(tree, path);
+    if (found === null) return [path];
+    const parsed = parsedAt(tree, found, syntax);
+    if (parsed === null) return [];
+    const lists = codeOnly(parsed, parsed.text, 0).match(forwarding)?.join(" ") ?? "";
+    if (lists.includes("*")) return [];
+    const exported = parsed.symbols.filter((one) => one.exported).map(({ name }) => name);
+    const offered = new Set([...exported, ...lists.split(/[^\w$]+/u)]);
+    const wanted = syntax.parse(parsed.language, code)?.symbols ?? [];
+    // A signature without a body is no declaration in every grammar.
+    const bodiless = code.match(/(?<=^export (?:async )?function |^def |^pub fn )[a-z][\w$]*/gimu);
+    const names = wanted.filter((one) => one.exported).map(({ name }) => name);
+    return [...new Set([...names, ...(bodiless ?? [])])]
+      .filter((name) => !name.includes(".") && name !== "default" && !offered.has(name))
+      .map((name) => `${path}#${name}`);
+  });
+}
+
+/** A decision that all units share. Only an elected brief adds or replaces one. */
 export interface DesignNote {
   /** In lower case. A later note on the same topic replaces this one. */
   readonly topic: string;
@@ -119,30 +146,3 @@ export const mergeDesign = (
 
 export const designText = (notes: readonly DesignNote[] = []): string =>
   notes.map(({ topic, says }) => `${topic} => ${says}`).join("\n");
-
-// § Compares a solution with the interface that its unit declares. Types and tests check signatures.
-
-/** Lists of exports, and imports in languages where they export too. */
-const forwarding =
-  /\bexports?\b(?: type)?[\s=]*(?:\{[^}]*|[.*].*)|^(?:from|pub use) [^(\n{]*(?:[({][^)}]*)?/gmu;
-
-/** The declared files, and names as `path#name`, that the tree lacks. */
-export function missingExports(declared: string | undefined, tree: Tree, syntax: Syntax): string[] {
-  return modulesIn(declared).flatMap(({ path, code }) => {
-    const found = findPath(tree, path);
-    if (found === null) return [path];
-    const parsed = parsedAt(tree, found, syntax);
-    if (parsed === null) return [];
-    const lists = codeOnly(parsed, parsed.text, 0).match(forwarding)?.join(" ") ?? "";
-    if (lists.includes("*")) return [];
-    const exported = parsed.symbols.filter((one) => one.exported).map(({ name }) => name);
-    const offered = new Set([...exported, ...lists.split(/[^\w$]+/u)]);
-    const wanted = syntax.parse(parsed.language, code)?.symbols ?? [];
-    // A signature without a body is no declaration in every grammar.
-    const bodiless = code.match(/(?<=^export (?:async )?function |^def |^pub fn )[a-z][\w$]*/gimu);
-    const names = wanted.filter((one) => one.exported).map(({ name }) => name);
-    return [...new Set([...names, ...(bodiless ?? [])])]
-      .filter((name) => !name.includes(".") && name !== "default" && !offered.has(name))
-      .map((name) => `${path}#${name}`);
-  });
-}

@@ -1,5 +1,5 @@
-// The setup agent: one conversation in which it tries recipes, until one passes the fixed check.
-// It is given no run, and so cannot be shown an issue.
+// The setup agent: one conversation in which it tries recipes until one passes the fixed check, and
+// where its results are kept. It is given no run, and so cannot be shown an issue.
 import type { Config } from "../../../core/config/config.ts";
 import { digest, no, ok, type Result } from "../../../core/kernel.ts";
 import { setupTask } from "../../../core/prompts/prompt.ts";
@@ -62,7 +62,7 @@ export interface Assignment {
   readonly toBeat: Findings | null;
 }
 
-interface Solved {
+interface SolvedSetup {
   readonly kind: "solved";
   readonly found: Found;
   readonly recipe: RecipeFields;
@@ -107,7 +107,7 @@ export async function findRecipe(
   agent: SetupAgent,
   bench: Bench,
   assignment: Assignment,
-): Promise<Result<Solved, string>> {
+): Promise<Result<SolvedSetup, string>> {
   const memory: Memory = { last: assignment.earlier, tries: 0, best: null, problem: "", note: "" };
   const work = { agent, bench, assignment, memory, results: new Map<string, Tried>() };
   const { tree } = bench.project.base;
@@ -126,11 +126,11 @@ export async function findRecipe(
   } as const;
   const tokens = conversationTokens(bench.settings, agent.windowTokens ?? null);
   const answer = await inShrinkingRoom(tokens, agent.call, (room, call) =>
-    converseIn(setupJob(work, terms.workspace), { ...surroundings, room }, terms, call),
+    converseIn(setupDialogue(work, terms.workspace), { ...surroundings, room }, terms, call),
   );
   if (answer.kind === "solved") return ok(answer);
   // An agent that ran out of replies or gave up may still have found something better.
-  const best = memory.best && (await judge(memory.best.proposal, work));
+  const best = memory.best && (await judgeProposal(memory.best.proposal, work));
   if (best?.ok) return best;
   const said = memory.note === "" ? [] : [`It says: ${memory.note}`];
   const last = memory.problem === "" ? [] : [`Its last recipe: ${clipped(memory.problem, 300)}`];
@@ -138,7 +138,7 @@ export async function findRecipe(
   return no(all.join(". ") || `It tried none: ${answer.cause}`);
 }
 
-function setupJob(work: Work, workspace: string): Dialogue<Solved> {
+function setupDialogue(work: Work, workspace: string): Dialogue<SolvedSetup> {
   const { agent, bench, assignment, memory } = work;
   const { base, folder = "" } = bench.project;
   const draft = openDraft(base.tree, (path) =>
@@ -155,7 +155,7 @@ function setupJob(work: Work, workspace: string): Dialogue<Solved> {
   };
 
   /** The shell starts anew, so that it has what the recipe gives and nothing else. */
-  async function take(proposal: Proposal): Promise<void> {
+  async function switchTo(proposal: Proposal): Promise<void> {
     await agent.sandbox.release?.(workspace);
     draft.clear();
     memory.last = proposal;
@@ -170,7 +170,7 @@ function setupJob(work: Work, workspace: string): Dialogue<Solved> {
     return lacksTest ? no("test: is missing, and `build` needs it") : proposed;
   }
 
-  async function check({ body, mode }: Handed): Promise<Checked<Solved>> {
+  async function check({ body, mode }: Handed): Promise<Checked<SolvedSetup>> {
     const proposed = read(body);
     const isSame = mode === "as it is";
     if (!proposed.ok && !isSame) return malformed(proposed.error);
@@ -180,8 +180,8 @@ function setupJob(work: Work, workspace: string): Dialogue<Solved> {
     const proposal = isSame ? memory.last : own;
     if (proposal === null) return malformed("You have tried no recipe yet.");
     const isUnseen = JSON.stringify(proposal) !== JSON.stringify(memory.last);
-    if (isUnseen) await take(proposal);
-    const judged = await judge(proposal, work, isUnseen);
+    if (isUnseen) await switchTo(proposal);
+    const judged = await judgeProposal(proposal, work, isUnseen);
     if (judged.ok) return { answer: judged.value };
     const next = "Your shell has this recipe's environment. Improve the recipe, or give up.";
     return { answer: spoiled("setup", judged.error), feedback: { problem: judged.error, next } };
@@ -199,8 +199,8 @@ function setupJob(work: Work, workspace: string): Dialogue<Solved> {
       if (proposed.value.kind === "given up") return { text: "Use answer.", hasFailed: true };
       if (memory.tries >= triesMax) return { text: "No try is left.", hasFailed: true };
       memory.note = proposed.value.note;
-      await take(proposed.value.proposal);
-      const { found, report } = await attempt(proposed.value.proposal, work);
+      await switchTo(proposed.value.proposal);
+      const { found, report } = await runProposal(proposed.value.proposal, work);
       return { text: report, hasFailed: found === null };
     },
     mustAnswer: (replies) =>
@@ -212,7 +212,7 @@ function setupJob(work: Work, workspace: string): Dialogue<Solved> {
  * Installs and tests by a recipe. `found` is null if it gives no usable tests.
  * @param isFinal a suite that was too long is started whole only for the recipe that is handed in.
  */
-async function attempt(
+async function runProposal(
   proposal: Proposal,
   { agent, bench, assignment, memory, results }: Work,
   isFinal = false,
@@ -241,13 +241,13 @@ async function attempt(
 }
 
 /** @param isUnseen the agent has not seen the result, and is shown a poor one first. */
-async function judge(
+async function judgeProposal(
   proposal: Proposal,
   work: Work,
   isUnseen = false,
-): Promise<Result<Solved, string>> {
+): Promise<Result<SolvedSetup, string>> {
   const { agent, bench, assignment, memory } = work;
-  const { found, report } = await attempt(proposal, work, true);
+  const { found, report } = await runProposal(proposal, work, true);
   if (found === null) return no(report);
   const shortfall = isUnseen ? shortfallIn(found.findings.counts) : null;
   if (shortfall !== null) {
@@ -304,8 +304,8 @@ function openShell({ agent, bench, assignment, memory }: Work): Shell {
   };
 }
 
-// § Where the results of setup agents are kept. By default that is the journal: each run records the
-// result that it used, so the newest runs of a repository carry it on.
+// The results of setup agents are kept in the journal by default. Each run records the result that
+// it used, so the newest runs of a repository carry it on.
 
 /** The runs of a repository that are read. Older ones cost time, and seldom know more. */
 const runsMax = 40;

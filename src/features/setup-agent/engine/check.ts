@@ -165,7 +165,8 @@ export async function checkRecipe(
   if (problem !== null) return no(problem);
   const { job, trial } = found;
   const suite = { tree: job.tree, folder: bench.project.folder, trial };
-  const retry = async (tree: Tree) => trialOf(trial.test, await probe({ ...job, tree }, bench));
+  const retry = async (tree: Tree) =>
+    trialOf(trial.test, await runFreshJob({ ...job, tree }, bench));
   // A variable such as PYTEST_ADDOPTS can narrow a detected command too.
   const names = Object.keys(found.findings.recipe?.env ?? {});
   const mayNarrow =
@@ -185,16 +186,16 @@ export async function checkRecipe(
   return second.ok ? ok([...leftOut.value, ...second.value]) : second;
 }
 
-async function probe(job: SandboxJob, { sandbox }: Bench) {
+async function runFreshJob(job: SandboxJob, { sandbox }: Bench) {
   return ran(await (sandbox.probe?.(job) ?? sandbox.run(job)));
 }
 
 /** Runs a job in a new folder. @returns also the tracked files that it changed, and new tests. */
-async function probeFiles(job: SandboxJob, bench: Bench) {
+async function runAndListChanges(job: SandboxJob, bench: Bench) {
   const { tree } = job;
   // A workspace has another shell than a test job.
   const command = `sh -c ${shellWord(job.command)}`;
-  const outcome = await probe({ ...job, command, workspace: { name: null } }, bench);
+  const outcome = await runFreshJob({ ...job, command, workspace: { name: null } }, bench);
   const changed = (outcome.files?.changes ?? [])
     .map(({ path }) => path)
     .filter((path) => (tree.has(path) ? !isMarkedGenerated(tree, path) : isTestCode(path, tree)));
@@ -209,7 +210,7 @@ async function checkBuild({ job, trial }: Found, bench: Bench): Promise<string |
   const { build } = trial.test;
   if (build?.source !== setupSource) return null;
   const alone = { ...job, setup: bench.settings.setup, command: build.command };
-  const { changed } = await probeFiles(alone, bench);
+  const { changed } = await runAndListChanges(alone, bench);
   return changed.length === 0 ? null : `its build changes the repository: ${listed(changed)}`;
 }
 
@@ -221,7 +222,10 @@ async function checkFaults({ job, trial }: Found, bench: Bench): Promise<string 
   // A build that fails would end the job, even before a command that tests nothing.
   const command = test.build ? `(${test.build.command}\n)\n${job.command}` : job.command;
   const isNoticed = async (tree: Tree): Promise<boolean> => {
-    const outcome = await probe({ ...job, tree, command, setup: bench.settings.setup }, bench);
+    const outcome = await runFreshJob(
+      { ...job, tree, command, setup: bench.settings.setup },
+      bench,
+    );
     const after = trialOf(test, outcome).counts;
     const isRed = outcome.kind === "limit" || outcome.code !== 0 || after.failed > 0;
     return isRed && after.passed < counts.passed;
@@ -243,7 +247,7 @@ async function checkFaults({ job, trial }: Found, bench: Bench): Promise<string 
 }
 
 async function checkSecondRun({ job, trial }: Found, bench: Bench) {
-  const { outcome, changed } = await probeFiles(job, bench);
+  const { outcome, changed } = await runAndListChanges(job, bench);
   // Tests may write to their own data files.
   const rewritten = changed.filter((path) => languageOf(path) !== null || protectedPath(path));
   if (rewritten.length > 0 && trial.test.source === setupSource) {
@@ -258,16 +262,15 @@ async function checkSecondRun({ job, trial }: Found, bench: Bench) {
   return ok(differing.length > 0 ? [`These tests are flaky: ${listed(differing)}.`] : []);
 }
 
-// § Finds the test files that a setup agent's command does not run, and decides whether it may.
-
 /** Tests that often need what no sandbox has, however many they are. */
-const special = new RegExp(
+const specialTests = new RegExp(
   "(?<![a-z])(?:e2e|end.to.end|integration|acceptance|functional|system|network|online|live|" +
     "browser|cypress|playwright|selenium|gpu|bench|example|fixture)",
   "iu",
 );
 
 /**
+ * Finds the test files that the command does not run, and decides whether it may leave them out.
  * @param retry runs the same command on another tree.
  * @returns a note that names the files which do not run, or why the command is refused.
  */
@@ -292,7 +295,7 @@ async function checkLeftOut(
   }
   // Another language has a suite of its own, which one command need not run.
   const languages = new Set(running.map(supportAt));
-  const due = leftOut.filter((path) => languages.has(supportAt(path)) && !special.test(path));
+  const due = leftOut.filter((path) => languages.has(supportAt(path)) && !specialTests.test(path));
   if (due.length > running.length) {
     const share = `${due.length} of ${due.length + running.length}`;
     return no(`its test command leaves out ${share} test files that should run: ${listed(due)}`);

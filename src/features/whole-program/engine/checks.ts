@@ -1,4 +1,5 @@
-// What is run on the whole program: conformance tests, measurements and the README's examples.
+// What is run on the whole program: conformance tests, measurements and the README's examples; and
+// what the solutions of a unit with a duty are shown and have to fulfil.
 import type { Duty } from "../../../core/brief/brief.ts";
 import { harnessFor } from "../../../core/comparison/harness.ts";
 import type { Observation, Observing, Patch } from "../../../core/election/election.ts";
@@ -10,6 +11,7 @@ import { flaggedField, linesText } from "../../../core/red-flags/flag.ts";
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
 import { once } from "../../../core/test-output/reader.ts";
 import { clipped } from "../../../core/text/clip.ts";
+import { openPrompts } from "../../../core/text/templates.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { Workplace } from "../../../engine/agents/agents.ts";
 import type { Checked, Context, UnitContext } from "../../../engine/agents/assignment.ts";
@@ -38,7 +40,6 @@ import {
   publicSymbols,
   readmeIn,
   readmePath,
-  readmeRules,
 } from "../model/code.ts";
 import {
   dutyOf,
@@ -49,6 +50,8 @@ import {
   suitesWith,
   withHelpers,
 } from "../run/units.ts";
+
+const prompts = openPrompts("src/features/whole-program/engine/checks.yaml");
 
 /**
  * Runs test files together, with their shared helpers. The first edit of a suite is to its test
@@ -155,9 +158,7 @@ export async function observeBranch(
   return { ...observation, survey: { readings, readme, leftovers: await leftoversAt(place) } };
 }
 
-// § What the solutions of a unit with a duty are shown, and have to show in their try.
-
-const onlyAppend = (path: string): string =>
+const onlyAppendRule = (path: string): string =>
   `${path} is the specification. Leave its original text unchanged, and add yours at the end.`;
 
 export async function dutySections(context: UnitContext): Promise<readonly Section[]> {
@@ -171,10 +172,10 @@ export async function dutySections(context: UnitContext): Promise<readonly Secti
     return [
       ["the package's manifest", clipped(manifest ?? "", 2000)],
       ["the README's path in this repository", path === readmePath ? "" : path],
-      ["what must stay", run.spec?.paths.includes(path) ? onlyAppend(path) : ""],
+      ["what must stay", run.spec?.paths.includes(path) ? onlyAppendRule(path) : ""],
       [
         "how examples are checked",
-        setup ? `${readmeRules} Use this import path: ${publicImport(run.plan, setup)}` : "",
+        setup ? prompts("readmeRules", { importPath: publicImport(run.plan, setup) }) : "",
       ],
       ["public interface", await read(tree, (sources) => declarationsText(entryOf(run), sources))],
       ["test command", shownTestCommand(run)],
@@ -198,10 +199,7 @@ export async function dutySections(context: UnitContext): Promise<readonly Secti
 /** What the ballots on a README need not work out. */
 export const checkedSection = ({ run, unit }: UnitContext): Section => [
   "already checked",
-  dutyOf(run, unit)?.kind === "readme" && runsScripts(run)
-    ? "In every version, the new examples ran: their import paths are right, and they gave the " +
-      "stated results. Commands, data and prose were not checked."
-    : "",
+  dutyOf(run, unit)?.kind === "readme" && runsScripts(run) ? prompts("readmeChecked") : "",
 ];
 
 /** The line of a test file that shares most with a case's title, and the lines that it wraps to. */
@@ -225,7 +223,9 @@ export async function tryDuty(usual: Checked, context: UnitContext): Promise<Che
   const { answer } = usual;
   const duty = dutyOf(context.run, context.unit);
   if (!duty || answer.kind !== "code") return usual;
-  const problem = (await unmet(duty, answer, context)) || (await failing(duty, answer, context));
+  const problem =
+    (await findUnmetDuty(duty, answer, context)) ||
+    (await findConformanceFailures(duty, answer, context));
   if (problem) return failed({ ...spoiled("check", problem), draft: answer.diff }, problem);
   const isExcused = answer.flags.includes("api-broken") && (await isInternal(answer, context));
   const judged = isExcused ? onlyWarned(answer, "api-broken", context) : answer;
@@ -239,7 +239,7 @@ export async function tryDuty(usual: Checked, context: UnitContext): Promise<Che
   );
 }
 
-/** A refactoring and the tests that follow it, which are tried and elected as one. */
+/** A refactoring and the tests that it adapts, which are tried and elected as one. */
 export const joinPatches = (code: Patch, tests: Patch): Patch => ({
   ...code,
   key: digest(code.key + tests.key),
@@ -275,7 +275,8 @@ async function isInternal({ edits }: Patch, context: UnitContext) {
   return (await declared(tree)).every((one) => after.includes(one));
 }
 
-async function unmet(duty: Duty, patch: Patch, context: UnitContext): Promise<string> {
+/** Why a patch does not fulfil its unit's duty; empty if it does. */
+async function findUnmetDuty(duty: Duty, patch: Patch, context: UnitContext): Promise<string> {
   if (duty.kind === "refactoring") {
     const rule = "Keep every public export, and change no file that existed before this run.";
     return (await isInternal(patch, context)) ? "" : rule;
@@ -287,7 +288,7 @@ async function unmet(duty: Duty, patch: Patch, context: UnitContext): Promise<st
     const { path } = readmeIn(tree);
     if (edits.some((edit) => edit.path !== path)) return `Change only ${path}.`;
     const kept = run.spec?.paths.includes(path) ? readmeIn(base).text.trimEnd() : "";
-    if (!readmeIn(after.tree).text.startsWith(kept)) return onlyAppend(path);
+    if (!readmeIn(after.tree).text.startsWith(kept)) return onlyAppendRule(path);
     return (await readmeProblems(after)).join("\n");
   }
   if (duty.kind === "cleanup") {
@@ -306,7 +307,11 @@ async function unmet(duty: Duty, patch: Patch, context: UnitContext): Promise<st
 }
 
 /** The conformance tests that the patch has to fix and does not, or that it breaks. */
-async function failing(duty: Duty, { edits }: Patch, context: UnitContext): Promise<string> {
+async function findConformanceFailures(
+  duty: Duty,
+  { edits }: Patch,
+  context: UnitContext,
+): Promise<string> {
   const { run, unit } = context;
   if (duty.kind === "readme" || !run.whole) return "";
   // What the units before this one have fixed must stay fixed, although the round saw it fail.

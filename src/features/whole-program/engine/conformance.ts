@@ -1,5 +1,5 @@
-// The jobs of the conformance unit. Authors of tests and measurements never see the implementation:
-// not in their prompt, their look-ups or their feedback.
+// The assignments of the conformance unit. Authors of tests and measurements never see the
+// implementation: not in their prompt, their look-ups or their feedback.
 import { codePathsOf, type Unit } from "../../../core/brief/brief.ts";
 import { readBrief } from "../../../core/brief/read.ts";
 import { signatures } from "../../../core/context/excerpts.ts";
@@ -56,28 +56,28 @@ import { entryHarness, measureWith, onlyWarned, runSuites } from "./checks.ts";
 
 /** Null for a measurement in a language without scripts. */
 export async function conformanceJob(task: Task, context: UnitContext): Promise<Job | null> {
-  if (task.role === "brief") return structureJob(task, context);
+  if (task.role === "brief") return structureAssignment(task, context);
   const { run, tree, read } = context;
   const offered = await read(tree, (sources) => interfaceText(entryOf(run), sources));
   const general: Section[] = [
     ...issueSections(run),
     ["public interface", clipped(offered, 10_000)],
   ];
-  if (task.role === "script") return measureJob(task, general, context);
+  if (task.role === "script") return measureAssignment(task, general, context);
   const batch = testBatches(run)[task.round] ?? [];
   const sections: Section[] = [
     ...general,
     ["all sections, to look up as in READ §2.1", outlineText(run.spec?.sections ?? [], 6000)],
     ["specification", sectionsText(batch)],
   ];
-  if (task.role === "review") return ballotJob(task, sections, context);
+  if (task.role === "review") return ballotAssignment(task, sections, context);
   assert(task.role === "tests" || task.role === "amend", `${task.role} in a conformance unit`);
   const ids = batch.flatMap(requirementsIn).map(({ id, says }) => `${id} ${says}`);
-  return authorJob(task, [...sections, ["requirements", ids.join("\n")]], context);
+  return authorAssignment(task, [...sections, ["requirements", ids.join("\n")]], context);
 }
 
 /** The documents of the specification and the author's own file. */
-const visible = (tree: Tree, { run }: UnitContext, own?: string): Tree =>
+const visibleFiles = (tree: Tree, { run }: UnitContext, own?: string): Tree =>
   new Map([...tree].filter(([path]) => path === own || run.spec?.paths.includes(path)));
 
 /** A new path beside an existing test file, and the lines by which that one loads its framework. */
@@ -156,7 +156,7 @@ function askTests(batch: number, leads: boolean, context: UnitContext): Job["ask
   };
 }
 
-function askAmendment({ suite, wrong }: TaskOf<"amend">, context: UnitContext): Job["asked"] {
+function askCorrection({ suite, wrong }: TaskOf<"amend">, context: UnitContext): Job["asked"] {
   const rejected = wrong.map(
     (one) => `- ${"name" in one ? one.name : ""}\n  ${withoutSource(one.why, context.tree)}`,
   );
@@ -171,7 +171,7 @@ function askAmendment({ suite, wrong }: TaskOf<"amend">, context: UnitContext): 
   };
 }
 
-function authorJob(
+function authorAssignment(
   task: TaskOf<"tests" | "amend">,
   shown: readonly Section[],
   context: UnitContext,
@@ -190,14 +190,14 @@ function authorJob(
   });
   const leads = task.role === "tests" && task.round === 0 && hasLeadAuthor(run);
   const { sections, ...question } =
-    task.role === "amend" ? askAmendment(task, context) : askTests(task.round, leads, context);
+    task.role === "amend" ? askCorrection(task, context) : askTests(task.round, leads, context);
   return {
     task,
     asked: { ...question, sections: [...shown, ...sections] },
     effort: 2 / 3,
     readsOnly: true,
     memory: patches.memory,
-    tree: () => visible(patches.tree(), context, path),
+    tree: () => visibleFiles(patches.tree(), context, path),
     check(reply) {
       const edits = readEdits(reply.body, tree);
       const paths = new Set(edits.ok ? edits.value.map((edit) => edit.path) : []);
@@ -214,42 +214,43 @@ async function tryFile(
   task: TaskOf<"tests" | "amend">,
   context: UnitContext,
 ): Promise<Checked> {
-  const ran = await runSuites(context, [patch]);
-  const red = ran.failed.length > 0;
+  const result = await runSuites(context, [patch]);
+  const red = result.failed.length > 0;
   const answer = {
     kind: "tests",
     ...onlyWarned(patch, "large", context),
     red,
-    cases: ran.passed,
+    cases: result.passed,
   } as const;
-  const refused = (problem: string) => failed(spoiled("check", problem), problem);
-  const errors = (some: typeof ran.failed) =>
+  const refuse = (problem: string) => failed(spoiled("check", problem), problem);
+  const errors = (some: typeof result.failed) =>
     withoutSource(failuresText(some.slice(0, 4)), context.tree);
   if (task.role === "amend") {
-    if (ran.broken !== null) return refused(errors(ran.failed));
+    if (result.broken !== null) return refuse(errors(result.failed));
     const wrong = task.wrong.flatMap((one) => ("name" in one ? [one.name] : []));
     const before = await runSuites(context, [task.suite]);
     const upheld = before.failed.map(({ name }) => name).filter((name) => !wrong.includes(name));
-    const now = ran.failed.map(({ name }) => name);
+    const now = result.failed.map(({ name }) => name);
     const lost = upheld.filter((name) => !now.includes(name));
-    if (lost.length > 0) return refused(`These cases must stay as they were: ${listed(lost)}`);
-    if (ran.passed.length < before.passed.length) return refused("Cases that were right are gone.");
+    if (lost.length > 0) return refuse(`These cases must stay as they were: ${listed(lost)}`);
+    if (result.passed.length < before.passed.length)
+      return refuse("Cases that were right are gone.");
     const left = now.filter((name) => !upheld.includes(name));
-    return left.length > 0 ? refused(`Remove these cases: ${listed(left)}`) : { answer };
+    return left.length > 0 ? refuse(`Remove these cases: ${listed(left)}`) : { answer };
   }
   // A run that hits a limit may have found an endless loop: ballots decide.
-  if (ran.broken !== null)
-    return /in time|limit/u.test(ran.broken) ? { answer } : refused(errors(ran.failed));
-  if (ran.fresh.length === 0) return refused("The test command runs no case of the file.");
-  if (ran.passed.length === 0) {
-    return failed(answer, `Every case fails:\n${errors(ran.failed)}`, "If the tests are right");
+  if (result.broken !== null)
+    return /in time|limit/u.test(result.broken) ? { answer } : refuse(errors(result.failed));
+  if (result.fresh.length === 0) return refuse("The test command runs no case of the file.");
+  if (result.passed.length === 0) {
+    return failed(answer, `Every case fails:\n${errors(result.failed)}`, "If the tests are right");
   }
   if (answer.flags.length === 0) return { answer };
   const problem = `A person would have to approve these red flags: ${answer.flags.join(", ")}`;
   return failed(answer, problem, "If they cannot be avoided");
 }
 
-async function ballotJob(
+async function ballotAssignment(
   task: TaskOf<"review">,
   shown: readonly Section[],
   context: UnitContext,
@@ -291,7 +292,7 @@ async function ballotJob(
   };
 }
 
-function measureJob(
+function measureAssignment(
   task: TaskOf<"script">,
   shown: readonly Section[],
   context: UnitContext,
@@ -307,7 +308,7 @@ function measureJob(
     },
     effort: 1 / 2,
     readsOnly: true,
-    tree: () => visible(context.tree, context),
+    tree: () => visibleFiles(context.tree, context),
     async check({ body }) {
       const text = fencedIn(body);
       if (text === null) return malformed("The reply holds no complete fenced block.");
@@ -321,10 +322,11 @@ function measureJob(
   };
 }
 
-// § The job of the agent who reads the finished program as its future maintainer, and plans the
-// refactorings that its authors could not make because they worked apart.
-
-function structureJob(task: TaskOf<"brief">, context: UnitContext): Job {
+/**
+ * An agent reads the finished program as its future maintainer, and plans the refactorings that its
+ * authors could not make because they worked apart.
+ */
+function structureAssignment(task: TaskOf<"brief">, context: UnitContext): Job {
   const { run, tree, base = tree } = context;
   const written = sourcePaths(tree)
     .filter((path) => !base.has(path))

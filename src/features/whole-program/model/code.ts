@@ -1,4 +1,5 @@
-// A program's public interface, and text without the implementation behind it.
+// What is read from a finished program's files: its public interface, its repeated helpers and dead
+// code, and the examples of its README.
 import { docLine } from "../../../core/context/excerpts.ts";
 import { seenAt, stemOf, type Place, type Seen, type Sources } from "../../../core/context/file.ts";
 import { using } from "../../../core/context/index.ts";
@@ -87,7 +88,7 @@ export function withoutSource(output: string, tree: Tree): string {
     .join("\n");
 }
 
-// § Repeated helpers and dead code in what a run wrote, found by syntax and references alone.
+// Repeated helpers and dead code in what a run wrote are found by syntax and references alone.
 
 /** Shorter bodies are equal by chance. */
 const bodyCharsMin = 20;
@@ -116,7 +117,7 @@ export function leftoversIn(
     .filter(([key, same]) => key !== null && same.length > 1)
     .filter(([, same]) => same.some((one) => !offered.has(refOf(one))))
     .map(([, same]): Leftover => ({ kind: "repeated", refs: same.map(refOf) }));
-  return [...repeated, ...internal.flatMap((one) => unused(one, sources))];
+  return [...repeated, ...internal.flatMap((one) => findUnused(one, sources))];
 }
 
 const refOf = ({ seen, symbol }: Place): string => `${seen.path}#${symbol.name}`;
@@ -139,7 +140,7 @@ function keyOf({ seen, symbol }: Place, { tree, syntax }: Sources): string | nul
   return form.replaceAll(JSON.stringify(symbol.name), "self");
 }
 
-function unused(place: Place, sources: Sources): readonly Leftover[] {
+function findUnused(place: Place, sources: Sources): readonly Leftover[] {
   const { seen, symbol } = place;
   // A decorator may register what it decorates.
   const isDecorated = /^[ \t]*@/mu.test(seen.text.slice(symbol.start, symbol.end));
@@ -169,7 +170,7 @@ export const leftoverText = ({ kind, refs }: Leftover): string =>
 /** What only tests use stays, because removing a test needs a person. */
 export const isRemovable = ({ kind }: Leftover): boolean => kind !== "tested";
 
-// § The examples of a README: code blocks in which calls state their results.
+// The examples of a README are code blocks in which calls state their results.
 
 export const readmePath = "README.md";
 
@@ -217,10 +218,3 @@ export function isStated(result: string, expected: string): boolean {
   const [got, said] = [plain(result), plain(expected)];
   return got === said || (said.startsWith("throws") && got.startsWith(said));
 }
-
-export const readmeRules =
-  "Every code block is run by itself, unless it is marked sh, text or json; mark lists of " +
-  "signatures as text. A block has its imports and definitions first, then expressions, each on " +
-  'one unindented line with its full result as a literal in a comment: `f("a") // => ["a", 1]` ' +
-  'or `f("") // => throws NameOfError` (`# =>` where comments start so). Print nothing. The ' +
-  "results are checked. Where you send the whole file, fence it with four backticks.";

@@ -37,7 +37,7 @@ export interface Round {
   /** The test was wrong, and was corrected or removed. */
   readonly rejected: readonly JudgedCase[];
   readonly survey: Survey;
-  /** What the reviewer of the program's structure planned, in the first round. */
+  /** Planned in the first round by the agent who reads the program's structure. */
   readonly refactorings: readonly Unit[];
   /** Why a batch could not be finished. */
   readonly stuck: readonly string[];
@@ -68,7 +68,7 @@ export function decideRound(election: Election, terms: RoundTerms): Open | Block
   const batches = Array.from({ length: terms.batches }, (_, n) => batchOf(election, n, terms));
   const surveyed = surveyOf(election, terms);
   if (surveyed.kind === "blocked") return surveyed;
-  // The reviewer of the structure takes longest, so it is asked first.
+  // The agent who plans refactorings takes longest, so it is asked first.
   const pending = [surveyed, ...batches].filter((one) => one.kind === "open");
   if (pending.length > 0 || surveyed.kind === "open") {
     const tasks = pending.flatMap((one) => one.tasks);
@@ -144,12 +144,12 @@ function batchOf(election: Election, batch: number, terms: RoundTerms): Open | B
 }
 
 function surveyOf(election: Election, { measures, last, reviewsStructure }: RoundTerms) {
-  const reviews = Number(reviewsStructure && !last);
-  const reviewer = collect(election, "brief", { role: "brief", faults: [] }, 0, reviews);
+  const planners = Number(reviewsStructure && !last);
+  const planner = collect(election, "brief", { role: "brief", faults: [] }, 0, planners);
   const authors = Array.from({ length: last ? 0 : measures }, (_, n) =>
     collect(election, "script", { role: "script", versions: [] }, n, 1),
   );
-  const tasks = [reviewer, ...authors].flatMap((one) => one.tasks);
+  const tasks = [planner, ...authors].flatMap((one) => one.tasks);
   if (tasks.length > 0) return open(tasks);
   const scripts = last?.scripts ?? authors.map(({ answers }) => answers[0]?.text ?? "");
   const version = branchVersion("survey");
@@ -157,7 +157,7 @@ function surveyOf(election: Election, { measures, last, reviewsStructure }: Roun
   if (!observed) return open([], [{ version, scripts, suites: [] }]);
   const { survey } = observed;
   if (!survey) return blocked("the checks of the whole program gave no result");
-  const refactorings = reviewer.answers.flatMap(({ brief }) =>
+  const refactorings = planner.answers.flatMap(({ brief }) =>
     brief.kind === "change" ? brief.units : [],
   );
   return { kind: "surveyed", scripts, survey, refactorings } as const;

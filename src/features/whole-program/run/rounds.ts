@@ -23,11 +23,11 @@ const roundsMax = 3;
 export function advanced(run: Run, i: number): Run {
   const [duty, phase] = [run.plan.units[i]?.duty, run.units[i]?.phase];
   if (!duty || !phase) return run;
-  if (duty.kind === "cleanup" && phase.kind === "blocked") return skipped(run, i, phase.cause);
+  if (duty.kind === "cleanup" && phase.kind === "blocked") return skipUnit(run, i, phase.cause);
   if (phase.kind !== "voting") return run;
-  if (isFixed(duty, phase.election)) return skipped(run, i, "another unit fixed its failures");
+  if (isFixed(duty, phase.election)) return skipUnit(run, i, "another unit fixed its failures");
   const round = duty.kind === "conformance" ? roundOf(run, phase.election) : null;
-  return round?.kind === "round" ? concluded(run, i, round) : run;
+  return round?.kind === "round" ? concludeRound(run, i, round) : run;
 }
 
 /** The program is right without a refactoring, so whatever blocks one only ends it. */
@@ -35,11 +35,11 @@ export function skipBlockedRefactorings(run: Run): Run {
   if (!run.whole || run.phase.kind !== "units") return run;
   return run.active.reduce((now, i) => {
     const phase = now.plan.units[i]?.duty?.kind === "refactoring" ? now.units[i]?.phase : undefined;
-    return phase?.kind === "blocked" ? skipped(now, i, phase.cause) : now;
+    return phase?.kind === "blocked" ? skipUnit(now, i, phase.cause) : now;
   }, run);
 }
 
-function concluded(before: Run, i: number, last: Round): Run {
+function concludeRound(before: Run, i: number, last: Round): Run {
   const { roundsLeft = roundsMax, upheld = [], rejected = [] } = before.whole ?? {};
   const whole = {
     last,
@@ -50,7 +50,7 @@ function concluded(before: Run, i: number, last: Round): Run {
   const leaving = (left: number): Run => ({ ...before, whole: { ...whole, roundsLeft: left } });
   const run = leaving(roundsLeft);
   const added = roundsLeft > 0 ? followUps(run, last) : [];
-  if (added.length > 0) return waitingFor(leaving(roundsLeft - 1), i, added);
+  if (added.length > 0) return waitForUnits(leaving(roundsLeft - 1), i, added);
   const phase = phaseAfter(last);
   const after = phase.kind === "blocked" ? leaving(Math.max(1, roundsLeft)) : run;
   return withUnitRevised(after, i, (state) => ({ ...state, phase }));
@@ -94,7 +94,7 @@ function phaseAfter({ upheld, stuck, suites }: Round): UnitPhase {
 }
 
 /** It also waits for the README, whose examples the added units may outdate. */
-function waitingFor(run: Run, i: number, added: readonly Unit[]): Run {
+function waitForUnits(run: Run, i: number, added: readonly Unit[]): Run {
   const [unit, state] = [run.plan.units[i], run.units[i]];
   if (!unit || !state) return run;
   const active = run.active.filter((j) => j !== i);
@@ -111,7 +111,7 @@ function waitingFor(run: Run, i: number, added: readonly Unit[]): Run {
 }
 
 /** The unit ends without a change. The next round finds whatever it left undone. */
-function skipped(run: Run, i: number, because: string): Run {
+function skipUnit(run: Run, i: number, because: string): Run {
   const { head } = run.branch;
   if (head === null) return run;
   const after = withUnitRevised(run, i, ({ pull, ...state }) => ({
