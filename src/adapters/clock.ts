@@ -1,20 +1,20 @@
-// The machine's clock behind the Clock port; only the entries hand it out.
+// The machine's clock behind the Clock port. Only the program's entry points hand it out.
 import type { Clock } from "../engine/ports.ts";
 import type { Turns } from "../engine/tree/indexes.ts";
 
 const timerMsMax = 2 ** 31 - 1;
 
-/** Resolves after everything else that waits had its turn. */
+/** Resolves after everything else that is waiting has run. */
 export const breathe = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-/** Others wait for their turn no longer than this, and one piece of work. */
-const turnMs = 20;
+/** Other work waits no longer than this, plus one piece of work. */
+const timeSliceMs = 20;
 
-/** Turns by the clock: due when the last one was passed on long enough ago. */
+/** Time slices by the clock: one is over once it has lasted `timeSliceMs`. */
 export function machineTurns(): Turns {
   let since = performance.now();
   return {
-    due: () => performance.now() - since > turnMs,
+    due: () => performance.now() - since > timeSliceMs,
     async pass() {
       await breathe();
       since = performance.now();
@@ -22,7 +22,7 @@ export function machineTurns(): Turns {
   };
 }
 
-/** Waits run by the monotonic clock: one that is set meanwhile makes none longer or shorter. */
+/** Waits use the monotonic clock, so setting the system's time makes none longer or shorter. */
 export const machineClock: Clock = {
   now: () => Date.now(),
   at(when, wake) {

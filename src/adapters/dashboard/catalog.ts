@@ -1,5 +1,6 @@
 // What is known of all runs: a summary of each open one, and the daily sums of every one. Runs are
 // read only when somebody who may see them is looking, one at a time and in the background.
+import { LRUCache } from "lru-cache";
 import type { Instant } from "../../core/kernel.ts";
 import { asks, headline } from "../../core/report/headline.ts";
 import { flat } from "../../core/report/markdown.ts";
@@ -15,9 +16,9 @@ import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { runPercentile } from "../../features/risk/report.ts";
 import { makeFold, type Fold, type Folded, type ModelDay, type Usage } from "./fold.ts";
-import { maySee, Recent, shared, type Viewer } from "./viewer.ts";
+import { maySee, shared, type Viewer } from "./viewer.ts";
 
-interface Entry {
+interface CatalogEntry {
   readonly version: Version;
   readonly readAt: Instant;
   readonly repository: number;
@@ -28,11 +29,11 @@ interface Entry {
   readonly summary: Summary | null;
 }
 
-/** Holds nothing of a repository that its viewer may not see. */
+/** What one viewer sees of all runs. It holds nothing of a repository that they may not see. */
 export interface View {
   /** Newest first. */
   readonly heads: readonly Head[];
-  readonly entries: readonly Entry[];
+  readonly entries: readonly CatalogEntry[];
   /** The open runs that have been read. */
   readonly open: readonly Summary[];
   /** How many runs have not been read yet. */
@@ -56,9 +57,9 @@ export function makeCatalog(
   clock: Clock,
   stopped: AbortSignal,
 ): (viewer: Viewer) => Promise<View> {
-  const entries = new Map<RunId, Entry>();
+  const entries = new Map<RunId, CatalogEntry>();
   const names = new Map<number, { name: string; at: Instant }>();
-  const ended = new Recent<RunId, { version: Version; summary: Summary }>(kept.ended);
+  const ended = new LRUCache<RunId, { version: Version; summary: Summary }>({ max: kept.ended });
   const lists = makeFold(archive, kept.folds, (head) => !head.ended);
   const pages = makeFold(archive, kept.pages, () => true);
   const listHeads = shared(clock, async () => {
@@ -104,7 +105,7 @@ export function makeCatalog(
       unread: heads.length - own.length,
       nameOf: (repository) => names.get(repository)?.name ?? `repository ${repository}`,
       async summary(head) {
-        const last = ended.get(head.run);
+        const last = ended.peek(head.run);
         if (head.ended)
           return last && last.version >= head.version ? last.summary : await read(head);
         return entries.get(head.run)?.summary ?? (await read(head));
@@ -141,8 +142,7 @@ function makeReader(clock: Clock, read: (head: Head) => Promise<unknown>) {
   };
 }
 
-// § The little that lists need to know of a run. Its texts are cut short, and still untrusted.
-
+/** The little that lists need to know of a run. Its texts are cut short, and still untrusted. */
 export interface Summary {
   readonly id: RunId;
   readonly repository: RepositoryRef | null;

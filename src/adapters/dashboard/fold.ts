@@ -1,5 +1,7 @@
-// Folds a run for the pages, from where the last fold ended, and lets other work run in between.
+// Folds a run's events into what the pages show: its state, its elections and its usage. A fold
+// continues where the last one ended, and lets other work run in between.
 import { setImmediate } from "node:timers/promises";
+import { LRUCache } from "lru-cache";
 import { emptyElection, recorded, type Election } from "../../core/election/election.ts";
 import type { Instant } from "../../core/kernel.ts";
 import { score } from "../../core/report/numbers.ts";
@@ -13,7 +15,6 @@ import type { TransitionContext, UnitPhase } from "../../core/run/unit/state.ts"
 import type { Archive, Head } from "../../engine/journal/archive.ts";
 import { OutsideError, type Version } from "../../engine/ports.ts";
 import { dayOf } from "../../engine/stores.ts";
-import { Recent } from "./viewer.ts";
 
 /** What one model did for a run on one day. */
 export interface ModelDay {
@@ -43,10 +44,10 @@ export interface Folded {
 /** Rejects with OutsideError. @param focus the id of an election whose record is wanted. */
 export type Fold = (head: Head, focus?: string) => Promise<Folded>;
 
-const turnMs = 5;
-const idle = { samples: 0, spoiled: 0, failures: 0, answeredAt: 0, failedAt: 0 };
+const timeSliceMs = 5;
+const noModelCalls = { samples: 0, spoiled: 0, failures: 0, answeredAt: 0, failedAt: 0 };
 
-const blank = (): Folded => ({
+const emptyFold = (): Folded => ({
   run: null,
   version: 0,
   isDamaged: false,
@@ -58,11 +59,11 @@ const blank = (): Folded => ({
 
 /** @param keptMax how many folds stay in memory, of the runs that `keeps` accepts. */
 export function makeFold(archive: Archive, keptMax: number, keeps: (head: Head) => boolean) {
-  const kept = new Recent<string, Promise<Folded>>(keptMax);
+  const kept = new LRUCache<string, Promise<Folded>>({ max: keptMax });
   const fold: Fold = (head, focus = "") => {
     const key = `${head.run} ${focus}`;
-    const before = kept.get(key)?.catch(blank) ?? Promise.resolve(blank());
-    const after = before.then((folded) => advance(archive, head, folded, focus));
+    const before = kept.peek(key)?.catch(emptyFold) ?? Promise.resolve(emptyFold());
+    const after = before.then((folded) => foldNewEvents(archive, head, folded, focus));
     if (keeps(head)) kept.set(key, after);
     else kept.delete(key);
     return after;
@@ -70,15 +71,15 @@ export function makeFold(archive: Archive, keptMax: number, keeps: (head: Head) 
   return { fold, holds: (run: RunId): boolean => kept.has(`${run} `) };
 }
 
-async function advance(archive: Archive, head: Head, folded: Folded, focus: string) {
+async function foldNewEvents(archive: Archive, head: Head, folded: Folded, focus: string) {
   if (folded.isDamaged || folded.version >= head.version) return folded;
   try {
     const events = await archive.events(head.run, folded.version);
     let since = -Infinity;
     for (const event of events) {
-      if (performance.now() - since > turnMs)
+      if (performance.now() - since > timeSliceMs)
         since = await setImmediate().then(() => performance.now());
-      enter(folded, event, focus);
+      applyEvent(folded, event, focus);
     }
   } catch (error) {
     // One record that is no JSON must not take the pages of all other runs with it.
@@ -88,7 +89,7 @@ async function advance(archive: Archive, head: Head, folded: Folded, focus: stri
   return folded;
 }
 
-function enter(folded: Folded, event: Stored, focus: string): void {
+function applyEvent(folded: Folded, event: Stored, focus: string): void {
   const before = folded.run;
   const after = evolve(before, event);
   folded.run = after;
@@ -111,7 +112,7 @@ function noteModel(models: Folded["models"], event: Stored, { started }: Run): v
   if (name === undefined) return;
   const day = dayOf(event.at);
   const key = `${day} ${name}`;
-  const one = models.get(key) ?? { name, day, ...idle };
+  const one = models.get(key) ?? { name, day, ...noModelCalls };
   models.set(key, one);
   if (event.kind === "faltered") {
     one.failures += 1;
@@ -123,7 +124,7 @@ function noteModel(models: Folded["models"], event: Stored, { started }: Run): v
   }
 }
 
-// § A run's elections, as a fold of its events. The run itself forgets each one when it is decided.
+// Elections are collected from the events, because the run forgets each one when it is decided.
 
 export interface Poll {
   /** `brief-1` or `u3-2`, with the attempt; `u3-2-brief` for a unit's new brief. */
@@ -143,7 +144,7 @@ export interface Poll {
 
 export type Polls = Map<string, Poll>;
 
-const unpaused = (phase: UnitPhase | undefined): UnitPhase | undefined =>
+const phaseBeforePause = (phase: UnitPhase | undefined): UnitPhase | undefined =>
   phase?.kind === "blocked" && phase.paused ? phase.paused.phase : phase;
 
 export function isOpen(run: Run, { unit, attempt, of }: Poll): boolean {
@@ -154,7 +155,7 @@ export function isOpen(run: Run, { unit, attempt, of }: Poll): boolean {
   }
   const state = run.units[run.plan.units.findIndex(({ id }) => id === unit)];
   const kind = of === "brief" ? "briefing" : "voting";
-  return state?.attempt === attempt && unpaused(state.phase)?.kind === kind;
+  return state?.attempt === attempt && phaseBeforePause(state.phase)?.kind === kind;
 }
 
 interface Step {
@@ -176,7 +177,7 @@ function notePoll(polls: Polls, { before, event, after, used }: Step, focus: str
   const isRebrief =
     event.kind === "answered"
       ? ["brief", "approval"].includes(event.sample.role)
-      : event.kind === "called" && unpaused(state?.phase)?.kind === "briefing";
+      : event.kind === "called" && phaseBeforePause(state?.phase)?.kind === "briefing";
   const of = unit === null || isRebrief ? "brief" : "code";
   const id = `${unit ?? "brief"}-${attempt}${unit !== null && isRebrief ? "-brief" : ""}`;
   const blank = { samples: 0, spoiled: 0, usage: noUsage, result: null };
@@ -192,7 +193,7 @@ function notePoll(polls: Polls, { before, event, after, used }: Step, focus: str
   if (id !== focus) return;
   const entry = event.kind === "answered" ? event.sample : event.observation;
   // After a person's choice, an election begins with the solutions of the one that asked.
-  const phase = isOpen(before, poll) ? unpaused(state?.phase) : undefined;
+  const phase = isOpen(before, poll) ? phaseBeforePause(state?.phase) : undefined;
   const start = phase?.kind === "voting" ? phase.election : emptyElection;
   poll.record = {
     election: recorded(poll.record?.election ?? start, entry),
@@ -217,8 +218,7 @@ function resultOf(poll: Poll, run: Run, index: number | null): Poll["result"] {
   return { isElected: true, words: won ? `elected ${score(won)}` : "finished" };
 }
 
-// § What model calls took: of a day, a run or an election. Child runs have their own journals.
-
+/** What model calls took: of a day, a run or an election. Child runs have their own journals. */
 export interface Usage {
   /** Millionths of a dollar. */
   readonly microUsd: number;

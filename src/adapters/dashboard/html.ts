@@ -1,4 +1,5 @@
 // HTML that is escaped by construction: only the literal parts of a template become markup.
+import { packageText } from "../../core/package-files.ts";
 
 /** A class, so that no parsed data can pass for markup. */
 class Html {
@@ -29,6 +30,9 @@ function markupOf(value: Value): string {
 /** Values are safe as content and in quoted attributes. An address must come from our own code. */
 export const markup = (parts: TemplateStringsArray, ...values: readonly Value[]): Html =>
   new Html(String.raw({ raw: parts }, ...values.map(markupOf)));
+
+/** A style sheet or script of this package, unescaped. The path must come from our own code. */
+export const markupFile = (path: string): Html => new Html(packageText(path));
 
 export const joined = (values: readonly Value[], separator = ""): Html =>
   new Html(values.map(markupOf).join(markupOf(separator)));

@@ -33,15 +33,15 @@ export function loopbackSite(token: string, pages: Pages, now: () => Instant): S
     if (isForm) {
       const given = new URLSearchParams(body).get("token")?.trim() ?? "";
       // Hashes are compared, so that the time taken reveals nothing.
-      if (hash("sha256", given) !== hash("sha256", token)) return form(true);
+      if (hash("sha256", given) !== hash("sha256", token)) return signInForm(true);
       return redirect(isInside ? url.pathname + url.search : base, session.set(true));
     }
-    if (!isInside || session.read(cookie) === null) return form(false);
+    if (!isInside || session.read(cookie) === null) return signInForm(false);
     return await pages({ viewer, base, path, query: url.searchParams });
   };
 }
 
-const form = (isWrong: boolean): Reply =>
+const signInForm = (isWrong: boolean): Reply =>
   notice(
     401,
     "Sign in",

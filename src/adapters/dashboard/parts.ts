@@ -127,7 +127,7 @@ export function paged<T>(all: readonly T[], query: URLSearchParams, size = 50, n
   return { items: all.slice((at - 1) * size, at * size), pager: last > 1 && pager };
 }
 
-// § How a run appears wherever it is named: its links, its state, and what it asks of people.
+// How a run appears wherever it is named: its links, its state, and what it asks of people.
 
 const tones: Readonly<Record<Summary["state"], Tone>> = {
   working: "busy",

@@ -1,12 +1,13 @@
 // The dashboard on the App's public port, for people who sign in through GitHub.
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from "node:crypto";
+import { LRUCache } from "lru-cache";
 import { z } from "zod";
 import type { Instant } from "../../core/kernel.ts";
 import type { Access, SignIn } from "../../engine/dashboard-ports.ts";
 import { notice, redirect, refused } from "./frame.ts";
 import { markup } from "./html.ts";
 import { callbackPath, dashboardPath, type Reply, type Site, type Visit } from "./http.ts";
-import { Recent, type Pages } from "./viewer.ts";
+import type { Pages } from "./viewer.ts";
 
 interface PublicParts {
   /** The dashboard's public address. Links and redirects never come from a request's headers. */
@@ -30,7 +31,7 @@ export function publicSite(parts: PublicParts): Site {
   const session = makeCookie({ ...terms, name: "quorum", shape: z.string(), lifeMs: sessionMs });
   const shape = z.object({ state: z.string(), page: z.string() });
   const attempt = makeCookie({ ...terms, name: "quorum-sign-in", shape, lifeMs: 600_000 });
-  const checks = makeChecks(parts);
+  const checks = makeAccessChecks(parts);
 
   const invitation = (status: number, text: string, page = ""): Reply =>
     notice(
@@ -79,11 +80,13 @@ export function publicSite(parts: PublicParts): Site {
 }
 
 /** Asks GitHub again every few minutes. If that fails, the old answer is not used. */
-function makeChecks({ signIn, now }: PublicParts) {
-  const known = new Recent<string, { until: Instant; access: Promise<Access | null> }>(peopleMax);
+function makeAccessChecks({ signIn, now }: PublicParts) {
+  const known = new LRUCache<string, { until: Instant; access: Promise<Access | null> }>({
+    max: peopleMax,
+  });
   return {
     access(token: string): Promise<Access | null> {
-      const last = known.get(token);
+      const last = known.peek(token);
       if (last && last.until > now()) return last.access;
       const check = { until: now() + recheckMs, access: signIn.access(token) };
       check.access.catch(() => (check.until = now() + 10_000));
@@ -98,7 +101,7 @@ function makeChecks({ signIn, now }: PublicParts) {
   };
 }
 
-// § Encrypted cookies with an expiry. Every process that has the secret can read them.
+// Encrypted cookies with an expiry. Every process that has the secret can read them.
 
 interface CookieTerms<T> {
   readonly name: string;
@@ -129,7 +132,7 @@ export function makeCookie<T>(terms: CookieTerms<T>): Cookie<T> {
     `${name}=${value}; Path=${path}; Max-Age=${Math.floor(ms / 1000)}; HttpOnly; SameSite=Lax` +
     (isSecure ? "; Secure" : "");
 
-  const decrypted = (text: string): T | null => {
+  const decrypt = (text: string): T | null => {
     const bytes = Buffer.from(text, "base64url");
     try {
       const iv = bytes.subarray(0, ivBytes);
@@ -154,7 +157,7 @@ export function makeCookie<T>(terms: CookieTerms<T>): Cookie<T> {
     },
     read(header) {
       const pair = header.split("; ").find((one) => one.startsWith(`${name}=`));
-      return pair === undefined ? null : decrypted(pair.slice(name.length + 1));
+      return pair === undefined ? null : decrypt(pair.slice(name.length + 1));
     },
   };
 }

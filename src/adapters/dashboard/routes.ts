@@ -46,7 +46,7 @@ export function makePages(sources: Sources): Pages {
       case "/health":
         return healthPage(context, view, (await healthNow?.()) ?? null);
       default:
-        return await ofRun(context, view);
+        return await runOrElectionPage(context, view);
     }
   };
   return async (request) => {
@@ -63,7 +63,7 @@ of ${count(view.heads.length)} runs. Totals are incomplete until then.</p>`;
   };
 }
 
-async function ofRun(context: Context, view: View): Promise<Page | null> {
+async function runOrElectionPage(context: Context, view: View): Promise<Page | null> {
   const [, id, focus] = /^\/runs\/(\d+\/[\w-]+)(?:\/([\w-]{1,40}))?$/.exec(context.path) ?? [];
   const head = view.heads.find(({ run }) => run === id);
   if (head === undefined) return null;

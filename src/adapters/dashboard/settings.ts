@@ -30,15 +30,15 @@ export const variables = {
     "for example from `openssl rand -hex 32`",
 } as const;
 
-type Read = (name: keyof typeof variables) => string;
-type Wrong = Complain<typeof variables>;
+type ReadSetting = (name: keyof typeof variables) => string;
+type ComplainOfSetting = Complain<typeof variables>;
 
 /** @returns the settings, or one sentence for each mistake. */
 export function readDashboard(
   env: Readonly<Record<string, string | undefined>>,
 ): Result<DashboardSettings, readonly string[]> {
   const { mistakes, complain } = complaintsOn(variables);
-  const read: Read = (name) => env[name]?.trim() ?? "";
+  const read: ReadSetting = (name) => env[name]?.trim() ?? "";
   const settings = {
     ...(read("QUORUM_DASHBOARD_URL") && { public: readPublic(read, complain) }),
     ...(read("QUORUM_DASHBOARD_PORT") && { loopback: readLoopback(read, complain) }),
@@ -48,7 +48,7 @@ export function readDashboard(
   return ok(settings);
 }
 
-function readPublic(read: Read, complain: Wrong) {
+function readPublic(read: ReadSetting, complain: ComplainOfSetting) {
   const given = URL.parse(read("QUORUM_DASHBOARD_URL"));
   const isSafe =
     given?.protocol === "https:" || (given?.protocol === "http:" && isLocal(given.href));
@@ -65,7 +65,7 @@ function readPublic(read: Read, complain: Wrong) {
   };
 }
 
-function readLoopback(read: Read, complain: Wrong) {
+function readLoopback(read: ReadSetting, complain: ComplainOfSetting) {
   const [port, token] = [read("QUORUM_DASHBOARD_PORT"), read("QUORUM_DASHBOARD_TOKEN")];
   if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535) {
     complain("QUORUM_DASHBOARD_PORT", "is no port number");

@@ -1,4 +1,4 @@
-// Who looks at a page, and what every page is given.
+// Who looks at a page, what every page is given, and the queries that all viewers share.
 import type { Instant } from "../../core/kernel.ts";
 import type { Clock } from "../../engine/ports.ts";
 import type { Reply } from "./http.ts";
@@ -31,9 +31,10 @@ export interface Context extends Admitted {
   readonly github: string | null;
 }
 
-// § One query for all viewers, however many there are.
-
-/** A result is used for a second, or for twenty times as long as it took, up to 20 seconds. */
+/**
+ * Runs one query for all viewers, however many there are. A result is used for a second, or for
+ * twenty times as long as it took, up to 20 seconds.
+ */
 export function shared<T>(clock: Pick<Clock, "now">, query: () => Promise<T>): () => Promise<T> {
   let until: Instant = 0;
   let result: Promise<T> | null = null;
@@ -46,24 +47,4 @@ export function shared<T>(clock: Pick<Clock, "now">, query: () => Promise<T>): (
     });
     return result;
   };
-}
-
-// § A map that holds only the entries that were set last.
-
-export class Recent<K, V> extends Map<K, V> {
-  readonly #sizeMax: number;
-
-  constructor(sizeMax: number) {
-    super();
-    this.#sizeMax = sizeMax;
-  }
-
-  override set(key: K, value: V): this {
-    this.delete(key);
-    for (const oldest of this.keys()) {
-      if (this.size < this.#sizeMax) break;
-      this.delete(oldest);
-    }
-    return super.set(key, value);
-  }
 }

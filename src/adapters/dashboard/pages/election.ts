@@ -80,7 +80,7 @@ ${facts(issueLink(context, summary), `${name}, attempt ${poll.attempt}`)}</div>`
         : ["To win", many(unanimous, "vote"), `or a lead of ${lead} after dissent`],
       ...usageFigures(poll.usage),
     ),
-    poll.of === "brief" ? proposals(subject, election) : versionSections(election, rules),
+    poll.of === "brief" ? proposalsSection(subject, election) : versionSections(election, rules),
     section("flags", "Red flags", list(flagRows(election), "No red flag was raised.")),
     section("samples", "Samples", [list(samples, "None has arrived yet."), pager]),
   ];
@@ -145,7 +145,7 @@ const effects = {
   warns: pill("plain", "Warning"),
 };
 
-function proposals({ run }: Subject, election: Election): Html {
+function proposalsSection({ run }: Subject, election: Election): Html {
   const decided = decideBrief(election, run.started.config.vote);
   const sorted = election.samples.toSorted((a, b) => a.round - b.round || a.n - b.n);
   const rows = [...Map.groupBy(sorted, ({ round }) => round)].flatMap(([round, samples]) => {
@@ -185,7 +185,7 @@ function briefText(brief: Brief): Value {
   return [brief.requirements.slice(0, 100).map(requirementText), units.slice(0, 100)];
 }
 
-// § The versions of code in an election, with their votes, and the results in which they differ.
+// The versions of code in an election, with their votes, and the results in which they differ.
 
 interface Standing extends Recount {
   /** Each text once, in the order of their samples. */
@@ -208,7 +208,7 @@ function versionSections(election: Election, context: TransitionContext | null):
   if (context?.decide) return null;
   const standing = standingOf(election, context);
   const versions = standing.versions.map((patch) => versionRow(election, standing, patch));
-  const rows = differences(election, standing);
+  const rows = differenceRows(election, standing);
   const none =
     versions.length > 1 ? "No call or test has told them apart." : "There are no rivals.";
   const left = rows.length > rowsMax ? ` The first ${rowsMax} of ${rows.length} are shown.` : "";
@@ -230,7 +230,7 @@ function standingOf(election: Election, context: TransitionContext | null): Stan
   return { ...count, versions: distinct(patches), winner };
 }
 
-function letter({ versions, candidates, winner }: Standing, key: string): Html {
+function versionMark({ versions, candidates, winner }: Standing, key: string): Html {
   const isOut = candidates.find(({ patch }) => patch.key === key)?.class === null;
   const tone = key === winner ? "good" : isOut ? "bad" : "busy";
   return mark(tone, letterOf(versions.findIndex((one) => one.key === key)));
@@ -260,7 +260,7 @@ function versionRow(election: Election, standing: Standing, patch: Patch): Html 
   const isFix = authors.some(({ role }) => role === "repair");
   const counts = own?.class != null;
   return markup`<li id="version-${key}"><div class="spread">
-<h3 class="beside">${letter(standing, key)}Version ${key.slice(-7)}</h3>${status}</div>
+<h3 class="beside">${versionMark(standing, key)}Version ${key.slice(-7)}</h3>${status}</div>
 ${facts(
   counts && markup`${bar(pooled, votes.length, "good")}${pooled} of ${many(votes.length, "vote")}`,
   counts && alike.length > 0 && `Pooled with ${alike.join(", ")}`,
@@ -272,7 +272,7 @@ ${refused && markup`<p><b class="bad">Refused:</b> ${prose(findingLine(refused))
 ${details(`diff-${key}`, many(lines, "changed line"), diff(patch.diff))}</li>`;
 }
 
-function differences(election: Election, standing: Standing): readonly Html[] {
+function differenceRows(election: Election, standing: Standing): readonly Html[] {
   const observed = standing.versions.filter(({ key }) => observationOf(election, key));
   const findings = findingsOf(election, observed, false);
   const rulings = new Map(standing.ruled.map((one) => [one.id, one]));
@@ -282,7 +282,7 @@ function differences(election: Election, standing: Standing): readonly Html[] {
     const why = ruling && ruling.objections > 0 ? prose(capital(ruling.why), 400) : null;
     const verdict = ruling ? verdicts[ruling.verdict] : pill("plain", "Not judged yet");
     return markup`<div class="result">
-<span class="wrap">${finding.versions.map((key) => letter(standing, key))}</span>
+<span class="wrap">${finding.versions.map((key) => versionMark(standing, key))}</span>
 <span>${shown}<small>${why}</small></span>
 ${isDismissed ? pill("plain", "Test dismissed") : verdict}</div>`;
   };

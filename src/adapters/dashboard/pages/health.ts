@@ -36,22 +36,22 @@ export function healthPage(context: Context, view: View, health: Health | null):
     : [];
   const limits = [
     ...shared.slice(0, 2 * rowsMax),
-    ...dayLimits(context, view),
-    ...runLimits(context, view),
+    ...dayLimitRows(context, view),
+    ...runLimitRows(context, view),
   ];
   const failures = latest.slice(0, rowsMax).map((run) => failureRow(context, run));
   const scope = isOperator ? "all repositories" : "the repositories that you can read";
   const near = "A run is listed from 80% of its budget.";
   const body = [
     markup`<div class="top"><h1>Health</h1><p class="muted">For ${scope}.</p></div>`,
-    health && section("webhooks", "Webhooks", webhooks(context, view, health)),
-    section("models", "Models", models(context, view), "Today and yesterday, in UTC."),
+    health && section("webhooks", "Webhooks", webhookList(context, view, health)),
+    section("models", "Models", modelList(context, view), "Today and yesterday, in UTC."),
     section("limits", "Limits", list(limits, "No limit is in use."), near),
     section("failures", "Failing actions", [
       list(failures, "No action is failing."),
       latest.length > rowsMax && facts(`And ${many(latest.length - rowsMax, "more run")}`),
     ]),
-    isOperator && health?.workers && section("workers", "Workers", workers(health)),
+    isOperator && health?.workers && section("workers", "Workers", workerTable(health)),
   ];
   return { tab: "Health", title: "Health", body };
 }
@@ -59,7 +59,7 @@ export function healthPage(context: Context, view: View, health: Health | null):
 const row = (name: Value, status: Value, ...more: readonly Value[]): Html =>
   markup`<li><div class="spread"><h3>${name}</h3>${status}</div>${more}</li>`;
 
-function webhooks({ viewer, now }: Context, view: View, { backlog, deliveredAt }: Health): Html {
+function webhookList({ viewer, now }: Context, view: View, { backlog, deliveredAt }: Health): Html {
   const own = backlog.filter(({ repository }) => maySee(viewer, repository));
   const [waiting, dead] = [sum(own.map((one) => one.waiting)), sum(own.map((one) => one.dead))];
   const isLate = ({ since }: (typeof own)[number]): boolean =>
@@ -96,7 +96,7 @@ function webhooks({ viewer, now }: Context, view: View, { backlog, deliveredAt }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-function models({ now }: Context, view: View): Html {
+function modelList({ now }: Context, view: View): Html {
   const recent = view.entries
     .flatMap((entry) => entry.models)
     .filter(({ day }) => day >= yesterdayOf(now));
@@ -139,7 +139,7 @@ function limitRow(
 }
 
 /** Of a limit in dollars and one in tokens, the one that is closer. */
-function closest(
+function closestLimit(
   usd: number | null,
   tokens: number | null,
   used: Pick<Summary, "microUsd" | "tokens">,
@@ -157,7 +157,7 @@ function closest(
 const byShare = (a: { share: number }, b: { share: number }): number => b.share - a.share;
 
 /** Each repository's daily budget, as its newest open run has it. */
-function dayLimits({ now }: Context, view: View): readonly Html[] {
+function dayLimitRows({ now }: Context, view: View): readonly Html[] {
   const [today, spent] = [dayOf(now), new Map<number, Usage>()];
   for (const { repository, days } of view.entries) {
     const usage = days.find(([day]) => day === today)?.[1];
@@ -171,16 +171,16 @@ function dayLimits({ now }: Context, view: View): readonly Html[] {
   const uses = [...budgets].flatMap(([id, { repositoryDayUsd, repositoryDayTokens }]) => {
     const usage = spent.get(id) ?? noUsage;
     const used = { microUsd: usage.microUsd, tokens: tokensOf(usage) };
-    return closest(repositoryDayUsd, repositoryDayTokens, used).map((use) => ({ ...use, id }));
+    return closestLimit(repositoryDayUsd, repositoryDayTokens, used).map((use) => ({ ...use, id }));
   });
   const top = uses.sort(byShare).slice(0, rowsMax);
   return top.map((use) => limitRow(markup`Today in ${line(view.nameOf(use.id))}`, use));
 }
 
-function runLimits(context: Context, view: View): readonly Html[] {
+function runLimitRows(context: Context, view: View): readonly Html[] {
   const uses = view.open.flatMap((run) =>
     run.budget
-      ? closest(run.budget.runUsd, run.budget.runTokens, run).map((use) => ({ ...use, run }))
+      ? closestLimit(run.budget.runUsd, run.budget.runTokens, run).map((use) => ({ ...use, run }))
       : [],
   );
   const near = uses.filter(({ share, run }) => share >= 0.8 || run.isOverBudget).sort(byShare);
@@ -202,7 +202,7 @@ function failureRow(context: Context, run: Summary): Html {
   );
 }
 
-function workers({ workers: all = [], orphans = 0 }: Health): Value {
+function workerTable({ workers: all = [], orphans = 0 }: Health): Value {
   const rows = all.map(({ id, host, role, shards, isAlive }) => [
     markup`${line(host)}<small>${line(id)}</small>`,
     role,

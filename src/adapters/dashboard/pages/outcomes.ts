@@ -1,5 +1,6 @@
 // What became of a repository's units: promised errors beside real ones, and what flags cost.
 import { setImmediate } from "node:timers/promises";
+import { LRUCache } from "lru-cache";
 import type { Instant } from "../../../core/kernel.ts";
 import type { Archive, Head } from "../../../engine/journal/archive.ts";
 import type { Clock } from "../../../engine/ports.ts";
@@ -19,9 +20,9 @@ import { repositoryOf, type View } from "../catalog.ts";
 import type { Page } from "../frame.ts";
 import { markup, type Value } from "../html.ts";
 import { ago, count, figures, line, list, paged, prose, section, table } from "../parts.ts";
-import { Recent, type Context } from "../viewer.ts";
+import type { Context } from "../viewer.ts";
 
-/** Of the chosen repository, or the only one; otherwise a list to choose from. */
+/** Shows the chosen repository, or the only one; otherwise a list to choose from. */
 export async function outcomesPage(
   context: Context,
   view: View,
@@ -52,12 +53,12 @@ export async function outcomesPage(
 <p class="muted">${age}
 ${all.length > 1 && markup`<a href="${base}/outcomes">All repositories</a>`}</p></div>`,
     reading
-      ? report(context, reading.outcomes)
+      ? outcomesReport(context, reading.outcomes)
       : markup`<p id="unread" class="callout busy">Reading the runs and the history.</p>`,
   );
 }
 
-function report({ base, query }: Context, outcomes: Outcomes): Value {
+function outcomesReport({ base, query }: Context, outcomes: Outcomes): Value {
   const { all, gaps } = outcomes;
   const { items, pager } = paged(outcomes.mistakes, query);
   const mistakes = items.map(
@@ -86,14 +87,14 @@ function report({ base, query }: Context, outcomes: Outcomes): Value {
   ];
 }
 
-// § The outcomes of repositories: read one at a time, only when somebody looks, and kept for a while.
+// Outcomes are read one repository at a time, only when somebody looks, and kept for a while.
 
 interface Reading {
   readonly outcomes: Outcomes;
   readonly at: Instant;
 }
 
-interface Kept {
+interface CachedReading {
   last: Reading | null;
   failure: { readonly error: unknown } | null;
   dueAt: Instant;
@@ -110,10 +111,10 @@ const repositoriesMax = 100;
  * first is in progress. It rejects with OutsideError.
  */
 export function makeOutcomes(archive: Archive, logs: CommitLogs, clock: Clock, stop: AbortSignal) {
-  const all = new Recent<number, Kept>(repositoriesMax);
+  const all = new LRUCache<number, CachedReading>({ max: repositoriesMax });
   let queue = Promise.resolve();
   const pause = () => setImmediate(undefined, { signal: stop });
-  const renew = async (kept: Kept, id: number, heads: readonly Head[]): Promise<void> => {
+  const renew = async (kept: CachedReading, id: number, heads: readonly Head[]): Promise<void> => {
     // Access is by the id, so a journal must not lead to the history of another repository.
     const own: CommitLogs = (ref) => (ref.id === id ? logs(ref) : null);
     try {
@@ -132,7 +133,7 @@ export function makeOutcomes(archive: Archive, logs: CommitLogs, clock: Clock, s
     }
   };
   return async (repository: number, heads: readonly Head[]): Promise<Reading | null> => {
-    const kept = all.get(repository) ?? { last: null, failure: null, dueAt: 0, work: queue };
+    const kept = all.peek(repository) ?? { last: null, failure: null, dueAt: 0, work: queue };
     all.set(repository, kept);
     if (kept.dueAt <= clock.now()) {
       kept.dueAt = Infinity;

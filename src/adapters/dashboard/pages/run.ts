@@ -69,7 +69,7 @@ export function runPage(subject: Subject): Page {
     summary.asks.length > 0 && markup`<div id="needs">${needs(context, summary)}</div>`,
     numbers,
     units.length > 0 && section("units", "Units", [list(units, ""), pager]),
-    section("brief", "Brief", brief(subject)),
+    section("brief", "Brief", briefSection(subject)),
   ];
   return { tab: "Runs", title: summary.title, body };
 }
@@ -134,7 +134,7 @@ for ${cost(usage.microUsd, tokensOf(usage))}`;
   });
 }
 
-function brief(subject: Subject): Value {
+function briefSection(subject: Subject): Value {
   const { run, context } = subject;
   const { items, pager } = paged(run.requirements, context.query, 100, "requirements");
   const reply = run.noChange && markup`<li>${prose(run.noChange.reply, 20_000)}</li>`;

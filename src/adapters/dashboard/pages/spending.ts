@@ -21,17 +21,17 @@ import {
 import type { Context } from "../viewer.ts";
 
 const dayMs = 86_400_000;
-const span = 30;
+const daysShown = 30;
 const columns = ["Cost", "Calls", "Input tokens", "Cached", "Output tokens"];
 
 export function spendingPage({ query, now, base }: Context, view: View): Page {
   const back = Math.min(500, Math.max(0, Number.parseInt(query.get("back") ?? "", 10) || 0));
-  const days = Array.from({ length: span }, (_, i) =>
-    dayOf(Math.max(0, now - (back * span + i) * dayMs)),
+  const days = Array.from({ length: daysShown }, (_, i) =>
+    dayOf(Math.max(0, now - (back * daysShown + i) * dayMs)),
   );
   const only = query.get("repository");
   const entries = view.entries.filter(({ repository }) => !only || `${repository}` === only);
-  const { byDay, byRepository, hasEarlier } = summed(entries, days);
+  const { byDay, byRepository, hasEarlier } = sumUsage(entries, days);
   const total = [...byDay.values()].reduce((a, b) => addUsage(a, b), noUsage);
   const size = (usage: Usage): number => (total.microUsd > 0 ? usage.microUsd : tokensOf(usage));
   const cells = (usage: Usage): readonly Value[] => [
@@ -84,7 +84,7 @@ ${back > 0 && step(-1, "Later")}</div>`,
 }
 
 /** @param days newest first. */
-function summed(entries: View["entries"], days: readonly string[]) {
+function sumUsage(entries: View["entries"], days: readonly string[]) {
   const [byDay, byRepository] = [new Map<string, Usage>(), new Map<number, Usage>()];
   const [from = "", to = ""] = [days.at(-1), days[0]];
   let hasEarlier = false;
