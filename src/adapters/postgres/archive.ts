@@ -1,4 +1,4 @@
-// The Archive on PostgreSQL.
+// Reads runs from PostgreSQL, for the Archive or whole with their hashes, and copies runs into it.
 import { parseRecord, type Archive, type Head } from "../../engine/journal/archive.ts";
 import type { StoredRecord, StoredRun, StoredRuns } from "../../engine/journal/chain.ts";
 import type { Database, Query } from "./database.ts";
@@ -16,9 +16,7 @@ export const openArchive = (db: Database): Archive => ({
   },
 });
 
-// § Reads whole runs from PostgreSQL with their hashes, and copies runs into it.
-
-interface Row {
+interface RunRow {
   readonly version: number;
   readonly ended: boolean;
   readonly hash: string;
@@ -35,7 +33,7 @@ export const storedRunsOf = (db: Database): StoredRuns => ({
     db.transaction(async (query) => {
       // A worker may append between the two reads.
       await query("set transaction isolation level repeatable read, read only");
-      const [row] = await query<Row>(
+      const [row] = await query<RunRow>(
         'select version, ended, hash, late, forgotten_at as "forgottenAt" ' +
           "from quorum.run where id = $1",
         [run],

@@ -32,7 +32,7 @@ export interface Database {
   close(): Promise<void>;
 }
 
-interface Options {
+interface DatabaseOptions {
   /** For commands whose statements may take long: no time limits. */
   readonly isPatient?: boolean;
   /** For commands that must not create or migrate the tables. */
@@ -49,7 +49,7 @@ const idleMs = 5000;
 const migrationLock = 0x71_75_6f_72;
 
 /** Connects and migrates. Rejects with OutsideError, which is lasting if waiting cannot help. */
-export async function openDatabase(url: string, options: Options = {}): Promise<Database> {
+export async function openDatabase(url: string, options: DatabaseOptions = {}): Promise<Database> {
   const name = nameOf(url);
   const config = (ms: number): ClientConfig => configOf(url, options.isPatient ? 0 : ms);
   const pool = poolOf(config(queryMs), connectionsMax);
@@ -61,7 +61,7 @@ export async function openDatabase(url: string, options: Options = {}): Promise<
     urgent: queryOn(own, name),
     async transaction(work) {
       const client = await pool.connect().catch((error: unknown) => {
-        throw failure(name, error);
+        throw databaseError(name, error);
       });
       const query = queryOn(client, name);
       let isCommitted = false;
@@ -122,31 +122,32 @@ const queryOn =
     try {
       return (await connection.query<Row>(sql, [...values])).rows;
     } catch (error) {
-      throw failure(name, error);
+      throw databaseError(name, error);
     }
   };
 
-async function migrate(query: Query, name: string, { isGuest }: Options): Promise<void> {
+async function migrate(query: Query, name: string, { isGuest }: DatabaseOptions): Promise<void> {
   await query("select pg_advisory_xact_lock($1)", [migrationLock]);
   const [found] = await query<{ table: string | null; encoding: string }>(
     "select to_regclass('quorum.migration')::text as table, " +
       "current_setting('server_encoding') as encoding",
   );
   if (found?.encoding !== "UTF8") {
-    throw unusable(name, `its encoding is ${found?.encoding}. Create it with ENCODING 'UTF8'`);
+    throw unusableError(name, `its encoding is ${found?.encoding}. Create it with ENCODING 'UTF8'`);
   }
   if (found.table === null) {
-    if (isGuest) throw unusable(name, "it holds no data of Quorum. Check QUORUM_DATABASE_URL");
+    if (isGuest) throw unusableError(name, "it holds no data of Quorum. Check QUORUM_DATABASE_URL");
     await query("create schema if not exists quorum");
     await query("create table quorum.migration (number integer primary key)");
   }
   const { length: applied } = await query("select from quorum.migration");
   if (applied > migrations.length) {
-    throw unusable(name, "a newer version of Quorum has migrated it. Start that version");
+    throw unusableError(name, "a newer version of Quorum has migrated it. Start that version");
   }
   for (const [index, sql] of migrations.entries()) {
     if (index < applied || (isGuest && index >= guestMigrations)) continue;
-    if (isGuest) throw unusable(name, "it is of an older version. Start this version of the app");
+    if (isGuest)
+      throw unusableError(name, "it is of an older version. Start this version of the app");
     await query(sql);
     await query("insert into quorum.migration values ($1)", [index + 1]);
   }
@@ -157,7 +158,7 @@ function nameOf(url: string): string {
   return parsed ? `${parsed.host}${parsed.pathname}` : "of QUORUM_DATABASE_URL";
 }
 
-const unusable = (name: string, because: string, cause?: unknown): OutsideError =>
+const unusableError = (name: string, because: string, cause?: unknown): OutsideError =>
   new OutsideError(`the database ${name} cannot be used: ${because}`, {
     outcome: "none",
     lasting: true,
@@ -170,31 +171,31 @@ const unusable = (name: string, because: string, cause?: unknown): OutsideError 
  */
 const lastingClasses = ["22", "23", "28", "3D", "42"];
 
-function failure(name: string, cause: unknown): OutsideError {
+function databaseError(name: string, cause: unknown): OutsideError {
   const code = cause instanceof DatabaseError ? (cause.code ?? "") : "";
   const first: unknown = cause instanceof AggregateError ? cause.errors[0] : cause;
-  if (lastingClasses.includes(code.slice(0, 2))) return unusable(name, causeOf(first), cause);
+  if (lastingClasses.includes(code.slice(0, 2))) return unusableError(name, causeOf(first), cause);
   const message = `the database ${name} is unavailable: ${causeOf(first)}`;
   return new OutsideError(message, { outcome: "unknown", cause });
 }
 
-// § Receives PostgreSQL's notifications on one connection, which is replaced when it fails.
+// Notifications arrive on one connection, which is replaced when it fails.
 
 /**
  * Calls `hear` for each `pg_notify(channel, payload)`, and with null after each connection,
  * because notifications may have been missed. @returns a function that ends the calls.
  */
-export type Listen = (channel: string, hear: Hear) => () => void;
+type Listen = (channel: string, hear: Hear) => () => void;
 type Hear = (payload: string | null) => void;
 
 const checkMs = 1000;
 
-export function openListener(newClient: () => pg.Client) {
+function openListener(newClient: () => pg.Client) {
   const channels = new Map<string, Set<Hear>>();
   const subscribed = new Set<string>();
   let client: pg.Client | null = null;
   let timer: NodeJS.Timeout | undefined;
-  let turn = Promise.resolve();
+  let lastCheck = Promise.resolve();
   let isClosed = false;
 
   const tell = (channel: string, payload: string | null): void =>
@@ -222,7 +223,7 @@ export function openListener(newClient: () => pg.Client) {
   }
 
   function schedule(): void {
-    turn = turn.then(async () => {
+    lastCheck = lastCheck.then(async () => {
       if (isClosed) return;
       await check().catch(drop);
       clearTimeout(timer);
@@ -238,7 +239,7 @@ export function openListener(newClient: () => pg.Client) {
 
   async function close(): Promise<void> {
     isClosed = true;
-    await turn;
+    await lastCheck;
     clearTimeout(timer);
     drop();
   }

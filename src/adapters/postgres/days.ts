@@ -35,7 +35,7 @@ export function postgresDays(db: Database, member: Member): DayStore {
     return day;
   }
 
-  function inTurn<T>(key: string, amount: number, change: () => Promise<T>): Promise<T> {
+  function inOrder<T>(key: string, amount: number, change: () => Promise<T>): Promise<T> {
     const day = dayOf(key);
     day.pending += amount;
     const done = day.turn.then(change).finally(() => (day.pending -= amount));
@@ -48,7 +48,7 @@ export function postgresDays(db: Database, member: Member): DayStore {
     read: (key) => (days.get(key)?.seen ?? 0) + (days.get(key)?.pending ?? 0),
     reserve(key, microUsd, limit) {
       const amount = Math.round(microUsd);
-      return inTurn(key, amount, async () => {
+      return inOrder(key, amount, async () => {
         const fits = await member.persist(() => run(sql.reserve, key, amount, Math.floor(limit)));
         if (!fits) await member.persist(() => run(sql.read, key));
         return fits;
@@ -56,7 +56,7 @@ export function postgresDays(db: Database, member: Member): DayStore {
     },
     add(key, microUsd) {
       const amount = Math.round(microUsd);
-      return inTurn(key, amount, async () => {
+      return inOrder(key, amount, async () => {
         if (amount >= 0) return void (await member.persist(() => run(sql.add, key, amount)));
         // A repeated refund would count too little, so it is sent once, when the database answers.
         await member.persist(() => db.query("select"));
@@ -64,7 +64,7 @@ export function postgresDays(db: Database, member: Member): DayStore {
       });
     },
     raise: (key, microUsd) =>
-      inTurn(key, 0, async () => {
+      inOrder(key, 0, async () => {
         await member.persist(() => run(sql.raise, key, Math.round(microUsd)));
       }),
   };

@@ -6,11 +6,11 @@ import type { Database } from "./database.ts";
 /** Names a repository of which its worker has deleted data in memory. */
 export const forgottenChannel = "quorum_forgotten";
 
-const outer = (order: string): string =>
+const selectOuterRecord = (order: string): string =>
   `coalesce((select body from quorum.event where run = $1 order by version ${order} limit 1), '')`;
 
 /** The row's lock orders this with a worker's write, which is refused from then on. */
-const mark = `
+const markForgotten = `
   with old as (
     select id, ended from quorum.run where id = any($1) and forgotten_at is null for update
   )
@@ -23,13 +23,13 @@ export const eraserOf = (db: Database): Eraser => ({
       "select id as run, ended from quorum.run where forgotten_at is null order by number",
     ),
   async outerRecords(run) {
-    const sql = `select ${outer("asc")} as first, ${outer("desc")} as last`;
+    const sql = `select ${selectOuterRecord("asc")} as first, ${selectOuterRecord("desc")} as last`;
     const [row] = await db.query<{ first: string; last: string }>(sql, [run]);
     return [row?.first ?? "", row?.last ?? ""];
   },
   erase: (runs, at) =>
     db.transaction(async (query) => {
-      const rows = await query<Forgotten & { repository: number; ended: boolean }>(mark, [
+      const rows = await query<Forgotten & { repository: number; ended: boolean }>(markForgotten, [
         runs,
         at,
       ]);
@@ -53,8 +53,8 @@ export const eraserOf = (db: Database): Eraser => ({
       const changed = (await query(dropWelcomes, valuesOf(scope))).length > 0 ? [0] : [];
       const ids = repositories.map(({ id }) => id);
       for (const row of await query<{ repository: number; body: string }>(lockTakeovers, [ids])) {
-        if (blanked(row.body) === row.body) continue;
-        await query(setTakeover, [row.repository, blanked(row.body)]);
+        if (withoutTexts(row.body) === row.body) continue;
+        await query(setTakeover, [row.repository, withoutTexts(row.body)]);
         changed.push(row.repository);
       }
       await query(notify, [forgottenChannel, changed]);
@@ -72,10 +72,10 @@ const dropWelcomes = `
 const valuesOf = (scope: Scope) => [scope.installation ?? null, scope.repository ?? null];
 
 /** The record stays, so that the repository's runs are not imported again. */
-const blanked = (body: string): string =>
+const withoutTexts = (body: string): string =>
   JSON.stringify({ ...JSON.parse(body), unsent: [], owed: {}, step: "done" });
 
-const page = `
+const selectDeliveries = `
   select delivery, payload from quorum.inbox where state <> 'done' and delivery > $1
   and ($2::bigint is null or repository = $2) and ($3::bigint is null or state = 'dead' and at < $3)
   order by delivery limit 200`;
@@ -85,7 +85,7 @@ async function deliveriesOf(db: Database, scope: Scope, before: number | null) {
   const ids: string[] = [];
   for (let after: string | undefined = ""; after !== undefined;) {
     const values: unknown[] = [after, scope.repository ?? null, before];
-    const rows = await db.query<{ delivery: string; payload: string }>(page, values);
+    const rows = await db.query<{ delivery: string; payload: string }>(selectDeliveries, values);
     for (const { delivery, payload } of rows) {
       const { installation } = scope;
       if (installation === undefined || parseInstallation(payload) === installation) {

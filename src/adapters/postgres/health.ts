@@ -1,4 +1,5 @@
-// Reads what waits in the inbox, which shared limits are in use, and which workers there are.
+// Reads what waits in the inbox, which shared limits are in use, and which workers and queued jobs
+// there are, for the dashboard and the metrics.
 import type { Instant } from "../../core/kernel.ts";
 import type { DayLimits } from "../../engine/budget/ledger.ts";
 import {
@@ -66,24 +67,24 @@ export async function readHealth(
   return { backlog, deliveredAt, workers, orphans, limits };
 }
 
-// § Counts the workers, the shards that none of them has, and the jobs, for the metrics.
-
 /** A dead worker's row stays until another worker deletes it, so its lease is what counts. */
-const workers = `
+const countWorkers = `
   with live as (select id from quorum.worker where until > now())
   select (select count(*) from live) as workers, count(*) as "shardsUnowned"
   from quorum.shard where not exists (select from live where live.id = shard.worker)`;
 
-const jobs = `
+const countJobs = `
   select queue, count(*) filter (where not taken and not aborted) as waiting,
     count(*) filter (where performer is not null and result is null) as running
   from quorum.job group by queue`;
 
-/** Rejects with OutsideError. */
+/**
+ * Counts the workers, the shards that none of them has, and the jobs. Rejects with OutsideError.
+ */
 export async function takeCensus(db: Database) {
   const [[counts], queues] = await Promise.all([
-    db.query<{ workers: number; shardsUnowned: number }>(workers),
-    db.query<{ queue: string; waiting: number; running: number }>(jobs),
+    db.query<{ workers: number; shardsUnowned: number }>(countWorkers),
+    db.query<{ queue: string; waiting: number; running: number }>(countJobs),
   ]);
   return { workers: 0, shardsUnowned: 0, ...counts, jobs: queues };
 }

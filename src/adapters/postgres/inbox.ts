@@ -1,4 +1,5 @@
-// The inbox of a worker's shards: the next deliveries of each repository are fetched ahead.
+// The inbox on PostgreSQL. Any process stores deliveries; a worker fetches those of its shards
+// ahead, a few for each repository.
 import { z } from "zod";
 import {
   InboxQueue,
@@ -27,7 +28,7 @@ const aheadMax = 32;
 const aheadInAllMax = 1000;
 
 const inShards = `state = 'new' and repository % ${shards} = any($1)`;
-const next = `
+const selectNext = `
   select delivery, event, payload, at, tries, due, repository from quorum.inbox
   where delivery <> all($3) and delivery in (
     select delivery from (
@@ -48,9 +49,13 @@ export function openInbox(parts: ShardParts, arrived: () => void): WorkerInbox {
   const [fresh, tried] = [new Set<string>(), new Set<string>()];
   let drops = 0;
 
-  const refresh = coalesced(async () => {
+  const refresh = coalesceCalls(async () => {
     const before = drops;
-    const rows = await db.query<Fetched>(next, [[...owned.uses.keys()], [...tried], [...fresh]]);
+    const rows = await db.query<Fetched>(selectNext, [
+      [...owned.uses.keys()],
+      [...tried],
+      [...fresh],
+    ]);
     // Another worker may have had one of the shards in the meantime.
     if (drops !== before) return;
     for (const row of rows) {
@@ -114,7 +119,7 @@ export function openInbox(parts: ShardParts, arrived: () => void): WorkerInbox {
 }
 
 /** Calls that come while the job runs share the one after it. A failure waits for the next call. */
-function coalesced(job: () => Promise<void>): () => Promise<void> {
+function coalesceCalls(job: () => Promise<void>): () => Promise<void> {
   let current = Promise.resolve();
   let following: Promise<void> | null = null;
   return () =>
@@ -124,7 +129,7 @@ function coalesced(job: () => Promise<void>): () => Promise<void> {
     }));
 }
 
-// § The part of the inbox that needs no lease: storing a delivery, and questions about all of them.
+// The part of the inbox that needs no lease: storing a delivery, and questions about all of them.
 
 type Intake = Pick<Inbox, "put" | "holds" | "seen" | "prune" | "figures">;
 
@@ -134,7 +139,7 @@ export const inboxChannel = "quorum_inbox";
 const patienceMs = 7000;
 const pauseMs = 250;
 
-const put = `
+const insertDelivery = `
   with revived as (
     update quorum.inbox set state = 'new', tries = 0, due = $5, payload = $4
     where semantic = $2 and state = 'dead' returning repository
@@ -144,25 +149,25 @@ const put = `
   )
   select pg_notify('${inboxChannel}', repository::text)
   from (table revived union table added) as new`;
-const seen =
+const selectSeen =
   "select from quorum.inbox where semantic >= $1 and semantic < $1 || chr(1114111) " +
   "and at >= $2 and state <> 'dead' limit 1";
 /** So that one statement stays within its time limit. */
 const prunedAtOnce = 10_000;
-const prune = `
+const deleteOld = `
   delete from quorum.inbox where state <> 'new' and delivery = any(array(
     select delivery from quorum.inbox where state <> 'new' and at < $1 limit ${prunedAtOnce}
   )) returning 1`;
-const figures =
+const selectFigures =
   "select count(*) filter (where state = 'new') as waiting, " +
   "count(*) filter (where state = 'dead') as dead from quorum.inbox where state <> 'done'";
 
 /** PostgreSQL's text cannot hold NUL. */
 export const storable = (text: string): string => text.replaceAll("\0", "\uFFFD");
 
-const about = z.object({ repository: z.object({ id: z.int().nonnegative() }) });
+const payloadShape = z.object({ repository: z.object({ id: z.int().nonnegative() }) });
 export const repositoryIn = (payload: string): number =>
-  about.safeParse(JSON.parse(payload)).data?.repository.id ?? 0;
+  payloadShape.safeParse(JSON.parse(payload)).data?.repository.id ?? 0;
 
 export function openIntake(db: Database): Intake {
   const finds = async (sql: string, ...values: unknown[]): Promise<boolean> =>
@@ -173,7 +178,7 @@ export function openIntake(db: Database): Intake {
     const until = performance.now() + patienceMs;
     for (;;) {
       try {
-        return (await finds(put, ...values)) ? "new" : "duplicate";
+        return (await finds(insertDelivery, ...values)) ? "new" : "duplicate";
       } catch (error) {
         const mayPass = error instanceof OutsideError && !error.lasting;
         if (!mayPass || performance.now() > until) throw error;
@@ -185,14 +190,14 @@ export function openIntake(db: Database): Intake {
   return {
     put: keep,
     holds: (delivery) => finds("select from quorum.inbox where delivery = $1", delivery),
-    seen: (prefix, since) => finds(seen, storable(prefix), since),
+    seen: (prefix, since) => finds(selectSeen, storable(prefix), since),
     async prune(before) {
       for (let count = prunedAtOnce; count === prunedAtOnce;) {
-        count = (await db.query(prune, [before])).length;
+        count = (await db.query(deleteOld, [before])).length;
       }
     },
     async figures() {
-      const [row] = await db.query<{ waiting: number; dead: number }>(figures);
+      const [row] = await db.query<{ waiting: number; dead: number }>(selectFigures);
       return row ?? { waiting: 0, dead: 0 };
     },
   };

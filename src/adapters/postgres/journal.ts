@@ -1,4 +1,5 @@
-// The journal of a worker's shards. Snapshots are in memory; a run's events are fetched when read.
+// The journal of a worker's shards, with its snapshots and conversations. Snapshots are in memory;
+// a run's events are fetched when they are read.
 import { setImmediate } from "node:timers/promises";
 import { no, ok } from "../../core/kernel.ts";
 import { issuePrefix, prefixOf, type RunId } from "../../core/run/names.ts";
@@ -20,7 +21,7 @@ interface Entry {
   ended: boolean;
   hash: string;
   /** Null while they are only in the database. */
-  records: Stored[] | null;
+  records: RecordRow[] | null;
   /** Null where the run has ended, or has newer events. */
   snapshot: RunSnapshot | null;
 }
@@ -32,7 +33,7 @@ const rebuildsAtOnce = 20;
 
 export function openJournal(parts: ShardParts): Journal & Sharded {
   const { db, member, writer, owned } = parts;
-  const index = new Index();
+  const index = new RunIndex();
   const store = writer.table(storeRecords);
   const conversations = openConversations(parts);
   const storeSnapshot = writer.table(storeSnapshots);
@@ -63,7 +64,10 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
       );
       for (const entry of some) {
         const own = records.get(entry.id) ?? [];
-        const { run, unreadable } = fold({ read: () => whole(entry, own, db.name) }, entry.id);
+        const { run, unreadable } = fold(
+          { read: () => parseAllRecords(entry, own, db.name) },
+          entry.id,
+        );
         if (run === null || unreadable !== null) entry.records = own;
         else entry.snapshot = takeSnapshot(run);
         if (entry.snapshot) storeSnapshot({ version: entry.version, snapshot: entry.snapshot });
@@ -105,7 +109,7 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
       const entry = index.get(run);
       if (!entry || entry.version === 0) return;
       if (!entry.records) throw new NotLoaded(run, fetchRecords(entry));
-      yield* whole(entry, entry.records, db.name);
+      yield* parseAllRecords(entry, entry.records, db.name);
     },
     folded(run) {
       const entry = index.get(run);
@@ -154,7 +158,7 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
   };
 }
 
-function* whole({ id, version }: Entry, records: readonly Stored[], database: string) {
+function* parseAllRecords({ id, version }: Entry, records: readonly RecordRow[], database: string) {
   const damaged = (what: string): OutsideError =>
     new OutsideError(`the journal in ${database} is damaged: ${what}. Restore it from a backup`, {
       outcome: "none",
@@ -172,7 +176,7 @@ function* whole({ id, version }: Entry, records: readonly Stored[], database: st
   }
 }
 
-class Index {
+class RunIndex {
   readonly #byIssue = new Map<string, Entry[]>();
   #ordered: Entry[] | null = null;
   #highest = 0;
@@ -209,15 +213,15 @@ class Index {
   }
 }
 
-// § The statements that read and write the journal's rows.
+// The statements that read and write the journal's rows.
 
 /** The events of one append. `version` counts the run's events, these included. */
-interface Stored {
+interface RecordRow {
   readonly version: number;
   readonly body: string;
 }
 
-interface Appended extends Stored {
+interface AppendedRow extends RecordRow {
   readonly run: RunId;
   readonly hash: string;
 }
@@ -240,9 +244,10 @@ const insertRuns = `
 const insertEvents =
   "insert into quorum.event select * from unnest($1::text[], $2::int[], $3::text[], $4::text[])";
 
-async function storeRecords(query: Query, rows: readonly Appended[]): Promise<void> {
+async function storeRecords(query: Query, rows: readonly AppendedRow[]): Promise<void> {
   const heads = [...new Map(rows.map((row) => [row.run, row])).values()];
-  const column = (of: readonly Appended[], name: keyof Appended) => of.map((row) => row[name]);
+  const column = (of: readonly AppendedRow[], name: keyof AppendedRow) =>
+    of.map((row) => row[name]);
   const repositories = heads.map(({ run }) => repositoryOf(run));
   const [versions, hashes] = [column(heads, "version"), column(heads, "hash")];
   const written = await query(insertRuns, [column(heads, "run"), repositories, versions, hashes]);
@@ -277,13 +282,13 @@ const selectRecords = `
   ) as page order by version`;
 
 async function loadRecords(db: Database, runs: readonly RunId[]) {
-  const found = new Map<RunId, Stored[]>();
+  const found = new Map<RunId, RecordRow[]>();
   const unread = [...runs];
   while (unread.length > 0) {
     const some = unread.splice(-runsAtOnce);
     const after = some.map((run) => found.get(run)?.at(-1)?.version ?? -1);
     const each = Math.floor(recordsAtOnce / some.length);
-    const rows = await db.query<Stored & { run: RunId }>(selectRecords, [some, after, each]);
+    const rows = await db.query<RecordRow & { run: RunId }>(selectRecords, [some, after, each]);
     for (const [run, page] of Map.groupBy(rows, (row) => row.run)) {
       found.set(run, found.get(run)?.concat(page) ?? page);
       if (page.length === each) unread.push(run);
@@ -292,59 +297,59 @@ async function loadRecords(db: Database, runs: readonly RunId[]) {
   return found;
 }
 
-// § The statements that read and write the snapshots of open runs.
+// The statements that read and write the snapshots of open runs.
 
-interface Row {
+interface SnapshotRow {
   readonly version: number;
   readonly snapshot: RunSnapshot;
 }
 
 /** The lock orders this with `quorum forget`, which ends the run. */
-const put = `
+const upsertSnapshots = `
   insert into quorum.snapshot
   select id, new.version, body
   from unnest($1::text[], $2::int[], $3::text[]) as new (id, version, body)
   join quorum.run using (id) where not ended for share of run
   on conflict (run) do update set version = excluded.version, body = excluded.body`;
 
-const current = `
+const selectCurrentSnapshots = `
   select id, body from quorum.snapshot join quorum.run on id = snapshot.run
   where repository % ${shards} = $1 and run.version = snapshot.version`;
 
-export async function storeSnapshots(query: Query, rows: readonly Row[]): Promise<void> {
+export async function storeSnapshots(query: Query, rows: readonly SnapshotRow[]): Promise<void> {
   const newest = [...new Map(rows.map((row) => [row.snapshot.id, row])).values()];
-  await query(put, [
+  await query(upsertSnapshots, [
     newest.map(({ snapshot }) => snapshot.id),
     newest.map(({ version }) => version),
     newest.map(({ snapshot }) => JSON.stringify(snapshot)),
   ]);
 }
 
-/** Those of a shard that were taken at the last event of their runs. */
+/** Reads the snapshots of a shard that were taken at the last event of their runs. */
 async function loadSnapshots(db: Database, shard: number) {
-  const rows = await db.query<{ id: RunId; body: string }>(current, [shard]);
+  const rows = await db.query<{ id: RunId; body: string }>(selectCurrentSnapshots, [shard]);
   return new Map(rows.map(({ id, body }) => [id, parseSnapshot(body)]));
 }
 
-// § The conversations of unfinished samples. They go through the worker's writer, so that they are
+// The conversations of unfinished samples. They go through the worker's writer, so that they are
 // fenced by its lease and never committed before the events that count their cost.
 
-interface Row__conversations {
+interface ConversationRow {
   readonly run: RunId;
   readonly key: string;
   readonly json: string | null;
 }
 
 /** The lock orders this with `quorum forget`, which ends the run. */
-const put__conversations = `
+const upsertConversation = `
   insert into quorum.conversation
   select id, $2, $3 from quorum.run where id = $1 and not ended for share
   on conflict (run, key) do update set body = excluded.body`;
-const remove = `
+const deleteConversations = `
   delete from quorum.conversation
   where (run, key) in (select * from unnest($1::text[], $2::text[]))`;
-const find = "select body from quorum.conversation where run = $1 and key = $2";
-const list = `
+const selectConversation = "select body from quorum.conversation where run = $1 and key = $2";
+const selectConversationKeys = `
   select run, key from quorum.conversation join quorum.run on id = run
   where repository % ${shards} = $1`;
 
@@ -361,7 +366,7 @@ function openConversations(parts: ShardParts): PostgresConversations {
   let failure: { readonly error: unknown } | null = null;
 
   /** A refusal must not fail the batch, whose events would be lost with it. */
-  const queue = writer.table(async (query, rows: readonly Row__conversations[]) => {
+  const queue = writer.table(async (query, rows: readonly ConversationRow[]) => {
     await query("savepoint conversations");
     try {
       await storeNewest(query, rows);
@@ -376,7 +381,9 @@ function openConversations(parts: ShardParts): PostgresConversations {
       keys: (run) => [...(keys.get(run) ?? [])],
       async load(run, key) {
         await writer.flush();
-        const [row] = await member.persist(() => db.query<{ body: string }>(find, [run, key]));
+        const [row] = await member.persist(() =>
+          db.query<{ body: string }>(selectConversation, [run, key]),
+        );
         return row?.body ?? null;
       },
       save(run, key, json) {
@@ -392,7 +399,7 @@ function openConversations(parts: ShardParts): PostgresConversations {
     },
     ended: (run) => void keys.delete(run),
     async load(shard) {
-      const rows = await db.query<Omit<Row__conversations, "json">>(list, [shard]);
+      const rows = await db.query<Omit<ConversationRow, "json">>(selectConversationKeys, [shard]);
       return () => rows.forEach(({ run, key }) => add(run, key));
     },
     drop(shard) {
@@ -401,10 +408,11 @@ function openConversations(parts: ShardParts): PostgresConversations {
   };
 }
 
-async function storeNewest(query: Query, rows: readonly Row__conversations[]): Promise<void> {
+async function storeNewest(query: Query, rows: readonly ConversationRow[]): Promise<void> {
   const newest = [...new Map(rows.map((row) => [`${row.run} ${row.key}`, row])).values()];
   const gone = newest.filter(({ json }) => json === null);
-  if (gone.length > 0) await query(remove, [gone.map((r) => r.run), gone.map((r) => r.key)]);
+  if (gone.length > 0)
+    await query(deleteConversations, [gone.map((r) => r.run), gone.map((r) => r.key)]);
   for (const { run, key, json } of newest)
-    if (json !== null) await query(put__conversations, [run, key, json]);
+    if (json !== null) await query(upsertConversation, [run, key, json]);
 }

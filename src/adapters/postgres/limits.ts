@@ -46,7 +46,7 @@ class SharedLimit implements Limit {
   readonly #db: Database;
   readonly #member: Member;
   readonly #slots = new Map<string, HeldSlot>();
-  readonly #own: Own;
+  readonly #own: WorkerSide;
   /** As of the latest step. */
   #state: PaceState = freshPace();
   /** The database's clock minus `performance.now()`. It only orders callers and serves `view`. */
@@ -111,7 +111,7 @@ class SharedLimit implements Limit {
       let { pausedUntil } = own;
       const done = await this.#member.persist(() => {
         pausedUntil = own.pausedUntil;
-        return this.#db.transaction((query) => step(query, { ...own, pausedUntil }));
+        return this.#db.transaction((query) => stepLimit(query, { ...own, pausedUntil }));
       });
       this.#member.check();
       if (own.pausedUntil === pausedUntil) own.pausedUntil = 0;
@@ -148,7 +148,7 @@ class SharedLimit implements Limit {
   }
 }
 
-// § One step of a worker on a limit: a transaction under the lock of its row, safe to repeat.
+// One step of a worker on a limit: a transaction under the lock of its row, safe to repeat.
 
 /** Its payload is a worker's id or `everybody`, a space, and the limit's name. */
 const limitChannel = "quorum_limit";
@@ -168,7 +168,7 @@ interface HeldSlot {
 }
 
 /** What a worker brings to a step, which changes none of it. */
-interface Own {
+interface WorkerSide {
   readonly name: string;
   readonly rule: Rule;
   readonly worker: string;
@@ -180,7 +180,7 @@ interface Own {
   pausedUntil: number;
 }
 
-interface State extends PaceState {
+interface LimitState extends PaceState {
   /** For each worker with waiting calls: since when its next repository has waited. */
   claims: { worker: string; since: Instant; at: Instant }[];
 }
@@ -206,27 +206,29 @@ const sql = {
     select pg_notify('${limitChannel}', $6::text || ' ' || $1) where $6 is not null`,
 };
 
-async function step(query: Query, own: Own) {
+async function stepLimit(query: Query, own: WorkerSide) {
   const { name, rule, worker } = own;
   const began = performance.now();
   const left = new Map([...own.slots].filter(([, slot]) => slot.usedTokens !== undefined));
   const held = [...own.slots.keys()].filter((id) => !left.has(id));
   const fresh = JSON.stringify({ ...freshPace(), claims: [] });
-  const { state, now } = only(await query<{ state: State; now: Instant }>(sql.lock, [name, fresh]));
+  const { state, now } = onlyRow(
+    await query<{ state: LimitState; now: Instant }>(sql.lock, [name, fresh]),
+  );
   const offsetMs = now - performance.now();
   const pace = new Pace(state, rule, now);
   const isNewPause = own.pausedUntil > began;
   if (isNewPause) pace.pause(own.pausedUntil - began);
 
   type Freed = { freed: { id: string; tokens: number }[]; before: number };
-  const { freed, before } = only(await query<Freed>(sql.free, [name, worker, held]));
+  const { freed, before } = onlyRow(await query<Freed>(sql.free, [name, worker, held]));
   for (const { id, tokens } of freed) {
     const slot = left.get(id);
     pace.giveBack(tokens, slot?.usedTokens ?? 0);
     if (slot) pace.postpone(slot.at, now - (began - slot.givenAt));
   }
   const isPaused = state.pausedUntil > now;
-  const inherited = isPaused ? [] : await inherit(query, own);
+  const inherited = isPaused ? [] : await inheritSlots(query, own);
 
   const rivals = state.claims.filter((one) => one.worker !== worker && one.at > now - claimMs);
   const [rival] = rivals.toSorted((a, b) => a.since - b.since);
@@ -248,13 +250,13 @@ async function step(query: Query, own: Own) {
   return { state, now, offsetMs, left: [...left.keys()], given, inherited, refused, wakeAt };
 }
 
-function only<Row>([row]: readonly Row[]): Row {
+function onlyRow<Row>([row]: readonly Row[]): Row {
   assert(row !== undefined, "the statement returns a row");
   return row;
 }
 
 /** A slot gets a new id, so that its first holder can no longer free it. Null: it is gone. */
-async function inherit(query: Query, { name, worker, heirs }: Own) {
+async function inheritSlots(query: Query, { name, worker, heirs }: WorkerSide) {
   const inherited: { readonly waiter: Waiter; readonly id: string | null }[] = [];
   for (const waiter of heirs.all()) {
     const values = [name, worker, randomUUID(), waiter.slot];

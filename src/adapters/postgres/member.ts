@@ -52,7 +52,7 @@ export async function join(db: Database, role: string, leaseMs = defaultLeaseMs)
     const sql = `update quorum.worker set until = ${until} where id = $1 returning id`;
     if ((await db.urgent(sql, [id])).length === 0) return lose("its row was deleted");
     if (holds()) safeUntil = sent + leaseMs * safeShare;
-    void db.query(reap).catch(() => {});
+    void db.query(deleteExpiredWorkers).catch(() => {});
   }
 
   const timer = setInterval(() => {
@@ -76,7 +76,7 @@ export async function join(db: Database, role: string, leaseMs = defaultLeaseMs)
   };
 }
 
-const reap =
+const deleteExpiredWorkers =
   "delete from quorum.worker where id in " +
   "(select id from quorum.worker where until < now() for update skip locked)";
 

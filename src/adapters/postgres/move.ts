@@ -27,7 +27,7 @@ export async function checkCurrent(db: Database): Promise<void> {
 }
 
 /** Until the transaction ends, others can only read. */
-async function lock(db: Database, query: Query): Promise<void> {
+async function lockDatabase(db: Database, query: Query): Promise<void> {
   await query(`lock ${data.join()}, quorum.moved, quorum.worker in exclusive mode`);
   const others = await query(
     "select from pg_stat_activity where datname = current_database() and " +
@@ -43,7 +43,7 @@ async function lock(db: Database, query: Query): Promise<void> {
 /** Lets `work` copy the database, and marks it as moved. */
 export function leaveDatabase<T>(db: Database, to: string, work: (source: Source) => Promise<T>) {
   return db.transaction(async (query) => {
-    await lock(db, query);
+    await lockDatabase(db, query);
     await checkCurrent(db);
     if (await isEmpty(query)) throw refusal(`the database ${db.name} has no data of the app`);
     const result = await work({
@@ -64,7 +64,7 @@ export function leaveDatabase<T>(db: Database, to: string, work: (source: Source
 /** Lets `work` fill a database that is new, or whose data was moved away: that data is replaced. */
 export function enterDatabase<T>(db: Database, work: (target: Target) => Promise<T>) {
   return db.transaction(async (query) => {
-    await lock(db, query);
+    await lockDatabase(db, query);
     const wasMoved = (await query("delete from quorum.moved returning 1")).length > 0;
     if (wasMoved) await query(`truncate ${data.join()} cascade`);
     if (!(await isEmpty(query))) {

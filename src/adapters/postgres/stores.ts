@@ -85,7 +85,7 @@ export async function openStores(db: Database, member: Member, log: Log) {
   return { ...stores, share, keep, eraser: eraserOf(db), storedBytes };
 }
 
-// § Takeovers and welcomes of a worker's shards, in memory and written behind.
+// Takeovers and welcomes are held in memory, and written to the database afterwards.
 
 interface Row<Body> {
   readonly repository: number;

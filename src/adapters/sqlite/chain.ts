@@ -1,5 +1,5 @@
-// The hash chains of a journal file. They have tables of their own, which older versions of Quorum
-// ignore, so those can still open the file and append to it.
+// The hash chains of a journal file, and whole runs with their hashes. The chains have tables of
+// their own, which older versions of Quorum ignore, so those can still append to the file.
 import type { DatabaseSync } from "node:sqlite";
 import type { Instant } from "../../core/kernel.ts";
 import type { RunId } from "../../core/run/names.ts";
@@ -16,7 +16,7 @@ import { causeOf } from "../../engine/log.ts";
 import { OutsideError } from "../../engine/ports.ts";
 
 /**
- * `chain` has each run's whole last hash, which proves all its records. A record's own hash only
+ * `chain` has each run's whole last hash, which covers all its records. A record's own hash only
  * locates a change, so `link` keeps its first bytes: one row for the records of one commit, under
  * the version of the first.
  */
@@ -124,8 +124,6 @@ function withHashes(
     return { version, body, hash: kept === previous.slice(0, linkDigits) ? previous : kept };
   });
 }
-
-// § Reads whole runs of a journal file with their hashes, and copies runs into one.
 
 /** Only reads, also a file that has no chains yet. */
 export function storedRunsOf(db: DatabaseSync, file: string): StoredRuns {

@@ -7,14 +7,14 @@ export interface SqliteDays extends DayStore {
   close(): void;
 }
 
-const setUp = `
+const schema = `
   pragma busy_timeout = 2000; pragma journal_mode = wal; pragma synchronous = full;
   create table if not exists day (day text primary key, micro integer not null) strict;
 `;
 const upsert =
   "insert into day select ?1, ?2 where ?2 <= ?3 on conflict (day) " +
   "do update set micro = micro + excluded.micro where micro + excluded.micro <= ?3";
-const highest =
+const upsertHighest =
   "insert into day values (?1, ?2) on conflict (day) do update set micro = max(micro, ?2)";
 const noLimit = Number.MAX_SAFE_INTEGER;
 
@@ -31,13 +31,13 @@ export function openDays(file: string): SqliteDays {
   };
   const { db, read, add, raise } = guarded(() => {
     const opened = new DatabaseSync(file);
-    opened.exec(setUp);
+    opened.exec(schema);
     const select = opened.prepare("select micro from day where day = ?");
     return {
       db: opened,
       read: select,
       add: opened.prepare(upsert),
-      raise: opened.prepare(highest),
+      raise: opened.prepare(upsertHighest),
     };
   });
   const promised = <T>(job: () => T): Promise<T> => new Promise((resolve) => resolve(guarded(job)));

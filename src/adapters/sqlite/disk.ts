@@ -14,7 +14,7 @@ export interface Disk {
   close(): void;
 }
 
-interface Waiting {
+interface SyncWaiter {
   readonly resolve: () => void;
   readonly reject: (error: Error) => void;
 }
@@ -29,7 +29,7 @@ interface Waiting {
  */
 export function openDisk(file: string): Disk {
   const log = file === ":memory:" ? null : openSync(`${file}-wal`, "r");
-  let waiting: Waiting[] = [];
+  let waiting: SyncWaiter[] = [];
   let failed: Error | null = null;
   let busy = false;
   let closed = false;
@@ -47,7 +47,7 @@ export function openDisk(file: string): Disk {
     });
   }
 
-  const settle = ({ resolve, reject }: Waiting): void => (failed ? reject(failed) : resolve());
+  const settle = ({ resolve, reject }: SyncWaiter): void => (failed ? reject(failed) : resolve());
 
   return {
     sync: () =>

@@ -123,17 +123,15 @@ export async function enterFolder<T>(folder: string, work: (target: Target) => P
   return result;
 }
 
-// § How much the App's files hold.
-
-const used =
+const selectUsedBytes =
   "select (page_count - freelist_count) * page_size as bytes " +
   "from pragma_page_count, pragma_freelist_count, pragma_page_size";
 
-/** Without the journal's pages that forgotten runs have left, which new runs will use. */
+/** The size of the files, without the journal's free pages, which new runs will use again. */
 function storedBytes(journal: Pick<SqliteJournal, "maintain">, folder: string): number {
   const others = ["inbox", "days", "takeovers", "welcomes"].map(
     (name) => statSync(join(folder, `${name}.db`), { throwIfNoEntry: false })?.size ?? 0,
   );
-  const own = Number(journal.maintain((db) => db.prepare(used).get())?.["bytes"]);
+  const own = Number(journal.maintain((db) => db.prepare(selectUsedBytes).get())?.["bytes"]);
   return others.reduce((sum, bytes) => sum + bytes, own);
 }

@@ -12,7 +12,7 @@ import { openTakeovers } from "./repositories.ts";
 type Owner = Pick<SqliteJournal, "maintain">;
 
 /** With the runs of which only the chain is left, because an older version deleted them. */
-const kept = `
+const selectKept = `
   select id, over, number from run where version > 0 union all
   select run, 1, 0 from chain where forgotten_at is null and run not in (select id from run)
   order by number`;
@@ -22,13 +22,13 @@ const ofRun = "from event where run = (select number from run where id = ?)";
 export const eraserOf = (journal: Owner, folder: string): Eraser => ({
   kept: async () =>
     journal
-      .maintain((db) => db.prepare(kept).all())
+      .maintain((db) => db.prepare(selectKept).all())
       .flatMap((row) => {
         const run = parseRunId(String(row["id"]));
         return run ? [{ run, ended: row["over"] === 1 }] : [];
       }),
   async outerRecords(run) {
-    // The App's other work gets a turn between runs.
+    // The App's other work can go on between runs.
     await setImmediate();
     const body = (db: DatabaseSync, order: string): string =>
       String(db.prepare(`select body ${ofRun} order by version ${order}`).get(run)?.["body"] ?? "");

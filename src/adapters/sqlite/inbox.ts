@@ -1,4 +1,5 @@
-// The inbox on node:sqlite: deliveries are committed by the turn, and synced off the event loop.
+// The inbox on node:sqlite: deliveries that arrive together are committed together, and synced off
+// the event loop.
 import { DatabaseSync } from "node:sqlite";
 import type { Instant } from "../../core/kernel.ts";
 import type { Health } from "../../engine/dashboard-ports.ts";
@@ -25,7 +26,7 @@ const schema = `
 /** 16 MB of log: a checkpoint holds the event loop up while it syncs, so there are few of them. */
 const checkpointPages = 4000;
 
-interface Pending extends Queued {
+interface PendingDelivery extends Queued {
   readonly delivery: string;
   readonly tries: number;
 }
@@ -39,7 +40,7 @@ export interface SqliteInbox extends Inbox {
   close(): void;
 }
 
-interface Waiting {
+interface WaitingPut {
   readonly incoming: Incoming;
   readonly resolve: (kept: "new" | "duplicate") => void;
   readonly reject: (error: unknown) => void;
@@ -55,12 +56,12 @@ export function openInbox(file: string, diskOf = openDisk): SqliteInbox {
   db.exec(`pragma wal_autocheckpoint = ${checkpointPages}`);
   db.exec(schema);
   db.exec(`update inbox set due = at, tries = 0 where state = 'new' and due = ${parkedUntil}`);
-  const statements = prepare(db);
-  const queue = new InboxQueue<Pending>();
+  const statements = prepareStatements(db);
+  const queue = new InboxQueue<PendingDelivery>();
   for (const row of statements.waiting.all()) queue.add(pendingOf(row));
-  const claimed = new Map<string, Pending>();
+  const claimed = new Map<string, PendingDelivery>();
   const disk = diskOf(file);
-  const group = makeGroup(db, disk, (one) => keep(statements, one), queue);
+  const group = makeGroupCommit(db, disk, (one) => storeDelivery(statements, one), queue);
 
   return {
     put: group.put,
@@ -118,7 +119,7 @@ export function openInbox(file: string, diskOf = openDisk): SqliteInbox {
 
 type Mark = () => unknown;
 
-interface Group {
+interface GroupCommit {
   readonly put: Inbox["put"];
   /** Writes with the next commit, at most a moment later: nobody waits for it. */
   readonly mark: (mark: Mark) => void;
@@ -132,13 +133,13 @@ const marksMs = 50;
 const againMs = 1000;
 
 /** Gathers the deliveries of one turn of the event loop, and all marks, into one transaction. */
-function makeGroup(
+function makeGroupCommit(
   db: DatabaseSync,
   disk: Disk,
-  keepOne: (one: Incoming) => Pending | null,
-  queue: InboxQueue<Pending>,
-): Group {
-  let waiting: Waiting[] = [];
+  keepOne: (one: Incoming) => PendingDelivery | null,
+  queue: InboxQueue<PendingDelivery>,
+): GroupCommit {
+  let waiting: WaitingPut[] = [];
   let marks: Mark[] = [];
   let closed = false;
   let scheduled: NodeJS.Immediate | null = null;
@@ -167,7 +168,7 @@ function makeGroup(
     }
   };
 
-  const settle = (puts: readonly Waiting[], kept: readonly (Pending | null)[]): void => {
+  const settle = (puts: readonly WaitingPut[], kept: readonly (PendingDelivery | null)[]): void => {
     disk.sync().then(
       () => puts.forEach((one, i) => one.resolve(kept[i] ? "new" : "duplicate")),
       (error: unknown) => puts.forEach((one) => one.reject(error)),
@@ -193,22 +194,24 @@ function makeGroup(
   };
 }
 
-const pending =
+const pendingColumns =
   "delivery, due, tries, iif(json_valid(payload), payload ->> '$.repository.id', 0) as repository";
 
-type Statements = ReturnType<typeof prepare>;
+type Statements = ReturnType<typeof prepareStatements>;
 
-function prepare(db: DatabaseSync) {
+function prepareStatements(db: DatabaseSync) {
   return {
     insert: db.prepare(
       "insert into inbox (delivery, semantic, event, payload, at, due) values (?, ?, ?, ?, ?, ?) " +
-        `on conflict do nothing returning ${pending}`,
+        `on conflict do nothing returning ${pendingColumns}`,
     ),
     revive: db.prepare(
       "update inbox set state = 'new', tries = 0, due = ?, payload = ? " +
-        `where semantic = ? and state = 'dead' returning ${pending}`,
+        `where semantic = ? and state = 'dead' returning ${pendingColumns}`,
     ),
-    waiting: db.prepare(`select ${pending} from inbox where state = 'new' order by due, rowid`),
+    waiting: db.prepare(
+      `select ${pendingColumns} from inbox where state = 'new' order by due, rowid`,
+    ),
     read: db.prepare("select event, payload, at from inbox where delivery = ? and state = 'new'"),
     tried: db.prepare("update inbox set tries = tries + 1 where delivery = ?"),
     done: db.prepare("update inbox set state = 'done', payload = '' where delivery = ?"),
@@ -227,7 +230,7 @@ function prepare(db: DatabaseSync) {
 }
 
 /** @returns null for a duplicate. */
-function keep(statements: Statements, one: Incoming): Pending | null {
+function storeDelivery(statements: Statements, one: Incoming): PendingDelivery | null {
   const { delivery, semanticKey, event, payload, at } = one;
   const row =
     statements.insert.get(delivery, semanticKey, event, payload, at, at) ??
@@ -235,14 +238,12 @@ function keep(statements: Statements, one: Incoming): Pending | null {
   return row ? pendingOf(row) : null;
 }
 
-const pendingOf = (row: Record<string, unknown>): Pending => ({
+const pendingOf = (row: Record<string, unknown>): PendingDelivery => ({
   delivery: String(row["delivery"]),
   repository: Number(row["repository"]) || 0,
   due: Number(row["due"]),
   tries: Number(row["tries"]),
 });
-
-// § Reads from the inbox's file what waits in it, beside the connection that writes it.
 
 const byRepository = `
   select iif(json_valid(payload), payload ->> '$.repository.id', null) as repository,
@@ -250,6 +251,7 @@ const byRepository = `
     min(at) filter (where state = 'new') as since, max(because) as because
   from inbox where state <> 'done' group by 1`;
 
+/** Reads what waits in the inbox, beside the connection that writes its file. */
 export function readBacklog(file: string): Pick<Health, "backlog" | "deliveredAt"> {
   const db = new DatabaseSync(file, { readOnly: true });
   try {

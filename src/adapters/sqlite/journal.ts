@@ -1,4 +1,5 @@
-// The journal on node:sqlite: one owning process, group commit, one row for each append.
+// The journal on node:sqlite, with its snapshots and conversations: one owning process, group
+// commit, one row for each append.
 import { DatabaseSync } from "node:sqlite";
 import { no, ok } from "../../core/kernel.ts";
 import type { Event } from "../../core/run/event.ts";
@@ -94,7 +95,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
   function commit(): void {
     if (timer) clearTimeout(timer);
     timer = null;
-    if (unseen) throw forgotten(unseen);
+    if (unseen) throw takeUnseen(unseen);
     try {
       disk.check();
       if (!db.isTransaction && snapshots.hasChanges()) db.exec("begin immediate");
@@ -117,7 +118,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     chains.extend(run, entry.links.splice(0), entry);
   }
 
-  function forgotten(fault: OutsideError): OutsideError {
+  function takeUnseen(fault: OutsideError): OutsideError {
     unseen = null;
     return fault;
   }
@@ -141,7 +142,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
   }
 
   function write(run: RunId, seen: number, events: readonly Event[]) {
-    if (unseen) throw forgotten(unseen);
+    if (unseen) throw takeUnseen(unseen);
     disk.check();
     const entry = head(run);
     // A forgotten run keeps its row, with version 0, so that its id is not used again.
@@ -188,7 +189,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     if (!entry) return;
     const { number } = entry;
     const missing = (there: number): OutsideError =>
-      damaged(file, `of ${entry.version} events of the run ${run} only ${there} are there`);
+      damagedError(file, `of ${entry.version} events of the run ${run} only ${there} are there`);
     let after = 0;
     for (;;) {
       const found = readable(() => page.all(number, after, chunkRows));
@@ -207,7 +208,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     try {
       return work();
     } catch (error) {
-      throw damaged(file, error instanceof Error ? error.message : String(error));
+      throw damagedError(file, error instanceof Error ? error.message : String(error));
     }
   }
 
@@ -247,7 +248,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     },
     ofIssue(repositoryId, issue) {
       const prefix = issuePrefix(repositoryId, issue);
-      return under.all(prefix, after(prefix)).flatMap((row) => {
+      return under.all(prefix, prefixEnd(prefix)).flatMap((row) => {
         const run = parseRunId(String(row["id"]));
         return run === null ? [] : [{ run, ended: row["over"] === 1 }];
       });
@@ -277,10 +278,10 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
 }
 
 /** The least text that is greater than every one with this beginning; the beginning is ASCII. */
-const after = (prefix: string): string =>
+const prefixEnd = (prefix: string): string =>
   prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
 
-const damaged = (file: string, what: string): OutsideError =>
+const damagedError = (file: string, what: string): OutsideError =>
   new OutsideError(`the journal ${file} is damaged: ${what}. Restore it from a backup`, {
     outcome: "none",
     lasting: true,
@@ -300,7 +301,7 @@ export function lockJournal(file: string): DatabaseSync {
     return db;
   } catch (error) {
     db?.close();
-    throw cannotOpen(file, error);
+    throw openError(file, error);
   }
 }
 
@@ -308,9 +309,9 @@ export function lockJournal(file: string): DatabaseSync {
 const isFull = (error: unknown): boolean =>
   error instanceof Error && (Number(Reflect.get(error, "errcode")) & 0xff) === 13;
 
-function cannotOpen(file: string, error: unknown): OutsideError {
+function openError(file: string, error: unknown): OutsideError {
   const what = error instanceof Error ? error.message : String(error);
-  if (/malformed/.test(what)) return damaged(file, what);
+  if (/malformed/.test(what)) return damagedError(file, what);
   const because = /locked|busy/.test(what)
     ? `another process has the journal ${file} open. Quorum changed nothing. Stop the other ` +
       "process, or give this one a journal of its own (QUORUM_DATA)"
@@ -320,7 +321,7 @@ function cannotOpen(file: string, error: unknown): OutsideError {
   return new OutsideError(because, { outcome: "none", lasting: true, cause: error });
 }
 
-// § The snapshots of open runs, in the journal's file.
+// The snapshots of open runs.
 
 /** The trigger also serves versions that do not know the table, when they end or forget a run. */
 const snapshotSchema = `
@@ -366,7 +367,7 @@ function openSnapshots(db: DatabaseSync, changed: () => void): SqliteSnapshots {
   };
 }
 
-// § The conversations of unfinished samples, in the journal's file.
+// The conversations of unfinished samples.
 
 const conversationSchema = `
   create table if not exists conversation (

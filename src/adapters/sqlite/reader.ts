@@ -1,4 +1,5 @@
-// Reads a journal that another process may be writing: from a copy, so that nothing is locked.
+// Reads a journal file: as the Archive of an open one, or from a copy, so that nothing is locked
+// while another process writes it.
 import {
   closeSync,
   constants,
@@ -41,13 +42,13 @@ const magic = Buffer.from("SQLite format 3\0");
  */
 export function openReader(file: string, copyOne = copyFile): JournalReader {
   const isFile = statSync(file, { throwIfNoEntry: false })?.isFile() ?? false;
-  if (!isFile || !startOf(file, magic.length)?.equals(magic)) throw noJournal(file, null);
+  if (!isFile || !startOf(file, magic.length)?.equals(magic)) throw noJournalError(file, null);
   const folder = mkdtempSync(join(tmpdir(), "quorum-read-"));
   const close = (): void => rmSync(folder, { recursive: true, force: true });
   try {
     const copy = join(folder, "journal.db");
     copyWhole(file, copy, copyOne);
-    return reader(file, copy, close);
+    return readerOfCopy(file, copy, close);
   } catch (error) {
     close();
     throw error;
@@ -96,9 +97,9 @@ function startOf(file: string, bytes: number): Buffer | null {
   }
 }
 
-function reader(file: string, copy: string, gone: () => void): JournalReader {
+function readerOfCopy(file: string, copy: string, gone: () => void): JournalReader {
   const db = new DatabaseSync(copy);
-  const { all, find, page } = prepared(db, file);
+  const { all, find, page } = prepareStatements(db, file);
   return {
     ...storedRunsOf(db, file),
     *read(run) {
@@ -118,7 +119,7 @@ function reader(file: string, copy: string, gone: () => void): JournalReader {
 }
 
 /** A database without the tables and columns of a journal is none. */
-function prepared(db: DatabaseSync, file: string) {
+function prepareStatements(db: DatabaseSync, file: string) {
   try {
     return {
       all: db.prepare("select id from run where version > 0 order by number desc"),
@@ -127,25 +128,23 @@ function prepared(db: DatabaseSync, file: string) {
     };
   } catch (error) {
     db.close();
-    throw noJournal(file, error);
+    throw noJournalError(file, error);
   }
 }
 
-const noJournal = (file: string, cause: unknown): OutsideError =>
+const noJournalError = (file: string, cause: unknown): OutsideError =>
   new OutsideError(
     `${file} is not a Quorum journal. Nothing was changed. The app keeps its journal in ` +
       "journal.db in QUORUM_DATA, `demo` and `run` in the folder that they name",
     { outcome: "none", lasting: true, cause },
   );
 
-// § The Archive on an open journal file.
-
-/** Other work gets a turn after this many runs. */
+/** Other work can go on after this many runs. */
 const pageRows = 1000;
-const heads =
+const selectHeads =
   "select id, number, over, (select max(version) from event where run = number) as version " +
   `from run where run.version > 0 and number < ? order by number desc limit ${pageRows}`;
-const records =
+const selectRecords =
   "select body from event where run = (select number from run where id = ?) and version > ? " +
   "order by version";
 
@@ -163,7 +162,7 @@ export function archiveOf(db: DatabaseSync): Archive {
     async heads() {
       const all: Head[] = [];
       for (let before = Number.MAX_SAFE_INTEGER; ; await setImmediate()) {
-        const page = await reading(() => rows(heads, before));
+        const page = await reading(() => rows(selectHeads, before));
         for (const row of page) {
           const run = parseRunId(String(row["id"]));
           if (run) all.push({ run, version: Number(row["version"]), ended: row["over"] === 1 });
@@ -173,6 +172,8 @@ export function archiveOf(db: DatabaseSync): Archive {
       }
     },
     events: (run, after) =>
-      reading(() => rows(records, run, after).flatMap((row) => parseRecord(String(row["body"])))),
+      reading(() =>
+        rows(selectRecords, run, after).flatMap((row) => parseRecord(String(row["body"]))),
+      ),
   };
 }

@@ -1,4 +1,4 @@
-// The records of takeovers on node:sqlite: one row for each repository, durable at once.
+// What node:sqlite keeps for each repository, durable at once: its takeover and its welcome.
 import { DatabaseSync } from "node:sqlite";
 import { causeOf } from "../../engine/log.ts";
 import { OutsideError } from "../../engine/ports.ts";
@@ -10,11 +10,11 @@ export interface SqliteTakeovers extends TakeoverStore {
   close(): void;
 }
 
-const setUp = `
+const takeoverSchema = `
   pragma busy_timeout = 2000; pragma synchronous = full; pragma secure_delete = on;
   create table if not exists takeover (repository integer primary key, body text not null) strict;
 `;
-const blank =
+const eraseTexts =
   "update takeover set body = json_set(body, '$.unsent', json('[]'), '$.owed', json('{}'), " +
   "'$.step', 'done') where repository = ?";
 
@@ -29,20 +29,19 @@ export function openTakeovers(file: string): SqliteTakeovers {
     }
   };
   const db = guarded(() => new DatabaseSync(file));
-  guarded(() => db.exec(setUp));
+  guarded(() => db.exec(takeoverSchema));
   const select = db.prepare("select body from takeover where repository = ?");
   const upsert = db.prepare("insert or replace into takeover values (?, ?)");
   return {
     read: (repository) => guarded(() => select.get(repository)?.["body"]?.toString() ?? null),
     write: (repository, json) => guarded(() => void upsert.run(repository, json)),
-    forget: (repository) => guarded(() => void db.prepare(blank).run(repository)),
+    forget: (repository) => guarded(() => void db.prepare(eraseTexts).run(repository)),
     close: () => db.close(),
   };
 }
 
-// § The repositories that wait for a welcome, on node:sqlite. A row without a body has had one.
-
-const setUp__welcomes = `
+/** A repository whose row has a body waits for its welcome; one without a body has had it. */
+const welcomeSchema = `
   pragma busy_timeout = 2000; pragma synchronous = full; pragma secure_delete = on;
   create table if not exists welcome (repository integer primary key, body text) strict;
 `;
@@ -50,7 +49,7 @@ const setUp__welcomes = `
 /** Opens the file, or memory with ":memory:". */
 export function openWelcomes(file: string): WelcomeStore & { close(): void } {
   const db = new DatabaseSync(file);
-  db.exec(setUp__welcomes);
+  db.exec(welcomeSchema);
   const select = db.prepare("select body from welcome where body is not null");
   const upsert = db.prepare(
     "insert into welcome select value ->> 0, value ->> 1 from json_each(?) where true " +

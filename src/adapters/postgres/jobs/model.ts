@@ -6,18 +6,19 @@ import type { Learned } from "../../../engine/stores.ts";
 import type { Member } from "../member.ts";
 import type { Ask, Performer } from "./perform.ts";
 
-interface Request {
+interface ModelRequest {
   readonly prompt: Prompt;
   readonly draw: Draw;
   readonly learned: Learned | undefined;
 }
 
-interface Response {
+interface ModelResponse {
   readonly sample: Sample;
   readonly learned: Learned | undefined;
 }
 
-const failed = (because: string) => ({ kind: "faltered", because, retryAfterMs: null }) as const;
+const falteredSample = (because: string) =>
+  ({ kind: "faltered", because, retryAfterMs: null }) as const;
 
 /** Prices and estimates are the local client's, which learns what the performers have learned. */
 export function queuedModel(member: Member, ask: Ask, local: Model): Model {
@@ -30,17 +31,17 @@ export function queuedModel(member: Member, ask: Ask, local: Model): Model {
         outputTokens: prompt.outputTokensMax + (local.thinking?.(draw).reservedTokens ?? 0),
         microUsd: local.costMax(prompt, draw),
       };
-      const request: Request = { prompt, draw, learned: local.learned?.(draw) };
-      const answer = await ask<Response>({ queue: "model", repository: "" }, request, ended);
+      const request: ModelRequest = { prompt, draw, learned: local.learned?.(draw) };
+      const answer = await ask<ModelResponse>({ queue: "model", repository: "" }, request, ended);
       const again = !member.lost.aborted && ({ isWorkerLost: true } as const);
       switch (answer.kind) {
         case "withdrawn":
-          return failed("Quorum was stopped before the model was asked");
+          return falteredSample("Quorum was stopped before the model was asked");
         case "failed":
-          return { ...failed(`the model call failed: ${answer.because}`), usage: most };
+          return { ...falteredSample(`the model call failed: ${answer.because}`), usage: most };
         case "lost":
           return {
-            ...failed("the worker that made the model call is gone"),
+            ...falteredSample("the worker that made the model call is gone"),
             usage: most,
             ...again,
           };
@@ -56,11 +57,11 @@ export function queuedModel(member: Member, ask: Ask, local: Model): Model {
 }
 
 /** It takes every call: the model's limit has admitted each before it was sent. */
-export const modelPerformer = (local: Model): Performer<Request> => ({
+export const modelPerformer = (local: Model): Performer<ModelRequest> => ({
   queue: "model",
   batch: 4,
   capacity: () => Infinity,
-  async perform({ prompt, draw, learned }, signal): Promise<Response> {
+  async perform({ prompt, draw, learned }, signal): Promise<ModelResponse> {
     if (learned) local.learned?.(draw, learned);
     const sample = await local.sample(prompt, draw, signal);
     return { sample, learned: local.learned?.(draw) };

@@ -1,4 +1,5 @@
-// The performing side of one queue. A job runs only while its row names this worker.
+// Both sides of a queued job: the worker that performs it, and the worker that asks for it. A job
+// runs only while its row names its performer.
 import { randomUUID } from "node:crypto";
 import { deserialize, serialize } from "node:v8";
 import pLimit, { type LimitFunction } from "p-limit";
@@ -25,14 +26,14 @@ export interface Performer<Request> {
   perform(request: Request, signal: AbortSignal): Promise<unknown>;
 }
 
-const mine = `
+const selectAssigned = `
   select id, aborted or asker is null as unwanted from quorum.job
   where performer = $1 and queue = $2 and result is null`;
 
-const load = `
+const selectRequest = `
   select request from quorum.job where id = $1 and performer = $2 and result is null`;
 
-const store = `
+const storeResult = `
   update quorum.job set result = $3, request = '' where id = $1 and performer = $2
   returning pg_notify('${channel}', asker)`;
 
@@ -46,7 +47,7 @@ export function serve<Request>(queue: Queue, performer: Performer<Request>, poll
   async function step(): Promise<void> {
     const known = new Set(running.keys());
     const values = [member.id, performer.queue];
-    const rows = await db.query<{ id: string; unwanted: boolean }>(mine, values);
+    const rows = await db.query<{ id: string; unwanted: boolean }>(selectAssigned, values);
     for (const { id } of rows) if (!known.has(id)) start(id);
     const wanted = new Set(rows.flatMap(({ id, unwanted }) => (unwanted ? [] : [id])));
     for (const [id, { end }] of running) if (!wanted.has(id)) end.abort();
@@ -68,7 +69,9 @@ export function serve<Request>(queue: Queue, performer: Performer<Request>, poll
   }
 
   async function perform(id: string, signal: AbortSignal): Promise<void> {
-    const [row] = await member.persist(() => db.query<{ request: Buffer }>(load, [id, member.id]));
+    const [row] = await member.persist(() =>
+      db.query<{ request: Buffer }>(selectRequest, [id, member.id]),
+    );
     if (!row) return;
     member.check();
     const started = performance.now();
@@ -76,7 +79,7 @@ export function serve<Request>(queue: Queue, performer: Performer<Request>, poll
     const ms = Math.round(performance.now() - started);
     log.debug({ queue: performer.queue, job: id, ms }, "performed a job");
     const result = serialize(reply);
-    await member.persist(() => db.query(store, [id, member.id, result]));
+    await member.persist(() => db.query(storeResult, [id, member.id, result]));
   }
 
   async function replyTo(request: Buffer, signal: AbortSignal): Promise<Reply<unknown>> {
@@ -98,8 +101,7 @@ export function serve<Request>(queue: Queue, performer: Performer<Request>, poll
   };
 }
 
-// § Repeats a step when it is woken and at intervals, one at a time, while the worker's lease holds.
-
+/** Repeats a step when it is woken and at intervals, one at a time, while the lease holds. */
 interface Loop {
   /** The step begins once more after this call. */
   readonly wake: () => void;
@@ -116,7 +118,7 @@ export function openLoop(
   let running: Promise<void> | null = null;
   let [isWoken, isStopped] = [false, false];
 
-  function failed(error: unknown): void {
+  function logFailure(error: unknown): void {
     const isOutage = error instanceof OutsideError && !error.lasting;
     log[isOutage ? "debug" : "error"]({ because: causeOf(error) }, "the job queue failed");
   }
@@ -126,7 +128,7 @@ export function openLoop(
     if (isWoken || isStopped) return;
     running = Promise.resolve()
       .then(step)
-      .catch(failed)
+      .catch(logFailure)
       .then(() => {
         running = null;
         if (isWoken) wake();
@@ -149,7 +151,7 @@ export function openLoop(
   return { wake, stop };
 }
 
-// § The asking side: sends a job, waits for its result, and removes it from the database.
+// The asking side: sends a job, waits for its result, and removes it from the database.
 
 type Answer<T> =
   | Reply<T>
@@ -165,31 +167,31 @@ export type Ask = <T>(
   signal?: JobSignal,
 ) => Promise<Answer<T>>;
 
-interface Open {
+interface OpenJob {
   stage: "waiting" | "sending" | "sent";
   isAborted: boolean;
   settle(answer: Answer<never>): void;
 }
 
-interface Row extends JobRef {
+interface AskedRow extends JobRef {
   readonly state: "open" | "aborting" | "done" | "lost" | "withdrawn";
 }
 
-const mine__ask = `
+const selectAsked = `
   select id, queue, case
     when result is not null then 'done' when taken and performer is null then 'lost'
     when not aborted then 'open' when taken then 'aborting' else 'withdrawn' end as state
   from quorum.job where asker = $1`;
 
-const abort = `
+const markAborted = `
   update quorum.job set aborted = true where id = any($1) and not aborted
   returning pg_notify('${channel}', performer)`;
 
 /** Values travel in V8's format, which keeps bytes, NUL characters and lone surrogates. */
 export function openAsking(queue: Queue, pollMs: number, abortMs: number) {
   const { db, member } = queue;
-  const open = new Map<string, Open>();
-  /** One send at a time for each repository: turns are counted, and connections stay free. */
+  const open = new Map<string, OpenJob>();
+  /** One send at a time for each repository keeps the fair queue exact and connections free. */
   const lines = new Map<string, LimitFunction>();
   let hasRows = false;
 
@@ -197,8 +199,8 @@ export function openAsking(queue: Queue, pollMs: number, abortMs: number) {
     if (open.size === 0 && !hasRows) return;
     const sent = new Map([...open].filter(([, job]) => job.stage === "sent"));
     const aborted = [...sent].flatMap(([id, job]) => (job.isAborted ? [id] : []));
-    if (aborted.length > 0) await db.query(abort, [aborted]);
-    const rows = await db.query<Row>(mine__ask, [member.id]);
+    if (aborted.length > 0) await db.query(markAborted, [aborted]);
+    const rows = await db.query<AskedRow>(selectAsked, [member.id]);
     hasRows = rows.length > 0;
     const states = new Map(rows.map((row) => [row.id, row.state]));
     for (const [id, job] of sent) {
@@ -217,7 +219,11 @@ export function openAsking(queue: Queue, pollMs: number, abortMs: number) {
 
   const loop = openLoop(queue, { everyMs: pollMs, payloads: [member.id] }, collect);
 
-  async function send(job: Open, fields: Omit<NewJob, "request">, request: unknown): Promise<void> {
+  async function send(
+    job: OpenJob,
+    fields: Omit<NewJob, "request">,
+    request: unknown,
+  ): Promise<void> {
     const key = `${fields.queue} ${fields.repository}`;
     const line = lines.get(key) ?? pLimit(1);
     lines.set(key, line);
@@ -250,7 +256,7 @@ export function openAsking(queue: Queue, pollMs: number, abortMs: number) {
         signal?.removeEventListener("abort", onAbort);
         resolve(answer);
       };
-      const job: Open = { stage: "waiting", isAborted: false, settle };
+      const job: OpenJob = { stage: "waiting", isAborted: false, settle };
       open.set(id, job);
       signal?.addEventListener("abort", onAbort);
       void send(job, { id, ...fields }, request);
@@ -260,5 +266,5 @@ export function openAsking(queue: Queue, pollMs: number, abortMs: number) {
   return { ask, stop: () => loop.stop() };
 }
 
-const giveUp = (job: Open): void =>
+const giveUp = (job: OpenJob): void =>
   job.settle({ kind: job.stage === "waiting" ? "withdrawn" : "lost" });

@@ -1,4 +1,5 @@
-// Jobs in the database: pg-boss hands them out, and quorum.job holds their bytes and their workers.
+// What queued jobs keep in the database: their rows, which pg-boss hands out, the large values that
+// they refer to, and when a worker last had a working sandbox.
 import { hash } from "node:crypto";
 import { deserialize, serialize } from "node:v8";
 import { PgBoss } from "pg-boss";
@@ -51,10 +52,10 @@ export interface Queue extends Place {
 }
 
 /**
- * Start-time fair queuing (Goyal, Vin and Cheng, 1996): a job's turn follows its repository's last
- * waiting job, and a repository's first job joins the turn that is being served.
+ * Start-time fair queuing (Goyal, Vin and Cheng, 1996). `turn` is a job's place in the fair queue:
+ * after its repository's last waiting job, or, if there is none, the place that is being served.
  */
-const insert = `
+const insertJob = `
   insert into quorum.job (id, queue, repository, asker, request, turn)
   values ($1, $2, $3, $4, $5, coalesce(
     (select max(turn) + 1 from quorum.job where queue = $2 and repository = $3 and not taken),
@@ -62,16 +63,16 @@ const insert = `
   on conflict do nothing returning turn, pg_notify('${channel}', queue)`;
 
 /** A job for one worker is taken from the start, so pg-boss never sees it. */
-const assign = `
+const insertAssignedJob = `
   insert into quorum.job (id, queue, repository, asker, request, turn, taken, performer)
   values ($1, $2, $3, $4, $5, 0, true, (select id from quorum.worker where id = $6 for key share))
   on conflict do nothing returning pg_notify('${channel}', $6)`;
 
-const claim = `
+const claimJobs = `
   update quorum.job set taken = true, performer = $2
   where id = any($1) and not taken and not aborted and asker is not null returning id`;
 
-const through = (query: Query) => ({
+const bossDatabaseOf = (query: Query) => ({
   // A script of several statements has no rows.
   executeSql: async (sql: string, values?: unknown[]) => ({
     rows: (await query(sql, values)) ?? [],
@@ -87,18 +88,21 @@ export async function openQueue(place: Place): Promise<Queue> {
     send: ({ id, queue, repository, request, performer }) =>
       db.transaction(async (query) => {
         const values = [id, queue, repository, member.id, request];
-        if (performer !== undefined) return void (await query(assign, [...values, performer]));
-        const [row] = await query<{ turn: number }>(insert, values);
-        if (row) await boss.send(queue, null, { id, priority: 0 - row.turn, db: through(query) });
+        if (performer !== undefined)
+          return void (await query(insertAssignedJob, [...values, performer]));
+        const [row] = await query<{ turn: number }>(insertJob, values);
+        if (row)
+          await boss.send(queue, null, { id, priority: 0 - row.turn, db: bossDatabaseOf(query) });
       }),
     take: (queue, batchSize) =>
       db.transaction(async (query) => {
-        const jobs = await boss.fetch(queue, { batchSize, db: through(query) });
+        const jobs = await boss.fetch(queue, { batchSize, db: bossDatabaseOf(query) });
         if (jobs.length === 0) return false;
         const ids = jobs.map(({ id }) => id);
-        const claimed = await query<{ id: string }>(claim, [ids, member.id]);
+        const claimed = await query<{ id: string }>(claimJobs, [ids, member.id]);
         const unwanted = ids.filter((id) => !claimed.some((row) => row.id === id));
-        if (unwanted.length > 0) await boss.deleteJob(queue, unwanted, { db: through(query) });
+        if (unwanted.length > 0)
+          await boss.deleteJob(queue, unwanted, { db: bossDatabaseOf(query) });
         return true;
       }),
     async remove(jobs) {
@@ -107,7 +111,7 @@ export async function openQueue(place: Place): Promise<Queue> {
       await db.transaction(async (query) => {
         for (const [queue, some] of Map.groupBy(jobs, (job) => job.queue)) {
           const ids = some.map(({ id }) => id);
-          await boss.deleteJob(queue, ids, { db: through(query) });
+          await boss.deleteJob(queue, ids, { db: bossDatabaseOf(query) });
         }
         await query("delete from quorum.job where id = any($1)", [jobs.map(({ id }) => id)]);
       });
@@ -119,7 +123,7 @@ export async function openQueue(place: Place): Promise<Queue> {
 /** Its expiry and retries stay off: only the end of a worker's lease frees a job. */
 async function startBoss({ db, log }: Place): Promise<PgBoss> {
   const boss = new PgBoss({
-    db: through(db.query),
+    db: bossDatabaseOf(db.query),
     schema: "quorum_queue",
     supervise: false,
     schedule: false,
@@ -137,7 +141,7 @@ async function startBoss({ db, log }: Place): Promise<PgBoss> {
   }
 }
 
-// § Values in quorum.blob, by repository and SHA-256, in pieces that one statement carries easily.
+// Values in quorum.blob, by repository and SHA-256, in pieces that one statement carries easily.
 
 /** The hashes of a value's pieces, joined by commas. */
 export type Ref = string;
@@ -150,21 +154,21 @@ export interface Stored<T> {
 const pieceBytes = 4 * 1024 * 1024;
 const piecesInBatch = 1000;
 const keptMinutes = 60;
-/** What `put` has stored or found outlasts every job that is sent within this time. */
+/** What `putBlobs` has stored or found outlasts every job that is sent within this time. */
 export const trustedMs = (keptMinutes / 2) * 60_000;
 
-const find = `
+const findPieces = `
   with touched as (
     update quorum.blob set used = now()
     where repository = $1 and hash = any($2) and used < now() - interval '${keptMinutes / 4} min')
   select hash from quorum.blob where repository = $1 and hash = any($2)`;
 
-const insert__blobs = `
+const insertPieces = `
   insert into quorum.blob (repository, hash, bytes)
   select $1, * from unnest($2::text[], $3::bytea[]) order by 2 on conflict do nothing`;
 
 /** Stops after the piece that reaches the size, so no answer is much larger than two pieces. */
-const select = `
+const selectPieces = `
   select hash, bytes from (
     select hash, bytes, sum(length(bytes)) over (order by hash) - length(bytes) as before
     from quorum.blob where repository = $1 and hash = any($2)) as sized
@@ -188,10 +192,10 @@ export async function put(
   const batch = new Map<string, Buffer>();
   let size = 0;
   async function flush(): Promise<void> {
-    const found = await db.query<{ hash: string }>(find, [repository, [...batch.keys()]]);
+    const found = await db.query<{ hash: string }>(findPieces, [repository, [...batch.keys()]]);
     for (const row of found) batch.delete(row.hash);
     if (batch.size > 0)
-      await db.query(insert__blobs, [repository, [...batch.keys()], [...batch.values()]]);
+      await db.query(insertPieces, [repository, [...batch.keys()], [...batch.values()]]);
     batch.clear();
     size = 0;
   }
@@ -223,7 +227,7 @@ export async function get<T>(
   while (wanted.size > 0) {
     const values = [repository, [...wanted].slice(0, piecesInBatch)];
     const rows = await member.persist(() =>
-      db.query<{ hash: string; bytes: Buffer }>(select, values),
+      db.query<{ hash: string; bytes: Buffer }>(selectPieces, values),
     );
     if (rows.length === 0) return null;
     for (const row of rows) {
@@ -240,15 +244,14 @@ export async function get<T>(
   );
 }
 
-// § Whether any worker has a working sandbox, from the time at which one last said so.
-
+/** Whether any worker has a working sandbox, judged by the time at which one last said so. */
 export interface Presence {
   /**
    * Whether new runs count on a sandbox. It outlasts restarts and outages, so that they make runs
    * wait, and never leave their verification to CI alone.
    */
   readonly isKnown: () => boolean;
-  /** Calls `giveUp` once no sandbox has been seen for the waiting time. @returns its undoing. */
+  /** Calls `giveUp` once no sandbox has been seen for `waitMs`. @returns a way to cancel. */
   watch(giveUp: () => void): () => void;
   /** Reports this worker's sandbox and reads the others'. Rejects with OutsideError. */
   refresh(): Promise<void>;

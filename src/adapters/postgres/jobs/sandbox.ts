@@ -2,6 +2,7 @@
 // to the worker that has its folder. If that worker is lost, any other makes the folder anew from
 // the job's tree.
 import { randomUUID } from "node:crypto";
+import { LRUCache } from "lru-cache";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { Entry, Path, Tree } from "../../../core/tree.ts";
 import type {
@@ -40,11 +41,11 @@ type SandboxRequest =
     };
 
 type Unavailable = Extract<SandboxOutcome, { readonly kind: "unavailable" }>;
-type Ended<T> =
+type JobOutcome<T> =
   { readonly kind: "done"; readonly value: T; readonly worker?: string } | Unavailable;
-type SandboxResponse<T> = Ended<T> | { readonly kind: "files missing" };
+type SandboxResponse<T> = JobOutcome<T> | { readonly kind: "files missing" };
 
-/** A job that ends its workers must not end them all. */
+/** A job that crashes its worker is sent only this often, so that it cannot crash them all. */
 const attemptsMax = 4;
 const preparationsMax = 2000;
 const releaseMs = 10_000;
@@ -60,28 +61,28 @@ const keyOf = ({ id, folder, install, recipe, manifests }: Project): string =>
 
 export function queuedSandbox(place: Place, ask: Ask, presence: Presence): Required<Sandbox> {
   const trees = openTreeSender(place);
-  const preparations = new Map<string, string>();
+  const preparations = new LRUCache<string, string>({ max: preparationsMax });
   /** The worker that has each workspace's folder. */
   const holders = new Map<string, string>();
-  const inTurn = makeTurns();
+  const withLock = makeTurns();
 
-  const packed = async (project: Project): Promise<PackedProject> => ({
+  const packProject = async (project: Project): Promise<PackedProject> => ({
     ...project,
     base: { head: project.base.head, tree: await trees.whole(project.id, project.base.tree) },
     manifests: await trees.whole(project.id, project.manifests),
   });
 
   /** Sends the job again when its worker is lost. Throws OutsideError once the lease is lost. */
-  async function attempts<T>(
+  async function sendWithRetries<T>(
     project: Project | undefined,
     pack: () => Promise<SandboxRequest>,
     signal: AbortSignal,
     holder: string | undefined,
-  ): Promise<Ended<T>> {
+  ): Promise<JobOutcome<T>> {
     for (let n = 0; n < attemptsMax && !signal.aborted; n += 1) {
       const performer = n === 0 ? holder : undefined;
       const job = { queue: "sandbox", repository: project?.id ?? "", performer } as const;
-      const request = await unless(signal, pack());
+      const request = await unlessAborted(signal, pack());
       const answer = await ask<SandboxResponse<T>>(job, request, signal);
       if (answer.kind === "failed") return unavailable(`The job failed: ${answer.because}.`);
       if (answer.kind !== "done") continue;
@@ -103,14 +104,14 @@ export function queuedSandbox(place: Place, ask: Ask, presence: Presence): Requi
     pack: () => Promise<SandboxRequest>,
     given: JobSignal | undefined,
     holder?: string,
-  ): Promise<Ended<T>> {
+  ): Promise<JobOutcome<T>> {
     if (given?.aborted) return aborted;
     const end = new AbortController();
     const abort = (): void => end.abort(aborted);
     given?.addEventListener("abort", abort);
     const unwatch = presence.watch(() => end.abort(noSandbox));
     try {
-      return await attempts<T>(project, pack, end.signal, holder);
+      return await sendWithRetries<T>(project, pack, end.signal, holder);
     } catch (error) {
       if (end.signal.aborted) return given?.aborted ? aborted : noSandbox;
       return unavailable(`The job could not be queued: ${causeOf(error)}.`);
@@ -126,13 +127,13 @@ export function queuedSandbox(place: Place, ask: Ask, presence: Presence): Requi
     const pack = async (): Promise<SandboxRequest> => ({
       kind: "run",
       job,
-      project: project && (await packed(project)),
+      project: project && (await packProject(project)),
       files: await differenceTo(tree),
       workspace: workspace && {
         name: workspace.name,
         start: workspace.start && (await differenceTo(workspace.start)),
       },
-      preparation: project && preparations.get(keyOf(project)),
+      preparation: project && preparations.peek(keyOf(project)),
     });
     const name = workspace?.name ?? null;
     const holder = name === null ? undefined : holders.get(name);
@@ -160,13 +161,13 @@ export function queuedSandbox(place: Place, ask: Ask, presence: Presence): Requi
     isAvailable: presence.isKnown,
     run(job) {
       const name = job.workspace?.name ?? null;
-      return name === null ? run(job) : inTurn(name, () => run(job));
+      return name === null ? run(job) : withLock(name, () => run(job));
     },
-    release: (name) => inTurn(name, () => release(name)),
+    release: (name) => withLock(name, () => release(name)),
     async prepare(project, signal): Promise<Result<Prepared, PrepareFailure>> {
       const [key, preparation] = [keyOf(project), randomUUID()];
       const pack = async () =>
-        ({ kind: "prepare", project: await packed(project), preparation }) as const;
+        ({ kind: "prepare", project: await packProject(project), preparation }) as const;
       const response = await perform<Prepared>(project, pack, signal);
       preparations.delete(key);
       if (response.kind !== "done") {
@@ -174,29 +175,26 @@ export function queuedSandbox(place: Place, ask: Ask, presence: Presence): Requi
         return no({ ...failure, lasting: failure.lasting ?? false });
       }
       preparations.set(key, preparation);
-      const [oldest = ""] = preparations.keys();
-      if (preparations.size > preparationsMax) preparations.delete(oldest);
       return ok(response.value);
     },
   };
 }
 
 /** Rejects as soon as the signal is aborted; the work goes on, because other jobs may share it. */
-function unless<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
+function unlessAborted<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     signal.addEventListener("abort", () => reject(new Error("aborted")));
     work.then(resolve, reject);
   });
 }
 
-// § Performs queued jobs in this worker's own sandbox, as many as it has slots.
+// Performs queued jobs in this worker's own sandbox, as many as it has slots.
 
 export interface LocalSandbox extends Sandbox {
   readonly slots: number;
 }
 
-const preparationsMax__sandbox_performer = 2000;
-const missing = { kind: "files missing" } as const;
+const filesMissing = { kind: "files missing" } as const;
 
 /** @param worker the id of this worker. */
 export function sandboxPerformer(
@@ -206,7 +204,7 @@ export function sandboxPerformer(
 ): Performer<SandboxRequest> {
   const preparations = new Set<string>();
 
-  async function unpacked(project: PackedProject): Promise<Project | null> {
+  async function unpackProject(project: PackedProject): Promise<Project | null> {
     const tree = await trees.whole(project.id, project.base.tree);
     const manifests = await trees.whole(project.id, project.manifests);
     return tree && manifests && { ...project, base: { ...project.base, tree }, manifests };
@@ -215,7 +213,7 @@ export function sandboxPerformer(
   async function prepare(project: Project, id: string, signal: AbortSignal) {
     const result = await local.prepare?.(project, signal);
     if (result?.ok === false) return { kind: "unavailable", ...result.error } as const;
-    if (preparations.size >= preparationsMax__sandbox_performer) preparations.clear();
+    if (preparations.size >= preparationsMax) preparations.clear();
     preparations.add(id);
     return { kind: "done", value: result?.value ?? { lines: [], warnings: [] } } as const;
   }
@@ -228,11 +226,11 @@ export function sandboxPerformer(
       return { kind: "done", value: await local.release?.(request.workspace) };
     }
     if (request.kind === "prepare") {
-      const project = await unpacked(request.project);
-      return project ? await prepare(project, request.preparation, signal) : missing;
+      const project = await unpackProject(request.project);
+      return project ? await prepare(project, request.preparation, signal) : filesMissing;
     }
-    const project = request.project && (await unpacked(request.project));
-    if (project === null) return missing;
+    const project = request.project && (await unpackProject(request.project));
+    if (project === null) return filesMissing;
     // Otherwise the job would run without dependencies whose install once failed on this worker.
     if (project && request.preparation && !preparations.has(request.preparation)) {
       const prepared = await prepare(project, request.preparation, signal);
@@ -242,7 +240,7 @@ export function sandboxPerformer(
       trees.changed(project?.id ?? "", project?.base.tree, files);
     const tree = await unpack(request.files);
     const start = request.workspace?.start && (await unpack(request.workspace.start));
-    if (tree === null || start === null) return missing;
+    if (tree === null || start === null) return filesMissing;
     const workspace = request.workspace && { workspace: { name: request.workspace.name, start } };
     const job = { ...request.job, tree, ...(project && { project }), ...workspace, signal };
     const value = await local.run(job);
@@ -253,14 +251,14 @@ export function sandboxPerformer(
   return { queue: "sandbox", batch: 1, capacity, perform };
 }
 
-// § Trees on their way to a worker: a base is stored once, and a job names what differs from it.
+// Trees on their way to a worker: a base is stored once, and a job names what differs from it.
 
 /** Null deletes the path. */
 type Difference = readonly (readonly [Path, Ref | null])[];
 
-const none: Tree = new Map();
+const emptyTree: Tree = new Map();
 
-function isSame(a: Entry, b: Entry | undefined): boolean {
+function isSameEntry(a: Entry, b: Entry | undefined): boolean {
   if (a.mode !== b?.mode || a.submodule !== b.submodule || a.lfs !== b.lfs) return false;
   if (a.content === b.content) return true;
   if (typeof a.content === "string" || typeof b.content === "string") return false;
@@ -272,7 +270,7 @@ export function openTreeSender(place: Place) {
   const sent = new WeakMap<Tree, Sent>();
 
   async function difference(repository: string, base: Tree, tree: Tree): Promise<Difference> {
-    const changed = [...tree].filter(([path, entry]) => !isSame(entry, base.get(path)));
+    const changed = [...tree].filter(([path, entry]) => !isSameEntry(entry, base.get(path)));
     const entries = changed.map(([, entry]) => entry);
     const refs = await put(place, repository, entries);
     const deleted = [...base.keys()].filter((path) => !tree.has(path));
@@ -286,7 +284,7 @@ export function openTreeSender(place: Place) {
   function whole(repository: string, tree: Tree): Promise<Ref> {
     const known = sent.get(tree);
     if (known?.repository === repository && Date.now() < known.until) return known.ref;
-    const ref = difference(repository, none, tree)
+    const ref = difference(repository, emptyTree, tree)
       .then((files) => put(place, repository, [files]))
       .then((refs) => refs.join());
     sent.set(tree, { repository, until: Date.now() + trustedMs, ref });
@@ -297,7 +295,7 @@ export function openTreeSender(place: Place) {
   return { whole, difference, forget: (tree: Tree): void => void sent.delete(tree) };
 }
 
-interface Cached {
+interface CachedTree {
   readonly repository: string;
   readonly tree: Tree;
   readonly entries: ReadonlyMap<Ref, Stored<Entry>>;
@@ -314,8 +312,8 @@ const idleMs = 10 * 60_000;
  */
 export function openTreeCache(place: Place, bytesMax = 128 * 1024 * 1024) {
   /** The least recently used comes first. */
-  const cache = new Map<string, Cached>();
-  const loading = new Map<string, Promise<Cached | null>>();
+  const cache = new Map<string, CachedTree>();
+  const loading = new Map<string, Promise<CachedTree | null>>();
 
   async function apply(repository: string, base: Tree, files: Difference) {
     const near = [...cache.values()].findLast((one) => one.repository === repository)?.entries;
@@ -336,9 +334,9 @@ export function openTreeCache(place: Place, bytesMax = 128 * 1024 * 1024) {
     return { repository, tree, entries, bytes, usedAt: 0 };
   }
 
-  async function load(repository: string, ref: Ref): Promise<Cached | null> {
+  async function load(repository: string, ref: Ref): Promise<CachedTree | null> {
     const list = (await get<Difference>(place, repository, [ref]))?.get(ref);
-    const loaded = list && (await apply(repository, none, list.value));
+    const loaded = list && (await apply(repository, emptyTree, list.value));
     return loaded ? { ...loaded, bytes: loaded.bytes + list.bytes } : null;
   }
 
@@ -365,7 +363,7 @@ export function openTreeCache(place: Place, bytesMax = 128 * 1024 * 1024) {
 
   async function changed(repository: string, base: Tree | undefined, files: Difference) {
     if (base && files.length === 0) return base;
-    return (await apply(repository, base ?? none, files))?.tree ?? null;
+    return (await apply(repository, base ?? emptyTree, files))?.tree ?? null;
   }
 
   function dropIdle(): void {
