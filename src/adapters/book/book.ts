@@ -70,7 +70,7 @@ export function entryFor({ units }: Book, { title, does }: Unit): UnitEntry | un
 export const usableShare = (odds: Odds): number =>
   (odds.right + odds.wrong) / (Object.values(odds).reduce((a, b) => a + b, 0) || 1);
 
-// § Chance without a state: a number from a name, so that no order of calls changes what is drawn.
+// Numbers are hashed from names, so that the order of calls does not change what is drawn.
 
 /** Numbers in 0 ≤ x < 1, one for each `of`; the same name and `of` always give the same one. */
 export type Chance = (of: string) => number;

@@ -53,7 +53,7 @@ export function withSymbol(
   if (target.kind === "addition") return written(addition(parsed, text));
   const span = parsed.symbols.find((s) => s.name === target.symbol && s.ordinal === target.ordinal);
   if (!span) return no(`${path} has no symbol ${target.symbol}`);
-  return written({ start: span.start, end: span.end, text: indented(parsed, span, text, syntax) });
+  return written({ start: span.start, end: span.end, text: reindent(parsed, span, text, syntax) });
 }
 
 function wholeFile(old: string, text: string): string {
@@ -79,7 +79,7 @@ function addition(parsed: ParsedText, added: string): Splice {
   return { start, end: start, text: `${lead}${bare}${tail}` };
 }
 
-// § Adds and removes whole import statements.
+// Adding and removing whole import statements.
 
 export interface ImportLine {
   readonly op: "add" | "remove";
@@ -156,7 +156,7 @@ function importEdits(
     gone.add(found.key);
     removals.push(removal(parsed, found.node));
   }
-  // At one place what is new comes before what goes.
+  // Where both are at one place, an insertion must come before a removal.
   return ok([...insertions, ...removals]);
 }
 
@@ -211,7 +211,7 @@ function removal(parsed: ParsedText, node: SyntaxNode): Splice {
   return { start: node.start - margin, end: end + newline.length, text: "" };
 }
 
-// § The re-indent rule: models write methods at the margin; the file decides where they stand.
+// Indentation: models write methods at the margin, and the file decides where they stand.
 
 /**
  * The text as it goes into the span: without the indent of its first line, which the file has;
@@ -219,7 +219,7 @@ function removal(parsed: ParsedText, node: SyntaxNode): Splice {
  * lines that begin inside a string or template. Where only the first line stands at the margin, as
  * in a text that was cut out of its file, nothing is shifted.
  */
-function indented(parsed: ParsedText, span: Span, given: string, syntax: Syntax): string {
+function reindent(parsed: ParsedText, span: Span, given: string, syntax: Syntax): string {
   const text = given.replace(/^(?:[ \t]*\n)+/, "").replace(/\s+$/, "");
   const wanted = marginAt(parsed.text, span.start);
   const own = /^[ \t]*/.exec(text)?.[0] ?? "";

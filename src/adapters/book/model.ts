@@ -18,16 +18,16 @@ interface BookOptions {
  * usage (at no cost) like any model's; nothing in it tells a right answer from a wrong one.
  */
 export const openBook = (options: BookOptions): Model => ({
-  sample: (prompt, draw) => Promise.resolve(answered(options, prompt, draw)),
+  sample: (prompt, draw) => Promise.resolve(drawSample(options, prompt, draw)),
   costMax: () => 0,
 });
 
-function answered({ book, seed, syntax }: BookOptions, prompt: Prompt, draw: Draw): Sample {
+function drawSample({ book, seed, syntax }: BookOptions, prompt: Prompt, draw: Draw): Sample {
   const { task, unit, part } = prompt.about;
   const turn = prompt.turns?.length ?? 0;
   const chance = chanceOf([seed, task.role, part ?? "", unit?.id ?? "", turn, draw.seed]);
   const reply = replyTo({ book, prompt, syntax, chance });
-  if (!reply.ok) return unanswered(prompt, reply.error);
+  if (!reply.ok) return missingEntrySample(prompt, reply.error);
   const { text } = reply.value;
   const odds = { ...reply.value.odds, ...(turn > 0 ? { looking: 0 } : {}) };
   const kinds = ["right", "wrong", ...detours] as const;
@@ -41,17 +41,17 @@ function answered({ book, seed, syntax }: BookOptions, prompt: Prompt, draw: Dra
         ["LIST .", ...(unit?.files ?? []).map((f) => `READ ${f}`)].join("\n"),
       );
     case "truncated":
-      return truncated(prompt, text, chance);
+      return truncatedSample(prompt, text, chance);
     case "overlong":
-      return overlong(prompt, text);
+      return overlongSample(prompt, text);
     case "misformatted":
-      return misformatted(prompt, text, chance);
+      return misformattedSample(prompt, text, chance);
     case "refusing":
-      return refused(prompt, chance);
+      return refusedSample(prompt, chance);
   }
 }
 
-// § Answers that must not count: cut off, too long, in another form, or refused.
+// Samples, among them those that must not count: cut off, too long, in another form, or refused.
 
 const charactersPerToken = 3.6;
 /** How many times longer than allowed an overlong reply is. */
@@ -73,31 +73,30 @@ export const complete = (prompt: Prompt, text: string): Sample => ({
 });
 
 /** 30 to 90 % of a reply, ended by the token limit. */
-function truncated(prompt: Prompt, reply: string, chance: Chance): Sample {
+function truncatedSample(prompt: Prompt, reply: string, chance: Chance): Sample {
   const text = preamble + reply.slice(0, Math.floor(reply.length * (0.3 + 0.6 * chance("cut"))));
   return { kind: "answered", text, finish: "length", usage: usageOf(prompt, text) };
 }
 
 /** A reply that repeats itself until it is longer than allowed. */
-function overlong(prompt: Prompt, reply: string): Sample {
+function overlongSample(prompt: Prompt, reply: string): Sample {
   const length = prompt.outputTokensMax * charactersPerToken * excess;
   return complete(prompt, preamble.repeat(Math.ceil(length / preamble.length)) + reply);
 }
 
 /** One of: JSON, a block quote, a promise without an answer, nothing. */
-function misformatted(prompt: Prompt, reply: string, chance: Chance): Sample {
+function misformattedSample(prompt: Prompt, reply: string, chance: Chance): Sample {
   const forms = [JSON.stringify({ reply }), reply.replace(/^/gmu, "> "), preamble, ""];
   return complete(prompt, forms[Math.floor(chance("form") * forms.length)] ?? "");
 }
 
-/** The model declines. */
-function refused(prompt: Prompt, chance: Chance): Sample {
+function refusedSample(prompt: Prompt, chance: Chance): Sample {
   const text = refusals[Math.floor(chance("refusal") * refusals.length)] ?? "";
   return { kind: "refused", text, usage: usageOf(prompt, text) };
 }
 
 /** What is said where the book has nothing: spoiled, naming what is missing. */
-const unanswered = (prompt: Prompt, missing: string): Sample => ({
+const missingEntrySample = (prompt: Prompt, missing: string): Sample => ({
   kind: "refused",
   text: `The answer book ${missing}.`,
   usage: usageOf(prompt, missing),

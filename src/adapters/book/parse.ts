@@ -48,16 +48,16 @@ export function parseBook(text: string): Result<Book, readonly string[]> {
     const because = error instanceof Error ? error.message : String(error);
     return no([`has too many YAML aliases (${because})`]);
   }
-  const told = (problems: readonly Problem[]): readonly string[] =>
-    inFileOrder(problems, document).map((p) => sentence(p, document, lines));
+  const describe = (problems: readonly Problem[]): readonly string[] =>
+    inFileOrder(problems, document).map((p) => problemText(p, document, lines));
   const written = (document.get("book") === 1 ? format1 : format).safeParse(value);
-  if (!written.success) return no(told(written.error.issues.flatMap(problemsOf)));
+  if (!written.success) return no(describe(written.error.issues.flatMap(problemsOf)));
   const { data } = written;
   const problems: Problem[] = [];
   const report: Report = (at, message) => void problems.push({ at, message });
   if (Object.values(data.choice).every((n) => n === 0)) report(["choice"], "all shares are 0");
   const book = data.book === 1 ? migrate(data, report) : resolve(data, report);
-  return problems.length === 0 ? ok(book) : no(told(problems));
+  return problems.length === 0 ? ok(book) : no(describe(problems));
 }
 
 function problemsOf(issue: z.core.$ZodIssue): Problem[] {
@@ -70,13 +70,13 @@ function problemsOf(issue: z.core.$ZodIssue): Problem[] {
   });
 }
 
-function sentence(problem: Problem, document: Document, lines: LineCounter): string {
+function problemText(problem: Problem, document: Document, lines: LineCounter): string {
   const { line } = lines.linePos(offsetOf(problem.at, document));
-  return `line ${line}, ${named(problem.at, document)}: ${problem.message}`;
+  return `line ${line}, ${locationText(problem.at, document)}: ${problem.message}`;
 }
 
 /** `units[3] (Round).code.wrong[1]`: the keys, with the unit or place that an entry is for. */
-function named(at: Problem["at"], document: Document): string {
+function locationText(at: Problem["at"], document: Document): string {
   if (at.length === 0) return "the book";
   let name = "";
   at.forEach((key, depth) => {

@@ -34,14 +34,17 @@ export function isRight(
 ): boolean {
   if (after === null) return false;
   if (!entry) return differing(before, after).length === 0;
-  return likely(entry, after).some((answer) => {
+  return likelyAnswers(entry, after).some((answer) => {
     const next = withAnswer(before, entry, answer, syntax);
     return next.ok && isRight(rest, next.value, after, syntax);
   });
 }
 
-/** Spares trying every combination. A text that is not there may have been overwritten later. */
-function likely({ target, right }: Entry, after: Tree): readonly Answer[] {
+/**
+ * The right answers whose text is in the tree, which spares trying every combination. If none is,
+ * it may have been overwritten later, so the first one is tried.
+ */
+function likelyAnswers({ target, right }: Entry, after: Tree): readonly Answer[] {
   if (!target) return right;
   const bare = (text: string): string => text.replace(/\s+/gu, "");
   const file = bare(textAt(after, target.path) ?? "");
@@ -49,7 +52,7 @@ function likely({ target, right }: Entry, after: Tree): readonly Answer[] {
   return found.length > 0 ? found : right.slice(0, 1);
 }
 
-// § The edits that turn one tree into another, about as short as an agent would write them.
+// The edits that turn one tree into another, about as short as an agent would write them.
 
 /** The tree after edits, or after a reply that holds them; null where they do not apply. */
 export function treeAfter(tree: Tree, edits: string | readonly Edit[]): Tree | null {

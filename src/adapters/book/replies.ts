@@ -19,21 +19,21 @@ import {
 } from "./book.ts";
 import { editsBetween, isRight, treeAfter, withAnswer } from "./patches.ts";
 
-interface Asking {
+interface BookQuestion {
   readonly book: Book;
   readonly prompt: Prompt;
   readonly syntax: Syntax;
   readonly chance: Chance;
 }
 
-/** A reply in form and the odds that it arrives so; or the rest of "The answer book …". */
+/** A well-formed reply with the odds that it arrives intact, or the rest of "The answer book …". */
 type Reply = Result<{ readonly text: string; readonly odds: Odds }, string>;
 
 const reply = (body: string, odds: Odds, mode = ""): Reply =>
   ok({ text: `ANSWER${mode && ` ${mode}`}\n${body}`, odds });
 
 /** The reply to a prompt, by what it is about and by the agent's own earlier replies. */
-export function replyTo(asking: Asking): Reply {
+export function replyTo(asking: BookQuestion): Reply {
   const { book, prompt, syntax, chance } = asking;
   const { task, unit, tree } = prompt.about;
   if (task.role === "reading") return no("has no entry for reading a specification");
@@ -74,7 +74,10 @@ export function replyTo(asking: Asking): Reply {
           isRight(entries, tree, treeAfter(tree, edits.slice(0, written)), syntax),
         );
       const right = [...among(task.versions, entry.code), ...among(task.suites, entry.tests)];
-      return reply(review(task, { right, results: entry.results }, book.choice, chance), book.odds);
+      return reply(
+        findingsBallot(task, { right, results: entry.results }, book.choice, chance),
+        book.odds,
+      );
     }
   }
 }
@@ -91,25 +94,25 @@ function joinScripts(scripts: readonly string[]): string {
 const triedIn = ({ turns = [] }: Prompt): string | undefined =>
   turns.findLast((turn) => turn.reply.startsWith("ANSWER"))?.reply.replace(/^.*\n/u, "");
 
-function pick(entry: Entry, told: boolean, chance: Chance, i = 0): Answer {
+function pickAnswer(entry: Entry, told: boolean, chance: Chance, i = 0): Answer {
   const shares = told ? entry.retry : entry.odds;
   const side = drawn(["right", "wrong"] as const, (one) => shares[one], chance(`side ${i}`));
   const answer = drawn(entry[side ?? "right"], ({ weight }) => weight, chance(`answer ${i}`));
   return answer ?? entry.right[0] ?? { text: "", weight: 0 };
 }
 
-function briefReply({ book, prompt, chance }: Asking): Reply {
+function briefReply({ book, prompt, chance }: BookQuestion): Reply {
   const { task, unit, part } = prompt.about;
   const first = part === null ? book.brief : book.parts.get(part);
   const entry = unit ? entryFor(book, unit)?.brief : first;
   const title = unit?.title ?? part;
   if (!entry) return no(`has no entry for a brief${title === null ? "" : ` for "${title}"`}`);
   if (task.role === "approval")
-    return reply(approval(task, entry, book.choice, chance), entry.odds);
+    return reply(approvalBallot(task, entry, book.choice, chance), entry.odds);
   const tried = triedIn(prompt);
   const stands = entry.right.find(({ text }) => text === tried);
   if (stands) return reply(stands.text, entry.odds, "as it is");
-  return reply(pick(entry, tried !== undefined || task.round > 0, chance).text, entry.odds);
+  return reply(pickAnswer(entry, tried !== undefined || task.round > 0, chance).text, entry.odds);
 }
 
 /**
@@ -117,7 +120,7 @@ function briefReply({ book, prompt, chance }: Asking): Reply {
  * @param isTold whether the prompt names what was refused in an entry's earlier answers.
  */
 function patchReply(
-  { prompt, syntax, chance }: Asking,
+  { prompt, syntax, chance }: BookQuestion,
   entries: readonly Entry[],
   start: Patch | null,
   isTold: (entry: Entry) => boolean,
@@ -132,7 +135,8 @@ function patchReply(
   }
   const mode = tried === undefined ? "" : "anew";
   const picked = entries.map(
-    (entry, i) => [entry, pick(entry, isTold(entry) || tried !== undefined, chance, i)] as const,
+    (entry, i) =>
+      [entry, pickAnswer(entry, isTold(entry) || tried !== undefined, chance, i)] as const,
   );
   // Edits go out as they are written, so that a book can misquote a file.
   if (!start && entries.every(({ target }) => !target)) {
@@ -152,25 +156,31 @@ function patchReply(
   return reply(edits, odds, edits === "" ? "as it is" : mode);
 }
 
-// § The book's ballots: they judge by what it calls right, never by position or count, and may err.
+// The book's ballots: they judge by what it calls right, never by position or count, and may err.
 
 /** Whether the ballot accepts each item, given whether it should. */
-function cast(truth: readonly boolean[], odds: Book["choice"], chance: Chance): readonly boolean[] {
+function castBallot(
+  truth: readonly boolean[],
+  odds: Book["choice"],
+  chance: Chance,
+): readonly boolean[] {
   const side = drawn(["right", "other", "none"] as const, (one) => odds[one], chance("ballot"));
   const mistaken = side === "other" ? Math.floor(chance("mistake") * truth.length) : -1;
   return truth.map((right, i) => side !== "none" && right !== (i === mistaken));
 }
 
 /** A ballot that approves every brief that is a right answer of the entry. */
-function approval(
+function approvalBallot(
   { briefs }: TaskOf<"approval">,
   entry: Entry,
   odds: Book["choice"],
   chance: Chance,
 ): string {
   const rights = entry.right.map(({ text }) => readBrief(text, []));
-  const truth = briefs.map((brief) => rights.some((one) => one.ok && isSame(brief, one.value)));
-  const votes = cast(truth, odds, chance);
+  const truth = briefs.map((brief) =>
+    rights.some((one) => one.ok && isSameBrief(brief, one.value)),
+  );
+  const votes = castBallot(truth, odds, chance);
   const letters = (vote: boolean) => votes.flatMap((one, i) => (one === vote ? letterOf(i) : []));
   return [
     `demand: what the issue asks => ${letters(true)
@@ -182,10 +192,11 @@ function approval(
 }
 
 /**
- * A run fills in settled requirements and today's results, drops what did not run, and
- * moves the tests of a unit of tests to its files. It drops tests that nothing can run.
+ * Compares briefs apart from what a run changes in them: it fills in settled requirements and
+ * today's results, drops examples and tests that cannot run, and moves the tests of a unit of tests
+ * to its files.
  */
-function isSame(proposed: Brief, written: Brief): boolean {
+function isSameBrief(proposed: Brief, written: Brief): boolean {
   const stated = proposed.kind === "change" ? proposed.requirements : [];
   const withoutDropped = (unit: Unit, i: number): Unit => {
     const own = proposed.kind === "change" ? proposed.units[i] : undefined;
@@ -212,14 +223,14 @@ function isSame(proposed: Brief, written: Brief): boolean {
   return JSON.stringify(essence(proposed)) === JSON.stringify(essence(written));
 }
 
-/** What the book knows of a review. */
+/** What the book knows when it judges findings. */
 interface Truth extends Pick<UnitEntry, "results"> {
   /** The versions and tests that are right answers. */
   readonly right: readonly Patch[];
 }
 
 /** A ballot on findings. It reads a version as a whole only where it has to. */
-function review(
+function findingsBallot(
   { findings }: TaskOf<"review">,
   truth: Truth,
   odds: Book["choice"],
@@ -231,7 +242,7 @@ function review(
     const named = finding.required || (!accepts && finding.kind === "result");
     return named ? [{ number: i + 1, kind: finding.kind, verdict, accepts }] : [];
   });
-  const votes = cast(
+  const votes = castBallot(
     marks.map(({ accepts }) => accepts),
     odds,
     chance,

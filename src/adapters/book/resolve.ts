@@ -13,7 +13,7 @@ export type Report = (at: Problem["at"], message: string) => void;
 /** Format 1 gives requirements and plans as `json`. */
 type EitherAnswer = WrittenAnswer & { readonly json?: unknown };
 
-/** The book, which is of no use if any mistake was reported. */
+/** Resolves the book. The result is of no use if any mistake was reported. */
 export function resolve(written: Written, report: Report): Book {
   const { odds, choice } = written;
   const entry = (one: WrittenEntry, ...at: Problem["at"]): Entry =>
@@ -108,9 +108,12 @@ function textOf(
   answer.change?.forEach(({ from, to, all }, i) => {
     const times = text.split(from).length - 1;
     const where = [...at, "change", i, "from"];
-    if (times === 0) report(where, `${shown(from)} does not occur in the first right answer`);
+    if (times === 0) report(where, `${quoteStart(from)} does not occur in the first right answer`);
     else if (times > 1 && !all) {
-      report(where, `${shown(from)} occurs ${times} times; quote more of it, or add "all: true"`);
+      report(
+        where,
+        `${quoteStart(from)} occurs ${times} times; quote more of it, or add "all: true"`,
+      );
     }
     text = text.replaceAll(from, () => to);
   });
@@ -131,5 +134,5 @@ function isJson(text: string): boolean {
   }
 }
 
-const shown = (text: string): string => JSON.stringify(text.slice(0, 60));
+const quoteStart = (text: string): string => JSON.stringify(text.slice(0, 60));
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);

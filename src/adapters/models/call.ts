@@ -1,4 +1,5 @@
-// One call of a model: send the request, wait while the answer arrives, and read what came.
+// One call of a model: wait for a slot and the day's budget, send the request, wait while the
+// answer arrives, and read what came.
 import type { Instant } from "../../core/kernel.ts";
 import type { Draw, Prompt, Sample, Usage } from "../../core/prompts/prompt.ts";
 import type { Answered } from "../../core/prompts/tools.ts";
@@ -44,9 +45,9 @@ interface Received {
   readonly hasBegun: boolean;
 }
 
-/** Answers are streamed, because proxies and gateways close a connection that stays silent. */
+/** Makes one call. Answers are streamed, because proxies and gateways close silent connections. */
 export async function call(
-  asked: Asked,
+  asked: PendingCall,
   wire: Wire,
   patience: Patience,
   clock: Clock,
@@ -59,7 +60,7 @@ export async function call(
   const releaseOthers = isCached ? await server.warming.enter(request, ended) : () => {};
   const watch = watchCall(patience, clock, ended);
   try {
-    if (ended?.aborted) return failed(callFailure(stopped), server, request, clock.now());
+    if (ended?.aborted) return failed(callFailure(stoppedText), server, request, clock.now());
     const response = await wire.send(request, watch.signal);
     const isStreamed = isStream(response);
     let hasBegun = false;
@@ -96,7 +97,7 @@ function watchCall({ deadlineMs, silenceMs }: Patience, clock: Clock, ended?: Ab
     else controller.abort(`no answer within ${waitedMs / 1000} s (QUORUM_MODEL_TIMEOUT_SECONDS)`);
   };
   let cancel = clock.at(startedAt + silenceMs, check);
-  const stop = (): void => controller.abort(stopped);
+  const stop = (): void => controller.abort(stoppedText);
   ended?.addEventListener("abort", stop);
   return {
     signal: controller.signal,
@@ -122,7 +123,7 @@ function outcomeOf(
   const counted = recordUsage(counts, prompt, server);
   const reply = wire.read(body);
   if (reply && !failure) {
-    // Without counts every call would be charged its most, so a plain answer is worth more.
+    // A call without counts is charged its maximum, so later calls ask for plain answers.
     const mayNeverCount = !server.hasAnswered || request.without.has("stream_options");
     if (isStreamed && counted === null && mayNeverCount) leaveOut(server, "stream");
     server.hasAnswered = true;
@@ -170,10 +171,9 @@ const noReply = callFailure(
   { billed: "unknown" },
 );
 
-// § A reply of any API as a sample, with what cut it short if something did.
-
 /**
- * An unknown ending counts as cut off, because a part must never be taken for the whole.
+ * Turns a reply of any API into a sample. An unknown ending counts as cut off, because a part must
+ * never be taken for the whole.
  * @param reasoningTokens as the server counted them; 0 where it did not.
  */
 function sampleOfReply(
@@ -202,32 +202,32 @@ function sampleOfReply(
   };
 }
 
-// § What a call needs before it is sent: a slot of its model's limit, then the day's budget.
+// What a call needs before it is sent: a slot of its model's limit, then the day's budget.
 
-interface Asked {
+interface PendingCall {
   readonly server: Server;
   readonly prompt: Prompt;
   readonly draw: Draw;
   readonly ended: AbortSignal | undefined;
 }
 
-interface Day {
+interface DayBudget {
   readonly ledger: DayLedger | null;
   readonly headroom: Headroom;
 }
 
-const stopped = "Quorum was stopped before an answer came";
+const stoppedText = "Quorum was stopped before an answer came";
 
 /** Waits for a slot and holds it during `work`. Its tokens return unless `work` leaves it first. */
 export async function inSlot(
-  { server, prompt, draw: { repository, slot }, ended }: Asked,
+  { server, prompt, draw: { repository, slot }, ended }: PendingCall,
   work: (slot: Slot) => Promise<Sample>,
 ): Promise<Sample> {
   const tokens = tokensGuess(prompt) + server.thinking.estimate().reservedTokens;
   const entry = await server.limit.enter({ repository, tokens, slot, signal: ended });
   if (entry.kind !== "slot") {
     return sampleOf(
-      callFailure(entry.kind === "ended" && !ended?.aborted ? entry.because : stopped),
+      callFailure(entry.kind === "ended" && !ended?.aborted ? entry.because : stoppedText),
     );
   }
   try {
@@ -242,14 +242,14 @@ export async function inSlot(
  * waiting calls of one repository cannot take the day's budget from the others.
  */
 export async function withinDay(
-  { server, prompt, ended }: Asked,
+  { server, prompt, ended }: PendingCall,
   slot: Slot,
-  { ledger, headroom, clock }: Day & { readonly clock: Clock },
+  { ledger, headroom, clock }: DayBudget & { readonly clock: Clock },
   call: () => Promise<Outcome>,
 ): Promise<Sample> {
   const need = () => plus(sumOf(usageMax(prompt, server)), server.thinking.estimate().headroom);
   while (!headroom.allows(need(), leftOn(ledger))) {
-    if (ended?.aborted) return sampleOf(callFailure(stopped));
+    if (ended?.aborted) return sampleOf(callFailure(stoppedText));
     await headroom.released(ended);
   }
   const most = sumOf(usageMax(prompt, server));
@@ -261,7 +261,7 @@ export async function withinDay(
   }
   let taken = most;
   try {
-    const none = ended?.aborted ? sampleOf(callFailure(stopped)) : blockOf(server, clock.now());
+    const none = ended?.aborted ? sampleOf(callFailure(stoppedText)) : blockOf(server, clock.now());
     if (none) taken = { microUsd: 0, tokens: 0 };
     if (none) return none;
     const { sample, microUsd, tokens } = await call();

@@ -129,7 +129,7 @@ const chunk = z.object({
     z.object({ finish_reason: z.string().nullish(), delta: message.prefault(noMessage) }),
   ),
 });
-const failed = z.union([
+const failedChunk = z.union([
   z.looseObject({ error: z.union([z.string(), z.looseObject({})]) }),
   z.looseObject({ choices: z.tuple([z.looseObject({ error: z.looseObject({}) })], z.unknown()) }),
 ]);
@@ -139,7 +139,7 @@ const withUsage = z.union([
 ]);
 
 function assembleChunks(events: readonly unknown[]): unknown {
-  const failure = events.find((event) => failed.safeParse(event).success);
+  const failure = events.find((event) => failedChunk.safeParse(event).success);
   if (failure) return failure;
   const choices = events.flatMap((event) => chunk.safeParse(event).data?.choices[0] ?? []);
   const reason = choices.findLast(({ finish_reason }) => finish_reason)?.finish_reason;
@@ -245,7 +245,7 @@ export function countCompletion(body: unknown): Counts | null {
   };
 }
 
-// § The client of the `openai` package, as chat completions and the Responses API both use it.
+// The client of the `openai` package, as chat completions and the Responses API both use it.
 
 export const openClient = (access: Access): OpenAI =>
   new OpenAI({ ...clientOptions(access), organization: null, project: null });

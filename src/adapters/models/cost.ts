@@ -6,7 +6,7 @@ import type { Thought } from "../../engine/stores.ts";
 import type { ModelSetting } from "./settings.ts";
 import type { Counts } from "./wire.ts";
 
-interface Priced {
+interface PricedModel {
   readonly setting: ModelSetting;
   readonly thinking: ThinkingLog;
 }
@@ -32,30 +32,38 @@ function usageOf(counts: Input, outputTokens: number, { tiers }: ModelSetting): 
   return { inputTokens, outputTokens, microUsd, ...cached };
 }
 
-/** The dearest that the input can be: as many tokens as bytes, all written to the cache. */
+/** The most that the input can cost: as many tokens as bytes, all written to the cache. */
 function inputMax(prompt: Prompt): Input {
   const input = inputTokensMax(prompt);
   return { input, cacheRead: 0, cacheWrite: input };
 }
 
 /** What is reserved for a call, and charged for an answer that nobody read to its end. */
-export const usageMax = (prompt: Prompt, { setting, thinking }: Priced): Usage =>
+export const usageMax = (prompt: Prompt, { setting, thinking }: PricedModel): Usage =>
   usageOf(inputMax(prompt), prompt.outputTokensMax + thinking.estimate().reservedTokens, setting);
 
 /** Usage of an answer that came without a count: the input at its most, 3 characters a token. */
-export function usageGuess(prompt: Prompt, text: string, { setting, thinking }: Priced): Usage {
+export function usageGuess(
+  prompt: Prompt,
+  text: string,
+  { setting, thinking }: PricedModel,
+): Usage {
   const output = Math.ceil(text.length / 3) + thinking.estimate().reservedTokens;
   return usageOf(inputMax(prompt), output, setting);
 }
 
 /** Prices what the server counted, and records its thinking. Null where it counted too little. */
-export function recordUsage(counts: Counts | null, prompt: Prompt, model: Priced): Usage | null {
+export function recordUsage(
+  counts: Counts | null,
+  prompt: Prompt,
+  model: PricedModel,
+): Usage | null {
   if (counts === null || counts.output === null) return null;
   model.thinking.record(counts.output - Math.min(counts.completion, prompt.outputTokensMax));
   return usageOf(counts, counts.output, model.setting);
 }
 
-// § Estimates the thinking tokens that a server bills beyond a request's output limit.
+// Estimates the thinking tokens that a server bills beyond a request's output limit.
 
 /** Assumed possible until enough answers are known, and the most that one answer can reserve. */
 const assumedTokens = 65_536;

@@ -1,4 +1,5 @@
-// A call that failed: what is recorded, how long to wait, and what to do otherwise next time.
+// Reads why a call failed from the server's error: what is recorded, how long to wait, and what to
+// change next time.
 import { APIConnectionError, APIError } from "openai";
 import { z } from "zod";
 import type { Instant } from "../../core/kernel.ts";
@@ -6,7 +7,7 @@ import { clipped } from "../../core/text/clip.ts";
 import { redact } from "../../engine/secrets.ts";
 import { AnswerTooLarge, type Field } from "./wire.ts";
 
-/** Nothing was answered, or nobody knows what. */
+/** A failed call that brought no usable answer, with whether and when to try again. */
 export interface Retry {
   readonly kind: "faltered";
   readonly because: string;
@@ -89,11 +90,11 @@ export function failureOf(error: unknown, now: Instant): Failure {
     cause = cause.cause;
   }
   if (error instanceof APIConnectionError) {
-    return callFailure(`the model server could not be reached (${rootOf(error)})`, {
+    return callFailure(`the model server could not be reached (${rootCauseOf(error)})`, {
       billed: "unknown",
     });
   }
-  if (error instanceof APIError) return refusedBy(error, now);
+  if (error instanceof APIError) return failureOfApiError(error, now);
   const what = error instanceof Error ? error.message : String(error);
   return callFailure(`the model server's answer could not be read (${what})`, {
     billed: "unknown",
@@ -135,7 +136,7 @@ export function failureIn(body: unknown, headers: Headers, now: Instant): Failur
   const status = /^[45]\d\d$/.test(String(error.code))
     ? Number(error.code)
     : (statusByWords.find(([pattern]) => pattern.test(message))?.[1] ?? 200);
-  const failure = refusedBy(new APIError(status, error, undefined, headers), now);
+  const failure = failureOfApiError(new APIError(status, error, undefined, headers), now);
   return midway && failure.kind === "faltered" ? { ...failure, billed: "unknown" } : failure;
 }
 
@@ -168,13 +169,13 @@ function textsOf({ status, error, message }: APIError): { said: string; message:
   };
 }
 
-function refusedBy(error: APIError, now: Instant): Failure {
+function failureOfApiError(error: APIError, now: Instant): Failure {
   const status: number | undefined = error.status;
   const { said, message } = textsOf(error);
-  const retryAfterMs = retryAfter(error.headers, message, now);
+  const retryAfterMs = retryAfterMsOf(error.headers, message, now);
   if (garbledWords.test(message)) return { kind: "garbled" };
   // More tokens than a whole minute allows: waiting cannot help.
-  if (/request too large/i.test(message)) return tooLong(said);
+  if (/request too large/i.test(message)) return tooLongFailure(said);
   const noQuota = lasting(`the model account's quota is used up (${said}); raise it or add credit`);
   const busy = callFailure(`the model server answered ${said}`, { retryAfterMs, everybody: true });
   if (status === 429 || (status === 403 && perMinuteWords.test(message)))
@@ -182,7 +183,7 @@ function refusedBy(error: APIError, now: Instant): Failure {
   // OpenRouter caps the cost of the calls in flight, and says when to come back.
   if (status === 402 && (retryAfterMs !== null || /in.flight/i.test(message))) return busy;
   if (status === 402) return lasting(`the model account has no credit (${said}); add credit`);
-  if (status === 413 || contextWords.test(message)) return tooLong(said);
+  if (status === 413 || contextWords.test(message)) return tooLongFailure(said);
   const isRefused = status !== undefined && status >= 400 && status < 500;
   if (isRefused && spentWords.test(message)) return noQuota;
   if (isRefused && noResponsesWords.test(message) && fieldsIn(message).length === 0)
@@ -197,7 +198,7 @@ function refusedBy(error: APIError, now: Instant): Failure {
     case 400:
     case 416:
     case 422:
-      return badRequest(message, said);
+      return failureOfBadRequest(message, said);
     case 404:
     case 405:
       return { kind: "not found", because: said };
@@ -208,7 +209,7 @@ function refusedBy(error: APIError, now: Instant): Failure {
   }
   // Gateways pass a provider's refusal on as their own error.
   if (unsupportedWords.test(message) && fieldsIn(message).length > 0)
-    return badRequest(message, said);
+    return failureOfBadRequest(message, said);
   if (status === 503 && /loading model/i.test(message)) {
     const wait = { retryAfterMs: retryAfterMs ?? loadingMs, everybody: true };
     return callFailure(`the model server is still loading its model (${said})`, wait);
@@ -229,7 +230,7 @@ const contextAdvice: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-function tooLong(said: string): Retry {
+function tooLongFailure(said: string): Retry {
   const known = contextAdvice.find(([words]) => words.test(said));
   const advice = known?.[1] ?? "choose a model with a larger context";
   const because = `the prompt is too long for the model (${said}); ${advice}`;
@@ -237,10 +238,10 @@ function tooLong(said: string): Retry {
 }
 
 /** Servers word a refusal in many ways, so it is enough that the error names the field. */
-function badRequest(message: string, said: string): Failure {
+function failureOfBadRequest(message: string, said: string): Failure {
   if (flaggedWords.test(message)) return { kind: "filtered" };
   if (/output limit was reached/i.test(message)) return { kind: "limit reached" };
-  if (tooLongWords.test(message)) return tooLong(said);
+  if (tooLongWords.test(message)) return tooLongFailure(said);
   const fields = fieldsIn(message);
   if (fields.includes("max_tokens") && !fields.includes("temperature") && sizeWords.test(message))
     return { kind: "limit refused", because: said };
@@ -252,7 +253,7 @@ const fieldsIn = (message: string): readonly Field[] =>
   fieldNames.filter(([, name]) => name.test(message)).map(([field]) => field);
 
 /** The innermost message: "fetch failed" alone helps nobody. */
-function rootOf(error: Error): string {
+function rootCauseOf(error: Error): string {
   let at = error;
   for (let depth = 0; depth < 5 && at.cause instanceof Error; depth += 1) at = at.cause;
   const code: unknown = Reflect.get(at, "code");
@@ -260,7 +261,7 @@ function rootOf(error: Error): string {
   return coded ? `${code} ${at.message}` : at.message;
 }
 
-// § Tells a rate limit that passes from a quota that is used up, and reads how long to wait.
+// Tells a rate limit that passes from a quota that is used up, and reads how long to wait.
 
 const perMinuteWords = /per.?(min|sec)|\b[RT]PM\b/i;
 const quotaWords = /insufficient_quota|current quota|billing|spend(ing)?.limit|credit|balance/i;
@@ -284,7 +285,11 @@ const isUnnamedWindow = (message: string): boolean =>
 const waitMax = 86_400_000;
 
 /** From `retry-after-ms`, `Retry-After` (RFC 9110 §10.2.3) or the message; null when absent. */
-function retryAfter(headers: Headers | undefined, message: string, now: Instant): number | null {
+function retryAfterMsOf(
+  headers: Headers | undefined,
+  message: string,
+  now: Instant,
+): number | null {
   const ms = Number.parseFloat(headers?.get("retry-after-ms") ?? "");
   const text = headers?.get("retry-after") ?? "";
   const seconds = /^\s*\d+(\.\d+)?\s*$/.test(text) ? Number(text) : Number.NaN;
@@ -312,11 +317,12 @@ function waitIn(message: string): number {
   return parts.reduce((sum, [, count, unit = ""]) => sum + Number(count) * (unitMs[unit] ?? 0), 0);
 }
 
-// § Messages of model servers, made fit to be recorded: short, one line, without keys.
-
 const messageCharsMax = 300;
 
-/** @param key the one in use. Here even a short or partly masked key is removed. */
+/**
+ * Makes a server's message fit to be recorded: short, one line, without keys.
+ * @param key the one in use. Here even a short or partly masked key is removed.
+ */
 export function redacted(message: string, key: string): string {
   const line = redact(message)
     .replace(/[\s\p{Cc}]+/gu, " ")

@@ -53,13 +53,14 @@ export function openModel(
     return server;
   };
   return {
-    costMax: (prompt, draw) => usageMax(capped(prompt, serverFor(draw)), serverFor(draw)).microUsd,
+    costMax: (prompt, draw) =>
+      usageMax(withOutputCap(prompt, serverFor(draw)), serverFor(draw)).microUsd,
     thinking: (draw) => serverFor(draw).thinking.estimate(),
     windowTokens: (draw) => serverFor(draw).setting.windowTokens,
     learned: (draw, other) => learned(serverFor(draw), other),
     async sample(given, draw, ended) {
       const server = serverFor(draw);
-      const { prompt, restore } = disguise(capped(given, server));
+      const { prompt, restore } = disguise(withOutputCap(given, server));
       const asked = { server, prompt, draw, ended };
       const sample = await inSlot(asked, (slot) =>
         withinDay(asked, slot, day, () => call(asked, wireOf(server), settings, clock)),
@@ -82,7 +83,7 @@ export function openModel(
       ...remote,
       sample(prompt, draw, ended) {
         const server = serverFor(draw);
-        const asked = { server, prompt: capped(prompt, server), draw, ended };
+        const asked = { server, prompt: withOutputCap(prompt, server), draw, ended };
         return inSlot(asked, ({ id }) => remote.sample(prompt, { ...draw, slot: id }, ended));
       },
     }),
@@ -102,7 +103,7 @@ function withSecretsRestored(sample: Answered, restore: (text: string) => string
   return { ...sample, text, calls };
 }
 
-const capped = (prompt: Prompt, server: Server): Prompt => ({
+const withOutputCap = (prompt: Prompt, server: Server): Prompt => ({
   ...prompt,
   outputTokensMax: Math.min(prompt.outputTokensMax, server.outputTokensMax),
 });

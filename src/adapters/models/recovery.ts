@@ -21,7 +21,7 @@ const pauseMs = 1000;
 /** A refused output limit is not lowered below this. */
 const outputTokensMin = 1000;
 
-const nothing = { microUsd: 0, tokens: 0 } as const;
+const noCost = { microUsd: 0, tokens: 0 } as const;
 
 type Refusal = Extract<Failure, { readonly because: string }>;
 
@@ -39,7 +39,7 @@ export function failed(
   if (retry.everybody && retry.lasting) server.blocked = { until: now + blockMs, retry };
   else if (retry.everybody) server.limit.pause(retry.retryAfterMs ?? pauseMs);
   const sample = sampleOf(retry);
-  if (retry.billed !== "unknown") return { sample, ...nothing };
+  if (retry.billed !== "unknown") return { sample, ...noCost };
   const usage = usageMax(prompt, server);
   return { sample: { ...sample, usage }, ...sumOf(usage) };
 }
@@ -162,7 +162,7 @@ const extras: Readonly<Record<Api, readonly Field[]>> = {
 
 /**
  * A refusal without a reason is tried again as it was. If it recurs, what the request can do
- * without is left out in turn, and only then is a person asked. What did not help is put back.
+ * without is left out one by one, and only then is a person asked. What did not help is put back.
  */
 function retryUnexplained(said: string, server: Server, request: Request__wire): Retry {
   if (noteFirstRefusal(server, request))

@@ -4,16 +4,19 @@ import { editForm, readEdits } from "../../core/patch/format.ts";
 import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
 import { opening } from "../../core/prompts/question.ts";
 import { readReply, thinkingUsedUp, type Answered } from "../../core/prompts/tools.ts";
+import { openPrompts } from "../../core/text/templates.ts";
 import { needsRaisedLimit, withRaisedLimit } from "../../engine/agents/draws.ts";
 import type { Model } from "../../engine/ports.ts";
 import { shortOpening } from "../../features/short-prompts/prompts.ts";
 import { redacted } from "./failure.ts";
 
+const prompts = openPrompts("src/adapters/models/self-check.yaml");
+
 const nonce = "q7m2x9k4t1zb";
 const outputTokensMax = 2000;
-/** A model may slip. */
+/** Even a good model sometimes gives a malformed answer. */
 const answersMax = 4;
-/** A server may also refuse the address, the API and several fields in turn. */
+/** A server may also refuse the address, the API and several fields, one after another. */
 const triesMax = 14;
 /** A per-minute rate limit is waited for: the model's queue holds the next call back. */
 const waitedMsMax = 65_000;
@@ -33,7 +36,7 @@ export async function selfCheck(
   const said: string[] = [];
   let short = 0;
   for (let index = 0; index < models; index += 1) {
-    const checked = await checkOne(model, index, stop);
+    const checked = await checkModel(model, index, stop);
     const mayBeSmall = !checked.ok && checked.error.endsWith(advice) && short < models - 1;
     if (mayBeSmall && (await answersShort(model, index, stop))) {
       short += 1;
@@ -49,16 +52,16 @@ async function answersShort(model: Model, index: number, stop?: AbortSignal): Pr
   const code = "function add(a, b) {}";
   const asked = shortOpening({ code, extension: "js", wanted: "Return the sum." }, 0);
   const draw: Draw = { model: index, variant: 0, temperature: 0.2, seed: 1 };
-  const sample = await model.sample({ ...question(), ...asked }, draw, stop);
+  const sample = await model.sample({ ...trivialPrompt(), ...asked }, draw, stop);
   return sample.kind === "answered" && sample.finish === "stop" && /a ?\+ ?b/u.test(sample.text);
 }
 
-async function checkOne(
+async function checkModel(
   model: Model,
   index: number,
   stop?: AbortSignal,
 ): Promise<Result<string, string>> {
-  const first = question();
+  const first = trivialPrompt();
   let prompt = first;
   const draw: Draw = { model: index, variant: 0, temperature: 0.2, seed: 1, effort: "low" };
   let [input, output, microUsd, answers, waitedMs] = [0, 0, 0, 0, 0];
@@ -103,15 +106,13 @@ function verdictOn(sample: Answered, prompt: Prompt): Result<null, string> {
 
 const advice = "Nearly every sample would be spoiled; choose another model with QUORUM_MODEL.";
 
-function question(): Prompt {
-  const issue =
-    "Create the file src/add.js with `export function add(a, b)`, which returns the sum.";
-  const asked = { task: "Write the code that the issue asks for.", form: editForm };
+function trivialPrompt(): Prompt {
+  const asked = { task: prompts("task"), form: editForm };
   const task = { role: "code", round: 0, n: 0, refused: [], scripts: [] } as const;
   return {
     about: { task, unit: null, part: null, tree: new Map() },
     ...opening(
-      { ...asked, sections: [["issue", issue]] },
+      { ...asked, sections: [["issue", prompts("issue")]] },
       { nonce, variant: 0, replies: 1, tools: [] },
     ),
     outputTokensMax,

@@ -1,4 +1,5 @@
-// The state of a model server: its queue, the fields it rejects, and whether it is blocked.
+// The state of a model server: its queue, the fields it rejects, whether it is blocked or truncates
+// prompts, and which prompts are being written to its cache.
 import { digest, type Instant } from "../../core/kernel.ts";
 import type { Draw, Prompt, Sample } from "../../core/prompts/prompt.ts";
 import { turnAsText } from "../../core/prompts/question.ts";
@@ -33,7 +34,7 @@ export interface Server {
   readonly warming: CacheWarming;
   /** Digests of the requests that were refused once without a reason. */
   refusedOnce: readonly string[];
-  /** Once it has, the fields that every request carries cannot be why it refuses one. */
+  /** After one answer, the fields that every request carries cannot be the cause of a refusal. */
   hasAnswered: boolean;
   /** Lowered when the server refuses an output limit. */
   outputTokensMax: number;
@@ -81,7 +82,7 @@ export const apiOf = ({ access, unsupported }: Server): Api =>
 const reasoningRoomOf = (server: Server): number =>
   apiOf(server) === "chat" || server.unsupported.has("effort") ? 0 : reasoningTokens;
 
-/** Later requests go without it. */
+/** Later requests go without this field. */
 export function leaveOut(server: Server, field: Field): void {
   const all = [...new Set([...server.unsupported, field])];
   const forgotten = all.filter(isImagesField).slice(0, -rememberedMax);
@@ -121,22 +122,23 @@ const withoutTools = ({ turns = [], ...prompt }: Prompt): Prompt => ({
   turns: turns.map(turnAsText),
 });
 
-/** The sample of a server that is left be for now; null when it may be asked. */
+/** The failed sample for a server that is blocked for now; null when it may be asked. */
 export function blockOf({ blocked }: Server, now: Instant): Sample | null {
   if (blocked === null || blocked.until <= now) return null;
   return sampleOf({ ...blocked.retry, retryAfterMs: blocked.until - now });
 }
 
-type OutsideError = Extract<Sample, { readonly kind: "faltered" }>;
+type FalteredSample = Extract<Sample, { readonly kind: "faltered" }>;
 
-export function sampleOf({ because, retryAfterMs, lasting, tooLong }: Retry): OutsideError {
+export function sampleOf({ because, retryAfterMs, lasting, tooLong }: Retry): FalteredSample {
   const marks = { ...(lasting ? { lasting } : {}), ...(tooLong ? { tooLong } : {}) };
   return { kind: "faltered", because, retryAfterMs, ...marks };
 }
 
-// § Exchanges what was learned about a server, so that a refusal costs one retry, not one a worker.
-
-/** Adds what another client has learned. Adding it again changes nothing. */
+/**
+ * Adds what another worker has learned about the server, and returns all that is known, so that a
+ * refusal costs one retry in all. Adding the same again changes nothing.
+ */
 export function learned(server: Server, other?: Learned): Learned {
   if (other) {
     for (const field of other.unsupported.filter(isField)) leaveOut(server, field);
@@ -153,7 +155,7 @@ export function learned(server: Server, other?: Learned): Learned {
   };
 }
 
-// § Detects a server that silently drops part of a prompt, by comparing its token count with ours.
+// Detects a server that silently drops part of a prompt, by comparing its token count with ours.
 
 /** After this long the server is tried again: its context may have been raised. */
 const keptMs = 5 * 60_000;
@@ -175,7 +177,7 @@ function tokensMin(prompt: Prompt): number {
 interface TruncationLog {
   /** The failure, if the server's count of input tokens shows a truncation; 0 is no count. */
   check(prompt: Prompt, read: number): Retry | null;
-  /** The failure, if a prompt that was no longer was truncated recently. */
+  /** The failure, if a prompt of at most this length was truncated recently. */
   predict(prompt: Prompt): Retry | null;
 }
 
@@ -213,7 +215,7 @@ function truncationLog(clock: Clock): TruncationLog {
   };
 }
 
-// § Lets one sample of a question write its prompt to the server's cache before the others are sent.
+// Lets one sample of a question write its prompt to the server's cache before the others are sent.
 
 /** Providers cache no prefix below about 1,000 tokens. */
 const sharedCharsMin = 4000;

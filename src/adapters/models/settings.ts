@@ -1,4 +1,5 @@
-// The operator's settings for language models, read from the environment: one line per mistake.
+// The operator's settings for language models, read from the environment, with the listed prices
+// and context windows of known models.
 import { calcPrice, type ModelPrice, type PriceCalculation } from "@pydantic/genai-prices";
 import { z } from "zod";
 import { complaintsOn, type Complain } from "../../core/config/variables.ts";
@@ -45,7 +46,7 @@ type Env = Readonly<Record<string, string | undefined>>;
 
 const modelsMax = 8;
 
-const number = (min: number, max: number) =>
+const numberShape = (min: number, max: number) =>
   z
     .string()
     .trim()
@@ -78,17 +79,17 @@ export const variables = {
 } as const;
 
 type Variable = keyof typeof variables;
-type Wrong = Complain<typeof variables>;
+type ComplainOfSetting = Complain<typeof variables>;
 
 /** @returns the settings, or one sentence for each mistake, each naming its variable. */
 export function parseSettings(env: Env): Result<ModelSettings, readonly string[]> {
   const { mistakes, complain } = complaintsOn(variables);
   const one = (name: Variable, min: number, max: number, standard: number): number =>
-    numbers(env, name, min, max, 1, standard, complain)[0] ?? standard;
+    readNumbers(env, name, min, max, 1, standard, complain)[0] ?? standard;
   const { access, calledAs } = readAccess(env, complain);
   const names = readNames(env, access?.defaultModel ?? defaultModels.openai, complain);
   const each = (name: Variable, min: number, max: number, standard: number): readonly number[] =>
-    numbers(env, name, min, max, names.length, standard, complain);
+    readNumbers(env, name, min, max, names.length, standard, complain);
   const [input, output, cacheRead] = (
     ["QUORUM_PRICE_IN", "QUORUM_PRICE_OUT", "QUORUM_PRICE_CACHED"] as const
   ).map((name) => (env[name]?.trim() ? each(name, 0, 10_000, 0) : []));
@@ -106,7 +107,7 @@ export function parseSettings(env: Env): Result<ModelSettings, readonly string[]
   );
   const [first, ...others] = names.map((name, i) => ({
     name,
-    ...withSetPrices(listings[i] ?? unlisted(isFree), {
+    ...withSetPrices(listings[i] ?? assumedListing(isFree), {
       input: input?.[i],
       output: output?.[i],
       cacheRead: cacheRead?.[i],
@@ -127,8 +128,8 @@ export function parseSettings(env: Env): Result<ModelSettings, readonly string[]
     dayMicroUsdMax,
     dayTokensMax: dayTokensMax === Infinity ? null : dayTokensMax,
     notes: [
-      ...(assumed.length > 0 ? [assumption(assumed)] : []),
-      ...(env["QUORUM_MODEL"]?.trim() ? [] : underpricing(first, listings[0]?.tiers[0])),
+      ...(assumed.length > 0 ? [assumedPriceNote(assumed)] : []),
+      ...(env["QUORUM_MODEL"]?.trim() ? [] : underpricingNotes(first, listings[0]?.tiers[0])),
     ],
   });
 }
@@ -138,13 +139,16 @@ const assumedPrice = { input: 5, output: 20 } as const;
 /** What OpenAI and Anthropic charge for writing to the cache, as a multiple of the input price. */
 const cacheWriteFactor = 1.25;
 
-const assumption = (names: readonly string[]): string =>
+const assumedPriceNote = (names: readonly string[]): string =>
   `The price of ${names.join(", ")} is not known, so Quorum assumes $${assumedPrice.input} and ` +
   `$${assumedPrice.output} per million input and output tokens; set QUORUM_PRICE_IN and ` +
   "QUORUM_PRICE_OUT to what your models cost.";
 
 /** Prices that were set for an earlier default would let the new one run past every budget. */
-function underpricing({ name, tiers: [set] }: ModelSetting, listed: Prices | undefined): string[] {
+function underpricingNotes(
+  { name, tiers: [set] }: ModelSetting,
+  listed: Prices | undefined,
+): string[] {
   if (!listed || (set.input >= listed.input && set.output >= listed.output)) return [];
   return [
     `The default model ${name} is listed at $${listed.input} and $${listed.output} per million ` +
@@ -153,7 +157,7 @@ function underpricing({ name, tiers: [set] }: ModelSetting, listed: Prices | und
   ];
 }
 
-function unlisted(isFree: boolean): Listing {
+function assumedListing(isFree: boolean): Listing {
   const { input, output } = isFree ? { input: 0, output: 0 } : assumedPrice;
   const cache = { cacheRead: input, cacheWrite: input * cacheWriteFactor };
   return { tiers: [{ aboveTokens: 0, input, output, ...cache }], windowTokens: null };
@@ -193,7 +197,7 @@ function usesAnthropicVariables(env: Env): boolean {
   return !otherKey || names.split(",").every((name) => name.trim().startsWith("claude-"));
 }
 
-function readAccess(env: Env, complain: Wrong) {
+function readAccess(env: Env, complain: ComplainOfSetting) {
   const isAnthropic = usesAnthropicVariables(env);
   const [keyName, addressName] = isAnthropic
     ? (["ANTHROPIC_API_KEY", "ANTHROPIC_BASE_URL"] as const)
@@ -221,7 +225,7 @@ function readAccess(env: Env, complain: Wrong) {
   };
 }
 
-function readNames(env: Env, standard: string, complain: Wrong): readonly string[] {
+function readNames(env: Env, standard: string, complain: ComplainOfSetting): readonly string[] {
   const names = (env["QUORUM_MODEL"]?.trim() || standard).split(",").map((n) => n.trim());
   if (names.some((n) => !/^[\x21-\x7e]{1,100}$/.test(n)))
     complain("QUORUM_MODEL", "contains no name");
@@ -231,14 +235,14 @@ function readNames(env: Env, standard: string, complain: Wrong): readonly string
 }
 
 /** One value for all, or as many as asked for. */
-function numbers(
+function readNumbers(
   env: Env,
   name: Variable,
   min: number,
   max: number,
   count: number,
   standard: number,
-  complain: Wrong,
+  complain: ComplainOfSetting,
 ): readonly number[] {
   const text = env[name]?.trim();
   if (!text) return Array.from({ length: count }, () => standard);
@@ -249,7 +253,7 @@ function numbers(
   }
   const values: number[] = [];
   for (const part of parts) {
-    const read = number(min, max).safeParse(part);
+    const read = numberShape(min, max).safeParse(part);
     if (read.success) values.push(read.data);
     else complain(name, read.error.issues[0]?.message ?? "is not a number");
   }
@@ -265,7 +269,7 @@ export function dayLimits({ models, dayMicroUsdMax, dayTokensMax }: ModelSetting
   return { microUsd: isPriced ? dayMicroUsdMax : null, tokens: dayTokensMax };
 }
 
-// § Prices and context windows of known models, from the data that genai-prices ships.
+// Prices and context windows of known models, from the data that genai-prices ships.
 
 /** Dollars per million tokens, which is the same as millionths of a dollar per token. */
 interface Prices {

@@ -1,4 +1,5 @@
-// What every API has in common: one request, the reply that it brought, and the counts of both.
+// What every API has in common: a request, its reply and their counts, the HTTP that carries them,
+// and the endpoint that they go to.
 import { hash } from "node:crypto";
 import { createParser } from "eventsource-parser";
 import { no, ok, type Result } from "../../core/kernel.ts";
@@ -124,7 +125,7 @@ export const replyText = ({ reply, calls }: Turn): string =>
 export const nativeReply = ({ native }: Turn, model: string): unknown =>
   native?.model === model ? JSON.parse(native.json) : null;
 
-// § HTTP for model servers: bounded bodies, and no redirects, which could leak the key.
+// HTTP for model servers: bounded bodies, and no redirects, which could leak the key.
 
 /** The server sent more than the cap; nothing of it is kept. */
 export class AnswerTooLarge extends Error {
@@ -213,7 +214,7 @@ export function parsedOrText(text: string): unknown {
   }
 }
 
-// § Where model calls go and in which API, from the key and the address as people paste them.
+// Where model calls go and in which API, from the key and the address as people paste them.
 
 export const apis = ["responses", "anthropic", "chat"] as const;
 export type Api = (typeof apis)[number];

@@ -1,4 +1,4 @@
-// The metrics that are a fold of events. Each event is counted by the process that appends it.
+// Counts the metrics of events, of the traffic with GitHub, and of the engine's ports.
 import type { Sampled } from "../../core/election/election.ts";
 import type { Usage } from "../../core/prompts/prompt.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -9,6 +9,7 @@ import type { Journal, Model, Ports } from "../../engine/ports.ts";
 import { movedUnits, observedSandbox, ofActionError, ofSample } from "./observer.ts";
 import { table, type Meter } from "./table.ts";
 
+/** Each event is counted by the process that appends it. */
 export function countEvents({ add }: Meter): Watcher {
   function countSample({ role, answer }: Sampled): void {
     add("quorum_samples_total", { role, outcome: answer.kind === "spoiled" ? "spoiled" : "valid" });
@@ -45,7 +46,7 @@ export function countEvents({ add }: Meter): Watcher {
   };
 }
 
-// § The metrics of the traffic with GitHub: requests, their rate limits, and webhooks.
+// The metrics of the traffic with GitHub: requests, their rate limits, and webhooks.
 
 /** Quorum uses no other. Source: GitHub docs, "REST API endpoints for rate limits". */
 const resources = ["core", "graphql"];
@@ -127,7 +128,7 @@ export const countHandling = ({ add }: Meter, inbox: Inbox): Inbox => ({
   },
 });
 
-// § The metrics of what the engine asks of its ports: actions, models, the sandbox and the journal.
+// The metrics of what the engine asks of its ports: actions, models, the sandbox and the journal.
 
 /** @param models their names, by the index that a draw has. */
 export const countPorts = (meter: Meter, ports: Ports, models: readonly string[]): Ports => ({

@@ -35,7 +35,7 @@ export interface Census {
   }[];
 }
 
-interface About {
+interface ProcessInfo {
   readonly role?: string;
   readonly data: string;
 }
@@ -48,7 +48,7 @@ export interface Metrics extends Observer {
   room(hasRoom: () => Promise<boolean>): () => Promise<boolean>;
   leaseLost(): void;
   /** Answers `/metrics`, with Node's standard metrics as well. */
-  handler(sources: Sources, about: About): RequestListener;
+  handler(sources: Sources, about: ProcessInfo): RequestListener;
 }
 
 /** Prometheus gives a scrape 10 s by default. */
@@ -61,11 +61,11 @@ export function makeMetrics(): Metrics {
   const requests = countRequests(meter);
   let hadRoom = true;
 
-  async function scrape(sources: Sources, { role = "all", data }: About): Promise<string> {
+  async function scrape(sources: Sources, { role = "all", data }: ProcessInfo): Promise<string> {
     const [disk, inbox, census] = await Promise.all([
-      inTime(() => statfs(data)),
-      inTime(() => sources.inbox.figures()),
-      sources.census && inTime(sources.census),
+      readInTime(() => statfs(data)),
+      readInTime(() => sources.inbox.figures()),
+      sources.census && readInTime(sources.census),
     ]);
     return await meter.text(() => {
       add("quorum_build_info", { version, role });
@@ -111,7 +111,7 @@ export function makeMetrics(): Metrics {
 }
 
 /** Null if it fails or takes too long: the other metrics are needed most during an outage. */
-async function inTime<T>(read: () => T | Promise<T>): Promise<T | null> {
+async function readInTime<T>(read: () => T | Promise<T>): Promise<T | null> {
   const late = Promise.withResolvers<null>();
   const timer = setTimeout(late.resolve, patienceMs, null);
   try {

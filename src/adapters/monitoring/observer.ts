@@ -1,4 +1,5 @@
-// How metrics and traces are attached to the engine and to the requests to GitHub.
+// What logs, metrics and traces share: how they attach to the engine and to GitHub's requests, and
+// their names for this service, a run and an outcome.
 import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { packageFile } from "../../core/package-files.ts";
@@ -9,7 +10,7 @@ import type { Watcher } from "../../engine/log.ts";
 import { Aborted } from "../../engine/loop/loaded-run.ts";
 import { OutsideError, type Ports } from "../../engine/ports.ts";
 
-/** It changes no result. */
+/** Watches the engine and the requests to GitHub without changing any result. */
 export interface Observer {
   readonly watch: Watcher;
   /** @param models their names, by the index that a draw has. */
@@ -29,16 +30,12 @@ export function both(outer: Observer, inner: Observer | null): Observer {
   };
 }
 
-// § How logs, metrics and traces name this service and a run, so that they can be joined.
-
 export const version: string = JSON.parse(
   readFileSync(packageFile("package.json"), "utf8"),
 ).version;
 
 /** 32 hex digits. Derived from the run, so that every process arrives at the same. */
 export const traceIdOf = (run: string): string => hash("sha256", `trace ${run}`).slice(0, 32);
-
-// § The words that metrics and traces share for how something ended.
 
 export const ofSample = ({ kind }: Sample): string => (kind === "faltered" ? "failed" : kind);
 
@@ -63,25 +60,25 @@ export function observedSandbox(given: Sandbox, observe: Observe): Sandbox {
       observe(
         "run",
         () => given.run(job),
-        (outcome) => ofJob(outcome, job.signal),
+        (outcome) => outcomeOfJob(outcome, job.signal),
       ),
     ...(install && {
       prepare: (project, signal) =>
         observe(
           "prepare",
           () => install(project, signal),
-          ({ ok }) => ofInstall(ok, signal),
+          ({ ok }) => outcomeOfInstall(ok, signal),
         ),
     }),
   };
 }
 
-function ofJob(outcome: SandboxOutcome, signal: JobSignal | undefined): string {
+function outcomeOfJob(outcome: SandboxOutcome, signal: JobSignal | undefined): string {
   if (outcome.kind === "finished") return outcome.code === 0 ? "passed" : "failed";
   return signal?.aborted ? "aborted" : outcome.kind;
 }
 
-function ofInstall(isOk: boolean, signal: JobSignal | undefined): string {
+function outcomeOfInstall(isOk: boolean, signal: JobSignal | undefined): string {
   if (isOk) return "passed";
   return signal?.aborted ? "aborted" : "failed";
 }

@@ -28,7 +28,7 @@ export function openExporter(settings: TraceSettings, resource: Attributes, log:
       const response = await httpFetch(settings.url, {
         method: "POST",
         headers: [...Object.entries(settings.headers), ["content-type", "application/json"]],
-        body: encoded(resource, batch),
+        body: encodeSpans(resource, batch),
         redirect: "manual",
         signal: AbortSignal.any([end.signal, AbortSignal.timeout(settings.timeoutMs)]),
       });
@@ -74,7 +74,7 @@ export function openExporter(settings: TraceSettings, resource: Attributes, log:
   };
 }
 
-// § Spans in the JSON encoding of OTLP. Source: OTLP specification, "JSON Protobuf Encoding".
+// Spans in the JSON encoding of OTLP. Source: OTLP specification, "JSON Protobuf Encoding".
 
 type Value = string | number | readonly string[];
 export type Attributes = Readonly<Record<string, Value | undefined>>;
@@ -96,7 +96,7 @@ const [internal, client] = [1, 3];
 const [unset, error] = [0, 2];
 
 /** The body of one export request. */
-function encoded(resource: Attributes, spans: readonly Span[]): string {
+function encodeSpans(resource: Attributes, spans: readonly Span[]): string {
   const scope = { name: "quorum", version };
   const scopeSpans = [{ scope, spans: spans.map(spanOf) }];
   return JSON.stringify({

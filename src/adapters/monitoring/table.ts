@@ -1,4 +1,5 @@
-// Every Prometheus metric, with the values that its labels can take. No label holds an id.
+// Every Prometheus metric, with the values that its labels can take, and the meter that records
+// them. No label holds an id.
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "prom-client";
 import { redFlags } from "../../core/red-flags/table.ts";
 import { actions } from "../../core/run/action.ts";
@@ -127,7 +128,7 @@ export function metricTable(): string {
   return ["| metric | type | labels | meaning |", "|---|---|---|---|", ...rows].join("\n");
 }
 
-// § Makes the metrics from their table, and records values only under the labels that it allows.
+// Makes the metrics from their table, and records values only under the labels that it allows.
 
 type Table = typeof table;
 type Labels = Readonly<Record<string, string>>;
@@ -146,7 +147,7 @@ export interface Meter {
 export function openMeter(): Meter {
   const registry = new Registry();
   const rows = Object.entries<Row>(table);
-  const metrics = new Map(rows.map(([name, row]) => [name, made(name, row, registry)]));
+  const metrics = new Map(rows.map(([name, row]) => [name, createMetric(name, row, registry)]));
   return {
     add: (name, labels, value = 1) => metrics.get(name)?.add(labels, value),
     async text(fill) {
@@ -170,7 +171,7 @@ interface Metric {
   clear?(): void;
 }
 
-function made(name: string, row: Row, registry: Registry): Metric {
+function createMetric(name: string, row: Row, registry: Registry): Metric {
   const about = {
     name,
     help: row.help,
@@ -181,25 +182,25 @@ function made(name: string, row: Row, registry: Registry): Metric {
     label,
     allowed: values && new Set(values),
   }));
-  const closed = (labels: Labels): Labels => {
+  const restrictLabels = (labels: Labels): Labels => {
     const wrong = lists.find(({ label, allowed }) => allowed?.has(labels[label] ?? "") === false);
     if (!wrong) return labels;
     wrong.allowed?.add("other");
-    return closed({ ...labels, [wrong.label]: "other" });
+    return restrictLabels({ ...labels, [wrong.label]: "other" });
   };
   if (row.type === "histogram") {
     const histogram = new Histogram({ ...about, buckets: [...(row.buckets ?? [])] });
-    return { add: (labels, value) => histogram.observe(closed(labels), value) };
+    return { add: (labels, value) => histogram.observe(restrictLabels(labels), value) };
   }
   if (row.type === "counter") {
     const counter = new Counter(about);
     // `increase` misses the first event of a series that did not start at zero.
     for (const labels of combinations(row)) counter.inc(labels, 0);
-    return { add: (labels, value) => counter.inc(closed(labels), value) };
+    return { add: (labels, value) => counter.inc(restrictLabels(labels), value) };
   }
   const gauge = new Gauge(about);
   return {
-    add: (labels, value) => gauge.inc(closed(labels), value),
+    add: (labels, value) => gauge.inc(restrictLabels(labels), value),
     clear() {
       gauge.reset();
       // Without labels, `reset` leaves a zero, which would claim to be a measurement.

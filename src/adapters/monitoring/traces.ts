@@ -54,7 +54,7 @@ export function openTraces(settings: TraceSettings, log: Log, role = "all"): Tra
       throw error;
     } finally {
       const attributes = {
-        ...placeOf(run, unit),
+        ...placeAttributes(run, unit),
         "quorum.role": action.kind === "sample" ? action.task.role : undefined,
         ...outcomeOf(outcome, ["retried", "blocked", "bug"]),
       };
@@ -106,7 +106,7 @@ const tracedModel = (within: Within, given: Model, names: readonly string[]): Mo
   sample(prompt, draw, ...rest) {
     const model = names[draw.model] ?? "other";
     const of = (sample: Sample): Attributes => ({
-      ...ofCall(model, prompt, draw, sample),
+      ...callAttributes(model, prompt, draw, sample),
       ...outcomeOf(ofSample(sample), ["failed"]),
       "quorum.cost_micro_usd": sample.usage?.microUsd,
     });
@@ -132,19 +132,19 @@ const tracedFetch =
     return within(`GitHub ${method} ${resource ?? "other"}`, () => send(input, init), of);
   };
 
-// § The spans of a run and its units. Their ids derive from the run, so any process can end them.
+// The spans of a run and its units. Their ids derive from the run, so any process can end them.
 
 /** @param unit its index; null for the span of the run itself. */
-export const spanIdOf = ({ started }: Run, unit: number | null): string =>
+const spanIdOf = ({ started }: Run, unit: number | null): string =>
   hash("sha256", `span ${started.run} ${unit}`).slice(0, 16);
 
 /** Units are counted from 1. Their ids and titles are a model's words, and so left out. */
-export const placeOf = ({ started }: Run, unit: number | null): Attributes => ({
+const placeAttributes = ({ started }: Run, unit: number | null): Attributes => ({
   "quorum.run": started.run,
   "quorum.unit": unit === null ? undefined : unit + 1,
 });
 
-export function watchRuns(add: (span: Span) => void): Watcher {
+function watchRuns(add: (span: Span) => void): Watcher {
   /** When units began. A unit that began in another process counts from the start of its run. */
   const starts = new WeakMap<Started, Map<number, Instant>>();
 
@@ -157,7 +157,7 @@ export function watchRuns(add: (span: Span) => void): Watcher {
       name: unit === null ? "run" : "unit",
       start: start ?? run.started.at,
       end: at,
-      attributes: { ...placeOf(run, unit), ...attributes },
+      attributes: { ...placeAttributes(run, unit), ...attributes },
     });
   }
 
@@ -173,26 +173,26 @@ export function watchRuns(add: (span: Span) => void): Watcher {
     }
     if (!isOver(run)) return;
     for (const index of run.active) end(run, index, at, { "quorum.outcome": "unfinished" });
-    end(run, null, at, ofRun(run));
+    end(run, null, at, runAttributes(run));
   };
 }
 
-const ofRun = ({ started, phase, spend }: Run): Attributes => ({
+const runAttributes = ({ started, phase, spend }: Run): Attributes => ({
   "quorum.outcome": phase.kind,
   "quorum.parent_run": started.parent?.run,
   "quorum.cost_micro_usd": spend.spent,
   "error.type": phase.kind === "failed" ? "failed" : undefined,
 });
 
-// § A model call in OpenTelemetry's GenAI conventions. Their names may still change, so they are only
+// A model call in OpenTelemetry's GenAI conventions. Their names may still change, so they are only
 // here. Source: OpenTelemetry semantic conventions, "Generative client AI spans", Inference.
 
-export const spanName = (model: string): string => `chat ${model}`;
+const spanName = (model: string): string => `chat ${model}`;
 
 const finishReasons = { stop: "stop", length: "length", filter: "content_filter" };
 
 /** Numbers and fixed words only: nothing of the prompt, the answer or the server's message. */
-export const ofCall = (model: string, prompt: Prompt, draw: Draw, sample: Sample): Attributes => ({
+const callAttributes = (model: string, prompt: Prompt, draw: Draw, sample: Sample): Attributes => ({
   "gen_ai.operation.name": "chat",
   // It names the API that is spoken, whoever runs the server.
   "gen_ai.provider.name": "openai",
