@@ -70,7 +70,7 @@ async function serve(
   }
   const { url, metricsUrl } = server.value;
   if (!isWorker) relay = relayTo(url, github, log);
-  // The first sweep can only have missed deliveries repeated once the channel is listened to.
+  // The first sweep asks GitHub to repeat missed deliveries, so the channel must be open by then.
   await relay?.tried;
   backend.start();
   if (github.paused !== "all") void logRegistration(github, log);

@@ -164,12 +164,12 @@ async function dispatch(argv: readonly string[], terminal: Terminal): Promise<nu
   const [name = "help", ...rest] = argv;
   if (["help", "--help", "-h"].includes(name)) {
     const [about] = rest;
-    return about === undefined ? listVerbs() : await describe(parseName(about));
+    return about === undefined ? listVerbs() : await printHelp(parseName(about));
   }
   const known = parseName(name);
   const { verb } = await verbs[known].load();
   const values = valuesOf(verb, name, rest);
-  return values === null ? await describe(known) : await verb.run(values, terminal);
+  return values === null ? await printHelp(known) : await verb.run(values, terminal);
 }
 
 function parseName(name: string): Name {
@@ -199,7 +199,7 @@ function valuesOf(verb: Verb, name: string, args: readonly string[]): Values | n
     const code = error instanceof Error ? Reflect.get(error, "code") : null;
     if (!String(code).startsWith("ERR_PARSE_ARGS")) throw error;
     const said = error instanceof Error ? error.message : "";
-    throw new Misuse(`${misread(said, name, verb)}\n\n${helpAsInvoked(verb.usage)}`);
+    throw new Misuse(`${optionErrorText(said, name, verb)}\n\n${helpAsInvoked(verb.usage)}`);
   }
 }
 
@@ -216,9 +216,9 @@ function optionProblem(tokens: readonly { kind: string; name?: string; value?: u
 }
 
 /** What is wrong with the options, from the words of node:util. */
-function misread(said: string, name: string, verb: Verb): string {
+function optionErrorText(said: string, name: string, verb: Verb): string {
   const unknown = /^Unknown option '(-+)([^']+)'/.exec(said);
-  if (!unknown) return `\`${name}\`: ${reworded(said)}`;
+  if (!unknown) return `\`${name}\`: ${rewordParseError(said)}`;
   const [, dashes = "--", option = ""] = unknown;
   const near = nearest(option, Object.keys(verb.options));
   const guess = near ? ` Did you mean \`--${near}\`?` : "";
@@ -226,7 +226,7 @@ function misread(said: string, name: string, verb: Verb): string {
 }
 
 /** Node's words about a value where they help nobody; its own where there are none of ours. */
-function reworded(said: string): string {
+function rewordParseError(said: string): string {
   const [, option = ""] = /^Option '(--[\w-]+)/.exec(said) ?? [];
   if (/argument is ambiguous/.test(said))
     return `${option} needs a value; one that begins with a dash is written ${option}=VALUE`;
@@ -236,7 +236,7 @@ function reworded(said: string): string {
   return extra === undefined ? said : `it takes no '${extra}': every value goes with an option`;
 }
 
-async function describe(command: Name): Promise<number> {
+async function printHelp(command: Name): Promise<number> {
   const { verb } = await verbs[command].load();
   const rows = Object.entries(verb.options).map(
     ([name, { value, help }]) => [`--${name}${value ? ` ${value}` : ""}`, help] as const,

@@ -7,7 +7,7 @@ import { Refusal } from "./verb.ts";
 
 type Signal = "SIGINT" | "SIGTERM" | "SIGHUP";
 
-/** npm hands on what the terminal has sent already: within this time it is the same one. */
+/** npm repeats the signal that the terminal has sent, so two within this time count as one. */
 const sameMs = 1000;
 
 /** A command ends this long after a signal, whatever it waits for: `docker stop` kills at 10 s. */
@@ -16,7 +16,7 @@ const deadlineMs = 9000;
 /** Resolves when a command that is told to end now may wait no longer. Keeps no process alive. */
 export const deadline = (): Promise<void> => setTimeout(deadlineMs, undefined, { ref: false });
 
-/** What a command ends with that was told to: 128 and the signal's number, as shells do. */
+/** Ends a command after a signal. Its exit code is 128 plus the signal's number, as in shells. */
 export class Interrupted extends Refusal {
   readonly code: number;
   constructor(signal: Signal, next: string) {
@@ -33,8 +33,8 @@ interface Interrupt {
 }
 
 /**
- * From now on the first of these signals is told, and a later one ends the process at once.
- * @returns what ends that.
+ * Calls `told` for the first of these signals; a later one ends the process at once.
+ * @returns a function that stops listening.
  */
 export function onSignals(
   signals: readonly Signal[],
@@ -57,7 +57,7 @@ export function onSignals(
   };
 }
 
-/** Does a job that is told of signals; rejects with Interrupted at its end or at the deadline. */
+/** Runs work that a signal aborts. Rejects with Interrupted when it ends, or at the deadline. */
 export async function interruptible<T>(job: (interrupt: Interrupt) => Promise<T>): Promise<T> {
   const controller = new AbortController();
   let next = "Nothing was started.";

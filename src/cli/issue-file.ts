@@ -84,7 +84,7 @@ function readIssue(file: string): Uint8Array {
   }
 }
 
-// § Where a local run reads what its issue refers to: beside the file, in the checkout, on GitHub.
+// Where a local run reads what its issue refers to: beside the file, in the checkout, on GitHub.
 
 interface Places {
   readonly issueFile: string;
@@ -110,7 +110,7 @@ export function localSources({ issueFile, checkout, folder }: Places, env: Envir
   const local: LocalSources = {
     beside: (path) => readBeside(issueFile, path),
     committed(revision, path) {
-      for (const name of namesOf(revision)) {
+      for (const name of refNamesOf(revision)) {
         const blob = git(checkout.path, "cat-file", "blob", `${name}:${path}`);
         if (blob.ok)
           return blob.bytes.length > materialLimits.fileBytes ? tooLarge : ok(blob.bytes);
@@ -129,7 +129,7 @@ export function localSources({ issueFile, checkout, folder }: Places, env: Envir
 }
 
 /** An address names a branch as it is on GitHub, and never uncommitted work such as `stash`. */
-function namesOf(revision: string): readonly string[] {
+function refNamesOf(revision: string): readonly string[] {
   if (revision === "HEAD") return [revision];
   const refs = ["remotes/origin", "tags", "heads"].map((kind) => `refs/${kind}/${revision}`);
   return isHash(revision) ? [...refs, revision] : refs;
@@ -137,7 +137,7 @@ function namesOf(revision: string): readonly string[] {
 
 const tooLarge = no({ because: `it has more than ${materialLimits.fileBytes / 1e6} MB` });
 
-const guarded =
+const secretWords =
   "(?:secret|credential|password|token|(?:api|private)[_-]?key|service[_-]?account)s?";
 
 /** Hidden files and folders, keys, and files that are named after what they guard. */
@@ -146,7 +146,7 @@ const secretPaths = [
   /\.(?:env|pem|key|p8|p12|pfx|ppk|jks|keystore|kdbx|gpg|asc|ovpn|tfvars|tfstate)(?:\.[^/]*)?$/iu,
   /(?:^|\/)(?:id_(?:rsa|dsa|ecdsa|ed25519)[^/]*|_netrc|kubeconfig|htpasswd|shadow)$/iu,
   // A screenshot or log with such a word in its name is about the topic, as `password-form.png`.
-  new RegExp(`(?:^|[/._-])${guarded}(?![a-z])(?:/|[^/]*$(?<!png|jpe?g|gif|webp|\\.log))`, "iu"),
+  new RegExp(`(?:^|[/._-])${secretWords}(?![a-z])(?:/|[^/]*$(?<!png|jpe?g|gif|webp|\\.log))`, "iu"),
 ];
 
 function readBeside(issueFile: string, path: string): Bytes | null {

@@ -22,7 +22,7 @@ export interface LocalSettings {
   readonly sandbox: Sandbox | null;
   readonly seed: string;
   /** Where the base has been read already. */
-  readonly reading?: Reading;
+  readonly reading?: SyntaxReaders;
   /** Absent for the demo and for answer books, whose runs say nothing about real costs. */
   readonly costs?: CostHistory;
   readonly setups?: Ports["setups"];
@@ -54,7 +54,7 @@ export async function openLocalEngine(
     failed = true;
     listeners.broken(error);
   };
-  const journal = reportingFailures(own, broken);
+  const journal = withFailureReports(own, broken);
 
   const { syntax, turns, indexes } = work.reading ?? (await openReading());
   const ports = {
@@ -111,7 +111,7 @@ function withOverrides(runs: Facade, { test, budget }: LocalSettings): Facade {
 }
 
 /** Reports journal failures to the caller, so that the command exits instead of waiting. */
-function reportingFailures(journal: SqliteJournal, broken: Listeners["broken"]): SqliteJournal {
+function withFailureReports(journal: SqliteJournal, broken: Listeners["broken"]): SqliteJournal {
   const tell = <T>(job: () => T): T => {
     try {
       return job();
@@ -135,9 +135,9 @@ function reportingFailures(journal: SqliteJournal, broken: Listeners["broken"]):
   };
 }
 
-// § The parsers and indexes of a local run, which can read the base while its tests are running.
+// The parsers and indexes of a local run, which can read the base while its tests are running.
 
-type Reading = Awaited<ReturnType<typeof openReading>>;
+type SyntaxReaders = Awaited<ReturnType<typeof openReading>>;
 
 /** @param ended aborted when the command is over, so that reading does not delay its exit. */
 async function openReading(ended?: AbortSignal) {
@@ -148,8 +148,8 @@ async function openReading(ended?: AbortSignal) {
 
 /** Starts reading once, in the background. After a failure the run reads the tree itself. */
 export function readAhead(ended: AbortSignal) {
-  let reading: Promise<Reading> | undefined;
-  const open = (): Promise<Reading> => (reading ??= openReading(ended));
+  let reading: Promise<SyntaxReaders> | undefined;
+  const open = (): Promise<SyntaxReaders> => (reading ??= openReading(ended));
   const start = (tree: Tree): void =>
     void open()
       .then(({ indexes }) => indexes.of(tree))

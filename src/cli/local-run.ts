@@ -1,4 +1,5 @@
-// Runs one issue on this machine until the run ends or needs a person.
+// Runs one issue on this machine, on a bare copy of the user's repository, until the run ends or
+// needs a person.
 import { randomBytes } from "node:crypto";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -86,7 +87,7 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
   const ended = awaitIdle();
   const read = (id: RunId): Run | null => opened.engine.read(id);
   const reviews = openReviews(read, host.approve);
-  const show = watching(
+  const show = makeEventPrinter(
     work,
     host,
     (run) => void (areChildrenIdle(run, read) && ended.onIdle(run)),
@@ -108,9 +109,9 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
   try {
     stop.throwIfAborted();
     if (known === null) {
-      await showing(
+      await withProgress(
         work,
-        () => starting,
+        () => startingStatus,
         () => host.start(app.runs, issue),
       );
     } else {
@@ -118,7 +119,7 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
       const idle = await resume(app, known, folder, work);
       if (idle) ended.onIdle(idle);
     }
-    const run = await showing(
+    const run = await withProgress(
       work,
       () => statusOf(app.engine),
       () => ended.last(app, work),
@@ -133,12 +134,12 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
   }
 }
 
-const starting = { activities: ["copying the repository and reading the issue"] };
+const startingStatus = { activities: ["copying the repository and reading the issue"] };
 
-const showing = <T>({ progress }: LocalWork, status: () => Status, job: () => Promise<T>) =>
+const withProgress = <T>({ progress }: LocalWork, status: () => Status, job: () => Promise<T>) =>
   progress ? progress.during(status, job) : job();
 
-function watching(work: LocalWork, host: Host, onIdle: (run: Run) => void) {
+function makeEventPrinter(work: LocalWork, host: Host, onIdle: (run: Run) => void) {
   const said = new Set<string>();
   return (event: Event, run: Run): void => {
     const isWhole = run.started.parent === undefined;
@@ -150,7 +151,9 @@ function watching(work: LocalWork, host: Host, onIdle: (run: Run) => void) {
       work.say(`setup agent: ${setupCostText(run.setupSpend)}`);
     }
     if ((found || hasProverLines) && work.hasShownFindings) return;
-    const lines = found ? findingLines(found) : [lineOf(event, run, host), ...overview(event, run)];
+    const lines = found
+      ? findingLines(found)
+      : [lineOf(event, run, host), ...overviewLines(event, run)];
     for (const line of [...lines, ...materialLines(run), ...(isWhole ? estimateLines(run) : [])]) {
       if (line === null || said.has(line)) continue;
       said.add(line);
@@ -171,7 +174,7 @@ function lineOf(event: Event, run: Run, host: Host): string | null {
 }
 
 /** The tree after a merge into the top run's branch, and the questions of parts as they arise. */
-function overview({ kind }: Event, run: Run): readonly string[] {
+function overviewLines({ kind }: Event, run: Run): readonly string[] {
   if (run.started.parent) return [];
   if (kind === "merged" || kind === "lineOpened") return partsText(run);
   if (kind !== "childSeen") return [];
@@ -186,8 +189,7 @@ export async function within(ms: number, job: Promise<unknown>): Promise<void> {
   clearTimeout(timer);
 }
 
-// § The files that a local run leaves in its folder for a person.
-
+/** Writes the files that a local run leaves in its folder for a person. */
 export function writeResults(run: Run, folder: string): void {
   for (const { id, diff } of draftsOf(run)) {
     writeFileSync(draftFile(folder, id), diff.endsWith("\n") ? diff : `${diff}\n`);
@@ -199,11 +201,12 @@ export function writeResults(run: Run, folder: string): void {
   if (workflow !== null) writeFileSync(workflowFile(folder), workflow);
 }
 
-// § Hosts a local run on a bare copy of the user's repository.
+const localUser = { id: 1, login: "maintainer" };
 
-const by = { id: 1, login: "maintainer" };
-
-/** `dir` is the copy. Existing `--keep` folders depend on its location. */
+/**
+ * Hosts a local run on a bare copy of the user's repository, in `dir`. Existing `--keep` folders
+ * depend on its location.
+ */
 export function gitHost(
   folder: string,
   checkout: Checkout,
@@ -218,7 +221,7 @@ export function gitHost(
     dir,
     repository: () => repository,
     lineOf: localLine,
-    approve: ({ pull, head }) => approvePull(dir, pull, head, by.login),
+    approve: ({ pull, head }) => approvePull(dir, pull, head, localUser.login),
     reopen: () => reopenCopy(dir, join(root, "forge.state")),
     async start(runs, issue) {
       // A process that was killed before it recorded a run may have left a partial copy.
@@ -239,7 +242,7 @@ export function gitHost(
         repository: ref,
         issue: { number: firstIssue, ...issue },
         ...material,
-        by,
+        by: localUser,
         base: { branch: baseBranch, head },
         ...chosen,
         mode: "auto",

@@ -56,7 +56,7 @@ export async function chooseModel(
     throw new Misuse(`--model is "book" or "openai", not "${kind}".`);
   if (kind === "openai") {
     if (answers !== null) throw new Misuse("--answers goes with --model book, not with openai.");
-    return openServer(stop, resumes, observed, beforeCheck);
+    return openServerModel(stop, resumes, observed, beforeCheck);
   }
   if (file === null) {
     throw new Misuse(
@@ -65,10 +65,10 @@ export async function chooseModel(
         "(sample/answer-book.md).",
     );
   }
-  return openBookAt(file, seed);
+  return openBookModel(file, seed);
 }
 
-async function openBookAt(file: string, seed: string): Promise<ChosenModel> {
+async function openBookModel(file: string, seed: string): Promise<ChosenModel> {
   const read = await readBook(file);
   if (!read.ok)
     throw new Refusal(`The answer book ${file} cannot be used:\n${read.error.join("\n")}`);
@@ -86,7 +86,7 @@ async function openBookAt(file: string, seed: string): Promise<ChosenModel> {
   };
 }
 
-async function openServer(
+async function openServerModel(
   stop: AbortSignal,
   resumes: boolean,
   observed: (model: Model) => Model,

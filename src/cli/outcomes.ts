@@ -37,7 +37,7 @@ export interface Found {
 export async function outcomesIn(checkout: Checkout, journal: string | null): Promise<Found> {
   const open: Source[] = [];
   try {
-    if (journal === null) open.push(...(await ofApp()), ...(await ofAction(checkout)));
+    if (journal === null) open.push(...(await appSources()), ...(await actionSources(checkout)));
     else for (const file of filesIn(journal)) open.push({ name: file, ...openReader(file) });
     const [sources, readers] = [new Set<string>(), new Map<string, RunReader>()];
     for (const { name, archive } of open) {
@@ -87,7 +87,7 @@ function gitFolder(path: string): string {
 const isLocal = (repository: Started["repository"]): boolean =>
   repository?.installation === 0 && repository.id === 1 && repository.owner === "maintainer";
 
-/** Those with the name of the checkout's remote; else those whose newest run began in it. */
+/** The repositories named like the checkout's remote; else those whose newest run began in it. */
 async function repositoriesOf(archive: Archive, { path }: Checkout) {
   const all = [];
   const grouped = Map.groupBy(await archive.heads(), ({ run }) => Number.parseInt(run, 10));
@@ -124,7 +124,7 @@ function filesIn(given: string): readonly string[] {
     .filter((file) => existsSync(file));
 }
 
-async function ofApp(): Promise<readonly Source[]> {
+async function appSources(): Promise<readonly Source[]> {
   const { databaseUrl, data } = appSettings();
   if (databaseUrl !== undefined) {
     const { openArchive } = await import("../adapters/postgres/archive.ts");
@@ -135,7 +135,7 @@ async function ofApp(): Promise<readonly Source[]> {
   return existsSync(file) ? [{ name: file, ...openReader(file) }] : [];
 }
 
-async function ofAction({ path }: Checkout): Promise<readonly Source[]> {
+async function actionSources({ path }: Checkout): Promise<readonly Source[]> {
   const tip = git(path, "rev-parse", "--verify", `${journalRef}^{commit}`);
   const commit = tip.ok ? parseSha(tip.value.trim()) : null;
   if (commit === null) return [];

@@ -1,5 +1,5 @@
-// Shows that a command is alive: a live area below the output of a terminal, and elsewhere a line
-// whenever nothing was printed for a while.
+// Shows that a command is alive, in a live area below a terminal's output or else with an
+// occasional line, and measures where its time goes.
 import { duration } from "../core/report/numbers.ts";
 import { firstActivities, spentText } from "../core/report/terminal/live.ts";
 import type { Run } from "../core/run/state.ts";
@@ -151,7 +151,7 @@ function repeat(clock: Clock, everyMs: number, work: () => void): () => void {
   return () => cancel();
 }
 
-// § Where the time of a local run goes. Each moment counts once: for the model, if a call is waiting.
+// Where the time of a local run goes. Each moment counts once: for the model, if a call is waiting.
 
 interface Span {
   readonly from: number;
@@ -188,9 +188,9 @@ export function openTiming(now: () => number = () => performance.now()) {
       const total = now();
       const tests = jobs.filter(({ command }) => testing.includes(command));
       const [model, tested, busy] = [
-        covered(calls),
-        covered([...calls, ...tests]),
-        covered([...calls, ...jobs]),
+        coveredMs(calls),
+        coveredMs([...calls, ...tests]),
+        coveredMs([...calls, ...jobs]),
       ];
       const row = (name: string, ms: number): string =>
         `  ${name.padEnd(42)}${(ms / 1000).toFixed(1).padStart(7)} s` +
@@ -214,7 +214,7 @@ export function testCommands(run: Run): readonly (string | null)[] {
 }
 
 /** The time during which at least one of the spans lasted. */
-function covered(spans: readonly Span[]): number {
+function coveredMs(spans: readonly Span[]): number {
   let [sum, end] = [0, -Infinity];
   for (const { from, to } of spans.toSorted((a, b) => a.from - b.from)) {
     sum += Math.max(0, to - Math.max(from, end));

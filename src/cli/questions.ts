@@ -1,4 +1,4 @@
-// Answering a run's question on this machine: with `--choose`, or on the terminal.
+// A person's answers and approvals in a local run, from the command line or on the terminal.
 import { createInterface } from "node:readline";
 import { answerTo, type Question } from "../core/brief/brief.ts";
 import { answerProblem } from "../core/command/command.ts";
@@ -37,7 +37,7 @@ export async function confirmOnTerminal(
   input: NodeJS.ReadableStream = process.stdin,
   output: NodeJS.WritableStream = process.stderr,
 ): Promise<boolean | null> {
-  const asked: Asked = {
+  const asked: TerminalQuestion = {
     text: `New package: ${visible(packageText(wanted))}\nA model chose it: check the registry.`,
     prompt: "Type its name to approve, or no to reject (Enter alone to answer later): ",
     problemOf: (line) => ([wanted.name, "no"].includes(line.trim()) ? null : "it is not the name"),
@@ -60,14 +60,14 @@ export async function approveOnTerminal(
   return (await readAnswer({ text, prompt, problemOf }, stop, input, output)) === name;
 }
 
-interface Asked {
+interface TerminalQuestion {
   readonly text: string;
   readonly prompt: string;
   readonly problemOf: (line: string) => string | null;
 }
 
 async function readAnswer(
-  { text, prompt, problemOf }: Asked,
+  { text, prompt, problemOf }: TerminalQuestion,
   stop: AbortSignal,
   input: NodeJS.ReadableStream,
   output: NodeJS.WritableStream,
@@ -88,9 +88,10 @@ async function readAnswer(
   }
 }
 
-// § Approving reviews in a local run. The gate reads them from the pull request.
-
-/** @param store absent where reviews are given elsewhere. */
+/**
+ * Keeps the approving reviews of a local run. The gate reads them from the pull request.
+ * @param store absent where reviews are given elsewhere.
+ */
 export function openReviews(read: (id: RunId) => Run | null, store?: (review: Review) => void) {
   const approved = new Set<string>();
   const waiting = (run: Run): readonly Review[] => (store ? reviewsOf(run, read) : []);

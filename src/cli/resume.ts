@@ -1,10 +1,12 @@
-// How a local run continues: from its journal, and with a person's answers to its questions.
+// How a local run continues: from its journal, with a person's answers, and only with the inputs
+// that it started with.
 import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 import { machineClock } from "../adapters/clock.ts";
 import { makeFolder } from "../adapters/make-folder.ts";
 import type { Question } from "../core/brief/brief.ts";
+import { shortSha } from "../core/kernel.ts";
 import { blockingBudget, questionText } from "../core/report/blocked.ts";
 import { headline, statusLine } from "../core/report/headline.ts";
 import type { Review } from "../core/report/terminal/ending.ts";
@@ -30,7 +32,7 @@ import type { openLocalEngine } from "./local-engine.ts";
 import { unanswered, type openReviews } from "./questions.ts";
 import { Refusal } from "./verb.ts";
 
-type App = Awaited<ReturnType<typeof openLocalEngine>> & {
+type LocalApp = Awaited<ReturnType<typeof openLocalEngine>> & {
   readonly reviews: ReturnType<typeof openReviews>;
 };
 
@@ -56,7 +58,7 @@ export interface PackageChoices {
   readonly reject: string | null;
 }
 
-/** Over, or nothing moves before a person acts; the last status comment is out. */
+/** Whether the run is over or waits for a person, and has published its last status. */
 export function isIdle(run: Run): boolean {
   if (run.phase.kind === "failed") return true;
   const told = (run.published?.revision ?? 0) >= run.revision;
@@ -64,7 +66,7 @@ export function isIdle(run: Run): boolean {
 }
 
 /** The questions of a run and its descendants, each with the run that asks. */
-function openQuestions(app: App, run: Run): readonly (OpenQuestion & { run: Run })[] {
+function openQuestions(app: LocalApp, run: Run): readonly (OpenQuestion & { run: Run })[] {
   if (run.phase.kind !== "units" && run.phase.kind !== "blocked") return [];
   const below = liveChildren(run).flatMap(([, { run: id }]) => (id && app.engine.read(id)) ?? []);
   return [
@@ -74,10 +76,10 @@ function openQuestions(app: App, run: Run): readonly (OpenQuestion & { run: Run 
 }
 
 /** The first of them; null where there is none. */
-export const openQuestion = (app: App, run: Run) => openQuestions(app, run)[0] ?? null;
+export const openQuestion = (app: LocalApp, run: Run) => openQuestions(app, run)[0] ?? null;
 
 /** Answers the named or first question. Throws Refusal if there is none or the text is unfit. */
-async function answer(app: App, run: Run, reply: string): Promise<void> {
+async function answerQuestion(app: LocalApp, run: Run, reply: string): Promise<void> {
   const { id, asked, text } = addressed(openQuestions(app, run), reply);
   if (!asked) {
     const what = id ? `question ${id}` : "question";
@@ -94,7 +96,11 @@ async function answer(app: App, run: Run, reply: string): Promise<void> {
 }
 
 /** @returns whether anything was decided. Throws Refusal for a name that is not waiting. */
-async function decide(app: App, run: Run, { approve, reject }: PackageChoices): Promise<boolean> {
+async function applyDecisions(
+  app: LocalApp,
+  run: Run,
+  { approve, reject }: PackageChoices,
+): Promise<boolean> {
   if (awaitsProjectApproval(run)) return decideProject(app, run, { approve, reject });
   const open = namesOf(approvable(run));
   const isUnit = (name: string) =>
@@ -109,7 +115,7 @@ async function decide(app: App, run: Run, { approve, reject }: PackageChoices): 
 }
 
 /** After a rejection, agents write another brief with the reason. */
-async function decideProject({ runs }: App, run: Run, { approve, reject }: PackageChoices) {
+async function decideProject({ runs }: LocalApp, run: Run, { approve, reject }: PackageChoices) {
   if (approve.length === 0 && reject === null) return false;
   if (approve.length > 0 && reject !== null) {
     throw new Refusal("Give either --approve or --reject for the new project.");
@@ -126,14 +132,16 @@ async function decideProject({ runs }: App, run: Run, { approve, reject }: Packa
           { kind: "rejected", ...from, because: reject },
           { kind: "retried", ...from },
         ];
-  for (const told of await Promise.all(events.map((one) => runs.tell(run.started.run, one)))) {
-    if (!told.ok) throw new Refusal(told.error);
-  }
+  await tellAll(runs, run, events);
   return true;
 }
 
 /** Asks for the approval of a new project or of a unit. Returns whether one was given. */
-async function approvedNow(app: App, run: Run, approves: Person["approves"]): Promise<boolean> {
+async function askForApproval(
+  app: LocalApp,
+  run: Run,
+  approves: Person["approves"],
+): Promise<boolean> {
   if (awaitsProjectApproval(run)) {
     const names = projectNames(run);
     return (await approves?.(projectText(run), names.join()))
@@ -148,7 +156,7 @@ async function approvedNow(app: App, run: Run, approves: Person["approves"]): Pr
   return false;
 }
 
-async function decidePackages({ runs }: App, run: Run, { approve, reject }: PackageChoices) {
+async function decidePackages({ runs }: LocalApp, run: Run, { approve, reject }: PackageChoices) {
   // The same command resumes a run, so it may repeat an approval.
   const planned = namesOf(run.plan.units.flatMap(({ packages = [] }) => packages));
   const open = namesOf(approvable(run));
@@ -167,14 +175,22 @@ async function decidePackages({ runs }: App, run: Run, { approve, reject }: Pack
     ...(packages.length > 0 ? [{ kind: "approved", ...from, packages } as const] : []),
     ...(reject === null ? [] : [{ kind: "rejected", ...from, because: reject } as const]),
   ];
-  for (const told of await Promise.all(events.map((one) => runs.tell(run.started.run, one)))) {
-    if (!told.ok) throw new Refusal(told.error);
-  }
+  await tellAll(runs, run, events);
   return events.length > 0;
 }
 
+async function tellAll(runs: LocalApp["runs"], run: Run, events: readonly CommandEvent[]) {
+  for (const told of await Promise.all(events.map((one) => runs.tell(run.started.run, one)))) {
+    if (!told.ok) throw new Refusal(told.error);
+  }
+}
+
 /** Throws Refusal where the amount is not above the run's limit. */
-async function raise({ runs }: App, { started }: Run, budget: BudgetAmount): Promise<void> {
+async function raiseBudget(
+  { runs }: LocalApp,
+  { started }: Run,
+  budget: BudgetAmount,
+): Promise<void> {
   const from = { at: machineClock.now(), by: started.by };
   const told = await runs.tell(started.run, { kind: "budgetRaised", ...from, ...budget });
   if (!told.ok) throw new Refusal(`--budget was not used. ${told.error}`);
@@ -186,7 +202,7 @@ async function raise({ runs }: App, { started }: Run, budget: BudgetAmount): Pro
  * @returns the run where nothing will move, and null where it works.
  */
 export async function resume(
-  app: App,
+  app: LocalApp,
   id: RunId,
   folder: string,
   person: Person,
@@ -200,10 +216,11 @@ export async function resume(
   if (isOver(run)) return run;
   const { choice = null, budget = null } = person;
   const raises = budget !== null && budget.amount !== budgetOf(run)[budget.limit];
-  if (raises) await raise(app, run, budget);
+  if (raises) await raiseBudget(app, run, budget);
   engine.resume();
-  if (choice !== null) await answer(app, run, choice);
-  const decided = person.packages !== undefined && (await decide(app, run, person.packages));
+  if (choice !== null) await answerQuestion(app, run, choice);
+  const decided =
+    person.packages !== undefined && (await applyDecisions(app, run, person.packages));
   if (choice !== null || decided || !isIdle(run)) return null;
   // A retry on top would restart the elections of other blocked units.
   if (raises && blockingBudget(run) === budget.limit) return null;
@@ -224,12 +241,12 @@ export function awaitIdle() {
     onIdle: (run: Run): void => next.resolve(run),
     fail: failed.reject,
     /** Resolves once the run is idle and nobody answers a question. */
-    async last(app: App, { ask, confirm, approves }: Person): Promise<Run> {
+    async last(app: LocalApp, { ask, confirm, approves }: Person): Promise<Run> {
       for (;;) {
         const run = await Promise.race([failed.promise, next.promise]);
         if (
           app.reviews.renew(run) ||
-          (await Promise.race([failed.promise, approvedNow(app, run, approves)]))
+          (await Promise.race([failed.promise, askForApproval(app, run, approves)]))
         ) {
           next = Promise.withResolvers<Run>();
           continue;
@@ -240,7 +257,7 @@ export function awaitIdle() {
         if (wanted && yes !== null) {
           next = Promise.withResolvers<Run>();
           const { name } = wanted;
-          await decide(app, run, { approve: yes ? [name] : [], reject: yes ? null : name });
+          await applyDecisions(app, run, { approve: yes ? [name] : [], reject: yes ? null : name });
           continue;
         }
         const asked = openQuestion(app, run);
@@ -248,15 +265,15 @@ export function awaitIdle() {
           asked && ask ? await Promise.race([failed.promise, ask(asked.question)]) : null;
         if (text === null) return run;
         next = Promise.withResolvers<Run>();
-        await answer(app, run, text);
+        await answerQuestion(app, run, text);
       }
     },
   };
 }
 
-// § What a run's folder says about itself, so that only the same run is resumed there.
+// What a run's folder says about itself, so that only the same run is resumed there.
 
-const shape = z.object({
+const inputsShape = z.object({
   version: z.literal(1),
   repo: z.string(),
   head: z.string(),
@@ -272,7 +289,7 @@ const shape = z.object({
 });
 
 /** The inputs that a run started with. They never change. */
-export type Inputs = Readonly<Omit<z.output<typeof shape>, "version">>;
+export type Inputs = Readonly<Omit<z.output<typeof inputsShape>, "version">>;
 
 const fileIn = (folder: string): string => join(folder, "run.json");
 
@@ -285,7 +302,7 @@ export function readInputs(folder: string): Inputs | null {
   // A crash or a full disk during writeInputs leaves only its temporary file.
   if (entriesOf(folder).every((name) => name === "run.json.new")) return null;
   try {
-    return shape.parse(JSON.parse(readFileSync(fileIn(folder), "utf8")));
+    return inputsShape.parse(JSON.parse(readFileSync(fileIn(folder), "utf8")));
   } catch {
     throw new Refusal(
       `--keep ${folder} is not empty and holds no run to resume. Name a new folder; ` +
@@ -316,7 +333,7 @@ export function writeInputs(folder: string, inputs: Inputs): void {
 
 /** Throws Refusal when the folder's run started with different inputs. */
 export function requireSameInputs(folder: string, kept: Inputs, now: Partial<Inputs>): void {
-  const wrong = difference(kept, { ...kept, ...now });
+  const wrong = inputDifference(kept, { ...kept, ...now });
   if (wrong === null) return;
   throw new Refusal(
     `--keep ${folder} holds a run ${wrong} To resume it, use the original arguments; ` +
@@ -324,12 +341,12 @@ export function requireSameInputs(folder: string, kept: Inputs, now: Partial<Inp
   );
 }
 
-function difference(kept: Inputs, now: Inputs): string | null {
+function inputDifference(kept: Inputs, now: Inputs): string | null {
   if (kept.repo !== now.repo) return `on ${kept.repo}, not on ${now.repo}.`;
   if (kept.title !== now.title || kept.body !== now.body)
     return `for another issue, or another text of it: “${kept.title}”.`;
   if (kept.head !== now.head)
-    return `that began at ${kept.head.slice(0, 12)}; HEAD is ${now.head.slice(0, 12)} now.`;
+    return `that began at ${shortSha(kept.head)}; HEAD is ${shortSha(now.head)} now.`;
   if (kept.project !== now.project)
     return kept.project ? `with --project ${kept.project}.` : "without --project.";
   if (kept.judge !== now.judge)

@@ -43,8 +43,7 @@ export function guardSecrets(): void {
   }
 }
 
-// § Secrets that a container gets as files: `NAME_FILE` names the file that holds `NAME`.
-
+/** Secrets that a container can get as files: `NAME_FILE` names the file that holds `NAME`. */
 export const fileVariables: readonly string[] = [
   "WEBHOOK_SECRET",
   "WEBHOOK_SECRET_PREVIOUS",

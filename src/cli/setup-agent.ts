@@ -74,7 +74,7 @@ const unfinishedShape = z.object({
   conversation: z.string().nullable(),
 });
 
-interface Doctor {
+interface SetupCaller {
   readonly checkout: Checkout;
   readonly config: Config;
   readonly sandbox: Sandbox;
@@ -89,7 +89,7 @@ interface Doctor {
 
 /** Gives `work` the checkout's recipes, and a model once one is needed. Throws Refusal. */
 export async function withDoctorsMeans<T>(
-  doctor: Doctor,
+  doctor: SetupCaller,
   work: (means: SetupMeans) => Promise<T>,
 ): Promise<T> {
   const known = openLocalSetups(doctor.checkout);
@@ -117,7 +117,7 @@ export async function withDoctorsMeans<T>(
 
 /** An agent within the budget that a run would have. Call `finish` once its result is kept. */
 function openAgent(
-  { checkout, config, sandbox, stop, onStep, total }: Doctor,
+  { checkout, config, sandbox, stop, onStep, total }: SetupCaller,
   { model, models }: ChosenModel,
 ) {
   const file = openCacheFile(checkout, ".unfinished.json");

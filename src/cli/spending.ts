@@ -1,4 +1,5 @@
-// What this user's runs spend on each day: one account for every `demo` and `run` on the machine.
+// What commands on this machine spend on models: the daily account, the history of runs' costs, and
+// the budget of calls outside a run.
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
@@ -34,7 +35,7 @@ interface Account {
 }
 
 /**
- * Opens the account where there is something to count.
+ * Opens the daily account that every `demo` and `run` shares, if there is something to count.
  * @returns it, or a sentence that says why no model may be called.
  */
 export function openAccount(settings: ModelSettings, env: Environment): Result<Account, string> {
@@ -64,7 +65,7 @@ export function openAccount(settings: ModelSettings, env: Environment): Result<A
   }
 }
 
-// § What this user's finished local runs cost: one appended line each, for the next run's estimate.
+// What this user's finished local runs cost: one appended line each, for the next run's estimate.
 
 export interface CostHistory {
   /** Newest first. */
@@ -122,7 +123,7 @@ function entriesOf(file: string): readonly z.infer<typeof entry>[] {
   });
 }
 
-// § Model calls of commands that have no run, within the budget that a run would have.
+// Model calls of commands that have no run, within the budget that a run would have.
 
 export interface Spent {
   microUsd: number;
@@ -147,7 +148,7 @@ export function addCall(spent: Spent, { microUsd, tokens }: Sum): void {
   spent.calls += 1;
 }
 
-/** @param n the number of the conversation, from 0. Without a wanted model, they take turns. */
+/** @param n the number of the conversation, from 0. Without a wanted model, they alternate. */
 export function drawFor(
   config: Config,
   models: readonly string[],

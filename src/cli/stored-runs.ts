@@ -1,4 +1,5 @@
-// Finds the stored runs that a command is about: a journal file, or the App's own store.
+// Finds the stored runs that a command is about, in a journal file or the App's own store, and
+// checks them against their hash chains.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { openReader } from "../adapters/sqlite/reader.ts";
@@ -71,8 +72,6 @@ export function runOption(values: Values): RunId | null {
   return id;
 }
 
-// § Checks a stored run against its hash chain and an outside hash, folds it, and says what holds.
-
 export const hashOption = {
   type: "string",
   value: "HASH",
@@ -88,7 +87,7 @@ export function expectedHash(values: Values): string | null {
   return hash;
 }
 
-/** Folds only the records before a change. */
+/** Verifies a run's hash chain, and folds its records up to the first one that was changed. */
 export function examine(stored: StoredRun, visit?: Visitor) {
   const found = verify(stored);
   const firstBad = found.kind === "changed" ? found.event : Infinity;
@@ -129,28 +128,30 @@ export function hashProblem(run: RunId, verdict: Unchanged, expected: string | n
         "Its journal was rewritten or cut off, or the hash is that of another run.";
 }
 
-const time = (at: number): string => new Date(at).toISOString();
-const events = (from: number, to: number): string =>
+const isoTime = (at: number): string => new Date(at).toISOString();
+const eventRangeText = (from: number, to: number): string =>
   from === to ? `Event ${to}` : `Events ${from} to ${to}`;
 
 export function chainLines(run: RunId, verdict: Unchanged): readonly string[] {
   const hash = lastHashOf(verdict);
   if (verdict.kind === "forgotten") {
     const had = `It had ${many(verdict.version, "event")}, and its last hash was ${hash}.`;
-    return [`Run ${run} was forgotten on ${time(verdict.at)}. ${had}`];
+    return [`Run ${run} was forgotten on ${isoTime(verdict.at)}. ${had}`];
   }
   const { chainedTo, late } = verdict;
   const version = verdict.hashes.at(-1)?.version ?? 0;
   const intact = `The hash chain of run ${run} is intact: ${many(chainedTo, "event")}`;
   const chainedHash = verdict.hashes.find((one) => one.version === chainedTo)?.hash;
   const unchained =
-    `${events(chainedTo + 1, version)} of run ${run} cannot be checked: an older version of ` +
-    "Quorum wrote no hashes, or they were removed. The app adds them when it opens the journal.";
+    `${eventRangeText(chainedTo + 1, version)} of run ${run} cannot be checked: an older ` +
+    "version of Quorum wrote no hashes, or they were removed. " +
+    "The app adds them when it opens the journal.";
   return [
     ...(chainedTo > 0 ? [`${intact}, last hash ${chainedHash}.`] : []),
     ...late.map(
       ({ from, to, at }) =>
-        `${events(from, to)} had no hashes until ${time(at)}. An earlier change would not show.`,
+        `${eventRangeText(from, to)} had no hashes until ${isoTime(at)}. ` +
+        "An earlier change would not show.",
     ),
     ...(chainedTo < version ? [unchained] : []),
   ];

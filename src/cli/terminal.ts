@@ -54,7 +54,6 @@ export function terminalLog(from: keyof typeof levels): Log {
   return { debug: () => {}, info: say("info"), warn: say("warn"), error: say("error") };
 }
 
-// § How Quorum was started.
 // Messages name a checkout's npm scripts; users of the installed command see `quorum …` instead.
 
 const isInstalled = basename(process.argv[1] ?? "") === "quorum";
@@ -75,7 +74,7 @@ export function callersFolder(): string {
   return script === "quorum" && folder ? folder : process.cwd();
 }
 
-// § Reads an error that nobody caught: what the machine refused, or a bug.
+// Reads an error that nobody caught: what the machine refused, or a bug.
 
 /** Error numbers of the machine (errno(3)); every other one is a bug until it has a name here. */
 const refusals: Readonly<Record<string, "disk full" | "not permitted" | "no such path">> = {
@@ -102,7 +101,7 @@ const sqlite: Readonly<Record<number, "disk full" | "not permitted">> = {
 const noSpace = /No space left on device|Disk quota exceeded/;
 const depthMax = 5;
 
-/** The store's sentence says what to do while Quorum runs; a full disk has words of its own. */
+/** An OutsideError has its own advice, but a full disk behind it gets the message for that. */
 function outsideErrorOf(error: OutsideError): Cause {
   const inner = error.cause === undefined ? null : causeOf(error.cause);
   return inner?.kind === "disk full" ? inner : { kind: "outside error", said: error.message };

@@ -1,4 +1,4 @@
-// What a command of the command line is, and how it refuses.
+// What a command of the command line is, how it reads its options, and how it refuses.
 import type { Terminal } from "./terminal.ts";
 
 export type Values = Readonly<Record<string, string | boolean | undefined>>;
@@ -24,8 +24,6 @@ export class Refusal extends Error {}
 
 /** A refusal of how the command was called: an option, a number, a name. */
 export class Misuse extends Refusal {}
-
-// § Numbers from the command line: read strictly, refused with a sentence.
 
 interface Range {
   readonly min: number;

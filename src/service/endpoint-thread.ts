@@ -22,14 +22,14 @@ export interface EndpointSettings {
   readonly hasDashboard?: boolean;
 }
 
-type Kept = Result<"new" | "duplicate", string>;
+type PutResult = Result<"new" | "duplicate", string>;
 
 export type ToThread =
   | "pong"
   | "unready"
   | "emptied"
   | "close"
-  | { readonly id: number; readonly kept: Kept }
+  | { readonly id: number; readonly kept: PutResult }
   | { readonly id: number; readonly reply: Reply };
 
 export type FromThread =
@@ -46,8 +46,8 @@ export type FromThread =
     };
 
 /** Stands in for the spool: each delivery goes to the main thread's inbox. */
-function passOn(main: MessagePort) {
-  const waiting = new Map<number, (kept: Kept) => void>();
+function forwardDeliveries(main: MessagePort) {
+  const waiting = new Map<number, (kept: PutResult) => void>();
   let last = 0;
   main.on("message", (message: ToThread) => {
     if (typeof message !== "string" && "kept" in message) waiting.get(message.id)?.(message.kept);
@@ -55,7 +55,7 @@ function passOn(main: MessagePort) {
   async function put(incoming: Incoming) {
     const id = (last += 1);
     main.postMessage({ kind: "put", id, incoming } satisfies FromThread, []);
-    const kept = await new Promise<Kept>((resolve) => waiting.set(id, resolve));
+    const kept = await new Promise<PutResult>((resolve) => waiting.set(id, resolve));
     waiting.delete(id);
     if (!kept.ok) throw new Error(kept.error);
     return kept.value;
@@ -64,7 +64,7 @@ function passOn(main: MessagePort) {
 }
 
 /** The main thread renders the dashboard's pages, so no webhook waits for one. */
-function passPages(main: MessagePort): Handler {
+function forwardPageRequests(main: MessagePort): Handler {
   const waiting = new Map<number, (reply: Reply) => void>();
   let last = 0;
   main.on("message", (message: ToThread) => {
@@ -85,7 +85,7 @@ async function serve(main: MessagePort, settings: EndpointSettings): Promise<voi
     (level: keyof Log): Log["info"] =>
     (fields, text) =>
       tell({ kind: "log", level, fields, text });
-  const spool = settings.folder === null ? passOn(main) : openSpool(settings.folder);
+  const spool = settings.folder === null ? forwardDeliveries(main) : openSpool(settings.folder);
   let isReady = true;
   let state: "idle" | "emptying" | "closing" = "idle";
   const handOver = (): void => {
@@ -106,7 +106,7 @@ async function serve(main: MessagePort, settings: EndpointSettings): Promise<voi
   });
   // Probes wait for the main thread, so that they notice when it hangs.
   const probes = new Set<() => void>();
-  const pages = settings.hasDashboard ? passPages(main) : null;
+  const pages = settings.hasDashboard ? forwardPageRequests(main) : null;
   const handler: Handler = (request, response) => {
     const isPage = isDashboardPath(request.url ?? "") && request.url !== settings.path;
     if (pages && isPage) return pages(request, response);

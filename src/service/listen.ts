@@ -4,7 +4,7 @@ import { handlerOf, type Site } from "../adapters/dashboard/http.ts";
 import { loopbackSite } from "../adapters/dashboard/loopback-port.ts";
 import { publicSite } from "../adapters/dashboard/public-port.ts";
 import { guarded, makePages } from "../adapters/dashboard/routes.ts";
-import { variables as variables__settings } from "../adapters/dashboard/settings.ts";
+import { variables as dashboardVariables } from "../adapters/dashboard/settings.ts";
 import { openCommitLogs } from "../adapters/github/commit-logs.ts";
 import { events } from "../adapters/github/manifest.ts";
 import { gitUrl } from "../adapters/github/repository/git-protocol.ts";
@@ -17,7 +17,7 @@ import { openEndpoint } from "./endpoint.ts";
 import { openServer, type HttpServer } from "./http-server.ts";
 import { cannotListen, variables } from "./settings.ts";
 
-interface Listening {
+interface OpenPorts {
   readonly url: string;
   readonly metricsUrl: string | undefined;
   close(): Promise<unknown>;
@@ -26,7 +26,7 @@ interface Listening {
 export async function listen(
   service: Service,
   backend: Backend,
-): Promise<Result<Listening, readonly string[]>> {
+): Promise<Result<OpenPorts, readonly string[]>> {
   const { github, own, log, metrics } = service;
   const opened = await openDashboard(service, backend);
   if (!opened.ok) return opened;
@@ -61,14 +61,13 @@ export async function listen(
   }
 }
 
-// § Connects the dashboard to the App's storage and to GitHub, as far as its settings turn it on.
-
 interface Dashboard {
   /** For the public port; absent without sign-in through GitHub. */
   readonly site?: Site;
   close(): Promise<void>;
 }
 
+/** Connects the dashboard to the storage and to GitHub, as far as its settings turn it on. */
 async function openDashboard(
   { github, own, log, dashboard = {} }: Service,
   { archive, health }: Backend,
@@ -93,6 +92,6 @@ async function openDashboard(
     return ok({ ...(site && { site: guarded(site, log) }), close });
   } catch (error) {
     const because = `${loopback?.port} cannot be listened on (${causeOf(error)})`;
-    return no([complaint(variables__settings, "QUORUM_DASHBOARD_PORT", because)]);
+    return no([complaint(dashboardVariables, "QUORUM_DASHBOARD_PORT", because)]);
   }
 }

@@ -7,7 +7,7 @@ import type { Clock } from "../engine/ports.ts";
 import type { Share } from "../engine/stores.ts";
 import type { Retention, StorageSettings } from "./settings.ts";
 
-interface Parts {
+interface MaintenanceParts {
   readonly retention: Retention | undefined;
   readonly eraser: RunEraser;
   /** Among workers, the owner of shard 0 applies the retention. */
@@ -23,13 +23,13 @@ const roundMs = 60_000;
 const retentionMs = 3_600_000;
 
 /** @returns a function that ends it. A round that is under way then deletes nothing more. */
-export function startMaintenance(parts: Parts): () => void {
+export function startMaintenance(parts: MaintenanceParts): () => void {
   const { retention, eraser, share, clock, log } = parts;
   const families = familiesIn(eraser);
   let [retentionAt, isStopped] = [0, false];
   let cancel = clock.at(clock.now(), () => void round());
 
-  async function expire(days: Retention): Promise<void> {
+  async function forgetExpired(days: Retention): Promise<void> {
     for (const family of await families()) {
       const [{ installation }] = family;
       const kept = days.get(installation ?? "default") ?? days.get("default") ?? Infinity;
@@ -43,13 +43,15 @@ export function startMaintenance(parts: Parts): () => void {
     retentionAt = clock.now() + retentionMs;
   }
 
-  function failed(error: unknown): void {
+  function logFailure(error: unknown): void {
     if (!isStopped) log.warn({ because: causeOf(error) }, "maintenance failed; it is retried");
   }
 
   async function round(): Promise<void> {
     if (retention && clock.now() >= retentionAt) {
-      await (share ? share.ifOwned(0, () => expire(retention)) : expire(retention)).catch(failed);
+      await (
+        share ? share.ifOwned(0, () => forgetExpired(retention)) : forgetExpired(retention)
+      ).catch(logFailure);
     }
     if (!isStopped) await parts.hasRoom();
     if (!isStopped) cancel = clock.at(clock.now() + roundMs, () => void round());
@@ -60,8 +62,6 @@ export function startMaintenance(parts: Parts): () => void {
     cancel();
   };
 }
-
-// § The disk limits: whether there is room for a new run.
 
 const mb = 1024 * 1024;
 const freeMinMbDefault = 1024;

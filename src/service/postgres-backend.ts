@@ -43,7 +43,7 @@ export async function openCluster(
   }
   const machine = settings && (await openMachine(settings, service));
   const joining = machine && keepJoined(() => openWorker(service, db, machine), service.log);
-  const health = watch(db, service.log);
+  const health = watchDatabase(db, service.log);
   return {
     inbox: openIntake(db),
     archive: openArchive(db),
@@ -79,7 +79,7 @@ async function connect(url: string, log: Log): Promise<Database> {
 }
 
 /** Logs each outage once, with its end. */
-function watch(db: Database, log: Log) {
+function watchDatabase(db: Database, log: Log) {
   let [isUp, isAsking] = [true, false];
   const ask = async (): Promise<void> => {
     isAsking = true;
@@ -133,9 +133,9 @@ function keepJoined(open: () => Promise<Worker>, log: Log) {
   };
 }
 
-// § One worker for the time of one lease: an engine and a GitHub edge over its shards.
+// One worker for the time of one lease: an engine and a GitHub edge over its shards.
 
-export interface Worker {
+interface Worker {
   runs(): readonly RunSnapshot[];
   /** Resolves when the lease has ended. The worker has then dropped all its work. */
   readonly lost: Promise<void>;
@@ -147,17 +147,17 @@ export interface Worker {
 const finishMs = 7000;
 
 /** Joins the other workers and starts to work. Rejects with OutsideError. */
-export async function openWorker(service: Service, db: Database, machine: Machine) {
+async function openWorker(service: Service, db: Database, machine: Machine) {
   const member = await join(db, service.own.role ?? "all");
   try {
-    return await work(service, db, member, machine);
+    return await startWorker(service, db, member, machine);
   } catch (error) {
     await member.leave();
     throw error;
   }
 }
 
-async function work(service: Service, db: Database, member: Member, machine: Machine) {
+async function startWorker(service: Service, db: Database, member: Member, machine: Machine) {
   const { log } = service;
   const { models, agents, sandbox } = machine;
   const lost = new Promise<void>((resolve) => {
@@ -173,7 +173,7 @@ async function work(service: Service, db: Database, member: Member, machine: Mac
     ...service.github,
     share,
     limits,
-    fetch: fenced(member, () => stores.journal.flush()),
+    fetch: fencedFetch(member, () => stores.journal.flush()),
   };
   const parts = { ...stores, days, agents, model: model.sentTo(jobs.model), sandbox: jobs.sandbox };
   const { engine, edge, maintain } = openWork({ ...service, github }, parts);
@@ -221,7 +221,7 @@ async function work(service: Service, db: Database, member: Member, machine: Mac
  * Requests to GitHub start only under the lease, and writes only after all that the worker has
  * stored is durable. A token may always be revoked.
  */
-const fenced =
+const fencedFetch =
   (member: Member, flush: () => Promise<void>): typeof fetch =>
   async (url, init) => {
     const method = init?.method ?? "GET";

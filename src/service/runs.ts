@@ -29,7 +29,7 @@ import {
 } from "../features/cost-estimate/run/past-runs.ts";
 import { issueEdited } from "../features/plan-edits/run/edits.ts";
 
-interface Frame {
+interface RunsParts {
   readonly ports: Ports;
   readonly agents: Agents;
   readonly log: Log;
@@ -50,10 +50,10 @@ interface Frame {
 const noSuchRun =
   "There is no such run, or its data was deleted. `/quorum run` on the issue starts a new one.";
 
-/** Waits that suit GitHub: reads may lag, and people do not need an edit a second. */
+/** Waits that suit GitHub: reads may lag, and people do not need an edit every second. */
 export const githubPace: Pace = { quietMs: 60_000, lookMs: 120_000, publishMs: 10_000 };
 
-export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs: Runs } {
+export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly runs: Runs } {
   const { ports, agents, log, pace, models, pushUnverified } = frame;
   const engine = openEngine(ports, agents, log, frame.watch);
   const history = openHistory(ports.journal);
@@ -83,7 +83,7 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
     },
     start: (started) =>
       engine.start(pushUnverified === undefined ? started : { ...started, pushUnverified }),
-    tell: (id, event) => loading(() => tell(engine, ports, id, event)),
+    tell: (id, event) => loading(() => deliverEvent(engine, ports, id, event)),
     plansFrom(id, edit) {
       const run = engine.read(id);
       const issue = run && issueEdited(run, edit).started.issue;
@@ -97,7 +97,7 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
       const open = engine.snapshots(repositoryId);
       return ports.journal.ofIssue(repositoryId, issue).map(({ run: id, ended }) => {
         const run =
-          open.find((one) => one.id === id) ?? (ended ? null : unresumed(engine, ports, id));
+          open.find((one) => one.id === id) ?? (ended ? null : idleSnapshotOf(engine, ports, id));
         return { id, standing: run === null ? "over" : standingOf(run) };
       });
     },
@@ -112,19 +112,19 @@ export function openRuns(frame: Frame): { readonly engine: Engine; readonly runs
   return { engine, runs };
 }
 
-async function tell(engine: Engine, ports: Ports, id: RunId, event: Event) {
+async function deliverEvent(engine: Engine, ports: Ports, id: RunId, event: Event) {
   const known = engine.read(id);
   if (known === null) return no(noSuchRun);
   const unreadable = engine.unreadable(id);
   if (unreadable !== null) return no(`Nothing was done: ${unreadable}.`);
   if (event.kind === "issueEdited" && issueEdited(known, event) === known) return ok(undefined);
-  if (!isCommand(event)) return await record(engine, known, event);
+  if (!isCommand(event)) return await recordEvent(engine, known, event);
   const earlier = earlierDelivery(engine, ports, known, event);
-  if (!earlier) return await execute(engine, known, event);
+  if (!earlier) return await executeCommand(engine, known, event);
   return earlier.refusal === null ? ok(undefined) : no(earlier.refusal);
 }
 
-async function record(engine: Engine, run: Run, event: Event): Promise<Result<void, string>> {
+async function recordEvent(engine: Engine, run: Run, event: Event): Promise<Result<void, string>> {
   const told = await engine.tell(run.started.run, event);
   return told ? ok(undefined) : no("Nothing was done: the run is over.");
 }
@@ -139,13 +139,14 @@ function earlierDelivery(engine: Engine, { journal }: Ports, run: Run, event: Co
     .flatMap((one) => handledBefore(one, event) ?? [])[0];
 }
 
-async function execute(engine: Engine, run: Run, event: CommandEvent) {
+async function executeCommand(engine: Engine, run: Run, event: CommandEvent) {
   const reply = refusalOf(run, event);
   if (reply === null) {
-    return await record(engine, run, event.kind === "chosen" ? routed(run, event) : event);
+    return await recordEvent(engine, run, event.kind === "chosen" ? routed(run, event) : event);
   }
   const { at, by, key } = event;
-  if (key !== undefined) await record(engine, run, { kind: "commandRefused", at, by, key, reply });
+  if (key !== undefined)
+    await recordEvent(engine, run, { kind: "commandRefused", at, by, key, reply });
   return no(reply);
 }
 
@@ -154,7 +155,7 @@ const costsInReview = (open: readonly RunSnapshot[]): readonly CostRecord[] =>
   open.toSorted((a, b) => b.startedAt - a.startedAt).flatMap(({ cost }) => cost ?? []);
 
 /** An open run that the engine does not work on: it is paused, unreadable, or just starting. */
-function unresumed(engine: Engine, { journal }: Ports, id: RunId): RunSnapshot | null {
+function idleSnapshotOf(engine: Engine, { journal }: Ports, id: RunId): RunSnapshot | null {
   const stored = journal.snapshots?.read(id);
   const run = stored ? null : engine.read(id);
   return run ? takeSnapshot(run) : (stored ?? null);

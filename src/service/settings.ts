@@ -1,10 +1,9 @@
-// The process's own settings: where it listens, where its data is, how much it logs.
+// The process's own settings: where it listens, where its data is and for how long, and how much it
+// logs.
 import { isAbsolute, join } from "node:path";
 import { complaint, complaintsOn, type Complain } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { LogStyle } from "./log.ts";
-
-// § The settings of how long runs are kept and how much room they may take.
 
 const storageVariables = {
   QUORUM_RETENTION_DAYS:
@@ -26,38 +25,6 @@ export interface StorageSettings {
   readonly freeMinMb?: number;
   readonly storedMaxMb?: number;
 }
-
-type Wrong__storage_settings = Complain<typeof storageVariables>;
-
-function readStorage(
-  env: Readonly<Record<string, string | undefined>>,
-  complain: Wrong__storage_settings,
-): StorageSettings {
-  const [days, free, stored] = Object.keys(storageVariables).map((name) => env[name]?.trim());
-  if (free && !/^\d{1,9}$/.test(free)) complain("QUORUM_MIN_FREE_MB", "is no whole number");
-  if (stored && !/^[1-9]\d{0,8}$/.test(stored)) {
-    complain("QUORUM_MAX_STORED_MB", "is no whole number above 0");
-  }
-  return {
-    ...(days && { retention: readRetention(days, complain) }),
-    ...(free && { freeMinMb: Number(free) }),
-    ...(stored && { storedMaxMb: Number(stored) }),
-  };
-}
-
-function readRetention(text: string, complain: Wrong__storage_settings): Retention {
-  const retention = new Map<number | "default", number>();
-  for (const entry of text.split(",")) {
-    const [, id, days] = /^(?:([1-9]\d{0,14})=)?([1-9]\d{0,4}|never)$/.exec(entry.trim()) ?? [];
-    const key = id === undefined ? "default" : Number(id);
-    if (days === undefined) complain("QUORUM_RETENTION_DAYS", "has an entry that is not valid");
-    else if (retention.has(key)) complain("QUORUM_RETENTION_DAYS", `has two entries for ${key}`);
-    else retention.set(key, days === "never" ? Infinity : Number(days));
-  }
-  return retention;
-}
-
-// § The process's own settings: where it listens, where its data is, how much it logs.
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -83,7 +50,7 @@ export interface ProcessSettings extends StorageSettings {
   readonly repositoriesAtOnce: number;
 }
 
-const standard: ProcessSettings = {
+const defaults: ProcessSettings = {
   port: 3000,
   host: "127.0.0.1",
   data: ".quorum",
@@ -95,15 +62,15 @@ const standard: ProcessSettings = {
 
 /** What each variable means; the table in docs/settings.md is made from it. */
 export const variables = {
-  PORT: `port that the app listens on, 0 to 65535, 0 for any free one; default ${standard.port}`,
+  PORT: `port that the app listens on, 0 to 65535, 0 for any free one; default ${defaults.port}`,
   HOST:
-    `host name or address that the app listens on; default ${standard.host}, this machine only; ` +
+    `host name or address that the app listens on; default ${defaults.host}, this machine only; ` +
     "0.0.0.0 for every network",
   QUORUM_METRICS_PORT: "port that serves `/metrics` for Prometheus; none by default",
-  QUORUM_METRICS_HOST: `like HOST, for that port; default ${standard.host}`,
+  QUORUM_METRICS_HOST: `like HOST, for that port; default ${defaults.host}`,
   QUORUM_DATA:
     "folder of the app's journal, inbox and money spent, for one process at a time; " +
-    `default ${standard.data} in the folder it is started in`,
+    `default ${defaults.data} in the folder it is started in`,
   QUORUM_DATABASE_URL:
     "`postgres://user:password@host:5432/database`, with special characters percent-encoded, " +
     "keeps that data in PostgreSQL instead, for any number of processes; none by default",
@@ -112,7 +79,7 @@ export const variables = {
     "runs; default `all`, which does both",
   ...storageVariables,
   LOG_LEVEL:
-    `how much the app logs: ${levels.join(", ")}; default ${standard.level}. ` +
+    `how much the app logs: ${levels.join(", ")}; default ${defaults.level}. ` +
     "At debug every command shows the stack of an error that nobody expected",
   LOG_FORMAT:
     "`pretty` for log lines that people read, `ecs` for JSON in the Elastic Common Schema; " +
@@ -124,7 +91,7 @@ export const variables = {
     "whatever secrets it holds; 0, the default, refuses a run where no sandbox verifies",
   QUORUM_REPOSITORIES_AT_ONCE:
     "repositories for which one process calls models and runs tests at the same time, with their " +
-    `files in memory, 1 to 9999; default ${standard.repositoriesAtOnce}`,
+    `files in memory, 1 to 9999; default ${defaults.repositoriesAtOnce}`,
   QUORUM_SANDBOX_MEMORY_MB:
     "memory of one sandbox job in MiB; default 4096, less on a small machine",
   QUORUM_SANDBOX_SPACE_MB:
@@ -137,7 +104,7 @@ export const variables = {
     "runs, and `run` its cost history, in `quorum/costs.jsonl`; default ~/.local/state",
 } as const;
 
-type Wrong = Complain<typeof variables>;
+type ComplainOfSetting = Complain<typeof variables>;
 
 /** @returns the settings, or one sentence for each mistake, each naming its variable. */
 export function readProcess(env: Environment): Result<ProcessSettings, readonly string[]> {
@@ -162,9 +129,9 @@ export function readProcess(env: Environment): Result<ProcessSettings, readonly 
   return mistakes.length > 0 ? no(mistakes) : ok(settings);
 }
 
-export const dataFolder = (env: Environment): string => env["QUORUM_DATA"]?.trim() || standard.data;
+export const dataFolder = (env: Environment): string => env["QUORUM_DATA"]?.trim() || defaults.data;
 
-function readCluster(env: Environment, complain: Wrong) {
+function readCluster(env: Environment, complain: ComplainOfSetting) {
   const databaseUrl = env["QUORUM_DATABASE_URL"]?.trim();
   const wanted = env["QUORUM_ROLE"]?.trim() || "all";
   const role = (["web", "worker"] as const).find((one) => one === wanted);
@@ -179,6 +146,31 @@ function readCluster(env: Environment, complain: Wrong) {
 export const isDatabaseUrl = (text: string): boolean =>
   /^postgres(?:ql)?:\/\//.test(text) && URL.canParse(text);
 
+function readStorage(env: Environment, complain: ComplainOfSetting): StorageSettings {
+  const [days, free, stored] = Object.keys(storageVariables).map((name) => env[name]?.trim());
+  if (free && !/^\d{1,9}$/.test(free)) complain("QUORUM_MIN_FREE_MB", "is no whole number");
+  if (stored && !/^[1-9]\d{0,8}$/.test(stored)) {
+    complain("QUORUM_MAX_STORED_MB", "is no whole number above 0");
+  }
+  return {
+    ...(days && { retention: readRetention(days, complain) }),
+    ...(free && { freeMinMb: Number(free) }),
+    ...(stored && { storedMaxMb: Number(stored) }),
+  };
+}
+
+function readRetention(text: string, complain: ComplainOfSetting): Retention {
+  const retention = new Map<number | "default", number>();
+  for (const entry of text.split(",")) {
+    const [, id, days] = /^(?:([1-9]\d{0,14})=)?([1-9]\d{0,4}|never)$/.exec(entry.trim()) ?? [];
+    const key = id === undefined ? "default" : Number(id);
+    if (days === undefined) complain("QUORUM_RETENTION_DAYS", "has an entry that is not valid");
+    else if (retention.has(key)) complain("QUORUM_RETENTION_DAYS", `has two entries for ${key}`);
+    else retention.set(key, days === "never" ? Infinity : Number(days));
+  }
+  return retention;
+}
+
 function readLogStyle(env: Environment): LogStyle {
   const messageKey = env["LOG_MESSAGE_KEY"]?.trim();
   return {
@@ -189,33 +181,41 @@ function readLogStyle(env: Environment): LogStyle {
   };
 }
 
-function readPort(env: Environment, name: keyof typeof variables, complain: Wrong): number {
-  const port = env[name]?.trim() || String(standard.port);
+function readPort(
+  env: Environment,
+  name: keyof typeof variables,
+  complain: ComplainOfSetting,
+): number {
+  const port = env[name]?.trim() || String(defaults.port);
   if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535) complain(name, "is no port number");
   return Number(port);
 }
 
-function readHost(env: Environment, name: keyof typeof variables, complain: Wrong): string {
-  const host = env[name]?.trim() || standard.host;
+function readHost(
+  env: Environment,
+  name: keyof typeof variables,
+  complain: ComplainOfSetting,
+): string {
+  const host = env[name]?.trim() || defaults.host;
   if (!/^[A-Za-z0-9:.%_-]{1,253}$/.test(host)) complain(name, "is no host name or address");
   return host;
 }
 
-function readLevel(text: string | undefined, complain: Wrong): Level {
-  const wanted = text?.trim() || standard.level;
+function readLevel(text: string | undefined, complain: ComplainOfSetting): Level {
+  const wanted = text?.trim() || defaults.level;
   const level = levels.find((one) => one === wanted);
   if (level === undefined) complain("LOG_LEVEL", "is no level");
-  return level ?? standard.level;
+  return level ?? defaults.level;
 }
 
-function readPush(text: string | undefined, complain: Wrong): boolean {
+function readPush(text: string | undefined, complain: ComplainOfSetting): boolean {
   const wanted = text?.trim() || "0";
   if (wanted !== "0" && wanted !== "1") complain("QUORUM_PUSH_UNVERIFIED", "is neither 0 nor 1");
   return wanted === "1";
 }
 
-function readAtOnce(text: string | undefined, complain: Wrong): number {
-  const count = text?.trim() || String(standard.repositoriesAtOnce);
+function readAtOnce(text: string | undefined, complain: ComplainOfSetting): number {
+  const count = text?.trim() || String(defaults.repositoriesAtOnce);
   if (!/^[1-9]\d{0,3}$/.test(count)) complain("QUORUM_REPOSITORIES_AT_ONCE", "is out of range");
   return Number(count);
 }

@@ -1,4 +1,5 @@
-// Connects the engine and the GitHub edge to the given stores, model and sandbox.
+// Opens what a process needs to work on runs: its sandbox, parsers and agents once, and the engine
+// and the GitHub edge on the given stores.
 import { machineClock, machineTurns } from "../adapters/clock.ts";
 import { githubEdge, type GithubEdge } from "../adapters/github/edge.ts";
 import { pausedInbox, pausedJournal } from "../adapters/github/settings.ts";
@@ -26,7 +27,7 @@ import { roomIn, startMaintenance } from "./maintenance.ts";
 import { githubPace, openRuns } from "./runs.ts";
 import { withoutSandbox, type Environment } from "./settings.ts";
 
-interface Parts {
+interface WorkParts {
   readonly journal: Journal;
   readonly inbox: Inbox;
   readonly days: DayStore;
@@ -47,7 +48,7 @@ interface Work {
 }
 
 /** Nothing is started yet. */
-export function openWork({ github, own, log, metrics, traces }: Service, parts: Parts): Work {
+export function openWork({ github, own, log, metrics, traces }: Service, parts: WorkParts): Work {
   const { journal, days, agents, sandbox } = parts;
   const { pushUnverified } = own;
   const observer = both(metrics, traces);
@@ -80,8 +81,6 @@ export function openWork({ github, own, log, metrics, traces }: Service, parts: 
   const upkeep = { retention: own.retention, eraser: parts.eraser, share, paused, hasRoom, log };
   return { engine, edge, maintain: () => startMaintenance({ ...upkeep, clock: machineClock }) };
 }
-
-// § What a process that works on runs opens once: its sandbox, its parsers and the agents.
 
 export interface MachineSettings {
   readonly models: ModelSettings;

@@ -1,5 +1,6 @@
-// Answers the setup's requests. Only the one-time link leads to the form's secret address, and only
-// a state that the form gave out has a code converted. Cookies would reach other ports too.
+// Serves the setup, on a loopback port of its own that no proxy forwards to. Only the one-time link
+// leads to the form's secret address, and GitHub's code is accepted only with a state that the form
+// gave out. Cookies are not used, because they would reach other ports too.
 import { hash, randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { text } from "node:stream/consumers";
@@ -38,7 +39,7 @@ type Answer = { readonly isLast?: true } & (
 /** @param form the posted fields; null for GET. */
 type Flow = (url: URL, form: Fields | null) => Promise<Answer>;
 
-const token = (): string => randomBytes(24).toString("hex");
+const newToken = (): string => randomBytes(24).toString("hex");
 /** Secrets are compared by their hashes, so that the time taken reveals nothing. */
 const keyOf = (secret: string): string => hash("sha256", secret);
 
@@ -49,14 +50,14 @@ const refusal = (status: number, title: string, ...text: readonly (string | Html
 
 function makeFlow(parts: FlowParts): Flow {
   const { env, apiUrl } = parts;
-  const home = `/form/${token()}`;
+  const home = `/form/${newToken()}`;
   const links = new Map<string, "new" | "used">();
   const states = new Map<string, Choices>();
   const finish = makeFinish(parts);
   let fields = firstFields(env);
 
   const offer = (): void => {
-    const path = `/setup/${token()}`;
+    const path = `/setup/${newToken()}`;
     links.set(keyOf(path), "new");
     parts.offer(path);
   };
@@ -64,7 +65,7 @@ function makeFlow(parts: FlowParts): Flow {
   const submit = (origin: string): Answer => {
     const choices = readForm(fields, env);
     if (!choices.ok) return { status: 422, page: formPage(env, fields, choices.error) };
-    const back = { url: `${origin}/created`, state: token() };
+    const back = { url: `${origin}/created`, state: newToken() };
     states.set(keyOf(back.state), choices.value);
     const form = manifestForm(apiUrl, choices.value, back);
     const summary = { ...form, path: savedPath(parts.data), home };
@@ -142,8 +143,6 @@ developer settings and <a href="${home}">start over</a>.`;
     return answer;
   };
 }
-
-// § Serves the setup on the loopback interface only, on a port of its own that no proxy forwards to.
 
 interface SetupParts extends Omit<FlowParts, "offer"> {
   /** Prints a one-time link. */

@@ -19,7 +19,7 @@ const openMs = 3_600_000;
 
 /** @returns the running app, or why there is none; null when `stopped` came first. */
 export async function setUp(env: Environment, stopped: Promise<void>): Promise<Started | null> {
-  const ready = prepare(env);
+  const ready = checkSetupSettings(env);
   if (!ready.ok) return ready;
   const ended = Promise.withResolvers<Started | null>();
   const made: { app: Promise<Started> | null } = { app: null };
@@ -46,7 +46,9 @@ export async function setUp(env: Environment, stopped: Promise<void>): Promise<S
 }
 
 /** Whatever the page cannot put right is refused before anything is created on GitHub. */
-function prepare(env: Environment): Result<{ apiUrl: string; data: string }, readonly string[]> {
+function checkSetupSettings(
+  env: Environment,
+): Result<{ apiUrl: string; data: string }, readonly string[]> {
   const [github, own] = [readServiceSettings(env), readProcess(env)];
   const models = parseSettings({ ...env, OPENAI_API_KEY: env["OPENAI_API_KEY"]?.trim() || "-" });
   const install = readInstallSettings(env, own.ok ? own.value.data : "");

@@ -1,6 +1,7 @@
-// The setup pages: the form, the summary that is sent to GitHub, and what went wrong.
+// The setup's form and what its fields mean, the summary that is sent to GitHub, and the page that
+// says what went wrong.
 import { randomBytes } from "node:crypto";
-import { markup, type Html } from "../../adapters/dashboard/html.ts";
+import { markup, markupFile, type Html } from "../../adapters/dashboard/html.ts";
 import { callbackPath, dashboardPath } from "../../adapters/dashboard/http.ts";
 import { webhookPath } from "../../adapters/github/ingress.ts";
 import { permissions, type AppDraft } from "../../adapters/github/manifest.ts";
@@ -9,8 +10,6 @@ import { parseSettings } from "../../adapters/models/settings.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Environment } from "../../service/settings.ts";
 import type { Saved } from "./saved.ts";
-
-// § The fields of the setup page: what they hold at first, and what a filled-in form means.
 
 const modelFields = ["OPENAI_API_KEY", "OPENAI_BASE_URL", "QUORUM_MODEL"] as const;
 type Field =
@@ -34,7 +33,7 @@ export const firstFields = (env: Environment): Fields => ({
 });
 
 /** The fields of the model server that the page asks for: none when the variables suffice. */
-const askedOfModel = (env: Environment): readonly Field[] =>
+const missingModelFields = (env: Environment): readonly Field[] =>
   parseSettings(env).ok ? [] : modelFields.filter((name) => !env[name]?.trim());
 
 /** @returns the choices, or a sentence for each field that is wrong. */
@@ -48,11 +47,12 @@ export function readForm(fields: Fields, env: Environment): Result<Choices, Fiel
     mistakes.organization = "Enter the organization's name as it appears in its address on GitHub.";
   }
   const route = readRoute(fields, env);
-  const given = askedOfModel(env).flatMap((one) => (fields[one] ? [[one, fields[one]]] : []));
+  const given = missingModelFields(env).flatMap((one) => (fields[one] ? [[one, fields[one]]] : []));
   const entered: Environment = Object.fromEntries(given);
   const models = parseSettings({ ...env, ...entered });
   for (const mistake of models.ok ? [] : models.error) {
-    const field = askedOfModel(env).find((one) => mistake.startsWith(one)) ?? "OPENAI_API_KEY";
+    const field =
+      missingModelFields(env).find((one) => mistake.startsWith(one)) ?? "OPENAI_API_KEY";
     mistakes[field] = mistake.replace(/^[A-Z_]+ (.*?); it is.*/, "This $1.");
   }
   if (!route.ok || Object.keys(mistakes).length > 0) {
@@ -87,9 +87,9 @@ function readRoute(
   return ok({ webhookUrl, ...dashboard, variables: own ? { WEBHOOK_PATH: own } : {} });
 }
 
-// § The setup pages: the form, the summary that is sent to GitHub, and what went wrong.
+// The pages.
 
-const texts = {
+const fieldTexts = {
   organization: [
     "Organization",
     "Leave it empty for your personal account. The app can only be installed on its owner.",
@@ -103,12 +103,12 @@ const texts = {
 } as const;
 
 export function formPage(env: Environment, fields: Fields, mistakes: Fields = {}): Html {
-  const firstWrong = Object.keys(texts).find((name) => name in mistakes);
+  const firstWrong = Object.keys(fieldTexts).find((name) => name in mistakes);
   const wrong = (name: Field) =>
     mistakes[name] && markup`<small class="wrong" role="alert">${mistakes[name]}</small>`;
   const input = (name: Field): Html => {
     if (name === "route") return markup`${wrong(name)}`;
-    const [label, hint] = texts[name];
+    const [label, hint] = fieldTexts[name];
     const kind =
       name === "OPENAI_API_KEY" ? markup`type="password"` : markup`value="${fields[name]}"`;
     return markup`<div class="field"><label for="${name}">${label}</label>
@@ -125,7 +125,7 @@ export function formPage(env: Environment, fields: Fields, mistakes: Fields = {}
     ? markup`<p>Through the channel in WEBHOOK_PROXY_URL.</p>`
     : markup`${option("address", "At a public address", "A TLS proxy in front of Quorum.")}
 ${option("channel", "Through a smee channel", relayed)}${input("route")}`;
-  const model = askedOfModel(env).map(input);
+  const model = missingModelFields(env).map(input);
   return page(
     "Create your GitHub App",
     markup`<p>Quorum works as a GitHub App that you own. You confirm it on GitHub, and then choose
@@ -176,35 +176,7 @@ up to five repositories there, and each gets a welcome issue with the next steps
 export const messagePage = (title: string, ...paragraphs: readonly (string | Html)[]): Html =>
   page(title, markup`${paragraphs.map((text) => markup`<p>${text}</p>`)}`);
 
-// § The frame of the setup pages.
-
-const style = markup`
-:root { color-scheme: light dark; --text: #1f2328; --muted: #59636e; --back: #fff;
-  --card: #f6f8fa; --line: #818b98; --accent: #0969da; --wrong: #d1242f }
-@media (prefers-color-scheme: dark) { :root { --text: #f0f6fc; --muted: #9198a1; --back: #0d1117;
-  --card: #151b23; --line: #656c76; --accent: #4493f8; --wrong: #ff7b72 } }
-* { box-sizing: border-box }
-body { font: 16px/1.5 system-ui, sans-serif; color: var(--text); background: var(--back);
-  max-width: 40rem; margin: 2.5rem auto; padding: 0 1rem; overflow-wrap: anywhere }
-h1 { font-size: 1.6rem; margin: 0 0 .5rem }
-a { color: var(--accent) }
-fieldset, dl { background: var(--card); border: 0; border-radius: 8px; margin: 1.25rem 0;
-  padding: 1rem 1.25rem; min-width: 0 }
-legend { float: left; width: 100%; padding: 0; font-size: 1.1rem; font-weight: 600 }
-legend + * { clear: both }
-label, dt { display: block; padding-top: .6rem; font-weight: 600 }
-dt:first-child { padding-top: 0 }
-dd { margin: 0 }
-small { display: block; color: var(--muted); font-size: .875rem }
-input:not([type=radio]) { width: 100%; margin: .25rem 0; padding: .45rem .6rem; font: inherit;
-  color: inherit; background: var(--back); border: 1px solid var(--line); border-radius: 6px }
-input[type=radio] { margin: 0 .4rem 0 0; accent-color: var(--accent) }
-.option > :not(:first-child) { margin-left: 1.5rem }
-.option:not(:has(:checked)) > .field { display: none }
-.wrong { color: var(--wrong); font-weight: 600 }
-button { padding: .55rem 1.25rem; margin-right: 1rem; font: inherit; font-weight: 600; color: #fff;
-  background: #1f7a37; border: 0; border-radius: 6px; cursor: pointer }
-:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px }`;
+const style = markupFile("src/cli/app-setup/templates/style.css");
 
 const page = (title: string, body: Html): Html => markup`<!doctype html>
 <html lang="en">

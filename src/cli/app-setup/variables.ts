@@ -29,14 +29,14 @@ const unsupported = {
 };
 
 /** Read from the process where they are needed. None of them changes which programs run. */
-const ofProcess = /^(?:https?_proxy|no_proxy|QUORUM_SANDBOX_\w+|LOG_LEVEL)$/i;
+const processVariables = /^(?:https?_proxy|no_proxy|QUORUM_SANDBOX_\w+|LOG_LEVEL)$/i;
 
-/** That of this process and its working folder. Throws Refusal. */
+/** Reads the variables of this process and its working folder. Throws Refusal. */
 export function loadServiceEnvironment(): ServiceEnvironment {
   const read = readServiceEnvironment(environment(), process.cwd());
   if (!read.ok) throw new Refusal(`${read.error}.`);
   for (const [name, value] of Object.entries(read.value.env)) {
-    if (ofProcess.test(name) && value !== undefined) process.env[name] = value;
+    if (processVariables.test(name) && value !== undefined) process.env[name] = value;
   }
   for (const warning of read.value.warnings) console.error(`warning: ${warning}`);
   return read.value;
@@ -48,14 +48,14 @@ export function readServiceEnvironment(
 ): Result<ServiceEnvironment, string> {
   const warnings: string[] = [];
   const written = withSecretFiles(readEnvFile(resolve(folder, ".env"), given, warnings));
-  const stated = layered(given, written);
+  const stated = layerVariables(given, written);
   for (const [name, instead] of Object.entries(unsupported)) {
     if (stated[name]) warnings.push(`${name} is not supported and has no effect: ${instead}`);
   }
   const data = resolve(folder, dataFolder(stated));
   const saved = readSaved(data);
   if (!saved.ok) return saved;
-  if (saved.value) warnings.push(...exposure(savedPath(data)));
+  if (saved.value) warnings.push(...exposureWarnings(savedPath(data)));
   const env = saved.value ? withSaved(stated, saved.value, warnings) : stated;
   const isBlank = saved.value === null && !setsAny(env, credentials);
   if (!env["APP_ID"] || setsAny(env, keyNames)) return ok({ env, isBlank, warnings });
@@ -70,7 +70,7 @@ export function readServiceEnvironment(
 const setsAny = (env: Environment, names: readonly string[]): boolean =>
   names.some((name) => env[name]?.trim());
 
-function layered(upper: Environment, lower: Environment): Environment {
+function layerVariables(upper: Environment, lower: Environment): Environment {
   const hidden = [keyNames, serverNames].filter((names) => setsAny(upper, names)).flat();
   const shown = Object.entries(lower).filter(([name]) => !hidden.includes(name));
   return { ...Object.fromEntries(shown), ...upper };
@@ -86,7 +86,7 @@ function readEnvFile(path: string, given: Environment, warnings: string[]): Envi
       if (!given[name]) warnings.push(`${name} has no effect in .env: set it in the environment`);
     }
     if (setsAny(env, ["PRIVATE_KEY", "WEBHOOK_SECRET", "OPENAI_API_KEY", "ANTHROPIC_API_KEY"])) {
-      warnings.push(...exposure(path));
+      warnings.push(...exposureWarnings(path));
     }
     return env;
   } catch {
@@ -95,7 +95,7 @@ function readEnvFile(path: string, given: Environment, warnings: string[]): Envi
   }
 }
 
-function exposure(path: string): readonly string[] {
+function exposureWarnings(path: string): readonly string[] {
   if (isSeenBySandbox(path)) return [`sandbox jobs can see ${path}: move it out of /usr`];
   return statSync(path).mode & 0o004 ? [`every user can read ${path}: chmod 600`] : [];
 }
@@ -111,15 +111,16 @@ function withSaved(stated: Environment, { app, model }: Saved, warnings: string[
     warnings.push(`the saved app ${app.APP_ID} is not used: another app or server is set`);
   }
   const isSameModelServer = [undefined, model?.OPENAI_BASE_URL].includes(set["OPENAI_BASE_URL"]);
-  return layered(set, { ...(isSameApp && app), ...(isSameModelServer && model) });
+  return layerVariables(set, { ...(isSameApp && app), ...(isSameModelServer && model) });
 }
-
-// § Reads a `.env` file as editors and shells save it.
 
 /** A private key that was pasted without quotes, from its first line to its last. */
 const barePem = /^([ \t]*(?:export +)?\w+[ \t]*=[ \t]*)(-----BEGIN [^"]+?-----END [A-Z ]+-----)/gm;
 
-/** @param bytes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes. */
+/**
+ * Reads a `.env` file as editors and shells save it.
+ * @param bytes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes.
+ */
 function parseEnvFile(bytes: Uint8Array): Environment {
   const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : "utf-8";
   const text = new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, "\n");

@@ -19,7 +19,7 @@ export interface Checkout {
 }
 
 const bytesMax = 64 * 1024 * 1024;
-/** What a surrounding git command, such as a hook, would have us look at. */
+/** A surrounding git command, such as a hook, sets these; they would point to its repository. */
 const gitLocationVariables = ["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_OBJECT_DIRECTORY"];
 
 /**
@@ -159,12 +159,12 @@ export const nameOf = (repo: string): string =>
     .slice(0, 100)
     .replace(/^[^A-Za-z0-9]+|[^A-Za-z0-9]+$/g, "") || "repository";
 
-type Said =
+type GitResult =
   | { readonly ok: true; readonly value: string; readonly bytes: Buffer }
   | { readonly ok: false; readonly error: string };
 
 /** Without optional locks, or `git status` would rewrite the index. */
-export function git(folder: string, ...args: readonly string[]): Said {
+export function git(folder: string, ...args: readonly string[]): GitResult {
   const env = Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !gitLocationVariables.includes(name)),
   );

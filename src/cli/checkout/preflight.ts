@@ -136,10 +136,10 @@ function openReplay(sandbox: Sandbox, searching: Sandbox) {
   return { recording, replaying };
 }
 
-// § Remembers what the search for a test command ran besides the suite that it chose: other commands,
+// Remembers what the search for a test command ran besides the suite that it chose: other commands,
 // planted faults and probes of linters. The next run on the same commit repeats only that suite.
 
-const stored = z.record(
+const sideJobsShape = z.record(
   z.string(),
   z.object({ atMs: z.number(), code: z.number(), output: z.string(), ms: z.number() }),
 );
@@ -155,7 +155,7 @@ export function rememberSideJobs(
   sandbox: Sandbox,
   file: { read(): unknown; write(value: object | null): void },
 ) {
-  const known = stored.safeParse(file.read()).data ?? {};
+  const known = sideJobsShape.safeParse(file.read()).data ?? {};
   const kept = new Map<string, (typeof known)[string]>();
   /** Stands for the toolchains and packages that jobs get. */
   let environment = "";

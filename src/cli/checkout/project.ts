@@ -63,7 +63,9 @@ export function scoped(given: Config, tree: Tree, { project: value, issue }: Sco
   return { config, ...(chosen.value && { project: chosen.value }) };
 }
 
-/** What `inspect` needs. Throws Refusal. @param test the value of `--test`. */
+/**
+ * Reads the chosen project with its settings. Throws Refusal. @param test the value of `--test`.
+ */
 export async function readScoped(checkout: Checkout, scope: Scope, test: string | null) {
   const whole = await readProject(checkout);
   const { config, project } = scoped(settingsOf(checkout), whole.base.tree, scope);

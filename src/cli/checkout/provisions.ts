@@ -42,7 +42,7 @@ export function provisionsOf(checkout: Checkout, python: string | null = null): 
   };
 }
 
-// § Files that a build left in a checkout and git ignores. Secrets are ignored files as well, so a
+// Files that a build left in a checkout and git ignores. Secrets are ignored files as well, so a
 // file is taken only where it shows that it was generated, and nothing in it looks like a secret.
 
 const fileBytesMax = 2 * 1024 * 1024;

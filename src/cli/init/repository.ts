@@ -1,4 +1,5 @@
-// The repository that gets a workflow, read from its working tree: it may have no commit yet.
+// The repository that gets a workflow, and the steps that remain there after `init`. It is read
+// from its working tree, because it may have no commit yet.
 import { existsSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { isLocal } from "../../adapters/http.ts";
@@ -78,9 +79,7 @@ const statOf = (top: string, path: string) =>
     ? lstatSync(join(top, path), { throwIfNoEntry: false })
     : undefined;
 
-// § What `init` tells the person to do next, with links into their repository on GitHub.
-
-interface Setup {
+interface WorkflowSetup {
   readonly options: Required<WorkflowOptions>;
   readonly name: ActionName;
   readonly remote: Remote | null;
@@ -88,7 +87,8 @@ interface Setup {
   readonly otherCi: readonly string[];
 }
 
-export function nextSteps(setup: Setup): string {
+/** What `init` tells the person to do next, with links into their repository on GitHub. */
+export function nextSteps(setup: WorkflowSetup): string {
   const { options, remote } = setup;
   const { plan } = options.labels;
   const at = (path: string, menu: string): string =>
@@ -103,7 +103,7 @@ export function nextSteps(setup: Setup): string {
         at("settings/actions", "Settings > Actions > General > Workflow permissions"),
   ];
   return [
-    ...notes(setup),
+    ...setupNotes(setup),
     "Two steps remain on GitHub:",
     steps.map((step, i) => `${i + 1}. ${step}`).join("\n"),
     `Then commit ${workflowPath}, push it to the default branch, and add the label\n` +
@@ -112,7 +112,7 @@ export function nextSteps(setup: Setup): string {
   ].join("\n\n");
 }
 
-function notes({ options, name, remote, otherCi }: Setup): readonly string[] {
+function setupNotes({ options, name, remote, otherCi }: WorkflowSetup): readonly string[] {
   const baseUrl = options.inputs["base-url"];
   return [
     name.uses === unpublished &&

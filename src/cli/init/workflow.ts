@@ -1,4 +1,4 @@
-// The workflow file that runs Quorum as a GitHub Action, as a pure function of its options.
+// The workflow file that runs Quorum as a GitHub Action, and the options that it is made from.
 import { existsSync, readFileSync } from "node:fs";
 import { z } from "zod";
 import { readLabels, variables as githubVariables } from "../../adapters/github/settings.ts";
@@ -59,19 +59,19 @@ export function renderWorkflow(options: WorkflowOptions): string {
   const lines = [
     "name: Quorum",
     "on:",
-    ...indented(2, [...triggers, ...(hasOtherCi ? otherCiTriggers : [])]),
+    ...indentLines(2, [...triggers, ...(hasOtherCi ? otherCiTriggers : [])]),
     `permissions: { ${(usesApp ? journalPermissions : allPermissions).join(", ")} }`,
     "jobs:",
     "  quorum:",
     "    if: >-",
-    ...indented(6, conditions(labels, hasOtherCi, usesApp).join(" ||\n").split("\n")),
+    ...indentLines(6, conditions(labels, hasOtherCi, usesApp).join(" ||\n").split("\n")),
     "    runs-on: ubuntu-24.04",
     "    concurrency: quorum",
     "    steps:",
     `      - uses: ${action}`,
     "        with:",
-    ...indented(10, inputs),
-    ...(env.length > 0 ? ["        env:", ...indented(10, env)] : []),
+    ...indentLines(10, inputs),
+    ...(env.length > 0 ? ["        env:", ...indentLines(10, env)] : []),
   ];
   return `${lines.join("\n")}\n`;
 }
@@ -163,10 +163,10 @@ const appInputs = [
 const quotedPairs = (values: Readonly<Record<string, string>>): readonly string[] =>
   Object.entries(values).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
 
-const indented = (spaces: number, lines: readonly string[]): readonly string[] =>
+const indentLines = (spaces: number, lines: readonly string[]): readonly string[] =>
   lines.map((line) => " ".repeat(spaces) + line);
 
-// § The workflow's labels, inputs and variables, from flags, the environment and the settings.
+// The workflow's labels, inputs and variables, from flags, the environment and the settings.
 
 /** Each flag replaces a variable. */
 const flags = new Map([
@@ -177,7 +177,7 @@ const flags = new Map([
 ]);
 
 /** Prices and limits. The key is never written to a file. */
-const carried = Object.keys(modelVariables).filter(
+const carriedVariables = Object.keys(modelVariables).filter(
   (name) => name.startsWith("QUORUM_") && !flags.has(name),
 );
 
@@ -188,7 +188,7 @@ export function readOptions(values: Values, env: Environment, config: Config) {
     // A run may only use models that the workflow names.
     ...(config.models.length > 0 && { QUORUM_MODEL: config.models.join(",") }),
   };
-  for (const name of [...flags.keys(), ...carried]) {
+  for (const name of [...flags.keys(), ...carriedVariables]) {
     const text = (flagOf(name) ?? env[name])?.trim();
     if (text) given[name] = text;
   }
@@ -213,11 +213,13 @@ export function readOptions(values: Values, env: Environment, config: Config) {
   return {
     labels,
     inputs: { ...(model && { model }), ...(baseUrl && { "base-url": baseUrl }) },
-    env: Object.fromEntries(Object.entries(given).filter(([name]) => carried.includes(name))),
+    env: Object.fromEntries(
+      Object.entries(given).filter(([name]) => carriedVariables.includes(name)),
+    ),
   };
 }
 
-// § What a workflow's `uses:` calls Quorum. No address is guessed: it would get the user's secrets.
+// What a workflow's `uses:` calls Quorum. No address is guessed: it would get the user's secrets.
 
 const manifest = JSON.parse(readFileSync(packageFile("package.json"), "utf8"));
 export const releaseTag = `v${z.object({ version: z.string() }).parse(manifest).version}`;

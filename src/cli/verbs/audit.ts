@@ -40,7 +40,7 @@ export const verb: Verb = {
     const files = await reading(values, async (runs, name) => {
       const stored = await runs.stored(id);
       if (stored === null) throw new Refusal(`There is no run ${id} in ${name}.`);
-      return evidence(stored, hash);
+      return evidenceFiles(stored, hash);
     });
     const sums = [...files].map(([name, content]) => `${sha256(content)}  ${name}\n`).join("");
     // The files quote the repository's code.
@@ -53,12 +53,12 @@ export const verb: Verb = {
 };
 
 const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
-const time = (at: number): string => new Date(at).toISOString();
+const isoTime = (at: number): string => new Date(at).toISOString();
 
-function evidence(stored: StoredRun, hash: string | null): ReadonlyMap<string, string> {
+function evidenceFiles(stored: StoredRun, hash: string | null): ReadonlyMap<string, string> {
   const [id, steps]: [StoredRun["run"], Step[]] = [stored.run, []];
   const { verdict, run, unreadable } = examine(stored, (event, after) => {
-    steps.push({ event, time: time(event.at), line: storedLine(event, after) });
+    steps.push({ event, time: isoTime(event.at), line: storedLine(event, after) });
   });
   const refusal = (words: string) => new Refusal(`${words} Nothing was written.`);
   if (verdict.kind === "changed") throw refusal(changedWords(id, verdict));
@@ -67,11 +67,11 @@ function evidence(stored: StoredRun, hash: string | null): ReadonlyMap<string, s
   if (unreadable !== null) throw new Refusal(`${capital(unreadable)}.`);
   const details =
     verdict.kind === "forgotten"
-      ? { events: verdict.version, forgottenAt: time(verdict.at) }
+      ? { events: verdict.version, forgottenAt: isoTime(verdict.at) }
       : {
           events: stored.version,
           chainedTo: verdict.chainedTo,
-          chainedLate: verdict.late.map((note) => ({ ...note, at: time(note.at) })),
+          chainedLate: verdict.late.map((note) => ({ ...note, at: isoTime(note.at) })),
           records: verdict.hashes,
         };
   const chain = { run: id, lastHash: lastHashOf(verdict), ...details };

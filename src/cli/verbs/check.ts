@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { openSyntax } from "../../adapters/syntax/open.ts";
 import { projectHolding } from "../../core/config/base-and-project.ts";
 import type { Config } from "../../core/config/config.ts";
-import { sha } from "../../core/kernel.ts";
+import { sha, shortSha } from "../../core/kernel.ts";
 import { flat } from "../../core/report/markdown.ts";
 import { setupCostText } from "../../core/report/terminal/live.ts";
 import { redactShapes } from "../../core/text/redact.ts";
@@ -72,7 +72,7 @@ export const verb: Verb = {
       const because = error instanceof Error ? error.message : String(error);
       return { ...emptyResult, verdict: "unjudged", because };
     });
-    if (spent.calls > 0) tell(`model: ${setupCostText(spent)}`);
+    if (spent.calls > 0) printStep(`model: ${setupCostText(spent)}`);
     const hide = (_: string, one: unknown) => (typeof one === "string" ? redactShapes(one) : one);
     console.log(
       values["json"] ? JSON.stringify({ ...result, spent }, hide) : `\n${checkText(result)}`,
@@ -81,7 +81,7 @@ export const verb: Verb = {
   },
 };
 
-const tell = (step: string): void => console.error(flat(step));
+const printStep = (step: string): void => console.error(flat(step));
 
 /** Throws Refusal. @param observed wraps the sandbox. */
 export async function checkCheckout(
@@ -111,8 +111,8 @@ export async function checkCheckout(
     chosen = model === "none" ? null : await chooseModel({ model }, "", null, stop, true);
     const sandbox = stoppable(observed(opened), stop);
     const agent = chosen && openAgent(chosen, config, spent, stop);
-    const means = { sandbox, syntax: await openSyntax(), agent, onStep: tell };
-    const onStep = (step: string) => tell(`setup agent: ${step}`);
+    const means = { sandbox, syntax: await openSyntax(), agent, onStep: printStep };
+    const onStep = (step: string) => printStep(`setup agent: ${step}`);
     const doctor = { checkout, config, sandbox, stop, onStep, onCost: onStep, total: spent };
     const result = await withDoctorsMeans({ ...doctor, hasModel: chosen !== null }, (setup) =>
       checkChange(change, { ...means, setup }),
@@ -129,7 +129,7 @@ async function readChange(checkout: Checkout, values: Values) {
   const { name, commit } = findMergeBase(checkout, textOf(values, "base"));
   const stated = settingsOf({ ...checkout, head: commit });
   const runUsd = numberOf(values, "budget", { min: 0.01, max: 10_000 }, stated.budget.runUsd);
-  tell(`comparing the working tree with ${commit.slice(0, 12)} (${name})`);
+  printStep(`comparing the working tree with ${shortSha(commit)} (${name})`);
   const { base: tree, head, notes } = await readSides(checkout, commit);
   const paths = changesBetween(tree, head).map(({ path }) => path);
   const named = textOf(values, "project") ?? projectHolding(stated, tree, paths)?.name ?? null;

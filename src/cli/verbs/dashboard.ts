@@ -33,7 +33,7 @@ export const verb: Verb = {
     if (!existsSync(file)) throw new Refusal(`There is no file ${file}. Nothing was read.`);
     const repo = textOf(values, "repo");
     const commitLogs = repo === null ? () => null : commitLogsOf(openCheckout(repo));
-    const archive = follow(file);
+    const archive = followJournal(file);
     const stopped = new AbortController();
     const told = once(stopped.signal, "abort");
     const stopListening = onSignals(["SIGINT", "SIGTERM", "SIGHUP"], () => stopped.abort());
@@ -64,7 +64,7 @@ export const verb: Verb = {
 };
 
 /** The file's owner locks it, so it is copied again whenever it has changed. */
-function follow(file: string): Archive & { close(): void } {
+function followJournal(file: string): Archive & { close(): void } {
   const stamp = (): string =>
     [file, `${file}-wal`].map((one) => statSync(one, { throwIfNoEntry: false })?.mtimeMs).join();
   let [seen, reader] = [stamp(), openReader(file)];

@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import type { Config } from "../../core/config/config.ts";
 import { settingsPaths } from "../../core/config/file.ts";
 import { settingsWith, staysDetected } from "../../core/config/write.ts";
+import { shortSha } from "../../core/kernel.ts";
 import { recipeLines, recipeWarnings } from "../../core/recipe/recipe.ts";
 import { statedRecipe } from "../../core/recipe/workflows.ts";
 import { flat, visible } from "../../core/report/markdown.ts";
@@ -74,7 +75,7 @@ export const doctorRepo = (repo: string, values: Values): Promise<number> =>
       const read = await readScoped(checkout, { project: name }, test);
       screen.show(...projectRows(read.settings.project, others));
       screen.show(...read.notes.map((note) => ({ name: "note", text: flat(note, 800) })));
-      const result = await examine(
+      const result = await examineRepository(
         { checkout, ...read, runs, screen, hasModel: model !== null },
         interrupt.signal,
       );
@@ -154,10 +155,10 @@ interface Examination {
 
 const repositoryRow = ({ path, head, dirty }: Checkout): Row => ({
   name: "repository",
-  text: `${path} at ${head.slice(0, 12)}${dirty ? ", without its uncommitted changes" : ""}`,
+  text: `${path} at ${shortSha(head)}${dirty ? ", without its uncommitted changes" : ""}`,
 });
 
-async function examine(examination: Examination, stop: AbortSignal): Promise<Verifiers> {
+async function examineRepository(examination: Examination, stop: AbortSignal): Promise<Verifiers> {
   const { checkout, project, settings, screen } = examination;
   const first = testCandidates(project.base.tree, settings).slice(0, 1);
   const setup =
@@ -241,7 +242,7 @@ async function runTests(examination: Examination, sandbox: Sandbox, means: Setup
   }
   const problems = listedTrials.flatMap(({ problem }) => problem ?? []);
   screen.doing("repeating the tests to find flaky ones");
-  screen.show(...(await redAndFlaky(result, sandbox, examination.runs)));
+  screen.show(...(await redAndFlakyRows(result, sandbox, examination.runs)));
   const warnings = findings.warnings.filter((text) => !problems.some((one) => text.endsWith(one)));
   screen.showNew(
     ...recipeLines(findings.recipe).map(rowOf),
@@ -251,7 +252,7 @@ async function runTests(examination: Examination, sandbox: Sandbox, means: Setup
   return result;
 }
 
-async function redAndFlaky(
+async function redAndFlakyRows(
   { job, trial }: Extract<Inspection, { kind: "found" }>,
   sandbox: Sandbox,
   runs: number,

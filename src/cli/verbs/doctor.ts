@@ -75,14 +75,14 @@ export const verb: Verb = {
     const wanted = purposesOf(values);
     // Only the App reads `.env`: `doctor` may be called in somebody else's repository.
     const env = wanted.includes("start") ? loadServiceEnvironment().env : environment();
-    const caged = await sandbox();
+    const isolation = await checkSandbox();
     const findings = [
       ...versions(),
-      caged,
-      condaForge(env),
-      ...(await model(env)),
-      await app(env, wanted.includes("start")),
-      await own(env, caged.state === "good"),
+      isolation,
+      checkCondaForge(env),
+      ...(await checkModels(env)),
+      await checkApp(env, wanted.includes("start")),
+      await checkProcess(env, isolation.state === "good"),
     ];
     const said = verdicts(findings);
     if (values["json"]) console.log(JSON.stringify({ findings, verdicts: said }));
@@ -98,7 +98,7 @@ function purposesOf(values: Values): readonly Purpose[] {
   throw new Misuse(`--for is "demo", "run" or "start", not "${text}".`);
 }
 
-async function sandbox(): Promise<Finding> {
+async function checkSandbox(): Promise<Finding> {
   const opened = await openSandbox({});
   if (!opened.ok)
     return { name: "sandbox", state: "bad", lines: [opened.error.because, opened.error.remedy] };
@@ -111,7 +111,7 @@ async function sandbox(): Promise<Finding> {
 }
 
 /** Where the toolchains and servers that this machine lacks would come from. Downloads nothing. */
-function condaForge(env: Environment): Finding {
+function checkCondaForge(env: Environment): Finding {
   const name = "conda-forge";
   const settings = readInstallSettings(env, null);
   if (!settings.ok) return { name, state: "bad", lines: settings.error };
@@ -125,7 +125,7 @@ function condaForge(env: Environment): Finding {
 }
 
 /** The account of each day's money, then the model that is asked for one small edit from it. */
-async function model(env: Environment): Promise<readonly Finding[]> {
+async function checkModels(env: Environment): Promise<readonly Finding[]> {
   const settings = parseSettings(env);
   if (!settings.ok) {
     const state = namesServer(env) ? "bad" : "unset";
@@ -181,7 +181,7 @@ async function shutdownWarnings(
 }
 
 /** Complete settings are tried: GitHub is asked who the app is and where it is installed. */
-async function app(env: Environment, hasReadFiles: boolean): Promise<Finding> {
+async function checkApp(env: Environment, hasReadFiles: boolean): Promise<Finding> {
   const settings = readSettings(env, (path) => readFileSync(path, "utf8"));
   if (settings.ok) {
     const { appId, apiUrl } = settings.value;
@@ -201,23 +201,23 @@ async function app(env: Environment, hasReadFiles: boolean): Promise<Finding> {
   return { name: "GitHub App", state: begun ? "bad" : "unset", lines };
 }
 
-/** @param caged whether a sandbox opens; without one the operator must let CI alone verify. */
-async function own(env: Environment, caged: boolean): Promise<Finding> {
+/** @param hasSandbox whether a sandbox opens; without one the operator must let CI alone verify. */
+async function checkProcess(env: Environment, hasSandbox: boolean): Promise<Finding> {
   const settings = readProcess(env);
   if (!settings.ok) return { name: "process", state: "bad", lines: settings.error };
   const dashboard = readDashboard(env);
   if (!dashboard.ok) return { name: "process", state: "bad", lines: dashboard.error };
   const { host, port, databaseUrl } = settings.value;
-  const place = databaseUrl ? await reach(databaseUrl) : ok(settings.value.data);
+  const place = databaseUrl ? await checkDatabase(databaseUrl) : ok(settings.value.data);
   if (!place.ok) return { name: "process", state: "bad", lines: [place.error] };
   const data = place.value;
   const lines = [`\`npm start\` listens on ${host}, port ${port}, and keeps its data in ${data}`];
-  if (!caged) lines.push(`no sandbox: ${withoutSandbox(settings.value)}`);
-  const works = caged || settings.value.pushUnverified;
+  if (!hasSandbox) lines.push(`no sandbox: ${withoutSandbox(settings.value)}`);
+  const works = hasSandbox || settings.value.pushUnverified;
   return { name: "process", state: works ? "good" : "unset", lines };
 }
 
-async function reach(url: string): Promise<Result<string, string>> {
+async function checkDatabase(url: string): Promise<Result<string, string>> {
   const { openDatabase } = await import("../../adapters/postgres/database.ts");
   try {
     const db = await openDatabase(url, { isPatient: true, skipsMigration: true });

@@ -17,7 +17,7 @@ import { holdsAny, spoolFiles } from "../../service/spool.ts";
 import { appSettings, connectTo } from "../stored-runs.ts";
 import { Misuse, Refusal, textOf, type Values, type Verb } from "../verb.ts";
 
-interface Request {
+interface ForgetRequest {
   readonly scope: Scope;
   readonly days: number | undefined;
   readonly isDry: boolean;
@@ -50,12 +50,12 @@ export const verb: Verb = {
   async run(values) {
     const request = requestOf(values);
     const { databaseUrl, data } = appSettings();
-    await (databaseUrl ? inDatabase(databaseUrl, request) : inFolder(data, request));
+    await (databaseUrl ? forgetInDatabase(databaseUrl, request) : forgetInFolder(data, request));
     return 0;
   },
 };
 
-function requestOf(values: Values): Request {
+function requestOf(values: Values): ForgetRequest {
   const number = (name: string, meaning: string): number | undefined => {
     const text = textOf(values, name);
     if (text === null) return undefined;
@@ -72,13 +72,15 @@ function requestOf(values: Values): Request {
   return { scope, days, isDry: values["dry-run"] === true };
 }
 
-async function inDatabase(url: string, request: Request): Promise<void> {
+async function forgetInDatabase(url: string, request: ForgetRequest): Promise<void> {
   const postgres = await import("../../adapters/postgres/forget.ts");
   const db = await connectTo(url);
-  await forget(postgres.eraserOf(db), request, `the database ${db.name}`).finally(() => db.close());
+  await forgetRuns(postgres.eraserOf(db), request, `the database ${db.name}`).finally(() =>
+    db.close(),
+  );
 }
 
-async function inFolder(data: string, request: Request): Promise<void> {
+async function forgetInFolder(data: string, request: ForgetRequest): Promise<void> {
   if (!["journal.db", "inbox.db"].every((name) => existsSync(join(data, name)))) {
     throw new Refusal(`${data} holds no data of the app. Set QUORUM_DATA to its folder.`);
   }
@@ -90,7 +92,7 @@ async function inFolder(data: string, request: Request): Promise<void> {
   }
   const journal = openJournal(join(data, "journal.db"));
   try {
-    await forget(eraserOf(journal, data), request, data);
+    await forgetRuns(eraserOf(journal, data), request, data);
     try {
       if (!request.isDry) compact(journal, data);
     } catch (error) {
@@ -104,7 +106,7 @@ async function inFolder(data: string, request: Request): Promise<void> {
   }
 }
 
-async function forget(eraser: Eraser, { scope, days, isDry }: Request, store: string) {
+async function forgetRuns(eraser: Eraser, { scope, days, isDry }: ForgetRequest, store: string) {
   const now = Date.now();
   const before = days === undefined ? null : Math.max(0, now - days * dayMs);
   const families = (await familiesIn(eraser)())

@@ -46,7 +46,7 @@ export const verb: Verb = {
     }
     const db = await openDatabase(url, { isPatient: true });
     try {
-      console.log(await (isToDatabase ? toDatabase(folder, db) : toFolder(db, folder)));
+      console.log(await (isToDatabase ? moveToDatabase(folder, db) : moveToFolder(db, folder)));
     } finally {
       await db.close();
     }
@@ -57,7 +57,7 @@ export const verb: Verb = {
 /** Any URL counts, so that a mistyped one does not become a folder named after a password. */
 const namesDatabase = (place: string): boolean => place === "postgres" || /:\/|@/.test(place);
 
-async function toDatabase(folder: string, db: Database): Promise<string> {
+async function moveToDatabase(folder: string, db: Database): Promise<string> {
   if (!holdsData(folder)) {
     throw new Refusal(`${folder} has no current data of the app. Name its folder with --from.`);
   }
@@ -68,21 +68,21 @@ async function toDatabase(folder: string, db: Database): Promise<string> {
     enterDatabase(db, (target) => copyAll(source, target)),
   );
   return (
-    `Moved ${describe(copied)} from ${folder} to the database ${db.name}.\n` +
+    `Moved ${copiedText(copied)} from ${folder} to the database ${db.name}.\n` +
     "Start the app with QUORUM_DATABASE_URL set to it."
   );
 }
 
-async function toFolder(db: Database, folder: string): Promise<string> {
+async function moveToFolder(db: Database, folder: string): Promise<string> {
   const copied = await leaveDatabase(db, folder, (source) => {
     makeFolder(folder, 0o700);
     return enterFolder(folder, (target) => copyAll(source, target));
   });
   return (
-    `Moved ${describe(copied)} from the database ${db.name} to ${folder}.\n` +
+    `Moved ${copiedText(copied)} from the database ${db.name} to ${folder}.\n` +
     "Start the app with QUORUM_DATA set to that folder, and without QUORUM_DATABASE_URL."
   );
 }
 
-const describe = ({ run, inbox, day }: Copied): string =>
+const copiedText = ({ run, inbox, day }: Copied): string =>
   `${many(run, "run")}, ${many(inbox, "webhook")} and ${many(day, "daily total")}`;

@@ -39,7 +39,7 @@ export const verb: Verb = {
         const id = parseRunId(text);
         const stored = id && (await runs.stored(id));
         const problem = stored
-          ? tell(stored, hash, values["check"] === true)
+          ? replayRun(stored, hash, values["check"] === true)
           : wanted
             ? `There is no run ${wanted} in ${name}.`
             : `The journal was changed: it lists "${flat(text, 60)}", which is no run.`;
@@ -52,7 +52,7 @@ export const verb: Verb = {
 };
 
 /** @returns what is wrong with the run, or null. */
-function tell(stored: StoredRun, hash: string | null, isQuiet: boolean): string | null {
+function replayRun(stored: StoredRun, hash: string | null, isQuiet: boolean): string | null {
   const { verdict, run, unreadable } = examine(stored, (event, after) => {
     const line = isQuiet ? null : storedLine(event, after);
     if (line !== null) console.log(`${new Date(event.at).toISOString()} ${line}`);

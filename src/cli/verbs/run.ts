@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { machineClock } from "../../adapters/clock.ts";
 import { namesIn, parseBudget } from "../../core/command/command.ts";
+import { shortSha } from "../../core/kernel.ts";
 import { visible } from "../../core/report/markdown.ts";
 import { diffHint, ending } from "../../core/report/terminal/ending.ts";
 import type { BudgetAmount } from "../../core/run/spend.ts";
@@ -160,7 +161,7 @@ export const verb: Verb = {
           const issueFile = textOf(values, "issue") ?? "";
           const given = { checkout, issue, issueFile, test, folder, options, chosen, stop };
           const reading = await doing("reading the code", () => ahead.open());
-          const run = await work({ ...given, ...ready, reading, progress });
+          const run = await workOnIssue({ ...given, ...ready, reading, progress });
           if (timing) console.log(`\n${timing.report(testCommands(run))}`);
           return run.phase.kind === "done" ? 0 : 1;
         } finally {
@@ -258,7 +259,7 @@ interface Work extends Pick<LocalWork, "sandbox" | "hasShownFindings" | "reading
   readonly stop: AbortSignal;
 }
 
-async function work({ checkout, issueFile, folder, options, chosen, ...rest }: Work) {
+async function workOnIssue({ checkout, issueFile, folder, options, chosen, ...rest }: Work) {
   const { seed } = options.inputs;
   const sources = localSources({ issueFile, checkout, folder }, process.env);
   const host = gitHost(folder, checkout, options.inputs.project, sources);
@@ -294,7 +295,7 @@ async function work({ checkout, issueFile, folder, options, chosen, ...rest }: W
 /** Prints the run's inputs before the first sample. */
 function printInputs(checkout: Checkout, given: Provisions): void {
   const lines = [
-    `a copy of ${checkout.path} at ${checkout.head.slice(0, 12)}`,
+    `a copy of ${checkout.path} at ${shortSha(checkout.head)}`,
     ...(checkout.dirty ? ["note: uncommitted changes are not part of the copy"] : []),
     "code runs only in the sandbox; workflows are not run here",
     ...given.lines,

@@ -38,7 +38,7 @@ const locks = [...npmLocks, "pnpm-lock.yaml", "yarn.lock", "bun.lock", "bun.lock
 export function modulesOf(checkout: Checkout): Finding {
   const text = checkout.read("package.json");
   if (text === null) return null;
-  const manifest = parsed(text, manifestShape, "package.json");
+  const manifest = parseCommitted(text, manifestShape, "package.json");
   const folders = foldersOf(checkout);
   if (folders.length === 0) return null;
   if (checkout.read("yarn.lock")?.includes("\n__metadata:")) {
@@ -46,7 +46,7 @@ export function modulesOf(checkout: Checkout): Finding {
   }
   const folder = join(checkout.path, "node_modules");
   const lock = locks.find((name) => checkout.read(name) !== null);
-  const judged = (wrong: readonly string[], against: string, summary: string): Finding =>
+  const findingOf = (wrong: readonly string[], against: string, summary: string): Finding =>
     wrong.length > 0
       ? differs("node_modules", against, wrong)
       : ok({ language: "javascript", folders, summary, inputs: ["package.json", ...locks] });
@@ -55,12 +55,12 @@ export function modulesOf(checkout: Checkout): Finding {
   if (lock && locked && existsSync(join(folder, ".package-lock.json"))) {
     const there = installedBy(folder);
     if (there === null) return no("node_modules/.package-lock.json cannot be read");
-    return judged(unlike(locked, there), lock, agrees);
+    return findingOf(lockMismatches(locked, there), lock, agrees);
   }
   if (lock === "pnpm-lock.yaml" && existsSync(join(folder, ".pnpm/lock.yaml"))) {
     const there = pnpmPackages(readFileSync(join(folder, ".pnpm/lock.yaml"), "utf8"));
     const missing = [...pnpmPackages(checkout.read(lock) ?? "")].filter((one) => !there.has(one));
-    return judged(
+    return findingOf(
       missing.map((one) => `${one} is missing`),
       lock,
       agrees,
@@ -73,10 +73,10 @@ export function modulesOf(checkout: Checkout): Finding {
   const summary =
     `${because}: node_modules has the versions that package.json requires; transitive ` +
     "dependencies were not checked";
-  return judged(unfit(folder, declared), "package.json", summary);
+  return findingOf(manifestMismatches(folder, declared), "package.json", summary);
 }
 
-/** Those beside a package.json. Never a committed link, which could name any folder of the host. */
+/** Each node_modules beside a package.json, but no committed link, which could name any folder. */
 function foldersOf(checkout: Checkout): readonly string[] {
   const top = realpathSync(checkout.path);
   const nested = committedFiles(checkout)
@@ -98,9 +98,9 @@ function pnpmPackages(lock: string): ReadonlySet<string> {
 
 /** @returns the packages of npm's lockfile; null for one from before npm 7, which lists none. */
 function lockedBy(checkout: Checkout, lock: string): Locked | null {
-  const value: unknown = json(checkout.read(lock) ?? "", lock);
+  const value: unknown = parseJson(checkout.read(lock) ?? "", lock);
   const old = typeof value === "object" && value !== null && !("packages" in value);
-  return old ? null : parsed(checkout.read(lock) ?? "", lockShape, lock).packages;
+  return old ? null : parseCommitted(checkout.read(lock) ?? "", lockShape, lock).packages;
 }
 
 /** What npm wrote down of what it installed; null if it is malformed. */
@@ -113,7 +113,7 @@ function installedBy(folder: string): Locked | null {
   }
 }
 
-function unlike(wanted: Locked, there: Locked): readonly string[] {
+function lockMismatches(wanted: Locked, there: Locked): readonly string[] {
   return Object.entries(wanted).flatMap(([path, { version, optional, link }]) => {
     const inside = /(?:^|\/)node_modules\//.test(path);
     if (!inside || optional || link) return [];
@@ -125,7 +125,7 @@ function unlike(wanted: Locked, there: Locked): readonly string[] {
 }
 
 /** Presence and version range of what package.json names; other specifiers by presence alone. */
-function unfit(folder: string, declared: readonly (readonly [string, string])[]) {
+function manifestMismatches(folder: string, declared: readonly (readonly [string, string])[]) {
   return declared.flatMap(([name, wanted]) => {
     const found = versionOf(folder, name);
     if (found === null) return [`${name} is missing`];
@@ -144,23 +144,23 @@ function versionOf(folder: string, name: string): string | null {
   }
 }
 
-function parsed<T>(text: string, shape: z.ZodType<T>, file: string): T {
-  const read = shape.safeParse(json(text, file));
+function parseCommitted<T>(text: string, shape: z.ZodType<T>, file: string): T {
+  const read = shape.safeParse(parseJson(text, file));
   if (read.success) return read.data;
   const [issue] = read.error.issues;
   const at = issue?.path.join(".") ?? "";
-  throw unreadable(file, `${at === "" ? "" : `${at}: `}${issue ? messageOf(issue) : ""}`);
+  throw unreadableRefusal(file, `${at === "" ? "" : `${at}: `}${issue ? messageOf(issue) : ""}`);
 }
 
-function json(text: string, file: string): unknown {
+function parseJson(text: string, file: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw unreadable(file, error instanceof Error ? error.message : String(error));
+    throw unreadableRefusal(file, error instanceof Error ? error.message : String(error));
   }
 }
 
-const unreadable = (file: string, because: string): Refusal =>
+const unreadableRefusal = (file: string, because: string): Refusal =>
   new Refusal(
     `The committed ${file} cannot be read (${because}). Correct and commit it. Nothing was ` +
       "started.",

@@ -27,7 +27,7 @@ export function venvOf(checkout: Checkout): Finding {
     .flatMap((path) => (existsSync(path) ? [realpathSync(path)] : []))
     .find((path) => /\/bin\/python[\w.]*$/u.test(path) && !path.startsWith(`${folder}/`));
   if (python === undefined) return no(`the Python that ${name} was made from was not found`);
-  const wrong = unfit(checkout, packagesIn(folder));
+  const wrong = mismatchesOf(checkout, packagesIn(folder));
   if (wrong.length > 0) return differs(name, "requirements", wrong);
   const summary = `the Python environment ${folder}, with ${python}`;
   return ok({ language: "python", folder: name, python, summary, inputs });
@@ -44,7 +44,7 @@ export function interpreterOf(checkout: Checkout, python: string): Finding {
   // Its packages may be for another step, so it must also be able to run the tests.
   const lacksRunner = !there.has("pytest") && usesPytest(checkout);
   const wrong = [
-    ...new Set([...unfit(checkout, there), ...(lacksRunner ? ["pytest is missing"] : [])]),
+    ...new Set([...mismatchesOf(checkout, there), ...(lacksRunner ? ["pytest is missing"] : [])]),
   ];
   if (wrong.length > 0) return differs(python, "requirements", wrong);
   return ok({ language: "python", folder: null, python, summary, inputs });
@@ -57,26 +57,26 @@ const usesPytest = (checkout: Checkout): boolean =>
       (namesTestTools.test(file) && checkout.read(file)?.includes("pytest")),
   );
 
-const unfit = (checkout: Checkout, there: Versions): readonly string[] => [
-  ...new Set([...unmet(checkout, there), ...unlocked(checkout, there)]),
+const mismatchesOf = (checkout: Checkout, there: Versions): readonly string[] => [
+  ...new Set([...unmetRequirements(checkout, there), ...lockMismatches(checkout, there)]),
 ];
 
 type Versions = ReadonlyMap<string, string>;
 
-const normalized = (name: string): string => name.toLowerCase().replace(/[-_.]+/gu, "-");
-const release = (version: string): string => version.replace(/(?:\.0)*(?:\+.*)?$/u, "");
+const normalizeName = (name: string): string => name.toLowerCase().replace(/[-_.]+/gu, "-");
+const releaseOf = (version: string): string => version.replace(/(?:\.0)*(?:\+.*)?$/u, "");
 
 const packagesIn = (cwd: string): Versions =>
   new Map(
     globSync("lib/*/site-packages/*.dist-info", { cwd }).map((path) => {
       const [name = "", version = ""] = basename(path, ".dist-info").split("-");
-      return [normalized(name), version];
+      return [normalizeName(name), version];
     }),
   );
 
 /** Requirements without a marker, by presence and by exact version. Ranges are not compared. */
-function unmet(checkout: Checkout, there: Versions): readonly string[] {
-  const project = toml(checkout, "pyproject.toml");
+function unmetRequirements(checkout: Checkout, there: Versions): readonly string[] {
+  const project = readToml(checkout, "pyproject.toml");
   const lines = [
     ...stringsOf(field(project, "project", "dependencies")),
     ...(checkout.read("requirements.txt")?.split(/\r?\n/u) ?? []),
@@ -86,26 +86,28 @@ function unmet(checkout: Checkout, there: Versions): readonly string[] {
   return lines.flatMap((line) => {
     const [, name, exact] = requirement.exec(line) ?? [];
     if (name === undefined || line.includes(";")) return [];
-    const found = there.get(normalized(name));
+    const found = there.get(normalizeName(name));
     if (found === undefined) return [`${name} is missing`];
-    return exact && release(exact) !== release(found) ? [`${name} is ${found}, not ${exact}`] : [];
+    return exact && releaseOf(exact) !== releaseOf(found)
+      ? [`${name} is ${found}, not ${exact}`]
+      : [];
   });
 }
 
 /** A lockfile also lists packages for other platforms, so only installed ones are compared. */
-function unlocked(checkout: Checkout, there: Versions): readonly string[] {
-  const lock = toml(checkout, "uv.lock") ?? toml(checkout, "poetry.lock");
+function lockMismatches(checkout: Checkout, there: Versions): readonly string[] {
+  const lock = readToml(checkout, "uv.lock") ?? readToml(checkout, "poetry.lock");
   const locked = entriesOf(field(lock, "package")).map(([, one]) => one);
   return [...there].flatMap(([name, found]) => {
     const wanted = locked
-      .filter((one) => normalized(String(field(one, "name"))) === name)
+      .filter((one) => normalizeName(String(field(one, "name"))) === name)
       .flatMap((one) => stringsOf(field(one, "version")));
-    const fits = wanted.length === 0 || wanted.map(release).includes(release(found));
+    const fits = wanted.length === 0 || wanted.map(releaseOf).includes(releaseOf(found));
     return fits ? [] : [`${name} is ${found}, not ${wanted.join(" or ")}`];
   });
 }
 
-function toml(checkout: Checkout, file: string): unknown {
+function readToml(checkout: Checkout, file: string): unknown {
   const text = checkout.read(file);
   try {
     return text === null ? null : parse(text);
