@@ -1,10 +1,6 @@
 import { delimiter, dirname } from "node:path";
 import { defineConfig } from "vitest/config";
 
-const workflowParser = ["", "/actions/action-parser", "/actions/action-template"].map(
-  (path) => `@actions/workflow-parser${path}`,
-);
-
 export default defineConfig({
   test: {
     include: ["test/**/*.test.ts"],
@@ -18,8 +14,8 @@ export default defineConfig({
     isolate: false,
     // Repositories in tests get the Node on PATH, which must not depend on the machine.
     env: { PATH: `${dirname(process.execPath)}${delimiter}${process.env["PATH"]}` },
-    // GitHub's workflow parser imports JSON in a way that only bundlers accept.
-    deps: { optimizer: { ssr: { enabled: true, include: workflowParser } } },
+    // Node runs the source as it does for users. Vite's runner makes every use of an import a call.
+    experimental: { viteModuleRunner: false, nodeLoader: false },
     setupFiles: ["test/setup.ts"],
   },
 });

@@ -1,17 +1,15 @@
 // Before every file, also where one process runs many: offline, seeded, and held to the contract.
 import * as fc from "fast-check";
-import nock from "nock";
-import { afterEach, expect } from "vitest";
+import { nock } from "./nock.ts";
+import { afterAll, afterEach, expect } from "vitest";
 import { layersOf, type Tree } from "../src/core/tree.ts";
 import { takeObjections } from "./contract/objections.ts";
+import "./loopback-only.ts";
 import { offline } from "./offline.ts";
 
-/** Only loopback may be reached, whatever a test forgets to stub. */
-if (!nock.isActive()) nock.activate();
-nock.disableNetConnect();
-nock.enableNetConnect(/^(127\.0\.0\.1|localhost|\[::1\])(:|$)/);
+afterAll(() => nock.restore());
 
-/** The registry proxy does not go through nock. */
+/** Processes that tests start must stay offline too. */
 Object.assign(process.env, offline);
 
 /** A property that fails fails again. */

@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import nock from "nock";
+import { nock } from "../nock.ts";
 import { afterAll, expect, it, vi } from "vitest";
 import { openOutput } from "../../src/action/log.ts";
 import { readModel } from "../../src/action/model.ts";

@@ -1,5 +1,5 @@
 // The default budget is enough for an ordinary issue at the default model's list prices.
-import nock from "nock";
+import { nock } from "../nock.ts";
 import { afterEach, expect, it } from "vitest";
 import { fullVote } from "../../lab/panels.ts";
 import { unit } from "../../lab/simulate/plans.ts";

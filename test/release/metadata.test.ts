@@ -1,15 +1,22 @@
 // action.yml and the workflows of `quorum init`, checked by GitHub's own parser and schemas.
 import { existsSync, readFileSync } from "node:fs";
-import {
-  convertWorkflowTemplate,
-  NoOperationTraceWriter,
-  parseWorkflow,
-} from "@actions/workflow-parser";
-import { parseAction } from "@actions/workflow-parser/actions/action-parser";
-import { convertActionTemplate } from "@actions/workflow-parser/actions/action-template";
+import { registerHooks } from "node:module";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { workflowVariants } from "../../scripts/workflow-variants.ts";
+
+// GitHub's parser imports JSON without the attribute that Node demands.
+const hooks = registerHooks({
+  resolve(specifier, context, next) {
+    const found = next(specifier, context);
+    return found.url.endsWith(".json") ? { ...found, importAttributes: { type: "json" } } : found;
+  },
+});
+const { convertWorkflowTemplate, NoOperationTraceWriter, parseWorkflow } =
+  await import("@actions/workflow-parser");
+const { parseAction } = await import("@actions/workflow-parser/actions/action-parser");
+const { convertActionTemplate } = await import("@actions/workflow-parser/actions/action-template");
+hooks.deregister();
 
 const metadata = readFileSync("action.yml", "utf8");
 

@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import { connect } from "node:net";
-import nock from "nock";
+import { nock } from "../../nock.ts";
 import { afterEach, describe, expect, it } from "vitest";
 import { z } from "zod";
 import {
@@ -148,7 +148,6 @@ describe("the webhook endpoint", () => {
       return answer.toString("latin1").split("\r\n")[0];
     } finally {
       socket.destroy();
-      nock.activate();
     }
   };
 

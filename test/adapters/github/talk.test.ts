@@ -1,5 +1,5 @@
 // Comments, checks and reviews against single answers.
-import nock from "nock";
+import { nock } from "../../nock.ts";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { makeChecks } from "../../../src/adapters/github/repository/checks.ts";
 import { makeCommenter } from "../../../src/adapters/github/repository/comments.ts";

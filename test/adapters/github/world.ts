@@ -1,5 +1,5 @@
 // A GitHub made of single nocked answers, and the clock, log and runs that the tests look into.
-import nock from "nock";
+import { nock } from "../../nock.ts";
 import {
   defaultPacing,
   makeRateLimit,

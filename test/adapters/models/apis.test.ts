@@ -1,5 +1,5 @@
 // The three APIs behind the Model port: what each is sent, and that all are read alike.
-import nock from "nock";
+import { nock } from "../../nock.ts";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { openModel } from "../../../src/adapters/models/model.ts";
 import { readEvents } from "../../../src/adapters/models/wire.ts";

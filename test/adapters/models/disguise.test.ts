@@ -1,5 +1,5 @@
 // The model server sees no secret of a prompt, and its edits of a file with one still fit.
-import nock from "nock";
+import { nock } from "../../nock.ts";
 import { afterEach, expect, it } from "vitest";
 import { z } from "zod";
 import { machineClock } from "../../../src/adapters/clock.ts";

@@ -1,5 +1,5 @@
 // One call each: what every kind of answer and error status of a model server is recorded as.
-import nock from "nock";
+import { nock } from "../../nock.ts";
 import { afterEach, describe, expect, it } from "vitest";
 import { openModel } from "../../../src/adapters/models/model.ts";
 import type { Sample } from "../../../src/core/prompts/prompt.ts";

@@ -1,6 +1,6 @@
 // What particular model servers respond, and what Quorum sends them next.
 import { readFileSync } from "node:fs";
-import nock from "nock";
+import { nock } from "../../nock.ts";
 import { afterEach, describe, expect, it } from "vitest";
 import { z } from "zod";
 import { openModel } from "../../../src/adapters/models/model.ts";

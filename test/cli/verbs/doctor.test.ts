@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import nock from "nock";
+import { nock } from "../../nock.ts";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { z } from "zod";
 import { startForge } from "../../../lab/forge/forge.ts";

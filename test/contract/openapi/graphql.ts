@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { buildSchema, executeSync, parse, validate, type GraphQLSchema } from "graphql";
 import { z } from "zod";
+import { memoizeByText } from "../../../src/core/kernel.ts";
 
 const file = new URL(
   "../../../node_modules/@octokit/graphql-schema/schema.graphql",
@@ -11,13 +12,16 @@ const file = new URL(
 let built: GraphQLSchema | undefined;
 const schema = () => (built ??= buildSchema(readFileSync(file, "utf8"), { assumeValid: true }));
 
+const documentOf = memoizeByText((query) => parse(query));
+const errorsIn = memoizeByText((query) => validate(schema(), documentOf(query)));
+
 const sent = z.strictObject({ query: z.string(), variables: z.record(z.string(), z.unknown()) });
 
 /** Runs the operation on the response's own data, which finds wrong types and missing fields. */
 function replay({ query, variables }: z.output<typeof sent>, data: unknown) {
   return executeSync({
     schema: schema(),
-    document: parse(query),
+    document: documentOf(query),
     variableValues: variables,
     rootValue: data,
   });
@@ -27,7 +31,7 @@ function replay({ query, variables }: z.output<typeof sent>, data: unknown) {
 export function checkOperation(body: unknown): readonly string[] {
   const read = sent.safeParse(body).data;
   if (!read) return ["/graphql: no query with variables"];
-  const invalid = validate(schema(), parse(read.query));
+  const invalid = errorsIn(read.query);
   const errors = invalid.length > 0 ? invalid : (replay(read, {}).errors ?? []);
   return errors.map(({ message }) => message);
 }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { Ajv, type ValidateFunction } from "ajv";
 import addFormats from "ajv-formats";
 import { z } from "zod";
+import { memoizeWeakly } from "../../../src/core/kernel.ts";
 import { checkOperation, checkOperationAnswer } from "./graphql.ts";
 
 const schema = z.union([z.boolean(), z.record(z.string(), z.unknown())]).nullable();
@@ -54,8 +55,9 @@ function check(
   value: unknown,
   ajv: Ajv,
 ): string | null {
-  const key = `${document}#/${pointer.map(escape).join("/")}`;
-  const validate = compiled.get(key) ?? ajv.compile({ $ref: key });
+  const key = `${document} ${pointer.join(" ")}`;
+  const validate =
+    compiled.get(key) ?? ajv.compile({ $ref: `${document}#/${pointer.map(escape).join("/")}` });
   compiled.set(key, validate);
   if (validate(value)) return null;
   return ajv.errorsText(validate.errors, { dataVar: "body" });
@@ -125,12 +127,14 @@ function checkBody(name: string, known: Operation, body: unknown): string[] {
   if (body === undefined) return known.body.required ? [`${name}: the body is missing`] : [];
   const problem = check(["operations", name, "body", "schema"], "rest", body, exact);
   if (problem !== null) return [`${name}: ${problem}`];
-  const allowed = propertiesOf(known.body.schema, 0);
+  const allowed = bodyPropertiesOf(known);
   if (allowed === null || typeof body !== "object" || body === null || Array.isArray(body))
     return [];
   const unknown = Object.keys(body).filter((key) => !allowed.has(key));
   return unknown.map((key) => `${name}: unknown property "${key}" in the body`);
 }
+
+const bodyPropertiesOf = memoizeWeakly(({ body }: Operation) => propertiesOf(body?.schema, 0));
 
 const shape = z.object({
   $ref: z.string().optional(),
@@ -190,18 +194,25 @@ export function checkAnswer(
 /** GraphQL has a schema of its own. */
 const isGraph = (path: string): boolean => path.endsWith("/graphql");
 
+/** A `Request` costs more than the check, so one is made only of what is not plain already. */
+async function sentBy(...[input, init]: Parameters<typeof fetch>) {
+  const { method = "GET", body = "" } = init ?? {};
+  if (!(input instanceof Request) && typeof body === "string") {
+    return { method, url: new URL(input), body: parseJson(body) };
+  }
+  const request = new Request(input instanceof Request ? input.clone() : input, init);
+  const text = await request.text();
+  return { method: request.method, url: new URL(request.url), body: parseJson(text) };
+}
+
 /** A fetch that checks every request and tells what is wrong with it; it never changes one. */
 export function validatingRequests(
   fetcher: typeof fetch,
   onViolation: (problem: string) => void,
 ): typeof fetch {
   return async (input, init) => {
-    const request = new Request(input, init);
-    const url = new URL(request.url);
-    const sent = parseJson(await request.clone().text());
-    const problems = isGraph(url.pathname)
-      ? checkOperation(sent)
-      : checkRequest(request.method, url, sent);
+    const { method, url, body } = await sentBy(input, init);
+    const problems = isGraph(url.pathname) ? checkOperation(body) : checkRequest(method, url, body);
     problems.forEach(onViolation);
     return await fetcher(input, init);
   };
@@ -217,16 +228,15 @@ export function validatingFetch(
 ): typeof fetch {
   const asking = validatingRequests(fetcher, onViolation);
   return async (input, init) => {
+    const { method, url, body } = await sentBy(input, init);
     const response = await asking(input, init);
     if (response.redirected) return response;
-    const request = new Request(input, init);
-    const url = new URL(request.url);
     const json = response.headers.get("content-type")?.includes("json") === true;
     const got = json ? parseJson(await response.clone().text()) : undefined;
     const problems =
       isGraph(url.pathname) && response.ok
-        ? checkOperationAnswer(parseJson(await request.text()), got)
-        : checkAnswer(request.method, url, response.status, got);
+        ? checkOperationAnswer(body, got)
+        : checkAnswer(method, url, response.status, got);
     problems.forEach(onViolation);
     return response;
   };

@@ -1,5 +1,5 @@
 // Every way in which GitHub can fail a request, and what Quorum makes of it.
-import nock from "nock";
+import { nock } from "../../../nock.ts";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { anything } from "../../../../src/adapters/github/api/responses.ts";
 import { OutsideError } from "../../../../src/engine/ports.ts";

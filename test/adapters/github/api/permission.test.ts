@@ -1,5 +1,5 @@
 // What somebody may do is asked of GitHub, and believed only for the same numeric id.
-import nock from "nock";
+import { nock } from "../../../nock.ts";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { atLeast, permissionOf } from "../../../../src/adapters/github/api/permission.ts";
 import { bench, host, R, tokensFor } from "../world.ts";

@@ -1,5 +1,5 @@
 // Tokens are narrow, short-lived and no wider than the manifest.
-import nock from "nock";
+import { nock } from "../../../nock.ts";
 import { afterEach, describe, expect, it } from "vitest";
 import { anything } from "../../../../src/adapters/github/api/responses.ts";
 import { permissions, type Phase } from "../../../../src/adapters/github/api/tokens.ts";

@@ -1,5 +1,5 @@
 // Merging into a base branch, against single answers: at one head only.
-import nock from "nock";
+import { nock } from "../../../nock.ts";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { makeMerges } from "../../../../src/adapters/github/repository/merge.ts";
 import { makeGraph } from "../../../../src/adapters/github/repository/pull-record.ts";

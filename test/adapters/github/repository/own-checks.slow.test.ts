@@ -1,5 +1,5 @@
 // Quorum's own checks, workflow runs and commits among those of GitHub Actions.
-import nock from "nock";
+import { nock } from "../../../nock.ts";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { makeChecks, readUpcoming } from "../../../../src/adapters/github/repository/checks.ts";
 import { sha } from "../../../../src/core/kernel.ts";

@@ -1,5 +1,5 @@
 // Pull requests against single answers: adopted, refused, described, closed.
-import nock from "nock";
+import { nock } from "../../../nock.ts";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { makeGraph } from "../../../../src/adapters/github/repository/pull-record.ts";
 import { makePulls, stamped } from "../../../../src/adapters/github/repository/pulls.ts";

@@ -1,5 +1,5 @@
 // Branches and commits against single answers: namespace, races, adoption.
-import nock from "nock";
+import { nock } from "../../../nock.ts";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { makeRefs } from "../../../../src/adapters/github/repository/refs.ts";
 import { ownBranch } from "../../../../src/core/run/names.ts";

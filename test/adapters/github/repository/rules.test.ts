@@ -1,5 +1,5 @@
 // Branch rules where GitHub does not tell all of them.
-import nock from "nock";
+import { nock } from "../../../nock.ts";
 import { afterEach, expect, it } from "vitest";
 import { makeGraph } from "../../../../src/adapters/github/repository/pull-record.ts";
 import { makeRules } from "../../../../src/adapters/github/repository/rules.ts";

@@ -1,5 +1,5 @@
 // Which comments belong to an issue.
-import nock from "nock";
+import { nock } from "../../../nock.ts";
 import { afterEach, expect, it } from "vitest";
 import { discussionOf } from "../../../../src/adapters/github/trigger/start.ts";
 import { bench, host, R, tokensFor } from "../world.ts";

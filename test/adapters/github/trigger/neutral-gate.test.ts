@@ -1,5 +1,5 @@
 // The limit on neutral gates, and a head that a live run does not know as its own yet.
-import nock from "nock";
+import { nock } from "../../../nock.ts";
 import { afterEach, expect, it } from "vitest";
 import { makeChecks } from "../../../../src/adapters/github/repository/checks.ts";
 import type { Runs } from "../../../../src/adapters/github/runs.ts";

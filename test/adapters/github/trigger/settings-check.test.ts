@@ -1,5 +1,5 @@
 // What somebody without access gets out of the settings check by opening pull requests.
-import nock from "nock";
+import { nock } from "../../../nock.ts";
 import { afterEach, expect, it } from "vitest";
 import { makeChecks } from "../../../../src/adapters/github/repository/checks.ts";
 import { makeReplyLimit } from "../../../../src/adapters/github/trigger/reply.ts";

@@ -1,5 +1,5 @@
 // The sweep behind the webhooks: failed deliveries asked for again, lost labels rebuilt once.
-import nock from "nock";
+import { nock } from "../../../nock.ts";
 import { afterEach, describe, expect, it } from "vitest";
 import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
 import { githubEdge } from "../../../../src/adapters/github/edge.ts";

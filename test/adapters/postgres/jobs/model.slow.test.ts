@@ -1,5 +1,5 @@
 // Model calls through the queue, on a real server, with workers and connections that fail.
-import nock from "nock";
+import { nock } from "../../../nock.ts";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { machineClock } from "../../../../src/adapters/clock.ts";
 import { openModel } from "../../../../src/adapters/models/model.ts";
