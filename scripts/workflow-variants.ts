@@ -1,5 +1,5 @@
 // Every kind of workflow that `quorum init` writes, by file name, for the linters.
-import { renderWorkflow, unpublished } from "../src/cli/init/workflow.ts";
+import { renderWorkflow, unpublishedAction } from "../src/cli/init/workflow.ts";
 
 const settings = {
   labels: { plan: "bot's turn: #1", auto: '"go" }} \\ 🚀' },
@@ -11,7 +11,7 @@ export const workflowVariants = new Map<string, string>();
 for (const usesApp of [false, true]) {
   for (const hasOtherCi of [false, true]) {
     const name = `${usesApp ? "app" : "token"}${hasOtherCi ? "-other-ci" : ""}`;
-    const options = { action: unpublished, usesApp, hasOtherCi };
+    const options = { action: unpublishedAction, usesApp, hasOtherCi };
     workflowVariants.set(`${name}.yml`, renderWorkflow(options));
     workflowVariants.set(`${name}-settings.yml`, renderWorkflow({ ...options, ...settings }));
   }

@@ -1,14 +1,25 @@
 // Runs one job of the GitHub Action: validates its settings and connects the engine to its ports.
-import { endings, openJobLog, openOutput, type JobLog, type Output } from "./action/log.ts";
-import { readModel, type JobModel } from "./action/model.ts";
+import {
+  jobEndingTexts,
+  openJobLog,
+  openOutput,
+  type JobLog,
+  type JobOutput,
+} from "./action/log.ts";
+import { readJobModel, type JobModel } from "./action/model.ts";
 import { openRunnerSandbox } from "./action/sandbox.ts";
 import { selfTest } from "./action/self-test.ts";
-import { input, readAction, unsafeCheckout, type ActionSettings } from "./action/settings.ts";
-import { machineClock as clock, machineTurns } from "./adapters/clock.ts";
-import { connectJob, type Connected } from "./adapters/github/action/connect.ts";
+import {
+  findUnsafeCheckout,
+  readActionInput,
+  readActionSettings,
+  type ActionSettings,
+} from "./action/settings.ts";
+import { machineClock as clock, machineTimeSlices } from "./adapters/clock.ts";
+import { connectJob, type ConnectedJob } from "./adapters/github/action/connect.ts";
 import { runJob, type JobParts } from "./adapters/github/action/job.ts";
 import { explainSetup, yieldToApp } from "./adapters/github/action/notices.ts";
-import { retrying } from "./adapters/github/action/retry.ts";
+import { retryJobRequest } from "./adapters/github/action/retry.ts";
 import { openSyntax } from "./adapters/syntax/open.ts";
 import { onSignals } from "./cli/interrupt.ts";
 import { guardSecrets } from "./cli/secrets.ts";
@@ -23,9 +34,9 @@ import { readProcess, type Environment, type ProcessSettings } from "./service/s
 export async function runAction(given: Environment): Promise<number> {
   const env = { ...given };
   guardSecrets();
-  if (input(env, "self-test").toLowerCase() === "true") return await selfTest(env);
+  if (readActionInput(env, "self-test").toLowerCase() === "true") return await selfTest(env);
   const output = openOutput(env);
-  const [settings, own] = [readAction(env), readProcess(env)];
+  const [settings, own] = [readActionSettings(env), readProcess(env)];
   const wrong = [settings, own].flatMap((read) => (read.ok ? [] : read.error));
   if (!settings.ok || !own.ok) return output.end("error", wrong);
   const cancel = new AbortController();
@@ -41,7 +52,7 @@ export async function runAction(given: Environment): Promise<number> {
     cancelled: cancel.signal,
   };
   try {
-    const github = await retrying({ clock, log }, () => connectJob(job.github, clock, log));
+    const github = await retryJobRequest({ clock, log }, () => connectJob(job.github, clock, log));
     return await prepareAndRunJob(job, github, output).finally(github.revokeTokens);
   } catch (error) {
     if (!(error instanceof OutsideError)) throw error;
@@ -55,7 +66,11 @@ interface Job extends ActionSettings, JobLog, Pick<JobParts, "deadline" | "cance
   readonly own: ProcessSettings;
 }
 
-async function prepareAndRunJob(job: Job, github: Connected, output: Output): Promise<number> {
+async function prepareAndRunJob(
+  job: Job,
+  github: ConnectedJob,
+  output: JobOutput,
+): Promise<number> {
   const { env, own, log } = job;
   const notice = await yieldToApp(github, clock);
   if (notice !== null) return output.end("notice", [notice]);
@@ -65,9 +80,9 @@ async function prepareAndRunJob(job: Job, github: Connected, output: Output): Pr
     });
     return output.end("error", problems);
   };
-  const unsafe = unsafeCheckout(env);
+  const unsafe = findUnsafeCheckout(env);
   if (unsafe !== null) return await refuse([unsafe]);
-  const model = await readModel(job, log);
+  const model = await readJobModel(job, log);
   if (!model.ok) return await refuse(model.error);
   const opened = await openRunnerSandbox(env, log);
   if (!opened.ok) {
@@ -79,8 +94,8 @@ async function prepareAndRunJob(job: Job, github: Connected, output: Output): Pr
   try {
     const open = await makeEngineOpener(job, model.value, sandbox);
     const ending = await runJob({ ...job, ...github.parts, clock, open });
-    const words = ending === "app" ? await yieldToApp(github, clock) : endings[ending];
-    return output.end("notice", [...job.standings(), words ?? endings.replaced]);
+    const words = ending === "app" ? await yieldToApp(github, clock) : jobEndingTexts[ending];
+    return output.end("notice", [...job.standings(), words ?? jobEndingTexts.replaced]);
   } finally {
     await sandbox?.end();
   }
@@ -91,7 +106,7 @@ async function makeEngineOpener(
   { names: models, seed, ...chosen }: JobModel,
   sandbox: Sandbox | null,
 ): Promise<JobParts["open"]> {
-  const agents = openAgents(await openSyntax(), machineTurns(), models);
+  const agents = openAgents(await openSyntax(), machineTimeSlices(), models);
   return ({ guarded, ...given }) => {
     const { model, close } = chosen.open(given.days);
     const ports = { ...given, clock, sandbox, model: guarded(model) };

@@ -5,16 +5,16 @@ import { machineClock } from "./adapters/clock.ts";
 import { readDashboard } from "./adapters/dashboard/settings.ts";
 import { readRegistration } from "./adapters/github/api/app.ts";
 import { webhookPath } from "./adapters/github/ingress.ts";
-import { readSettings, type GithubSettings } from "./adapters/github/settings.ts";
+import { readGithubSettings, type GithubSettings } from "./adapters/github/settings.ts";
 import { openRelay, type Relay } from "./adapters/github/webhook/relay.ts";
 import { makeFolder } from "./adapters/make-folder.ts";
 import { assert, no, ok, type Result } from "./core/kernel.ts";
 import type { Log } from "./engine/log.ts";
 import type { Backend, Service } from "./service/backend.ts";
-import { listen } from "./service/listen.ts";
+import { openPorts } from "./service/listen.ts";
 import { openMonitoring } from "./service/monitoring.ts";
-import { cannotKeep, readProcess, type Environment } from "./service/settings.ts";
-import { openSingle } from "./service/sqlite-backend.ts";
+import { dataFolderFailureText, readProcess, type Environment } from "./service/settings.ts";
+import { openSqliteBackend } from "./service/sqlite-backend.ts";
 import { readMachine, type MachineSettings } from "./service/work.ts";
 
 export interface App {
@@ -28,7 +28,7 @@ export interface App {
  * this machine. Throws OutsideError when the storage cannot be used.
  */
 export async function openApp(env: Environment): Promise<Result<App, readonly string[]>> {
-  const github = readSettings(env, (path) => readFileSync(path, "utf8"));
+  const github = readGithubSettings(env, (path) => readFileSync(path, "utf8"));
   const own = readProcess(env);
   const isWeb = own.ok && own.value.role === "web";
   const machine = isWeb ? ok(null) : readMachine(env, own.ok ? own.value.data : "");
@@ -38,7 +38,7 @@ export async function openApp(env: Environment): Promise<Result<App, readonly st
   try {
     makeFolder(own.value.data, 0o700);
   } catch (error) {
-    return no([cannotKeep(error, own.value)]);
+    return no([dataFolderFailureText(error, own.value)]);
   }
   const service = {
     github: github.value,
@@ -63,7 +63,7 @@ async function serve(
   const service = { ...given, github };
   const backend = await openBackend(service, machine);
   logCredentials(github, env, log);
-  const server = await listen(service, backend);
+  const server = await openPorts(service, backend);
   if (!server.ok) {
     await backend.stop(Promise.resolve());
     return server;
@@ -97,7 +97,7 @@ async function openBackend(service: Service, machine: MachineSettings | null): P
     return await openCluster(service, databaseUrl, machine);
   }
   assert(machine !== null, "the role web without a database");
-  return await openSingle(service, machine);
+  return await openSqliteBackend(service, machine);
 }
 
 function relayTo(url: string, { channel, secrets }: GithubSettings, log: Log): Relay | null {

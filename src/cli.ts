@@ -3,9 +3,9 @@ import { parseArgs } from "node:util";
 import { Interrupted } from "./cli/interrupt.ts";
 import { guardSecrets } from "./cli/secrets.ts";
 import { asInvoked, exitCode, helpAsInvoked, openTerminal, type Terminal } from "./cli/terminal.ts";
-import { Misuse, Refusal, type Values, type Verb } from "./cli/verb.ts";
+import { Misuse, Refusal, type OptionValues, type Verb } from "./cli/verb.ts";
 import { visible } from "./core/report/markdown.ts";
-import { nearest } from "./core/text/nearest.ts";
+import { nearestWord } from "./core/text/nearest.ts";
 
 const everyday = {
   demo: {
@@ -174,7 +174,7 @@ async function dispatch(argv: readonly string[], terminal: Terminal): Promise<nu
 
 function parseName(name: string): Name {
   if (isName(name)) return name;
-  const near = nearest(name, Object.keys(verbs));
+  const near = nearestWord(name, Object.keys(verbs));
   const guess = near ? ` Did you mean \`${near}\`?` : "";
   throw new Misuse(
     `There is no command \`${name}\`.${guess} \`npm run quorum -- help\` lists them.`,
@@ -182,7 +182,7 @@ function parseName(name: string): Name {
 }
 
 /** @returns what the options say, or null when help is asked for. Throws Misuse. */
-function valuesOf(verb: Verb, name: string, args: readonly string[]): Values | null {
+function valuesOf(verb: Verb, name: string, args: readonly string[]): OptionValues | null {
   try {
     const { values, tokens } = parseArgs({
       args: [...args],
@@ -220,7 +220,7 @@ function optionErrorText(said: string, name: string, verb: Verb): string {
   const unknown = /^Unknown option '(-+)([^']+)'/.exec(said);
   if (!unknown) return `\`${name}\`: ${rewordParseError(said)}`;
   const [, dashes = "--", option = ""] = unknown;
-  const near = nearest(option, Object.keys(verb.options));
+  const near = nearestWord(option, Object.keys(verb.options));
   const guess = near ? ` Did you mean \`--${near}\`?` : "";
   return `\`${name}\` has no option \`${dashes}${option}\`.${guess}`;
 }

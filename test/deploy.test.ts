@@ -5,8 +5,8 @@ import { describe, expect, it } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { z } from "zod";
 import { services } from "../scripts/deploy/compose.ts";
-import { variables as ofGithub } from "../src/adapters/github/settings.ts";
-import { notStarted } from "../src/adapters/sandbox/refusal.ts";
+import { githubVariables } from "../src/adapters/github/settings.ts";
+import { startRefusal } from "../src/adapters/sandbox/refusal.ts";
 import { fileVariables } from "../src/cli/secrets.ts";
 import { verb as start } from "../src/cli/verbs/start.ts";
 import { readProcess, variables as ofProcess } from "../src/service/settings.ts";
@@ -19,7 +19,7 @@ const strings = z.array(z.string());
 const dockerfile = read("Dockerfile");
 const imageEnv = pairs(/^ENV (.*)/m.exec(dockerfile)?.[1]?.split(" ") ?? []);
 const known = [
-  ...Object.keys({ ...ofGithub, ...ofProcess }),
+  ...Object.keys({ ...githubVariables, ...ofProcess }),
   ...fileVariables.map((name) => `${name}_FILE`),
   "HOME",
 ];
@@ -117,7 +117,7 @@ describe.each(["web", "worker"] as const)("the %s role", (role) => {
 });
 
 it("gives workers, and only them, what the sandbox's self-test asks for", () => {
-  const { remedy } = notStarted("bwrap: No permissions to create new namespace");
+  const { remedy } = startRefusal("bwrap: No permissions to create new namespace");
   const options = remedy.match(/\w+=unconfined/g) ?? [];
   expect(services.worker.security_opt).toEqual([...services.web.security_opt, ...options]);
   expect(options).toHaveLength(3);

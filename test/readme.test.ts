@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { oddsReport } from "../lab/odds/report.ts";
 import { oddsText } from "../lab/odds/text.ts";
-import { variables as ofDashboard } from "../src/adapters/dashboard/settings.ts";
-import { variables as ofGithub } from "../src/adapters/github/settings.ts";
+import { dashboardVariables } from "../src/adapters/dashboard/settings.ts";
+import { githubVariables } from "../src/adapters/github/settings.ts";
 import { variables as ofModels } from "../src/adapters/models/settings.ts";
 import { metricTable } from "../src/adapters/monitoring/table.ts";
 import { variables as ofTraces } from "../src/adapters/monitoring/trace-settings.ts";
@@ -77,8 +77,8 @@ describe("the documentation", () => {
   });
 
   it.each([
-    ["app variables", ofGithub],
-    ["dashboard variables", ofDashboard],
+    ["app variables", githubVariables],
+    ["dashboard variables", dashboardVariables],
     ["model variables", ofModels],
     ["install variables", ofInstalls],
     ["process variables", ofProcess],

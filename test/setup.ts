@@ -1,10 +1,10 @@
 // Before every file, also where one process runs many: offline, seeded, and held to the contract.
 import * as fc from "fast-check";
-import { nock } from "./nock.ts";
 import { afterAll, afterEach, expect } from "vitest";
 import { layersOf, type Tree } from "../src/core/tree.ts";
 import { takeObjections } from "./contract/objections.ts";
 import "./loopback-only.ts";
+import { nock } from "./nock.ts";
 import { offline } from "./offline.ts";
 
 afterAll(() => nock.restore());

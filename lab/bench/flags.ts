@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { parseArgs } from "node:util";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { flagChange } from "../../src/core/red-flags/judge.ts";
-import { isTestPath, protectedPath } from "../../src/core/red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../../src/core/red-flags/paths.ts";
 import { parsePath, type Entry, type Path, type Tree } from "../../src/core/tree.ts";
 
 const { values: options, positionals: repositories } = parseArgs({
@@ -53,7 +53,7 @@ function treeAt(repository: string, commit: string): Tree {
 function measure(repository: string, commit: string): void {
   const [before, after] = [treeAt(repository, `${commit}^`), treeAt(repository, commit)];
   const paths = [...new Set([...before.keys(), ...after.keys()])].filter(
-    (path) => before.get(path)?.content !== after.get(path)?.content && !protectedPath(path),
+    (path) => before.get(path)?.content !== after.get(path)?.content && !isProtectedPath(path),
   );
   if (paths.length > filesMax) return;
   const task = git(repository, ["log", "-1", "--format=%B", commit]).toString();

@@ -3,7 +3,7 @@ import { performance } from "node:perf_hooks";
 import { setImmediate as breathe } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
-import { rank } from "../../src/core/context/index.ts";
+import { rankFiles } from "../../src/core/context/index.ts";
 import { openIndexes } from "../../src/engine/tree/indexes.ts";
 import { languageOf } from "../../src/languages/table.ts";
 import { corpus } from "./packages.ts";
@@ -47,7 +47,7 @@ const { user, system } = process.cpuUsage(usage);
 const rss = process.resourceUsage().maxRSS * 1024;
 
 const asked = performance.now();
-rank(index, question);
+rankFiles(index, question);
 const queryMs = performance.now() - asked;
 const again = performance.now();
 await indexes.of(new Map([...tree].map(([path, entry]) => [path, { ...entry }])));

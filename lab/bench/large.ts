@@ -9,12 +9,12 @@ import type { Unit } from "../../src/core/brief/brief.ts";
 import { readRows } from "../../src/core/comparison/script-output.ts";
 import type { Cell } from "../../src/core/election/election.ts";
 import { assert } from "../../src/core/kernel.ts";
-import type { Stored } from "../../src/core/run/format1/event.ts";
+import type { StoredEvent } from "../../src/core/run/format1/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { harnessOf } from "../../src/engine/agents/scripts.ts";
-import { fold } from "../../src/engine/journal/fold.ts";
+import { foldJournal } from "../../src/engine/journal/fold.ts";
 import { findVerifiers } from "../../src/engine/verification/verifiers.ts";
-import { comparable } from "../../src/features/modules/engine.ts";
+import { comparableCells } from "../../src/features/modules/engine.ts";
 
 const [file, path] = process.argv.slice(2);
 assert(file !== undefined && path !== undefined, "usage: JOURNAL CHECKOUT");
@@ -28,12 +28,13 @@ interface Evidence {
   readonly tests: readonly string[];
 }
 
-const history: { readonly event: Stored; readonly run: Run }[] = [];
+const history: { readonly event: StoredEvent; readonly run: Run }[] = [];
 const journal = openReader(file);
-for (const id of journal.all()) fold(journal, id, (event, run) => history.push({ event, run }));
+for (const id of journal.all())
+  foldJournal(journal, id, (event, run) => history.push({ event, run }));
 journal.close();
 
-const count = (...kinds: readonly Stored["kind"][]): number =>
+const count = (...kinds: readonly StoredEvent["kind"][]): number =>
   history.filter(({ event }) => kinds.includes(event.kind)).length;
 
 function evidenceOf(run: Run, index: number): readonly Evidence[] {
@@ -89,7 +90,9 @@ try {
       const outcome = await sandbox.run({ ...job, ...harness?.job(job.tree, script) });
       assert(outcome.kind === "finished", `a script of ${unit.id} did not finish`);
       const rows = readRows(outcome.output).rows.map((row) => ({ script: 0, ...row }));
-      const now = new Map(comparable(rows, run, unit).map(({ input, result }) => [input, result]));
+      const now = new Map(
+        comparableCells(rows, run, unit).map(({ input, result }) => [input, result]),
+      );
       const before = new Map(cells.filter(({ input }) => now.has(input)).map((c) => [c.input, c]));
       calls.repeated += before.size;
       for (const { input, result } of before.values()) {

@@ -1,5 +1,5 @@
 // Measures recall: a doc comment used as a query must find the file that it came from.
-import { factsOf, indexOf, rank } from "../../src/core/context/index.ts";
+import { factsOf, indexOf, rankFiles } from "../../src/core/context/index.ts";
 import type { ParsedText, Syntax } from "../../src/core/patch/edit.ts";
 import { isTestPath } from "../../src/core/red-flags/paths.ts";
 import { textAt } from "../../src/core/tree.ts";
@@ -29,7 +29,7 @@ export async function recallOf(syntax: Syntax) {
     }),
   );
   const places = files.flatMap(({ path, queries }) =>
-    queries.map((query) => rank(index, query).findIndex((one) => one.path === path)),
+    queries.map((query) => rankFiles(index, query).findIndex((one) => one.path === path)),
   );
   const among = (k: number): number =>
     Math.round((1000 * places.filter((at) => at >= 0 && at < k).length) / places.length) / 10;

@@ -7,15 +7,15 @@ import { openCheckout, settingsOf } from "../../src/cli/checkout/checkout.ts";
 import { openLocalSandbox, readProject } from "../../src/cli/checkout/project.ts";
 import { provisionsOf } from "../../src/cli/checkout/provisions.ts";
 import { Refusal } from "../../src/cli/verb.ts";
-import { isTestPath, protectedPath } from "../../src/core/red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../../src/core/red-flags/paths.ts";
 import { textAt, withChanges, type Path, type Tree } from "../../src/core/tree.ts";
 import { languagesIn } from "../../src/core/verify/candidates.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { readReport } from "../../src/core/verify/test-report.ts";
-import { countsText, namesWith, shown } from "../../src/core/verify/trial.ts";
+import { countsText, namesWith, shortCommandText } from "../../src/core/verify/trial.ts";
 import { findTests } from "../../src/engine/verification/find-tests.ts";
-import type { Inspection, Progress } from "../../src/engine/verification/inspect-base.ts";
-import { judge, type Tests } from "../../src/engine/verification/judge.ts";
+import type { Inspection, InspectionProgress } from "../../src/engine/verification/inspect-base.ts";
+import { judgeCandidate, type RunTests } from "../../src/engine/verification/judge.ts";
 import type { ScriptCheck } from "../../src/engine/verification/test-script.ts";
 import { supportAt, supportOf } from "../../src/languages/table.ts";
 
@@ -24,12 +24,12 @@ const { values, positionals } = parseArgs({
   options: { verbose: { type: "boolean" }, base: { type: "boolean" }, file: { type: "string" } },
 });
 
-const progress: Progress = {
+const progress: InspectionProgress = {
   prepared: ({ lines }) => lines.forEach((line) => console.error(line)),
   tried({ test, outcome, problem, counts }) {
     if (values.verbose)
       console.error(`$ ${test.build?.command ?? ""}\n$ ${test.command}\n${outcome.output}`);
-    console.error(`${shown(test)}: ${problem ?? countsText(counts)}`);
+    console.error(`${shortCommandText(test)}: ${problem ?? countsText(counts)}`);
   },
 };
 
@@ -43,7 +43,9 @@ function sourcesOf(tree: Tree): readonly Path[] {
   const size = (path: Path): number => textAt(tree, path)?.length ?? 0;
   return [...tree.keys()]
     .filter((path) => main && supportAt(path) === supportOf(main.name) && !auxiliary.test(path))
-    .filter((path) => !isTestPath(path, tree) && !protectedPath(path) && !path.includes(".config."))
+    .filter(
+      (path) => !isTestPath(path, tree) && !isProtectedPath(path) && !path.includes(".config."),
+    )
     .sort((a, b) => size(b) - size(a))
     .slice(0, 5);
 }
@@ -80,15 +82,19 @@ type Found = Extract<Inspection, { kind: "found" }>;
 const edited = (base: Tree, path: Path, content: string): Tree =>
   withChanges(base, [{ path, entry: { mode: base.get(path)?.mode ?? "100644", content } }]);
 
-async function colourOf(base: Tree, tree: Tree, tests: Tests, script?: ScriptCheck) {
+async function colourOf(base: Tree, tree: Tree, tests: RunTests, script?: ScriptCheck) {
   const change = { base, tree, script, outdated: [], runs: 1, elected: { paths: [], names: [] } };
-  const { verdict, because } = await judge(change, tests);
+  const { verdict, because } = await judgeCandidate(change, tests);
   console.error(values.verbose ? because : because.slice(0, 160).split("\n")[0]);
   return { passed: "green", failed: "red", inconclusive: "inconclusive" }[verdict];
 }
 
 /** Verifies the first inversion that fails a test by name, and says why others were passed over. */
-async function wrongCell({ job, trial }: Found, sandbox: Sandbox, tests: Tests): Promise<string> {
+async function wrongCell(
+  { job, trial }: Found,
+  sandbox: Sandbox,
+  tests: RunTests,
+): Promise<string> {
   const limitMs = Math.min(job.limitMs, Math.ceil(2 * trial.outcome.ms) + 10_000);
   const skipped: string[] = [];
   for (const { path, place, text } of inversions(job.tree)) {
@@ -120,7 +126,7 @@ async function verdicts(found: Found, sandbox: Sandbox, setup: string | null) {
   const base = job.tree;
   const [path] = sourcesOf(base);
   if (path === undefined) return ["no source file", "no source file"];
-  const tests: Tests = async (tree, time) =>
+  const tests: RunTests = async (tree, time) =>
     tree === base && time === 1 ? trial.outcome : sandbox.run({ ...job, tree });
   const comment = /\.(?:py|rb)$/u.test(path) ? "# A comment." : "/* A comment. */";
   const right = edited(base, path, `${textAt(base, path)?.trimEnd()}\n\n${comment}\n`);
@@ -148,7 +154,7 @@ async function cellsOf(folder: string): Promise<readonly string[]> {
     const { test, counts, report } = found.trial;
     found.findings.warnings.forEach((line) => console.error(line));
     const colours = values.base ? [] : await verdicts(found, sandbox, settingsOf(checkout).setup);
-    return [commit, `\`${shown(test)}\``, report.runner, countsText(counts), ...colours];
+    return [commit, `\`${shortCommandText(test)}\``, report.runner, countsText(counts), ...colours];
   } finally {
     await sandbox.close();
   }

@@ -4,9 +4,14 @@ import { machineClock } from "../../src/adapters/clock.ts";
 import { gitPast } from "../../src/adapters/git/history.ts";
 import { sha } from "../../src/core/kernel.ts";
 import { dayOf } from "../../src/engine/stores.ts";
-import { mine } from "../../src/features/risk/engine.ts";
-import { aucOf, learn, settled, similarTo } from "../../src/features/risk/model.ts";
-import { causeText } from "../../src/features/risk/report.ts";
+import { mineHistory } from "../../src/features/risk/engine.ts";
+import {
+  aucOf,
+  riskFromHistory,
+  settledChanges,
+  similarTo,
+} from "../../src/features/risk/model.ts";
+import { noModelText } from "../../src/features/risk/report.ts";
 
 const paths = process.argv.slice(2);
 if (paths.length === 0) {
@@ -27,13 +32,13 @@ for (const path of paths) {
   const [dir = "", head = ""] = found.toString().split("\n");
   const before = process.cpuUsage();
   const stop = new AbortController().signal;
-  const mined = await mine(gitPast(dir), sha(head), { clock: machineClock, stop });
-  const risk = learn(mined, dayOf);
+  const mined = await mineHistory(gitPast(dir), sha(head), { clock: machineClock, stop });
+  const risk = riskFromHistory(mined, dayOf);
   const { user, system } = process.cpuUsage(before);
-  const [all, seconds] = [settled(mined), ((user + system) / 1e6).toFixed(1)];
+  const [all, seconds] = [settledChanges(mined), ((user + system) / 1e6).toFixed(1)];
   const known = [path, head.slice(0, 7), all.length];
   if (risk.kind === "none") {
-    row([...known, `no model: ${causeText(risk)}`, ...Array<string>(6).fill(""), seconds]);
+    row([...known, `no model: ${noModelText(risk)}`, ...Array<string>(6).fill(""), seconds]);
     continue;
   }
   const { auc, changes, fixed, until } = risk.quality;

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
-import { newError } from "../../src/core/red-flags/files.ts";
+import { newSyntaxError } from "../../src/core/red-flags/files.ts";
 import { languages, type Language } from "../../src/languages/table.ts";
 import { brokenOnes } from "./injected.ts";
 import { judged, type Candidate, type Verdict } from "./judges.ts";
@@ -26,7 +26,7 @@ const hasErrors = (language: Language, text: string): boolean =>
 /** Whether a change from one text to the other would be spoiled for its syntax. */
 function spoils(language: Language, before: string, after: string): boolean {
   const parsed = syntax.parse(language, after);
-  return parsed === null || newError(syntax.parse(language, before), parsed) !== null;
+  return parsed === null || newSyntaxError(syntax.parse(language, before), parsed) !== null;
 }
 
 function measured(language: Language): unknown {

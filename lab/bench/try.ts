@@ -8,7 +8,7 @@ import { provisionsOf } from "../../src/cli/checkout/provisions.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { isTestPath } from "../../src/core/red-flags/paths.ts";
 import { withChanges, type Tree } from "../../src/core/tree.ts";
-import { narrowing } from "../../src/core/verify/affected-tests.ts";
+import { deletionsToNarrow } from "../../src/core/verify/affected-tests.ts";
 import { cachesOf, isRenewedIn } from "../../src/core/verify/dependencies.ts";
 import type { SandboxJob } from "../../src/core/verify/sandbox-port.ts";
 import { trialOf } from "../../src/core/verify/trial.ts";
@@ -53,7 +53,9 @@ try {
   const tests = changes.map((one) => one.path).filter((one) => isTestPath(one, job.tree));
   const edited = withChanges(job.tree, changes);
   const others =
-    tests.length === 0 ? [] : narrowing({ base: job.tree, tree: edited }, tests, [], job.command);
+    tests.length === 0
+      ? []
+      : deletionsToNarrow({ base: job.tree, tree: edited }, tests, [], job.command);
   const [before, after] = [withChanges(job.tree, others), withChanges(edited, others)];
 
   // Some caches serve only a plain call of their tool, so nothing may be added to the command.

@@ -1,7 +1,7 @@
 // What the judge gets: all that the forge, the model server and the database showed from outside.
 import { hash } from "node:crypto";
 import { z } from "zod";
-import { identify, parsePayload } from "../../src/adapters/github/webhook/payload.ts";
+import { identifyDelivery, parsePayload } from "../../src/adapters/github/webhook/payload.ts";
 import type { Query } from "../../src/adapters/postgres/database.ts";
 import { git } from "../forge/git.ts";
 import type { Thread } from "../month/threads.ts";
@@ -94,7 +94,7 @@ export async function acknowledgedIn({ github }: Cluster, query: Query) {
   );
   const states = new Map(rows.map(({ semantic, state }) => [semantic, state]));
   return sent.map(({ guid, body }) => {
-    const { key } = identify(parsePayload(JSON.parse(body)), hash("sha256", body));
+    const { key } = identifyDelivery(parsePayload(JSON.parse(body)), hash("sha256", body));
     return { guid, state: states.get(key) ?? "missing" };
   });
 }

@@ -2,7 +2,7 @@
 import { chmodSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { interruptible } from "../../src/cli/interrupt.ts";
+import { runInterruptibly } from "../../src/cli/interrupt.ts";
 import { Refusal } from "../../src/cli/verb.ts";
 
 export interface Scope {
@@ -14,7 +14,7 @@ export interface Scope {
 }
 
 export const inScope = <T>(work: (scope: Scope) => Promise<T>): Promise<T> =>
-  interruptible(async (interrupt) => {
+  runInterruptibly(async (interrupt) => {
     if (process.platform !== "linux") throw new Refusal("This command needs Linux.");
     interrupt.next("Nothing was measured.");
     const folder = mkdtempSync(join(tmpdir(), "quorum-lab-"));

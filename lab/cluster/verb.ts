@@ -2,7 +2,14 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { Misuse, numberOf, Refusal, textOf, type Values, type Verb } from "../../src/cli/verb.ts";
+import {
+  Misuse,
+  numberOf,
+  Refusal,
+  textOf,
+  type OptionValues,
+  type Verb,
+} from "../../src/cli/verb.ts";
 import { causeOf } from "../../src/engine/log.ts";
 import { postgresPrograms } from "../postgres/server.ts";
 import type { FaultPlan } from "./faults.ts";
@@ -53,7 +60,7 @@ export const verb: Verb = {
   },
 };
 
-function settingsOf(values: Values): readonly Setting[] {
+function settingsOf(values: OptionValues): readonly Setting[] {
   const whole = (name: string, min: number, max: number, standard: number): number =>
     numberOf(values, name, { min, max, whole: true }, standard);
   const plan: FaultPlan = {

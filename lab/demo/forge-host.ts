@@ -4,12 +4,12 @@ import { createServer } from "node:http";
 import { join } from "node:path";
 import { machineClock } from "../../src/adapters/clock.ts";
 import { defaultPacing } from "../../src/adapters/github/api/rate-limit.ts";
-import { githubEdge, type GithubEdge } from "../../src/adapters/github/edge.ts";
+import { openGithubEdge, type GithubEdge } from "../../src/adapters/github/edge.ts";
 import { webhookPath } from "../../src/adapters/github/ingress.ts";
 import { events, permissions } from "../../src/adapters/github/manifest.ts";
 import { defaultLabels } from "../../src/adapters/github/webhook/payload.ts";
 import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
-import { workLocally, type Host, type LocalWork } from "../../src/cli/local-run.ts";
+import { workLocally, type LocalHost, type LocalWork } from "../../src/cli/local-run.ts";
 import { terminalLog } from "../../src/cli/terminal.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Tree } from "../../src/core/tree.ts";
@@ -57,7 +57,7 @@ function forgeHost({ folder, spacingMs }: ForgeWork, { admin, url }: Forge, repo
   };
   const inbox = openInbox(join(folder, "inbox.db"));
   const server = createServer((request, response) => edge().handler(request, response));
-  const host: Host = {
+  const host: LocalHost = {
     repository: (ref) => edge().repository(ref),
     async start(runs, issue) {
       await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -75,7 +75,7 @@ function forgeHost({ folder, spacingMs }: ForgeWork, { admin, url }: Forge, repo
         pacing: { ...pacing, spacingMs },
         sweepMs: 5000,
       };
-      opened = githubEdge(settings, runs, inbox, machineClock, terminalLog("error"));
+      opened = openGithubEdge(settings, runs, inbox, machineClock, terminalLog("error"));
       await admin.install("quorum", [repository]);
       opened.start();
       const number = await admin.createIssue(repository, owner, issue);

@@ -5,11 +5,11 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { openSandbox } from "../../src/adapters/sandbox/sandbox.ts";
-import { interruptible } from "../../src/cli/interrupt.ts";
+import { runInterruptibly } from "../../src/cli/interrupt.ts";
 import { splitIssue } from "../../src/cli/issue-file.ts";
 import { asInvoked } from "../../src/cli/terminal.ts";
 import { Refusal, type Verb } from "../../src/cli/verb.ts";
-import { needGit } from "../../src/cli/versions.ts";
+import { requireGit } from "../../src/cli/versions.ts";
 import { packageFile } from "../../src/core/package-files.ts";
 import { visible } from "../../src/core/report/markdown.ts";
 import { openAppPages } from "../forge/site/apps.ts";
@@ -28,8 +28,8 @@ export const verb: Verb = {
   usage: "npm run quorum -- forge",
   options: {},
   run: () =>
-    interruptible(async ({ signal: stop, next }) => {
-      needGit();
+    runInterruptibly(async ({ signal: stop, next }) => {
+      requireGit();
       const sandbox = await openSandbox({});
       if (!sandbox.ok) {
         throw new Refusal(`No sandbox: ${sandbox.error.because} ${sandbox.error.remedy}`);

@@ -3,7 +3,7 @@ import { openRunFiles } from "../../src/adapters/github/action/journal-files.ts"
 import { journalRef } from "../../src/adapters/github/action/journal-ref.ts";
 import { sha } from "../../src/core/kernel.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { fold } from "../../src/engine/journal/fold.ts";
+import { foldJournal } from "../../src/engine/journal/fold.ts";
 import { readBlob } from "../forge/objects.ts";
 import { readRef } from "../forge/refs.ts";
 import { listTree } from "../forge/trees.ts";
@@ -23,7 +23,7 @@ export function followJournal(dir: string, repository: number) {
     const files = new Map(entries.map((one) => [one.path, one.sha]));
     const { journal, load } = openRunFiles({ read }, { commit: sha(commit), files }, repository);
     await load(() => true);
-    const runs = journal.all().flatMap((id) => fold(journal, id).run ?? []);
+    const runs = journal.all().flatMap((id) => foldJournal(journal, id).run ?? []);
     known = { commit, runs };
     return runs;
   };

@@ -4,11 +4,11 @@ import { rm } from "node:fs/promises";
 import { availableParallelism, constants, tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { agentShell } from "../../src/adapters/sandbox/bubblewrap.ts";
-import { plainEnvironment, refusedVariable } from "../../src/adapters/sandbox/environment.ts";
+import { plainEnvironment, variableRefusalOf } from "../../src/adapters/sandbox/environment.ts";
 import { withPrograms } from "../../src/adapters/sandbox/programs.ts";
-import { combined } from "../../src/adapters/sandbox/provision.ts";
+import { combineProvisions } from "../../src/adapters/sandbox/provision.ts";
 import { openSlots } from "../../src/adapters/sandbox/runner.ts";
-import { aborted, supervise } from "../../src/adapters/sandbox/supervise.ts";
+import { abortedOutcome, supervise } from "../../src/adapters/sandbox/supervise.ts";
 import { openWorkspaces } from "../../src/adapters/sandbox/workspaces/workspaces.ts";
 import { writeTree } from "../../src/adapters/sandbox/write-tree.ts";
 import type { Sandbox, SandboxJob, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
@@ -41,7 +41,7 @@ export function openPlain(wanted: { readonly slots?: number; readonly folder?: s
   });
   return {
     run(job) {
-      if (job.workspace !== undefined) return workspaces.run(job, combined());
+      if (job.workspace !== undefined) return workspaces.run(job, combineProvisions());
       return inSlot(async () => {
         const folder = newFolder();
         return runPlain(job, folder).finally(() => rm(folder, { recursive: true, force: true }));
@@ -52,7 +52,7 @@ export function openPlain(wanted: { readonly slots?: number; readonly folder?: s
 }
 
 async function runPlain(job: SandboxJob, folder: string): Promise<SandboxOutcome> {
-  const refused = refusedVariable(job.env ?? {});
+  const refused = variableRefusalOf(job.env ?? {});
   if (refused !== null) return { kind: "unavailable", because: refused };
   for (const name of ["tree", "home", "tmp"]) {
     mkdirSync(join(folder, name));
@@ -67,7 +67,7 @@ async function runCommand(
   folder: string,
   stop?: AbortSignal,
 ): Promise<SandboxOutcome> {
-  if (job.signal?.aborted) return aborted;
+  if (job.signal?.aborted) return abortedOutcome;
   const path = [dirname(process.execPath), "/usr/local/bin", "/usr/bin", "/bin"].join(":");
   const ended = await supervise({
     program: "/bin/sh",
@@ -80,7 +80,7 @@ async function runCommand(
     memoryMaxBytes,
     ends: [job.signal, stop],
   });
-  if (job.signal?.aborted) return aborted;
+  if (job.signal?.aborted) return abortedOutcome;
   const { limit, output, ms, code, signal } = ended;
   if (limit !== null) return { kind: "limit", which: limit, output, ms };
   const exit = signal === null ? code : 128 + constants.signals[signal];

@@ -5,13 +5,13 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { machineClock } from "../../src/adapters/clock.ts";
 import { openSandbox } from "../../src/adapters/sandbox/sandbox.ts";
-import { interruptible } from "../../src/cli/interrupt.ts";
+import { runInterruptibly } from "../../src/cli/interrupt.ts";
 import { splitIssue } from "../../src/cli/issue-file.ts";
-import { graceMs, within } from "../../src/cli/local-run.ts";
+import { graceMs, waitAtMost } from "../../src/cli/local-run.ts";
 import { bundledBook, chooseModel, type ChosenModel } from "../../src/cli/model.ts";
 import { openProgress } from "../../src/cli/progress.ts";
 import { Misuse, Refusal, textOf, type Verb } from "../../src/cli/verb.ts";
-import { needGit } from "../../src/cli/versions.ts";
+import { requireGit } from "../../src/cli/versions.ts";
 import { packageFile } from "../../src/core/package-files.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
@@ -42,10 +42,10 @@ export const verb: Verb = {
     answers: { type: "string", value: "FILE", help: "another answer book for the sample" },
   },
   run: (values, terminal) =>
-    interruptible(async (interrupt) => {
+    runInterruptibly(async (interrupt) => {
       const isAction = values["action"] === true;
       if (isAction && values["model"] === "openai") throw new Misuse(noModelInAction);
-      needGit();
+      requireGit();
       const began = performance.now();
       const seconds = (): number => (performance.now() - began) / 1000;
       const seed = process.env["QUORUM_SEED"]?.trim() || "1";
@@ -74,7 +74,7 @@ export const verb: Verb = {
           await result.close();
           return code;
         } finally {
-          if (opened) await within(graceMs, opened.close());
+          if (opened) await waitAtMost(graceMs, opened.close());
           if (!opened || interrupt.signal.aborted) rmSync(folder, { recursive: true, force: true });
         }
       } finally {

@@ -1,9 +1,9 @@
 // Simulated samples and observations for the election of a unit, in the forms that its rules read.
 import {
-  today,
+  todayKey,
   type Answer,
   type Observation,
-  type Observing,
+  type ObservationTask,
   type Patch,
   type Suite,
   type Task,
@@ -88,7 +88,7 @@ const unchanged: Results = Object.fromEntries(demands.map((input) => [input, "ol
 
 /** What a sandbox would report for the examples, scripts and tests on one version. */
 export function observe(
-  { version, scripts, suites }: Observing,
+  { version, scripts, suites }: ObservationTask,
   { world }: Issue,
   random: Random,
   truth: Truth,
@@ -97,7 +97,7 @@ export function observe(
   const time = random.chance(world.looksSteady) ? `time ${random()}` : null;
   const called = [examples, ...scripts.map((text) => text.split(",").filter(Boolean))];
   return {
-    of: version?.key ?? today,
+    of: version?.key ?? todayKey,
     cells: called.flatMap((some, script) =>
       some.map((input) => {
         return { script, input, result: input === "clock" ? time : resultOf(results, input) };

@@ -2,17 +2,17 @@
 import type { Brief } from "../../src/core/brief/brief.ts";
 import type { Config } from "../../src/core/config/config.ts";
 import { decideBrief } from "../../src/core/election/briefs.ts";
-import { decideUnit, type Rules } from "../../src/core/election/decide.ts";
+import { decideUnit, type ElectionRules } from "../../src/core/election/decide.ts";
 import {
   emptyElection,
-  recorded,
+  recordElectionEntry,
   type Answer,
-  type Sampled,
+  type DrawnSample,
   type Task,
 } from "../../src/core/election/election.ts";
-import { regression } from "../../src/core/election/winner.ts";
-import { variants } from "../../src/core/prompts/question.ts";
-import { ruleOf } from "../../src/core/run/begin.ts";
+import { regressionFlag } from "../../src/core/election/winner.ts";
+import { variantCount } from "../../src/core/prompts/question.ts";
+import { stopRuleOf } from "../../src/core/run/begin.ts";
 import { originOf } from "../../src/core/run/sample-origin.ts";
 import type { Random } from "../simulate/random.ts";
 import { startAgent, type Agent, type Meter } from "./agent.ts";
@@ -43,7 +43,7 @@ export function quorum(issue: Issue, random: Random, config: Config): Outcome {
     const result = electUnit(attempt, brief, truth);
     if (result.kind === "elected") {
       const { flags, key } = result.won;
-      return { merged: flags.includes(regression) ? null : truthOf(truth, key), ...meter };
+      return { merged: flags.includes(regressionFlag) ? null : truthOf(truth, key), ...meter };
     }
     if (result.question) break;
   }
@@ -56,7 +56,7 @@ function sample(
   { role, round, n }: Task,
   brief: Proposal | undefined,
   answer: (agent: Agent) => Answer,
-): Sampled {
+): DrawnSample {
   const agent = startAgent(issue, random.fork(`${role} ${round} ${n}`), meter, brief?.reading);
   return { role, round, n, model: 0, answer: agent.replies() ? answer(agent) : outOfForm };
 }
@@ -80,7 +80,7 @@ function electBrief(attempt: Attempt, earlier: Proposal | undefined): Proposal |
     if (result.kind === "elected") return proposals.get(result.brief);
     election = result.tasks
       .map((task) => sample(attempt, task, earlier, (agent) => answer(task, agent)))
-      .reduce(recorded, election);
+      .reduce(recordElectionEntry, election);
   }
 }
 
@@ -105,17 +105,17 @@ function electUnit(attempt: Attempt, brief: Proposal, truth: Truth) {
       sample(attempt, task, brief, (agent) => answerTo(task, agent, brief, truth)),
     );
     const observations = result.observing.map((one) => observe(one, issue, random, truth));
-    election = [...samples, ...observations].reduce(recorded, election);
+    election = [...samples, ...observations].reduce(recordElectionEntry, election);
   }
 }
 
 /** The rules of a unit with tests and a sandbox, answered by one model. */
-function rulesOf(config: Config): Rules {
-  const terms = { config, strata: variants, models: [{ name: "simulated", weight: 1 }] };
+function rulesOf(config: Config): ElectionRules {
+  const terms = { config, strata: variantCount, models: [{ name: "simulated", weight: 1 }] };
   return {
     ...config.vote,
     withTests: config.vote.testAuthors === 0,
-    rule: ruleOf(terms),
+    rule: stopRuleOf(terms),
     observes: true,
     read: false,
     originOf: (one) => originOf(terms, one),

@@ -1,5 +1,5 @@
 // `eval`: the election rules beside three baselines, on simulated issues with correlated errors.
-import { Misuse, numberOf, textOf, type Values, type Verb } from "../../src/cli/verb.ts";
+import { Misuse, numberOf, textOf, type OptionValues, type Verb } from "../../src/cli/verb.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { evaluate, issuesPerSeed, type Evaluation } from "./evaluation.ts";
 import { reportText } from "./report.ts";
@@ -72,7 +72,7 @@ function jsonOf({ p, quorum, others }: Evaluation): object {
   };
 }
 
-function accuraciesOf(values: Values): readonly number[] {
+function accuraciesOf(values: OptionValues): readonly number[] {
   const list = textOf(values, "p");
   if (list === null) return accuracies;
   return list.split(",").map((text) => {

@@ -3,7 +3,7 @@ import { appendFileSync, existsSync, readFileSync, truncateSync } from "node:fs"
 import pLimit from "p-limit";
 import { z } from "zod";
 import { Refusal } from "../../src/cli/verb.ts";
-import { variants } from "../../src/core/prompts/question.ts";
+import { variantCount } from "../../src/core/prompts/question.ts";
 import { temperatureOf } from "../../src/engine/agents/draws.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { shortOpening, shortWanted } from "../../src/features/short-prompts/prompts.ts";
@@ -89,8 +89,8 @@ async function ask(
   const task = { role: "code", round: 0, n, refused: [], scripts: [] } as const;
   const about = { task, unit: null, part: null, tree: new Map() };
   const prompt = { about, ...promptOf(exercise, role, n), outputTokensMax };
-  const variant = n % variants;
-  const temperature = temperatureOf(variant, Math.floor(n / variants));
+  const variant = n % variantCount;
+  const temperature = temperatureOf(variant, Math.floor(n / variantCount));
   for (let tries = 1; ; tries += 1) {
     const sample = await model.sample(prompt, { model: 0, variant, temperature, seed: n }, stop);
     stop.throwIfAborted();

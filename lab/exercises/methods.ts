@@ -1,14 +1,14 @@
 // Ways to choose among an exercise's answers that need no further model call.
 import type { Config } from "../../src/core/config/config.ts";
 import {
-  cast,
+  castVote,
   emptyTally,
-  failedCheck,
-  standing,
-  type Ballot,
+  failedCheckFlag,
+  standingOfTally,
+  type TallyVote,
 } from "../../src/core/election/stop-rule.ts";
-import { variants } from "../../src/core/prompts/question.ts";
-import { ruleOf } from "../../src/core/run/begin.ts";
+import { variantCount } from "../../src/core/prompts/question.ts";
+import { stopRuleOf } from "../../src/core/run/begin.ts";
 import { readClass } from "../hanoi/puzzle.ts";
 import type { Checked } from "./check.ts";
 import { wanted } from "./draw.ts";
@@ -46,16 +46,18 @@ export function bestByTests(answers: Answers): Choice {
  * are one class if they give the same results for the inputs of the model's tests.
  */
 export function countedByResults(answers: Answers, config: Config): Choice {
-  const rule = ruleOf({ config, strata: variants, models: [{ name: "kept", weight: 1 }] });
+  const rule = stopRuleOf({ config, strata: variantCount, models: [{ name: "kept", weight: 1 }] });
   const classes = answers.map((one, n) =>
     one?.seen[0]?.holds ? readClass({ n, class: JSON.stringify(one.seen) }) : null,
   );
   let tally = emptyTally;
   for (const [n, found] of classes.entries()) {
-    const ballot: Ballot =
-      found === null ? { kind: "spoiled", flags: [failedCheck] } : { kind: "valid", class: found };
-    tally = cast(tally, n, n % variants, ballot);
-    const now = standing(tally, rule);
+    const ballot: TallyVote =
+      found === null
+        ? { kind: "spoiled", flags: [failedCheckFlag] }
+        : { kind: "valid", class: found };
+    tally = castVote(tally, n, n % variantCount, ballot);
+    const now = standingOfTally(tally, rule);
     if (now.kind === "open") continue;
     const same = answers
       .slice(0, n + 1)

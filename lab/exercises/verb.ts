@@ -5,9 +5,16 @@ import { join, resolve } from "node:path";
 import pLimit from "p-limit";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { openLocalSandbox } from "../../src/cli/checkout/project.ts";
-import { interruptible } from "../../src/cli/interrupt.ts";
+import { runInterruptibly } from "../../src/cli/interrupt.ts";
 import { chooseModel } from "../../src/cli/model.ts";
-import { Misuse, numberOf, Refusal, textOf, type Values, type Verb } from "../../src/cli/verb.ts";
+import {
+  Misuse,
+  numberOf,
+  Refusal,
+  textOf,
+  type OptionValues,
+  type Verb,
+} from "../../src/cli/verb.ts";
 import type { Config } from "../../src/core/config/config.ts";
 import { parseConfig } from "../../src/core/config/parse.ts";
 import { packageFile } from "../../src/core/package-files.ts";
@@ -32,7 +39,7 @@ export const verb: Verb = {
     first: { type: "string", value: "N", help: "only the first N exercises" },
   },
   run: (values) =>
-    interruptible(async ({ signal: stop, next }) => {
+    runInterruptibly(async ({ signal: stop, next }) => {
       next("The same command continues with what --answers and --keep hold.");
       const all = readExercises();
       const first = numberOf(values, "first", { min: 1, max: all.length, whole: true }, all.length);
@@ -53,7 +60,7 @@ export const verb: Verb = {
 };
 
 /** Whatever the file says, a run can use no more answers than are kept, and no second brief. */
-function configOf(values: Values): Config {
+function configOf(values: OptionValues): Config {
   const file = textOf(values, "settings");
   if (file !== null && !existsSync(file)) throw new Misuse(`${file} does not exist.`);
   const read = parseConfig(file === null ? "" : readFileSync(file, "utf8"));
@@ -64,7 +71,7 @@ function configOf(values: Values): Config {
   return { ...read.value, shortPrompts: true, vote: limited };
 }
 
-async function answersOf(exercises: readonly Exercise[], values: Values, stop: AbortSignal) {
+async function answersOf(exercises: readonly Exercise[], values: OptionValues, stop: AbortSignal) {
   const given = textOf(values, "answers");
   const file = given ?? packageFile("sample/exercises/smollm2.jsonl");
   if (values["draw"] === true) {
@@ -87,7 +94,7 @@ async function judged(
   exercises: readonly Exercise[],
   answers: readonly Kept[],
   bench: Tools & { readonly config: Config; readonly stop: AbortSignal },
-  values: Values,
+  values: OptionValues,
 ) {
   const chosen = await server(bench.stop);
   const keep = textOf(values, "keep");

@@ -1,6 +1,6 @@
 // How often each red flag spoiled or marked a sample: a fold of events of either journal format.
-import type { Won } from "../../src/core/election/winner.ts";
-import type { Stored } from "../../src/core/run/format1/event.ts";
+import type { Winner } from "../../src/core/election/winner.ts";
+import type { StoredEvent } from "../../src/core/run/format1/event.ts";
 import { modelOf } from "../../src/core/run/sample-origin.ts";
 import type { Run } from "../../src/core/run/state.ts";
 
@@ -23,7 +23,7 @@ export interface Flagging {
 export const noFlagging: Flagging = { samples: 0, valid: 0, flags: new Map() };
 
 /** The samples that an event of the run records. */
-export function samplesIn(event: Stored, { started }: Run): readonly Flagged[] {
+export function samplesIn(event: StoredEvent, { started }: Run): readonly Flagged[] {
   const nameOf = (model: number): string => started.models[model]?.name ?? "";
   if (event.kind === "sampled") {
     return event.votes.map(({ n, model, spoiled = [], flags = [], warned = [] }) => ({
@@ -53,7 +53,7 @@ export function withSample(known: Flagging, sample: Flagged): Flagging {
 }
 
 /** The winner that the event's unit has now, under a name for its election. */
-export function winnerAfter(event: Stored, run: Run): readonly [string, Won] | null {
+export function winnerAfter(event: StoredEvent, run: Run): readonly [string, Winner] | null {
   const index = "unit" in event && typeof event.unit === "number" ? event.unit : -1;
   const unit = run.units[index];
   const won = unit?.phase.kind === "elected" ? unit.phase.won : null;

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { openReader } from "../../src/adapters/sqlite/reader.ts";
 import { Misuse, Refusal, textOf, type Verb } from "../../src/cli/verb.ts";
 import { many } from "../../src/core/report/numbers.ts";
-import { fold, type Visitor } from "../../src/engine/journal/fold.ts";
+import { foldJournal, type EventVisitor } from "../../src/engine/journal/fold.ts";
 import { noFlagging, samplesIn, winnerAfter, withSample, type Flagging } from "./count.ts";
 import { flagRows, flagTable } from "./table.ts";
 
@@ -34,7 +34,7 @@ function gathered(file: string): Gathered {
     const models = new Map<string, Flagging>();
     const elections = new Map<string, { right: number; wrong: number }>();
     let hasOldVotes = false;
-    const count: Visitor = (event, run) => {
+    const count: EventVisitor = (event, run) => {
       hasOldVotes ||= event.kind === "sampled";
       const [name, won] = winnerAfter(event, run) ?? [];
       if (name && won)
@@ -44,7 +44,7 @@ function gathered(file: string): Gathered {
         models.set(sample.model, withSample(models.get(sample.model) ?? noFlagging, sample));
       }
     };
-    const runs = journal.all().filter((id) => fold(journal, id, count).run !== null).length;
+    const runs = journal.all().filter((id) => foldJournal(journal, id, count).run !== null).length;
     const sum = (key: "right" | "wrong"): number | null =>
       hasOldVotes ? null : [...elections.values()].reduce((total, one) => total + one[key], 0);
     return { runs, all, models, right: sum("right"), wrong: sum("wrong") };

@@ -1,7 +1,7 @@
 // One election a move, by the product's tally and stop rule, with every vote in the journal.
 import { statSync } from "node:fs";
 import { stepOdds } from "../../src/core/election/odds.ts";
-import { cast, emptyTally, standing } from "../../src/core/election/stop-rule.ts";
+import { castVote, emptyTally, standingOfTally } from "../../src/core/election/stop-rule.ts";
 import { pFull } from "../odds/whole-run.ts";
 import { hash } from "../simulate/random.ts";
 import {
@@ -140,8 +140,8 @@ function elect(o: HanoiOptions, { k, seed, stored }: Segment, step: number, prom
   let tally = emptyTally;
   for (let n = 0; ; n += 1) {
     const vote = known.find((one) => one.n === n) ?? draw(n);
-    tally = cast(tally, n, 0, { kind: "valid", class: readClass(vote) });
-    const now = standing(tally, rule);
+    tally = castVote(tally, n, 0, { kind: "valid", class: readClass(vote) });
+    const now = standingOfTally(tally, rule);
     if (now.kind === "open") continue;
     return { winner: now.kind === "elected" ? textOf(now.class) : undefined, drawn };
   }

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { openJournal } from "../../src/adapters/sqlite/journal.ts";
-import { Misuse, numberOf, textOf, type Values, type Verb } from "../../src/cli/verb.ts";
+import { Misuse, numberOf, textOf, type OptionValues, type Verb } from "../../src/cli/verb.ts";
 import { print } from "../print.ts";
 import { shareAtLeast } from "../share.ts";
 import { failureOdds, runHanoi, type HanoiOptions, type HanoiReport } from "./run.ts";
@@ -61,7 +61,7 @@ export const verb: Verb = {
 };
 
 /** Throws Misuse for an option that would have no effect. */
-function isServed(values: Values): boolean {
+function isServed(values: OptionValues): boolean {
   const given = (...names: string[]) => names.find((name) => values[name] !== undefined);
   const [served, simulated] = [given("model", "keep"), given("p", "seeds", "journal")];
   if (served && simulated) {

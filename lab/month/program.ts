@@ -1,7 +1,7 @@
 // The code of the month's repositories: functions that add a number, and how their tests "run".
 import type { Tree } from "../../src/core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
-import { mark } from "../../src/languages/scripts.ts";
+import { rowMark } from "../../src/languages/scripts.ts";
 
 /** Texts by path. */
 export type Texts = ReadonlyMap<string, string>;
@@ -77,7 +77,7 @@ export function outcomeOf({ tree, command }: SandboxJob): SandboxOutcome {
   }
   const rows = [...script.matchAll(/^show\(.*?(\w+)\((\d+)\)/gmu)].map(([, name = "", input]) => {
     const result = resultOf(texts, name, Number(input)) ?? "throws Error: Cannot find module";
-    return `${mark}input "${name}(${input})"\n${mark}result "${result}"\n`;
+    return `${rowMark}input "${name}(${input})"\n${rowMark}result "${result}"\n`;
   });
-  return { kind: "finished", code: 0, output: `${rows.join("")}${mark}end ""\n`, ms: 1 };
+  return { kind: "finished", code: 0, output: `${rows.join("")}${rowMark}end ""\n`, ms: 1 };
 }

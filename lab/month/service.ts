@@ -3,10 +3,10 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { defaultPacing } from "../../src/adapters/github/api/rate-limit.ts";
-import { githubEdge, type GithubEdge } from "../../src/adapters/github/edge.ts";
+import { openGithubEdge, type GithubEdge } from "../../src/adapters/github/edge.ts";
 import { webhookPath } from "../../src/adapters/github/ingress.ts";
 import { events, permissions } from "../../src/adapters/github/manifest.ts";
-import { tryOutIn } from "../../src/adapters/github/takeover/try-out.ts";
+import { makeTryOut } from "../../src/adapters/github/takeover/try-out.ts";
 import { defaultLabels } from "../../src/adapters/github/webhook/payload.ts";
 import { openDays } from "../../src/adapters/sqlite/days.ts";
 import { openDisk, type Disk } from "../../src/adapters/sqlite/disk.ts";
@@ -106,8 +106,8 @@ function startApp(
     sweepMs,
     fetch: (...all: Parameters<typeof fetch>) => time.send(() => fetch(...all)),
   };
-  const home = { store, journal, days, engine, tryOut: tryOutIn(ports.sandbox), ...terms };
-  const edge: GithubEdge = githubEdge(settings, runs, inbox, clock, log, home, welcomes);
+  const home = { store, journal, days, engine, tryOut: makeTryOut(ports.sandbox), ...terms };
+  const edge: GithubEdge = openGithubEdge(settings, runs, inbox, clock, log, home, welcomes);
   engine.resume();
   edge.start();
   return {

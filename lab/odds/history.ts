@@ -5,18 +5,21 @@ import { git, type Checkout } from "../../src/cli/checkout/checkout.ts";
 import { sha } from "../../src/core/kernel.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 import { dayOf } from "../../src/engine/stores.ts";
-import { mine } from "../../src/features/risk/engine.ts";
-import { learn, unavailable, type Risk } from "../../src/features/risk/model.ts";
+import { mineHistory } from "../../src/features/risk/engine.ts";
+import { riskFromHistory, unavailableRisk, type Risk } from "../../src/features/risk/model.ts";
 
 export async function riskIn({ path, head }: Pick<Checkout, "path" | "head">): Promise<Risk> {
   const dir = git(path, "rev-parse", "--absolute-git-dir");
-  if (!dir.ok) return unavailable;
+  if (!dir.ok) return unavailableRisk;
   const past = gitPast(dir.value.replace(/\n$/, ""));
   const stop = new AbortController().signal;
   try {
-    return learn(await mine(past, sha(head), { clock: machineClock, stop }), dayOf);
+    return riskFromHistory(
+      await mineHistory(past, sha(head), { clock: machineClock, stop }),
+      dayOf,
+    );
   } catch (error) {
-    if (error instanceof OutsideError) return unavailable;
+    if (error instanceof OutsideError) return unavailableRisk;
     throw error;
   }
 }

@@ -1,17 +1,17 @@
 // `odds --repo`: what is known of the odds in one repository.
 import { journalRef } from "../../src/adapters/github/action/journal-ref.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
-import { outcomesIn, type Found } from "../../src/cli/outcomes.ts";
-import { textOf, type Values } from "../../src/cli/verb.ts";
-import { needGit } from "../../src/cli/versions.ts";
+import { outcomesIn, type CheckoutOutcomes } from "../../src/cli/outcomes.ts";
+import { textOf, type OptionValues } from "../../src/cli/verb.ts";
+import { requireGit } from "../../src/cli/versions.ts";
 import { visible } from "../../src/core/report/markdown.ts";
 import { outcomesText } from "../../src/features/outcomes/report.ts";
 import { historySection } from "../../src/features/risk/report.ts";
 import { riskIn } from "./history.ts";
 
 /** @returns the exit code, 0 also where there are no runs. Throws Refusal. */
-export async function repoOdds(repo: string, values: Values): Promise<number> {
-  needGit();
+export async function repoOdds(repo: string, values: OptionValues): Promise<number> {
+  requireGit();
   const checkout = openCheckout(repo);
   const journal = textOf(values, "journal");
   const found = await outcomesIn(checkout, journal);
@@ -26,7 +26,7 @@ export async function repoOdds(repo: string, values: Values): Promise<number> {
   return 0;
 }
 
-function outcomesSection({ sources, outcomes }: Found, journal: string | null): string {
+function outcomesSection({ sources, outcomes }: CheckoutOutcomes, journal: string | null): string {
   if (sources.length > 0) {
     return `Quorum's outcomes, from ${sources.join(" and ")}\n\n${outcomesText(outcomes)}`;
   }

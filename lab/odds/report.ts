@@ -1,5 +1,5 @@
 // The report of `quorum odds`: the margins that a whole run needs, what they give and cost.
-import { alike, mixtureOdds, type Mixture } from "../../src/core/election/odds.ts";
+import { mixtureOdds, uniformMixture, type Mixture } from "../../src/core/election/odds.ts";
 import type { Margins } from "../../src/core/election/stop-rule.ts";
 import { no, ok, type Result } from "../../src/core/kernel.ts";
 import {
@@ -68,9 +68,9 @@ export function oddsReport(input: OddsInput): Result<OddsReport, string> {
   if (mistake !== null) return no(mistake);
   if (least.value.kind === "no margin helps") return ok({ input, kMin: null, ...least.value });
   const { k, exact } = least.value;
-  const paper = runOdds(alike(p), { unanimous: k, lead: k }, input);
-  const chosen = marginsFor(alike(p), input, usualSearch) ?? paper.margins;
-  const best = runOdds(alike(p), chosen, input);
+  const paper = runOdds(uniformMixture(p), { unanimous: k, lead: k }, input);
+  const chosen = marginsFor(uniformMixture(p), input, usualSearch) ?? paper.margins;
+  const best = runOdds(uniformMixture(p), chosen, input);
   return ok({
     kind: "margins",
     input,

@@ -1,5 +1,5 @@
 // `odds`: how many votes a run needs, and what they cost, from the closed forms of core/vote.
-import { Misuse, numberOf, textOf, type Values, type Verb } from "../../src/cli/verb.ts";
+import { Misuse, numberOf, textOf, type OptionValues, type Verb } from "../../src/cli/verb.ts";
 import { oddsReport } from "./report.ts";
 import { oddsText } from "./text.ts";
 
@@ -69,14 +69,14 @@ export const verb: Verb = {
   },
 };
 
-async function ofRepository(repo: string, values: Values): Promise<number> {
+async function ofRepository(repo: string, values: OptionValues): Promise<number> {
   const other = Object.keys(values).find((name) => !["repo", "journal", "json"].includes(name));
   if (other) throw new Misuse(`--${other} does not go with --repo, which measures the odds.`);
   const { repoOdds } = await import("./repo.ts");
   return await repoOdds(repo, values);
 }
 
-const hardOf = (values: Values) => ({
+const hardOf = (values: OptionValues) => ({
   share: numberOf(values, "hard-share", { min: 0, max: 1 }, 0),
   p: numberOf(values, "hard-p", { min: 0, max: 1 }, hardP),
 });

@@ -5,7 +5,7 @@ import { evolve } from "../../src/core/run/evolve.ts";
 import { runId, type RepositoryRef } from "../../src/core/run/names.ts";
 import { takeSnapshot, type RunSnapshot } from "../../src/core/run/snapshot.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { chained, chainStart, type StoredRun } from "../../src/engine/journal/chain.ts";
+import { chainStart, recordHash, type StoredRun } from "../../src/engine/journal/chain.ts";
 import { addUser } from "../forge/accounts.ts";
 import type { Forge } from "../forge/forge.ts";
 import type { Repository } from "../forge/store.ts";
@@ -84,7 +84,7 @@ export function* copyJournals(template: Template, copies: readonly Copy[]): Gene
     let hash = chainStart;
     const records = [JSON.stringify([first]), ...original.bodies].map((text, i) => {
       const body = text.replaceAll(old, run);
-      return { version: i + 1, body, hash: (hash = chained(hash, run, i + 1, body)) };
+      return { version: i + 1, body, hash: (hash = recordHash(hash, run, i + 1, body)) };
     });
     const chain = { version: records.length, hash, late: "", forgottenAt: null };
     const stored = { run, version: records.length, ended: false, chain, records };

@@ -9,7 +9,7 @@ import { Refusal } from "../../src/cli/verb.ts";
 import { packageFile } from "../../src/core/package-files.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
-import { allDue } from "../../src/core/run/next.ts";
+import { allDueActions } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { githubPace } from "../../src/service/runs.ts";
 import { readFolder } from "../demo/folder.ts";
@@ -69,7 +69,7 @@ function filesOf(bytes: number): Record<string, string> {
 
 function cutsOf(events: readonly Event[]) {
   const asks = (run: Run): boolean => {
-    const kinds = allDue(run).map(({ action }) => action.kind);
+    const kinds = allDueActions(run).map(({ action }) => action.kind);
     return kinds.includes("sample") && kinds.every((kind) => ["sample", "publish"].includes(kind));
   };
   return {

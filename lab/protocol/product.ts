@@ -1,15 +1,15 @@
 // The real fold, gate and actions on a simulated GitHub, moved one step of the model at a time.
 import { assert, type Sha } from "../../src/core/kernel.ts";
-import type { Action, Due } from "../../src/core/run/action.ts";
+import type { Action, DueAction } from "../../src/core/run/action.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
-import { allDue } from "../../src/core/run/next.ts";
-import type { News } from "../../src/core/run/snapshot.ts";
+import { allDueActions } from "../../src/core/run/next.ts";
+import type { GitHubNews } from "../../src/core/run/snapshot.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Entry, Path } from "../../src/core/tree.ts";
 import { openPerformer } from "../../src/engine/actions/perform.ts";
 import { openConversations } from "../../src/engine/loop/conversations.ts";
-import { load, type LoadedRun } from "../../src/engine/loop/loaded-run.ts";
+import { newLoadedRun, type LoadedRun } from "../../src/engine/loop/loaded-run.ts";
 import { openWakes } from "../../src/engine/loop/wakes.ts";
 import type { Ports } from "../../src/engine/ports.ts";
 import { branchOf } from "../../src/features/child-runs/run/parent.ts";
@@ -89,7 +89,7 @@ const commandKinds = { approve: "approved", stop: "stopped", retry: "retried" } 
 function happen(product: Product, { name, unit, detail }: Step): void {
   const { github, loaded, now, commands } = product;
   const branch = branchOf(loaded.run, unit);
-  const wake = (news: News): void => void openWakes()(loaded, news, now);
+  const wake = (news: GitHubNews): void => void openWakes()(loaded, news, now);
   switch (name) {
     case "approve":
     case "stop":
@@ -129,7 +129,9 @@ const isOf = (unit: number, action: Action): boolean => !("unit" in action) || a
 
 function begin(product: Product, { action: name, unit }: Step): string | null {
   const { run, pollAt } = product.loaded;
-  const found = allDue(run).find(({ action }) => nameOf(action) === name && isOf(unit, action));
+  const found = allDueActions(run).find(
+    ({ action }) => nameOf(action) === name && isOf(unit, action),
+  );
   const at = found ? Math.min(found.due, pollAt.get(found.key) ?? Infinity) : Infinity;
   if (!found || at === Infinity) return notDue(run, name);
   pollAt.delete(found.key);
@@ -139,17 +141,17 @@ function begin(product: Product, { action: name, unit }: Step): string | null {
 }
 
 function notDue(run: Run, name: string): string {
-  const names = new Set(allDue(run).map(({ action }) => nameOf(action)));
+  const names = new Set(allDueActions(run).map(({ action }) => nameOf(action)));
   const others = [...names].filter((one) => one !== "publish").join(", ");
   return `${name} is not due${others === "" ? "" : `; ${others} is`}`;
 }
 
-const isCode = ({ action }: Due): boolean =>
+const isCode = ({ action }: DueAction): boolean =>
   action.kind === "sample" && action.task.role === "code";
 
 async function vote(product: Product, { unit, detail }: Step): Promise<string | null> {
   const { run } = product.loaded;
-  const seat = allDue(run).find((one) => isCode(one) && isOf(unit, one.action));
+  const seat = allDueActions(run).find((one) => isCode(one) && isOf(unit, one.action));
   if (!seat) return notDue(run, "a vote");
   fold(product, await perform(product, seat.action, detail));
   await examine(product);
@@ -159,7 +161,7 @@ async function vote(product: Product, { unit, detail }: Step): Promise<string | 
 /** Does what an election needs besides code, which is no step of the model. */
 async function examine(product: Product): Promise<void> {
   for (;;) {
-    const next = allDue(product.loaded.run).find(
+    const next = allDueActions(product.loaded.run).find(
       (one) => ["sample", "observe"].includes(one.action.kind) && !isCode(one),
     );
     if (!next) return;
@@ -202,7 +204,7 @@ const silent = { debug() {}, info() {}, warn() {}, error() {} };
 
 /** The model has no conversations, so none outlasts a crash. */
 const loadAnew = (run: Run): LoadedRun =>
-  load(run, 0, openConversations(memoryJournal().conversations, run.started.run, silent));
+  newLoadedRun(run, 0, openConversations(memoryJournal().conversations, run.started.run, silent));
 
 const fileSaying = (name: string): [Path, Entry] => [
   pathOf(name),

@@ -1,7 +1,7 @@
 // The run that trails are replayed on: the model's settings, two units, and agents that do as told.
 import type { Unit } from "../../src/core/brief/brief.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
-import { today, type Answer } from "../../src/core/election/election.ts";
+import { todayKey, type Answer } from "../../src/core/election/election.ts";
 import { assert, type Sha } from "../../src/core/kernel.ts";
 import type { ActionOf } from "../../src/core/run/action.ts";
 import { runId } from "../../src/core/run/names.ts";
@@ -100,7 +100,7 @@ export const agentsSaying = (ballot: string): Agents => ({
   models: ["trail"],
   sample: async (action) => answerTo(action, ballot),
   async observe({ observing }) {
-    const of = observing.version?.key ?? today;
+    const of = observing.version?.key ?? todayKey;
     return { of, cells: [{ script: 0, input: "f()", result: of }], suites: [] };
   },
   flag: () => [],

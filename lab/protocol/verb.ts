@@ -1,5 +1,12 @@
 // `protocol`: checks the model of a run with SPIN, and replays its trails through the real code.
-import { Misuse, numberOf, Refusal, textOf, type Values, type Verb } from "../../src/cli/verb.ts";
+import {
+  Misuse,
+  numberOf,
+  Refusal,
+  textOf,
+  type OptionValues,
+  type Verb,
+} from "../../src/cli/verb.ts";
 import { checkProperty, checkProtection, checkTrails, type Row } from "./check.ts";
 import { protections, type Protection } from "./protections.ts";
 import { missingPrograms, openSpin, type Spin } from "./spin.ts";
@@ -25,7 +32,7 @@ export const verb: Verb = {
   run,
 };
 
-async function run(values: Values): Promise<number> {
+async function run(values: OptionValues): Promise<number> {
   const only = protectionOf(values);
   const seeds = numberOf(values, "seeds", { min: 20, max: 100_000, whole: true }, 20);
   const missing = missingPrograms();
@@ -66,7 +73,7 @@ function* randomRuns(spin: Spin, seeds: number): Generator<Trail> {
 const line = (mark: string, name: string, model: string, real: string): string =>
   `${mark.padEnd(4)} ${name.padEnd(35)} ${model.padEnd(28)} ${real}`.trimEnd();
 
-function protectionOf(values: Values): Protection | null {
+function protectionOf(values: OptionValues): Protection | null {
   const name = textOf(values, "without");
   if (name === null) return null;
   const found = protections.find((one) => one.name === name);

@@ -2,7 +2,7 @@
 import type { Sha } from "../../src/core/kernel.ts";
 import { keyOf, type Action } from "../../src/core/run/action.ts";
 import type { Event } from "../../src/core/run/event.ts";
-import { dueIn, type Place } from "../../src/core/run/next.ts";
+import { dueActionsIn, type RunPlace } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { UnitState } from "../../src/core/run/unit/state.ts";
 import { verdictOf } from "../../src/core/run/unit/verdict.ts";
@@ -65,8 +65,8 @@ const numberIn = (line: readonly Sha[], head: Sha | null | undefined): number =>
   head ? line.indexOf(head) + 1 : 0;
 
 /** The status comment is not in the model. */
-function dueAt(run: Run, place: Place): string {
-  const names = dueIn(run, place).flatMap(({ action, due }) =>
+function dueAt(run: Run, place: RunPlace): string {
+  const names = dueActionsIn(run, place).flatMap(({ action, due }) =>
     action.kind === "publish" || due === Infinity ? [] : nameOf(action),
   );
   return [...new Set(names)].join("+") || "0";

@@ -4,7 +4,7 @@ import { memoizeByText } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { selectPaths, type Tree } from "../../src/core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
-import { mark } from "../../src/languages/scripts.ts";
+import { rowMark } from "../../src/languages/scripts.ts";
 
 export interface Shape {
   readonly units: number;
@@ -110,7 +110,7 @@ export function outcomeOf({ tree, command }: SandboxJob): SandboxOutcome {
   if (command.includes(".quorum-run")) {
     const script = textOf(tree, ".quorum-script") ?? "";
     const result = addedBy(tree, script) ?? "throws Error: Cannot find module";
-    const output = `${mark}input "add(0)"\n${mark}result "${result}"\n${mark}end ""\n`;
+    const output = `${rowMark}input "add(0)"\n${rowMark}result "${result}"\n${rowMark}end ""\n`;
     return { kind: "finished", code: 0, output, ms: 1 };
   }
   const results: (readonly [string, boolean])[] = [];

@@ -2,7 +2,7 @@
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { terminalLog } from "../../src/cli/terminal.ts";
 import { numberOf, type Verb } from "../../src/cli/verb.ts";
-import { status } from "../../src/core/report/status-comment.ts";
+import { statusReply } from "../../src/core/report/status-comment.ts";
 import { audit } from "./audit.ts";
 import { buildProgram } from "./run.ts";
 
@@ -29,7 +29,7 @@ export const verb: Verb = {
     };
     console.log(JSON.stringify({ units, runs, ...faults, ...counts, ...times }, null, 2));
     if (run.phase.kind === "done" && Object.values(faults).every((n) => n === 0)) return 0;
-    console.error(status(run));
+    console.error(statusReply(run));
     return 1;
   },
 };

@@ -7,7 +7,7 @@ import type { Edit } from "../../src/core/patch/edit.ts";
 import { keyOf, type ActionOf } from "../../src/core/run/action.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { parsePath, textAt, type Tree } from "../../src/core/tree.ts";
-import type { Agents, Call, Workplace } from "../../src/engine/agents/agents.ts";
+import type { Agents, CallModel, Workplace } from "../../src/engine/agents/agents.ts";
 import { isRight, markOn, observation } from "./behaviour.ts";
 import { approvalOf, briefFor, newBriefFor } from "./briefs.ts";
 import type { Problem, Trouble } from "./plans.ts";
@@ -55,7 +55,7 @@ function callsOf(action: Sampling, hasLongSamples: boolean): number {
 }
 
 /** Saves the replies so far after each one, and continues from those that were saved. */
-async function converse(action: Sampling, place: Workplace, call: Call, calls: number) {
+async function converse(action: Sampling, place: Workplace, call: CallModel, calls: number) {
   const [{ task }, { run, tree, saved }] = [action, place];
   const part = run.started.parent?.title ?? null;
   const about = { task, unit: unitOf(run, action.unit), part, tree };

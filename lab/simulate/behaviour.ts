@@ -1,11 +1,11 @@
 // What simulated code does, and what ballots say of it. A version is one word, which is its key.
 import {
-  today,
+  todayKey,
   type Cell,
   type Finding,
   type Mark,
   type Observation,
-  type Observing,
+  type ObservationTask,
 } from "../../src/core/election/election.ts";
 import { isBranchVersion } from "../../src/features/whole-program/model/round.ts";
 
@@ -14,11 +14,11 @@ export const isRight = (text: unknown): boolean => text === "right" || text === 
 
 /** The results of all scripts and tests on one version. */
 export function observation(
-  { version, scripts, suites }: Observing,
+  { version, scripts, suites }: ObservationTask,
   unsteady: boolean,
 ): Observation {
-  const of = version?.key ?? today;
-  const said = [today, "wrong", "misread", "otherwise"].includes(of) ? of : "right";
+  const of = version?.key ?? todayKey;
+  const said = [todayKey, "wrong", "misread", "otherwise"].includes(of) ? of : "right";
   const cells = scripts.flatMap((_, i): Cell[] => [
     { script: i + 1, input: "say()", result: said },
     { script: i + 1, input: "say(null)", result: of === "regression" ? "throws" : "nothing" },

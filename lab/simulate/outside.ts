@@ -8,7 +8,7 @@ import { parsePath, withChanges } from "../../src/core/tree.ts";
 import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
 import { branchOf } from "../../src/features/child-runs/run/parent.ts";
-import { hasManual } from "../../src/features/manual-commits/run.ts";
+import { hasManualCommits } from "../../src/features/manual-commits/run.ts";
 import { passesCi } from "./craft.ts";
 import { standsAt, type Hub } from "./hub.ts";
 import { letsPass, type Bars } from "./measures.ts";
@@ -223,7 +223,7 @@ function pushByPerson(scene: Scene, branch: string, life: Life): void {
 function fixManual(run: Run, life: Life, scene: Scene): void {
   run.units.forEach((state, i) => {
     const red = state.phase.kind === "blocked" && state.phase.cause.startsWith("CI was red");
-    if (red && hasManual(state)) pushByPerson(scene, branchOf(run, i), life);
+    if (red && hasManualCommits(state)) pushByPerson(scene, branchOf(run, i), life);
   });
   if (run.phase.kind === "blocked" && run.problem) pushByPerson(scene, run.branch.name, life);
 }

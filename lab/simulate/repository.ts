@@ -6,7 +6,7 @@ import { isOwnBranch } from "../../src/core/run/names.ts";
 import { withChanges } from "../../src/core/tree.ts";
 import {
   OutsideError,
-  unruled,
+  withoutBranchRules,
   type CommitDraft,
   type Comparison,
   type IssueDraft,
@@ -181,7 +181,7 @@ export function simulatedRepository(world: World): Repository {
   }
 
   return {
-    ...unruled,
+    ...withoutBranchRules,
     head: (branch) => call(false, () => hub.branch(branch, world.now())),
     tree: (at) =>
       call(false, () => {

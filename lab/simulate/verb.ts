@@ -1,7 +1,14 @@
 // `simulate`: whole runs in faulty worlds, from seeds; violations are read from GitHub's own state.
 import { asInvoked, terminalLog } from "../../src/cli/terminal.ts";
-import { Misuse, numberOf, Refusal, textOf, type Values, type Verb } from "../../src/cli/verb.ts";
-import { nearest } from "../../src/core/text/nearest.ts";
+import {
+  Misuse,
+  numberOf,
+  Refusal,
+  textOf,
+  type OptionValues,
+  type Verb,
+} from "../../src/cli/verb.ts";
+import { nearestWord } from "../../src/core/text/nearest.ts";
 import type { Log } from "../../src/engine/log.ts";
 import { actionCampaign } from "./action/campaign.ts";
 import { actionBugs } from "./action/scene.ts";
@@ -53,7 +60,7 @@ const ofAction = {
   many: actionCampaign,
 };
 
-async function simulate<Bug extends string>(kind: Simulation<Bug>, values: Values) {
+async function simulate<Bug extends string>(kind: Simulation<Bug>, values: OptionValues) {
   const whole = { min: 1, max: 1e9, whole: true };
   const bug = bugOf(values, kind.bugs);
   const say = (what: unknown): void =>
@@ -81,12 +88,12 @@ async function simulate<Bug extends string>(kind: Simulation<Bug>, values: Value
   return 1;
 }
 
-function bugOf<Bug extends string>(values: Values, all: readonly Bug[]): Bug | null {
+function bugOf<Bug extends string>(values: OptionValues, all: readonly Bug[]): Bug | null {
   const name = textOf(values, "bug");
   if (name === null) return null;
   const found = all.find((bug) => bug === name);
   if (found) return found;
-  const near = nearest(name, all);
+  const near = nearestWord(name, all);
   const guess = near ? ` Did you mean "${near}"?` : "";
   const known = all.join(", ");
   throw new Refusal(`There is no bug "${name}" to inject.${guess} It is one of: ${known}.`);

@@ -4,9 +4,16 @@ import { once } from "node:events";
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseSettings } from "../../src/adapters/models/settings.ts";
+import { parseModelSettings } from "../../src/adapters/models/settings.ts";
 import { environment } from "../../src/cli/secrets.ts";
-import { Misuse, numberOf, Refusal, textOf, type Values, type Verb } from "../../src/cli/verb.ts";
+import {
+  Misuse,
+  numberOf,
+  Refusal,
+  textOf,
+  type OptionValues,
+  type Verb,
+} from "../../src/cli/verb.ts";
 import { packageFile } from "../../src/core/package-files.ts";
 import { many } from "../../src/core/report/numbers.ts";
 import { reuseIn } from "./prefixes.ts";
@@ -50,7 +57,7 @@ interface Answers {
 }
 
 function recorded(file: string): Answers {
-  const settings = parseSettings(environment());
+  const settings = parseModelSettings(environment());
   if (!settings.ok) throw new Refusal(settings.error.join("\n"));
   using(file, "created", () => writeFileSync(file, "", { flag: "wx", mode: 0o600 }));
   const { models } = settings.value;
@@ -89,7 +96,7 @@ function using<T>(file: string, how: string, job: () => T): T {
   }
 }
 
-async function timed(values: Values, answers: Answers, folder: string): Promise<number> {
+async function timed(values: OptionValues, answers: Answers, folder: string): Promise<number> {
   const server = await serve(answers.source);
   try {
     const given = ["repo", "issue", "test"].flatMap((name) => {

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { machineClock } from "../../src/adapters/clock.ts";
 import { defaultPacing } from "../../src/adapters/github/api/rate-limit.ts";
-import { githubEdge } from "../../src/adapters/github/edge.ts";
+import { openGithubEdge } from "../../src/adapters/github/edge.ts";
 import { webhookPath } from "../../src/adapters/github/ingress.ts";
 import type { GithubSettings } from "../../src/adapters/github/settings.ts";
 import { defaultLabels } from "../../src/adapters/github/webhook/payload.ts";
@@ -156,7 +156,7 @@ async function loaded(o: AckOptions, folder: string) {
   const api = await openServer((_, response) => void response.writeHead(404).end(), "127.0.0.1", 0);
   const settings = settingsWith(randomBytes(16).toString("hex"), api.url);
   const woken = { ...runs, wake: () => engine.wake() };
-  const edge = githubEdge(settings, woken, inbox, machineClock, log);
+  const edge = openGithubEdge(settings, woken, inbox, machineClock, log);
   const endpoint = { host: "127.0.0.1", port: 0, secrets: settings.secrets, folder };
   const server = await openEndpoint(endpoint, log, { inbox, arrived: edge.arrived });
   const starting = Array.from({ length: o.votes > 0 ? runsAtOnce : 0 }, () => engine.start(next()));

@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { Agent, request } from "node:http";
 import { z } from "zod";
-import { sign } from "../../src/adapters/github/ingress.ts";
+import { signWebhook } from "../../src/adapters/github/ingress.ts";
 import { random } from "../simulate/random.ts";
 
 const orderShape = z.object({
@@ -80,7 +80,7 @@ function post(
     "content-length": body.length,
     "x-github-event": event,
     "x-github-delivery": delivery,
-    "x-hub-signature-256": sign(body, order.secret),
+    "x-hub-signature-256": signWebhook(body, order.secret),
   };
   const options = { method: "POST", agent, headers, timeout: answerMsMax };
   return new Promise((resolve) => {

@@ -1,14 +1,14 @@
 // A process that only receives deliveries. It prints its address, then a line for each new one.
 import { fdatasyncSync, openSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import type { Handler } from "../../src/adapters/github/ingress.ts";
+import type { HttpHandler } from "../../src/adapters/github/ingress.ts";
 import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
 import { openEndpoint } from "../../src/service/endpoint.ts";
 import { openServer } from "../../src/service/http-server.ts";
 import { openLog } from "../../src/service/log.ts";
 
 /** The least that a durable answer takes: no signature, no parsing, no database, no log. */
-function appending(path: string): Handler {
+function appending(path: string): HttpHandler {
   const file = openSync(path, "a");
   let waiting: (() => void)[] = [];
   const sync = (): void => {

@@ -2,10 +2,10 @@
 // problem, and at its end the annotations and the summary.
 import { randomUUID } from "node:crypto";
 import { appendFileSync } from "node:fs";
-import type { Ending } from "../adapters/github/action/job.ts";
+import type { JobEnding } from "../adapters/github/action/job.ts";
 import { statusLine } from "../core/report/headline.ts";
 import { flat } from "../core/report/markdown.ts";
-import { oneLine } from "../core/report/terminal/live.ts";
+import { eventLine } from "../core/report/terminal/live.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Log, Watcher } from "../engine/log.ts";
 import { redact } from "../engine/secrets.ts";
@@ -28,7 +28,7 @@ export function openJobLog(level: string): JobLog {
     log: isDetailed ? openLog(level, null) : plainLog,
     watch(event, run) {
       runs.set(run.started.run, run);
-      const words = oneLine(event, run);
+      const words = eventLine(event, run);
       const line = `#${run.started.issue.number} ${words}`;
       if (words !== null && !said.has(line)) console.log(redact(line));
       said.add(line);
@@ -56,7 +56,7 @@ const plainLog: Log = {
   error: plainLogger("error: "),
 };
 
-export const endings: Readonly<Record<Exclude<Ending, "app">, string>> = {
+export const jobEndingTexts: Readonly<Record<Exclude<JobEnding, "app">, string>> = {
   idle: "Nothing more can be done now. The next label, command or end of CI starts a job.",
   continued: "The work of this job is saved, and it has started the next job to continue.",
   cancelled:
@@ -66,7 +66,7 @@ export const endings: Readonly<Record<Exclude<Ending, "app">, string>> = {
   replaced: "Another job or the GitHub App has taken over the journal, and continues the work.",
 };
 
-export interface Output {
+export interface JobOutput {
   /** Ends the log with a notice, or with an error for each line. @returns the exit code. */
   end(kind: "notice" | "error", lines: readonly string[]): number;
 }
@@ -75,7 +75,7 @@ export interface Output {
  * The log quotes people and models, so the runner takes no workflow command from it until `end`.
  * Source: GitHub docs, "Workflow commands for GitHub Actions".
  */
-export function openOutput(env: Environment): Output {
+export function openOutput(env: Environment): JobOutput {
   const resume = randomUUID();
   console.log(`::stop-commands::${resume}`);
   return {

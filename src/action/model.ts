@@ -3,14 +3,14 @@ import { openBook } from "../adapters/book/model.ts";
 import { readBook } from "../adapters/book/parse.ts";
 import { machineClock } from "../adapters/clock.ts";
 import { openModel } from "../adapters/models/model.ts";
-import { dayLimits, parseSettings } from "../adapters/models/settings.ts";
+import { dayLimits, parseModelSettings } from "../adapters/models/settings.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import { DayLedger } from "../engine/budget/ledger.ts";
 import type { Log } from "../engine/log.ts";
 import type { Model } from "../engine/ports.ts";
 import type { DayStore } from "../engine/stores.ts";
-import { asInput, inputNames, type ActionSettings } from "./settings.ts";
+import { inputNames, inWorkflowWords, type ActionSettings } from "./settings.ts";
 
 export interface JobModel {
   readonly names: readonly string[];
@@ -22,13 +22,13 @@ export interface JobModel {
 }
 
 /** Makes no model call. @returns the model, or one sentence for each mistake. */
-export async function readModel(
+export async function readJobModel(
   { book, env }: ActionSettings,
   log: Log,
 ): Promise<Result<JobModel, readonly string[]>> {
   if (book !== null) return await readBookModel(book, env["QUORUM_SEED"] || "1");
-  const settings = parseSettings(env);
-  if (!settings.ok) return no(settings.error.map(asInput));
+  const settings = parseModelSettings(env);
+  if (!settings.ok) return no(settings.error.map(inWorkflowWords));
   for (const note of settings.value.notes) log.warn({}, note);
   const calledAs = { ...inputNames(env), ...settings.value.calledAs };
   return ok({

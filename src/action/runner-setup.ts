@@ -188,7 +188,7 @@ function otherImageRefusal(refusal: SandboxRefusal): SandboxRefusal {
   };
 }
 
-export const belowUsr = (folder: string): SandboxRefusal => ({
+export const belowUsrRefusal = (folder: string): SandboxRefusal => ({
   because: `The runner's folder ${folder} is below /usr, which tested code can read.`,
   remedy: "Move the runner, its work folder and its user's home elsewhere, such as below /home.",
 });

@@ -2,16 +2,16 @@
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { setUpByWorkflow } from "../adapters/sandbox/host/kits.ts";
+import { findWorkflowProgram } from "../adapters/sandbox/host/kits.ts";
 import { readInstallSettings } from "../adapters/sandbox/install/registries.ts";
-import { resolved, systemFolders, type SandboxRefusal } from "../adapters/sandbox/refusal.ts";
+import { realPathOf, systemFolders, type SandboxRefusal } from "../adapters/sandbox/refusal.ts";
 import { openSandbox, type OpenSandbox, type SandboxOptions } from "../adapters/sandbox/sandbox.ts";
 import { openCheckout, type Checkout } from "../cli/checkout/checkout.ts";
 import { provisionsOf } from "../cli/checkout/provisions.ts";
 import { Refusal } from "../cli/verb.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Log } from "../engine/log.ts";
-import { belowUsr, openWithSetup, type RunnerMachine } from "./runner-setup.ts";
+import { belowUsrRefusal, openWithSetup, type RunnerMachine } from "./runner-setup.ts";
 
 const thisMachine: RunnerMachine = { root: "/", folders: systemFolders, limitSeconds: 120 };
 
@@ -26,7 +26,7 @@ export async function openRunnerSandbox(
   machine = thisMachine,
 ): Promise<Result<OpenSandbox, SandboxRefusal>> {
   const exposed = runnerFolders(env).find((folder) => folder.startsWith("/usr/"));
-  if (exposed !== undefined) return no(belowUsr(exposed));
+  if (exposed !== undefined) return no(belowUsrRefusal(exposed));
   const install = readInstallSettings(env, null);
   if (!install.ok) {
     return no({ because: `${install.error.join(". ")}.`, remedy: "See docs/dependencies.md." });
@@ -55,7 +55,7 @@ export function workspaceCheckout(env: NodeJS.ProcessEnv): Result<Checkout, stri
 
 function installedByWorkflow(env: NodeJS.ProcessEnv, log: Log): SandboxOptions {
   const checkout = workspaceCheckout(env);
-  const python = setUpByWorkflow("python3", env);
+  const python = findWorkflowProgram("python3", env);
   const found = checkout.ok ? unlessRefused(() => provisionsOf(checkout.value, python)) : checkout;
   const installs = (because: string) =>
     log.info({ because }, "Quorum installs the dependencies itself");
@@ -94,7 +94,7 @@ export const installationOf = (node: string): string | null =>
 /** Real paths. */
 const runnerFolders = (env: NodeJS.ProcessEnv): readonly string[] =>
   [installationOf(process.execPath), env["GITHUB_WORKSPACE"], env["RUNNER_TEMP"], env["HOME"]]
-    .map((folder) => (folder ? resolved(folder) : null))
+    .map((folder) => (folder ? realPathOf(folder) : null))
     .filter((folder) => folder !== null);
 
 /** For the toolchains that are asked for their version, outside the sandbox. */

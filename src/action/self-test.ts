@@ -14,7 +14,7 @@ import { assert, no, ok, type Result } from "../core/kernel.ts";
 import { packageFile, packageText } from "../core/package-files.ts";
 import { fillTemplate } from "../core/text/templates.ts";
 import { parsePath, type Tree } from "../core/tree.ts";
-import type { Project, Sandbox } from "../core/verify/sandbox-port.ts";
+import type { Sandbox, SandboxProject } from "../core/verify/sandbox-port.ts";
 import type { Log } from "../engine/log.ts";
 import { redact } from "../engine/secrets.ts";
 import { withoutInstall } from "../engine/verification/sandbox.ts";
@@ -125,7 +125,7 @@ const homeFiles = [".npmrc", ".gitconfig", ".netrc", ".ssh", ".docker", ".config
  */
 async function checkHidden(
   sandbox: Sandbox,
-  project: Project,
+  project: SandboxProject,
   env: NodeJS.ProcessEnv,
   planted: readonly string[],
 ): Promise<Result<readonly string[], string>> {

@@ -2,8 +2,8 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { JobSettings } from "../adapters/github/action/connect.ts";
-import { faster, jobTimes, type JobTimes } from "../adapters/github/action/retry.ts";
-import { readCommonSettings, wrongKey } from "../adapters/github/settings.ts";
+import { jobTimes, speedUpTimes, type JobTimes } from "../adapters/github/action/retry.ts";
+import { privateKeyProblem, readCommonSettings } from "../adapters/github/settings.ts";
 import { parseWorkflow } from "../adapters/github/trigger/workflows.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Pace } from "../core/run/started.ts";
@@ -28,15 +28,18 @@ export interface ActionSettings {
 const minutesMax = 1400;
 
 /** Empty for an input that was not given, or whose secret does not exist. */
-export const input = (env: Environment, name: string): string =>
+export const readActionInput = (env: Environment, name: string): string =>
   env[`INPUT_${name.toUpperCase()}`]?.trim() ?? "";
 
 /** @returns the settings, or one sentence for each mistake. Model settings are read later. */
-export function readAction(env: Environment): Result<ActionSettings, readonly string[]> {
+export function readActionSettings(env: Environment): Result<ActionSettings, readonly string[]> {
   const [owner, name] = env["GITHUB_REPOSITORY"]?.split("/") ?? [];
   const event = readEvent(env);
   if (!owner || !name || !event) return no([notInWorkflowText]);
-  const [token, minutes] = [input(env, "workflow-token"), input(env, "minutes") || "330"];
+  const [token, minutes] = [
+    readActionInput(env, "workflow-token"),
+    readActionInput(env, "minutes") || "330",
+  ];
   registerSecrets([token]);
   const [common, app] = [readCommonSettings(env), readApp(env)];
   const mistakes = [common, app].flatMap((read) => (read.ok ? [] : read.error));
@@ -57,16 +60,21 @@ export function readAction(env: Environment): Result<ActionSettings, readonly st
     spacingMs: pacing.spacingMs / speed,
     writesPerMinuteMax: pacing.writesPerMinuteMax * speed,
   };
-  const book = input(env, "book");
-  const variables = Object.entries(inputOfVariable).filter(([, from]) => input(env, from) !== "");
+  const book = readActionInput(env, "book");
+  const variables = Object.entries(inputOfVariable).filter(
+    ([, from]) => readActionInput(env, from) !== "",
+  );
   return ok({
     github: { ...common.value, pacing: paced, token, app: app.value, owner, name, event },
     job: `${env["GITHUB_RUN_ID"]}.${env["GITHUB_RUN_ATTEMPT"]}`,
     limitMs: (Number(minutes) * 60_000) / speed,
-    times: { ...faster(jobTimes, speed), stopMs: jobTimes.stopMs },
-    pace: faster(githubPace, speed),
+    times: { ...speedUpTimes(jobTimes, speed), stopMs: jobTimes.stopMs },
+    pace: speedUpTimes(githubPace, speed),
     book: book === "" ? null : resolve(env["GITHUB_WORKSPACE"] ?? "", book),
-    env: { ...env, ...Object.fromEntries(variables.map(([to, from]) => [to, input(env, from)])) },
+    env: {
+      ...env,
+      ...Object.fromEntries(variables.map(([to, from]) => [to, readActionInput(env, from)])),
+    },
   });
 }
 
@@ -80,12 +88,12 @@ const inputOfVariable = {
 export const inputNames = (env: Environment): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.entries(inputOfVariable)
-      .filter(([variable, name]) => input(env, name) !== "" || !env[variable]?.trim())
+      .filter(([variable, name]) => readActionInput(env, name) !== "" || !env[variable]?.trim())
       .map(([variable, name]) => [variable, `the input \`${name}\``]),
   );
 
 /** A sentence about a variable, in the words of the workflow file. */
-export function asInput(mistake: string): string {
+export function inWorkflowWords(mistake: string): string {
   if (mistake.startsWith("OPENAI_API_KEY is missing")) {
     return (
       "The input `model-key` is empty. Add the model's key as the secret that the workflow file " +
@@ -111,8 +119,8 @@ function readEvent(env: Environment): JobSettings["event"] | null {
 }
 
 function readApp(env: Environment): Result<JobSettings["app"], readonly string[]> {
-  const id = input(env, "app-id");
-  const privateKey = input(env, "private-key").replaceAll("\\n", "\n");
+  const id = readActionInput(env, "app-id");
+  const privateKey = readActionInput(env, "private-key").replaceAll("\\n", "\n");
   registerSecrets([privateKey]);
   if (id === "" && privateKey === "") return ok(null);
   if (id === "" || privateKey === "") {
@@ -121,7 +129,7 @@ function readApp(env: Environment): Result<JobSettings["app"], readonly string[]
     ]);
   }
   if (!/^\d{1,12}$/.test(id)) return no(["The input `app-id` must be the App ID, a number."]);
-  const wrong = wrongKey(privateKey);
+  const wrong = privateKeyProblem(privateKey);
   return wrong
     ? no([`The input \`private-key\` ${wrong}.`])
     : ok({ appId: Number(id), privateKey });
@@ -143,7 +151,7 @@ const defaultBranch = "${{ github.event.repository.default_branch }}";
  * Source: GitHub docs, "Events that trigger workflows".
  * @returns what to change; null if nothing, or if the file is not in the workspace.
  */
-export function unsafeCheckout(env: NodeJS.ProcessEnv): string | null {
+export function findUnsafeCheckout(env: NodeJS.ProcessEnv): string | null {
   const [path] = /\.github\/workflows\/[^/@]+(?=@)/u.exec(env["GITHUB_WORKFLOW_REF"] ?? "") ?? [];
   const workspace = env["GITHUB_WORKSPACE"];
   const workflow = path && workspace ? parseWorkflow(findText(workspace, path)) : null;

@@ -1,22 +1,23 @@
 // The machine's clock behind the Clock port. Only the program's entry points hand it out.
 import type { Clock } from "../engine/ports.ts";
-import type { Turns } from "../engine/tree/indexes.ts";
+import type { TimeSlices } from "../engine/tree/indexes.ts";
 
 const timerMsMax = 2 ** 31 - 1;
 
 /** Resolves after everything else that is waiting has run. */
-export const breathe = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+export const yieldToEventLoop = (): Promise<void> =>
+  new Promise((resolve) => setImmediate(resolve));
 
 /** Other work waits no longer than this, plus one piece of work. */
 const timeSliceMs = 20;
 
 /** Time slices by the clock: one is over once it has lasted `timeSliceMs`. */
-export function machineTurns(): Turns {
+export function machineTimeSlices(): TimeSlices {
   let since = performance.now();
   return {
     due: () => performance.now() - since > timeSliceMs,
     async pass() {
-      await breathe();
+      await yieldToEventLoop();
       since = performance.now();
     },
   };

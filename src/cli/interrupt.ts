@@ -14,7 +14,8 @@ const sameMs = 1000;
 const deadlineMs = 9000;
 
 /** Resolves when a command that is told to end now may wait no longer. Keeps no process alive. */
-export const deadline = (): Promise<void> => setTimeout(deadlineMs, undefined, { ref: false });
+export const shutdownDeadline = (): Promise<void> =>
+  setTimeout(deadlineMs, undefined, { ref: false });
 
 /** Ends a command after a signal. Its exit code is 128 plus the signal's number, as in shells. */
 export class Interrupted extends Refusal {
@@ -58,7 +59,7 @@ export function onSignals(
 }
 
 /** Runs work that a signal aborts. Rejects with Interrupted when it ends, or at the deadline. */
-export async function interruptible<T>(job: (interrupt: Interrupt) => Promise<T>): Promise<T> {
+export async function runInterruptibly<T>(job: (interrupt: Interrupt) => Promise<T>): Promise<T> {
   const controller = new AbortController();
   let next = "Nothing was started.";
   const stopListening = onSignals(["SIGINT", "SIGTERM", "SIGHUP"], (signal) =>
@@ -67,7 +68,7 @@ export async function interruptible<T>(job: (interrupt: Interrupt) => Promise<T>
   const { signal } = controller;
   const overdue = async (): Promise<never> => {
     await once(signal, "abort");
-    await deadline();
+    await shutdownDeadline();
     throw signal.reason;
   };
   try {

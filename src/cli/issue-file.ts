@@ -9,7 +9,7 @@ import {
 } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { machineClock } from "../adapters/clock.ts";
-import { personalSources } from "../adapters/github/linked-material.ts";
+import { makePersonalSources } from "../adapters/github/linked-material.ts";
 import { gitUrl } from "../adapters/github/repository/git-protocol.ts";
 import { isLocal } from "../adapters/http.ts";
 import { issueRefusal, specificationHint } from "../core/brief/issue.ts";
@@ -21,7 +21,7 @@ import { materialLimits } from "../features/linked-material/model/material.ts";
 import type { Environment } from "../service/settings.ts";
 import { git, type Checkout } from "./checkout/checkout.ts";
 import { githubSite, remoteOf } from "./init/remote.ts";
-import { Misuse, Refusal, textOf, type Values } from "./verb.ts";
+import { Misuse, Refusal, textOf, type OptionValues } from "./verb.ts";
 
 const issueBytesMax = 64 * 1024;
 
@@ -52,7 +52,7 @@ export function decodeIssue(bytes: Uint8Array): string | null {
 }
 
 /** The issue that `--issue` names. Throws Refusal. */
-export function issueOf(values: Values): ReturnType<typeof splitIssue> {
+export function issueOf(values: OptionValues): ReturnType<typeof splitIssue> {
   const file = textOf(values, "issue");
   if (file === null)
     throw new Misuse("Which issue? Give --issue FILE.md (its first line is the title).");
@@ -125,7 +125,7 @@ export function localSources({ issueFile, checkout, folder }: Places, env: Envir
       existsSync(join(copies, sha256)) ? readFileSync(join(copies, sha256)) : null,
   };
   const site = { origin, repository: remote?.repository ?? null };
-  return { ...personalSources(site, apiUrl, token, machineClock), local };
+  return { ...makePersonalSources(site, apiUrl, token, machineClock), local };
 }
 
 /** An address names a branch as it is on GitHub, and never uncommitted work such as `stash`. */

@@ -1,5 +1,5 @@
 // The engine of a local run, with the settings that the command line overrides.
-import { machineClock, machineTurns } from "../adapters/clock.ts";
+import { machineClock, machineTimeSlices } from "../adapters/clock.ts";
 import type { SqliteJournal } from "../adapters/sqlite/journal.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
 import type { BudgetAmount } from "../core/run/spend.ts";
@@ -141,7 +141,7 @@ type SyntaxReaders = Awaited<ReturnType<typeof openReading>>;
 
 /** @param ended aborted when the command is over, so that reading does not delay its exit. */
 async function openReading(ended?: AbortSignal) {
-  const [syntax, turns] = [await openSyntax(), machineTurns()];
+  const [syntax, turns] = [await openSyntax(), machineTimeSlices()];
   const pass = (): Promise<void> => turns.pass().then(() => ended?.throwIfAborted());
   return { syntax, turns, indexes: openIndexes(syntax, { ...turns, pass }) };
 }

@@ -20,9 +20,9 @@ import {
   changesFile,
   draftFile,
   workflowFile,
-  type Review,
+  type AwaitedReview,
 } from "../core/report/terminal/ending.ts";
-import { localLine, oneLine, setupCostText } from "../core/report/terminal/live.ts";
+import { eventLine, localEventLine, setupCostText } from "../core/report/terminal/live.ts";
 import type { Event } from "../core/run/event.ts";
 import { runId, type RunId } from "../core/run/names.ts";
 import { allQuestions } from "../core/run/question.ts";
@@ -35,11 +35,11 @@ import { materialLines } from "../features/linked-material/report.ts";
 import { workflowOf } from "../features/new-project/report.ts";
 import { coverageDocument, coverageFile } from "../features/specification/report.ts";
 import type { Checkout } from "./checkout/checkout.ts";
-import { localRef, scoped } from "./checkout/project.ts";
+import { chooseScope, localRef } from "./checkout/project.ts";
 import { openLocalEngine, type LocalSettings } from "./local-engine.ts";
-import { statusOf, type Progress, type Status } from "./progress.ts";
+import { statusOf, type Progress, type ProgressStatus } from "./progress.ts";
 import { openReviews } from "./questions.ts";
-import { awaitIdle, isIdle, openQuestion, resume, type Person } from "./resume.ts";
+import { awaitIdle, isIdle, openQuestion, resumeLocalRun, type Person } from "./resume.ts";
 import { Refusal } from "./verb.ts";
 
 export interface LocalWork extends LocalSettings, Person {
@@ -52,15 +52,15 @@ export interface LocalWork extends LocalSettings, Person {
 }
 
 /** Provides the repository of a local run. */
-export interface Host extends Pick<Ports, "repository"> {
+export interface LocalHost extends Pick<Ports, "repository"> {
   /** The words for an event, where they differ from those for a run on GitHub. */
-  readonly lineOf?: typeof oneLine;
+  readonly lineOf?: typeof eventLine;
   /** Creates the repository and starts the run. Throws Refusal if it cannot start. */
   start(runs: Runs, issue: LocalWork["issue"]): Promise<void>;
   /** Called instead of `start` when the journal already has a run. */
   reopen?(): Promise<void>;
   /** Stores an approving review. */
-  readonly approve?: (review: Review) => void;
+  readonly approve?: (review: AwaitedReview) => void;
   /** Stops delivering events to the run. */
   close?(): Promise<void>;
 }
@@ -69,7 +69,7 @@ interface LocalResult {
   readonly run: Run;
   /** The open question of the run or of one of its child runs. */
   readonly question: Question | null;
-  readonly reviews: readonly Review[];
+  readonly reviews: readonly AwaitedReview[];
   close(): Promise<void>;
 }
 
@@ -77,7 +77,7 @@ interface LocalResult {
 export const graceMs = 10_000;
 
 /** Throws Refusal, the reason of `stop`, or the error of a journal that cannot be written. */
-export async function workLocally(work: LocalWork, host: Host): Promise<LocalResult> {
+export async function workLocally(work: LocalWork, host: LocalHost): Promise<LocalResult> {
   const { folder, stop, issue } = work;
   mkdirSync(folder, { recursive: true });
   // The journal's lock also keeps other processes away from the repository.
@@ -116,7 +116,7 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
       );
     } else {
       await host.reopen?.();
-      const idle = await resume(app, known, folder, work);
+      const idle = await resumeLocalRun(app, known, folder, work);
       if (idle) ended.onIdle(idle);
     }
     const run = await withProgress(
@@ -127,7 +127,7 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
     const question = openQuestion(app, run)?.question ?? null;
     return { run, question, reviews: app.reviews.waiting(run), close };
   } catch (error) {
-    await within(graceMs, close());
+    await waitAtMost(graceMs, close());
     throw stop.aborted ? stop.reason : error;
   } finally {
     stop.removeEventListener("abort", interrupt);
@@ -136,10 +136,13 @@ export async function workLocally(work: LocalWork, host: Host): Promise<LocalRes
 
 const startingStatus = { activities: ["copying the repository and reading the issue"] };
 
-const withProgress = <T>({ progress }: LocalWork, status: () => Status, job: () => Promise<T>) =>
-  progress ? progress.during(status, job) : job();
+const withProgress = <T>(
+  { progress }: LocalWork,
+  status: () => ProgressStatus,
+  job: () => Promise<T>,
+) => (progress ? progress.during(status, job) : job());
 
-function makeEventPrinter(work: LocalWork, host: Host, onIdle: (run: Run) => void) {
+function makeEventPrinter(work: LocalWork, host: LocalHost, onIdle: (run: Run) => void) {
   const said = new Set<string>();
   return (event: Event, run: Run): void => {
     const isWhole = run.started.parent === undefined;
@@ -168,8 +171,8 @@ function makeEventPrinter(work: LocalWork, host: Host, onIdle: (run: Run) => voi
 }
 
 /** Parts work at the same time, so their lines start with their issue. */
-function lineOf(event: Event, run: Run, host: Host): string | null {
-  const line = (host.lineOf ?? oneLine)(event, run);
+function lineOf(event: Event, run: Run, host: LocalHost): string | null {
+  const line = (host.lineOf ?? eventLine)(event, run);
   return line !== null && run.started.parent ? `#${run.started.issue.number} ${line}` : line;
 }
 
@@ -182,7 +185,7 @@ function overviewLines({ kind }: Event, run: Run): readonly string[] {
 }
 
 /** Waits no longer than this; errors during shutdown are ignored. */
-export async function within(ms: number, job: Promise<unknown>): Promise<void> {
+export async function waitAtMost(ms: number, job: Promise<unknown>): Promise<void> {
   const late = Promise.withResolvers<void>();
   const timer = setTimeout(late.resolve, ms);
   await Promise.race([job.catch(() => undefined), late.promise]);
@@ -212,7 +215,7 @@ export function gitHost(
   checkout: Checkout,
   project: string | null = null,
   sources?: Sources,
-): Host & { readonly dir: string } {
+): LocalHost & { readonly dir: string } {
   const ref = localRef(checkout);
   const root = resolve(folder, "forge");
   const dir = join(root, ref.owner, `${ref.name}.git`);
@@ -220,7 +223,7 @@ export function gitHost(
   return {
     dir,
     repository: () => repository,
-    lineOf: localLine,
+    lineOf: localEventLine,
     approve: ({ pull, head }) => approvePull(dir, pull, head, localUser.login),
     reopen: () => reopenCopy(dir, join(root, "forge.state")),
     async start(runs, issue) {
@@ -230,7 +233,7 @@ export function gitHost(
       const base = await readBase(repository, baseBranch);
       if (!base.ok) throw new Refusal(`Quorum started no run. ${base.error}`);
       const { head, tree } = base.value;
-      const chosen = scoped(base.value.config, tree, { project, issue });
+      const chosen = chooseScope(base.value.config, tree, { project, issue });
       const notes = [...(base.value.notes ?? []), ...guideNotes(tree, chosen.config)];
       const trust = { author: null, until: Infinity };
       const material = await readMaterial({ number: null, ...issue }, sources, trust);

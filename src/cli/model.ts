@@ -4,7 +4,7 @@ import { readBook } from "../adapters/book/parse.ts";
 import { machineClock } from "../adapters/clock.ts";
 import { openModel } from "../adapters/models/model.ts";
 import { selfCheck } from "../adapters/models/self-check.ts";
-import { parseSettings } from "../adapters/models/settings.ts";
+import { parseModelSettings } from "../adapters/models/settings.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
 import type { Config } from "../core/config/config.ts";
 import { ok } from "../core/kernel.ts";
@@ -13,7 +13,7 @@ import type { Model } from "../engine/ports.ts";
 import type { Environment } from "../service/settings.ts";
 import { environment } from "./secrets.ts";
 import { openAccount } from "./spending.ts";
-import { Misuse, Refusal, textOf, type Values } from "./verb.ts";
+import { Misuse, Refusal, textOf, type OptionValues } from "./verb.ts";
 
 export interface ChosenModel {
   readonly model: Model;
@@ -40,7 +40,7 @@ export const bundledBook = packageFile("sample/answers.yaml");
  * @param observed wraps a server's model, also for its self-check.
  */
 export async function chooseModel(
-  values: Values,
+  values: OptionValues,
   seed: string,
   bundled: string | null,
   stop: AbortSignal,
@@ -92,7 +92,7 @@ async function openServerModel(
   observed: (model: Model) => Model,
   beforeCheck?: () => Promise<void>,
 ): Promise<ChosenModel> {
-  const settings = parseSettings(environment());
+  const settings = parseModelSettings(environment());
   if (!settings.ok) throw new Refusal(settings.error.join("\n"));
   if (!resumes) await beforeCheck?.();
   const account = openAccount(settings.value, process.env);
@@ -114,7 +114,7 @@ async function openServerModel(
 }
 
 /** Throws Refusal if the settings give a model work that its self-check showed it cannot do. */
-export function requireFit(
+export function requireCapableModels(
   { small = [], models }: Pick<ChosenModel, "small" | "models">,
   config: Config,
 ): void {

@@ -2,14 +2,14 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { machineClock } from "../adapters/clock.ts";
-import { listFiles } from "../adapters/git/git.ts";
+import { listCommitFiles } from "../adapters/git/git.ts";
 import { gitCommitLog, readTexts } from "../adapters/git/history.ts";
 import { openRunFiles } from "../adapters/github/action/journal-files.ts";
 import { journalRef } from "../adapters/github/action/journal-ref.ts";
 import { openReader } from "../adapters/sqlite/reader.ts";
 import { parseSha } from "../core/kernel.ts";
 import type { Started } from "../core/run/started.ts";
-import type { Archive, Head } from "../engine/journal/archive.ts";
+import type { Archive, JournalHead } from "../engine/journal/archive.ts";
 import { OutsideError } from "../engine/ports.ts";
 import { readOutcomes, type CommitLogs, type RunReader } from "../features/outcomes/engine.ts";
 import type { Outcomes } from "../features/outcomes/run/counts.ts";
@@ -24,7 +24,7 @@ interface Source {
   close(): unknown;
 }
 
-export interface Found {
+export interface CheckoutOutcomes {
   /** Where runs of the repository were found; empty if nowhere. */
   readonly sources: readonly string[];
   readonly outcomes: Outcomes;
@@ -34,7 +34,10 @@ export interface Found {
  * Only reads. Rejects with Refusal.
  * @param journal a journal, a run's folder, or a folder of those; null for the App's and Action's.
  */
-export async function outcomesIn(checkout: Checkout, journal: string | null): Promise<Found> {
+export async function outcomesIn(
+  checkout: Checkout,
+  journal: string | null,
+): Promise<CheckoutOutcomes> {
   const open: Source[] = [];
   try {
     if (journal === null) open.push(...(await appSources()), ...(await actionSources(checkout)));
@@ -140,13 +143,13 @@ async function actionSources({ path }: Checkout): Promise<readonly Source[]> {
   const commit = tip.ok ? parseSha(tip.value.trim()) : null;
   if (commit === null) return [];
   const dir = gitFolder(path);
-  const files = new Map((await listFiles(dir, commit)).map((one) => [one.path, one.id]));
+  const files = new Map((await listCommitFiles(dir, commit)).map((one) => [one.path, one.id]));
   const ids = new Set([...files.keys()].flatMap((one) => /^runs\/(\d+)\//.exec(one)?.[1] ?? []));
   return await Promise.all(
     [...ids].map(async (id) => {
       const ref = { read: (blobs: readonly string[]) => readTexts(dir, blobs) };
       const runs = openRunFiles(ref, { commit, files }, Number(id));
-      const heads: Head[] = [];
+      const heads: JournalHead[] = [];
       await runs.load((run, { ended }) => {
         if (!heads.some((one) => one.run === run)) heads.unshift({ run, ended, version: 0 });
         return true;

@@ -8,7 +8,7 @@ import type { Sandbox } from "../core/verify/sandbox-port.ts";
 import type { Engine } from "../engine/interface.ts";
 import type { Clock, Model } from "../engine/ports.ts";
 
-export interface Status {
+export interface ProgressStatus {
   /** One line each, without control characters. Empty while the command waits for a person. */
   readonly activities: readonly string[];
   readonly spent?: string;
@@ -16,7 +16,7 @@ export interface Status {
 
 export interface Progress {
   /** Shows the status until the job ends. Jobs may be nested; the innermost is shown. */
-  during<T>(status: () => Status, job: () => Promise<T>): Promise<T>;
+  during<T>(status: () => ProgressStatus, job: () => Promise<T>): Promise<T>;
 }
 
 interface Stream {
@@ -43,7 +43,7 @@ const up = (rows: number): string => `\r\x1b[${rows}A`;
 /** The elapsed time counts from this call. */
 export function openProgress(clock: Clock, screen: Screen = process): Progress {
   const startedAt = clock.now();
-  const statuses: (() => Status)[] = [];
+  const statuses: (() => ProgressStatus)[] = [];
 
   function describe(): readonly string[] {
     const { activities = [], spent } = statuses.at(-1)?.() ?? {};
@@ -69,7 +69,7 @@ export function openProgress(clock: Clock, screen: Screen = process): Progress {
 }
 
 /** What the runs of a local engine are doing. Child runs are named by their issue. */
-export function statusOf(engine: Pick<Engine, "working" | "live">): Status {
+export function statusOf(engine: Pick<Engine, "working" | "live">): ProgressStatus {
   const activities = engine
     .working()
     .flatMap(({ run: { started }, activities: own }) =>

@@ -2,20 +2,20 @@
 import { createInterface } from "node:readline";
 import { answerTo, type Question } from "../core/brief/brief.ts";
 import { answerProblem } from "../core/command/command.ts";
-import { noSuchOption, questionText } from "../core/report/blocked.ts";
+import { noSuchOptionText, questionText } from "../core/report/blocked.ts";
 import { visible } from "../core/report/markdown.ts";
-import { reviewsOf, type Review } from "../core/report/terminal/ending.ts";
+import { awaitedReviewsOf, type AwaitedReview } from "../core/report/terminal/ending.ts";
 import type { Event } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";
 import type { Run } from "../core/run/state.ts";
 import { contractAnswerProblem } from "../features/contracts/run/edits.ts";
-import { packageText, type Package } from "../languages/packages.ts";
+import { formatPackage, type Package } from "../languages/packages.ts";
 
 /** Why a text does not answer a question; null where it does. */
-export const unanswered = (question: Question, text: string): string | null =>
+export const replyProblem = (question: Question, text: string): string | null =>
   answerProblem(text) ??
   contractAnswerProblem(question, text) ??
-  (answerTo(question, text) === null ? noSuchOption(question) : null);
+  (answerTo(question, text) === null ? noSuchOptionText(question) : null);
 
 /** Asks until the answer fits. Null after an empty line, at the end of input, and once stopped. */
 export function askOnTerminal(
@@ -26,7 +26,7 @@ export function askOnTerminal(
 ): Promise<string | null> {
   const how = question.options.length > 0 ? "A letter or your own words" : "Your answer";
   const prompt = `${how} (Enter alone to answer later): `;
-  const problemOf = (line: string) => unanswered(question, line);
+  const problemOf = (line: string) => replyProblem(question, line);
   return readAnswer({ text: questionText(question), prompt, problemOf }, stop, input, output);
 }
 
@@ -38,7 +38,7 @@ export async function confirmOnTerminal(
   output: NodeJS.WritableStream = process.stderr,
 ): Promise<boolean | null> {
   const asked: TerminalQuestion = {
-    text: `New package: ${visible(packageText(wanted))}\nA model chose it: check the registry.`,
+    text: `New package: ${visible(formatPackage(wanted))}\nA model chose it: check the registry.`,
     prompt: "Type its name to approve, or no to reject (Enter alone to answer later): ",
     problemOf: (line) => ([wanted.name, "no"].includes(line.trim()) ? null : "it is not the name"),
   };
@@ -92,9 +92,13 @@ async function readAnswer(
  * Keeps the approving reviews of a local run. The gate reads them from the pull request.
  * @param store absent where reviews are given elsewhere.
  */
-export function openReviews(read: (id: RunId) => Run | null, store?: (review: Review) => void) {
+export function openReviews(
+  read: (id: RunId) => Run | null,
+  store?: (review: AwaitedReview) => void,
+) {
   const approved = new Set<string>();
-  const waiting = (run: Run): readonly Review[] => (store ? reviewsOf(run, read) : []);
+  const waiting = (run: Run): readonly AwaitedReview[] =>
+    store ? awaitedReviewsOf(run, read) : [];
 
   /** Repeats approvals for rebased units. Returns whether a run that looks idle will continue. */
   function renew(run: Run): boolean {
@@ -105,7 +109,7 @@ export function openReviews(read: (id: RunId) => Run | null, store?: (review: Re
 
   return {
     waiting,
-    approve(review: Review): void {
+    approve(review: AwaitedReview): void {
       approved.add(review.subject);
       store?.(review);
     },

@@ -8,19 +8,23 @@ import { makeFolder } from "../adapters/make-folder.ts";
 import type { Question } from "../core/brief/brief.ts";
 import { shortSha } from "../core/kernel.ts";
 import { blockingBudget, questionText } from "../core/report/blocked.ts";
-import { headline, statusLine } from "../core/report/headline.ts";
-import type { Review } from "../core/report/terminal/ending.ts";
+import { headlineOf, statusLine } from "../core/report/headline.ts";
+import type { AwaitedReview } from "../core/report/terminal/ending.ts";
 import type { CommandEvent } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";
-import { addressed, ownQuestions } from "../core/run/question.ts";
+import { ownQuestions, parseAddressedAnswer } from "../core/run/question.ts";
 import type { BudgetAmount } from "../core/run/spend.ts";
 import { isOver, type Run } from "../core/run/state.ts";
 import { areChildrenIdle } from "../features/child-runs/report.ts";
 import { budgetOf } from "../features/child-runs/run/budget.ts";
 import { liveChildren } from "../features/child-runs/run/commands.ts";
 import type { OpenQuestion } from "../features/child-runs/run/event.ts";
-import { approvalProblem, namesOf } from "../features/new-packages/report.ts";
-import { approvable, awaited, rejectedName } from "../features/new-packages/run.ts";
+import { approvalProblem, packageNamesOf } from "../features/new-packages/report.ts";
+import {
+  approvablePackages,
+  awaitedPackages,
+  rejectedPackageName,
+} from "../features/new-packages/run.ts";
 import { projectText } from "../features/new-project/report.ts";
 import {
   approvesProject,
@@ -29,7 +33,7 @@ import {
 } from "../features/new-project/run.ts";
 import type { Package } from "../languages/packages.ts";
 import type { openLocalEngine } from "./local-engine.ts";
-import { unanswered, type openReviews } from "./questions.ts";
+import { replyProblem, type openReviews } from "./questions.ts";
 import { Refusal } from "./verb.ts";
 
 type LocalApp = Awaited<ReturnType<typeof openLocalEngine>> & {
@@ -48,7 +52,8 @@ export interface Person {
   /** Asks them now whether they approve a package; null: they answer later. */
   readonly confirm?: ((wanted: Package) => Promise<boolean | null>) | null;
   /** Asks them now whether they approve a new project, or a unit's change. */
-  readonly approves?: ((text: string, name: string, review?: Review) => Promise<boolean>) | null;
+  readonly approves?:
+    ((text: string, name: string, review?: AwaitedReview) => Promise<boolean>) | null;
   say(line: string): void;
 }
 
@@ -62,7 +67,7 @@ export interface PackageChoices {
 export function isIdle(run: Run): boolean {
   if (run.phase.kind === "failed") return true;
   const told = (run.published?.revision ?? 0) >= run.revision;
-  return told && headline(run).state !== "working";
+  return told && headlineOf(run).state !== "working";
 }
 
 /** The questions of a run and its descendants, each with the run that asks. */
@@ -80,12 +85,12 @@ export const openQuestion = (app: LocalApp, run: Run) => openQuestions(app, run)
 
 /** Answers the named or first question. Throws Refusal if there is none or the text is unfit. */
 async function answerQuestion(app: LocalApp, run: Run, reply: string): Promise<void> {
-  const { id, asked, text } = addressed(openQuestions(app, run), reply);
+  const { id, asked, text } = parseAddressedAnswer(openQuestions(app, run), reply);
   if (!asked) {
     const what = id ? `question ${id}` : "question";
     throw new Refusal(`--choose was not used: the run has no open ${what}. Leave it out.`);
   }
-  const problem = unanswered(asked.question, text);
+  const problem = replyProblem(asked.question, text);
   if (problem !== null) {
     throw new Refusal(`--choose was not used: ${problem}.\n${questionText(asked.question)}`);
   }
@@ -102,7 +107,7 @@ async function applyDecisions(
   { approve, reject }: PackageChoices,
 ): Promise<boolean> {
   if (awaitsProjectApproval(run)) return decideProject(app, run, { approve, reject });
-  const open = namesOf(approvable(run));
+  const open = packageNamesOf(approvablePackages(run));
   const isUnit = (name: string) =>
     run.plan.units.some(({ id }) => id === name.replace(/(?:\.u\d+)+$/u, ""));
   const packages = approve.filter(
@@ -158,12 +163,12 @@ async function askForApproval(
 
 async function decidePackages({ runs }: LocalApp, run: Run, { approve, reject }: PackageChoices) {
   // The same command resumes a run, so it may repeat an approval.
-  const planned = namesOf(run.plan.units.flatMap(({ packages = [] }) => packages));
-  const open = namesOf(approvable(run));
+  const planned = packageNamesOf(run.plan.units.flatMap(({ packages = [] }) => packages));
+  const open = packageNamesOf(approvablePackages(run));
   const packages = approve.filter((name) => open.includes(name) || !planned.includes(name));
   const problem = approvalProblem(run, packages);
   if (problem !== null) throw new Refusal(`--approve was not used: ${problem}`);
-  const rejected = reject === null ? null : rejectedName(run, reject);
+  const rejected = reject === null ? null : rejectedPackageName(run, reject);
   if (rejected === undefined) {
     throw new Refusal("--reject was not used: no unit is waiting for that package. Leave it out.");
   }
@@ -201,7 +206,7 @@ async function raiseBudget(
  * run has a question: without its answer a retry would pay for the same question again.
  * @returns the run where nothing will move, and null where it works.
  */
-export async function resume(
+export async function resumeLocalRun(
   app: LocalApp,
   id: RunId,
   folder: string,
@@ -251,7 +256,7 @@ export function awaitIdle() {
           next = Promise.withResolvers<Run>();
           continue;
         }
-        const [wanted] = awaited(run);
+        const [wanted] = awaitedPackages(run);
         const yes =
           wanted && confirm ? await Promise.race([failed.promise, confirm(wanted)]) : null;
         if (wanted && yes !== null) {
@@ -289,7 +294,7 @@ const inputsShape = z.object({
 });
 
 /** The inputs that a run started with. They never change. */
-export type Inputs = Readonly<Omit<z.output<typeof inputsShape>, "version">>;
+export type RunInputs = Readonly<Omit<z.output<typeof inputsShape>, "version">>;
 
 const fileIn = (folder: string): string => join(folder, "run.json");
 
@@ -298,7 +303,7 @@ const fileIn = (folder: string): string => join(folder, "run.json");
  * @returns the inputs of the run in it; null when it is empty. Throws Refusal for one that
  * holds something else, and for a path that is no folder and cannot become one.
  */
-export function readInputs(folder: string): Inputs | null {
+export function readInputs(folder: string): RunInputs | null {
   // A crash or a full disk during writeInputs leaves only its temporary file.
   if (entriesOf(folder).every((name) => name === "run.json.new")) return null;
   try {
@@ -325,14 +330,14 @@ function entriesOf(folder: string): readonly string[] {
 }
 
 /** Whole or not at all. */
-export function writeInputs(folder: string, inputs: Inputs): void {
+export function writeInputs(folder: string, inputs: RunInputs): void {
   const file = fileIn(folder);
   writeFileSync(`${file}.new`, JSON.stringify({ version: 1, ...inputs }), { flush: true });
   renameSync(`${file}.new`, file);
 }
 
 /** Throws Refusal when the folder's run started with different inputs. */
-export function requireSameInputs(folder: string, kept: Inputs, now: Partial<Inputs>): void {
+export function requireSameInputs(folder: string, kept: RunInputs, now: Partial<RunInputs>): void {
   const wrong = inputDifference(kept, { ...kept, ...now });
   if (wrong === null) return;
   throw new Refusal(
@@ -341,7 +346,7 @@ export function requireSameInputs(folder: string, kept: Inputs, now: Partial<Inp
   );
 }
 
-function inputDifference(kept: Inputs, now: Inputs): string | null {
+function inputDifference(kept: RunInputs, now: RunInputs): string | null {
   if (kept.repo !== now.repo) return `on ${kept.repo}, not on ${now.repo}.`;
   if (kept.title !== now.title || kept.body !== now.body)
     return `for another issue, or another text of it: “${kept.title}”.`;

@@ -88,7 +88,7 @@ interface SetupCaller {
 }
 
 /** Gives `work` the checkout's recipes, and a model once one is needed. Throws Refusal. */
-export async function withDoctorsMeans<T>(
+export async function withSetupMeans<T>(
   doctor: SetupCaller,
   work: (means: SetupMeans) => Promise<T>,
 ): Promise<T> {

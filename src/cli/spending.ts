@@ -14,9 +14,9 @@ import { no, ok, type Result } from "../core/kernel.ts";
 import type { Draw } from "../core/prompts/prompt.ts";
 import { dollars } from "../core/report/numbers.ts";
 import { selectModels } from "../core/run/models.ts";
-import type { Sum } from "../core/run/spend.ts";
+import type { SpendSum } from "../core/run/spend.ts";
 import type { Run } from "../core/run/state.ts";
-import { tooLong, type Call } from "../engine/agents/agents.ts";
+import { tooLong, type CallModel } from "../engine/agents/agents.ts";
 import { temperatureOf } from "../engine/agents/draws.ts";
 import { DayLedger } from "../engine/budget/ledger.ts";
 import { sumOf, tokensMax } from "../engine/budget/model-call.ts";
@@ -142,7 +142,7 @@ interface Caller {
 
 const callTriesMax = 5;
 
-export function addCall(spent: Spent, { microUsd, tokens }: Sum): void {
+export function addCall(spent: Spent, { microUsd, tokens }: SpendSum): void {
   spent.microUsd += microUsd;
   spent.tokens += tokens;
   spent.calls += 1;
@@ -166,8 +166,8 @@ export function paidCall(
   { who, option, model, draw, stop }: Caller,
   { runUsd, runTokens }: Budget,
   spent: Spent,
-  onSpent?: (cost: Sum) => void,
-): Call {
+  onSpent?: (cost: SpendSum) => void,
+): CallModel {
   return async (prompt) => {
     for (let tries = 1; ; tries += 1) {
       const exceedsUsd = spent.microUsd + model.costMax(prompt, draw) > runUsd * 1e6;

@@ -8,17 +8,17 @@ import { parseRunId, type RunId } from "../core/run/names.ts";
 import { isOver } from "../core/run/state.ts";
 import { parseRecord } from "../engine/journal/archive.ts";
 import {
-  changed,
-  verify,
-  type Changed,
+  chainChangedAt,
+  verifyChain,
+  type ChainVerdict,
+  type ChangedChain,
   type StoredRun,
   type StoredRuns,
-  type Verdict,
 } from "../engine/journal/chain.ts";
-import { fold, type Visitor } from "../engine/journal/fold.ts";
+import { foldJournal, type EventVisitor } from "../engine/journal/fold.ts";
 import { readProcess, type ProcessSettings } from "../service/settings.ts";
 import { loadServiceEnvironment } from "./app-setup/variables.ts";
-import { Misuse, Refusal, textOf, type Values } from "./verb.ts";
+import { Misuse, Refusal, textOf, type OptionValues } from "./verb.ts";
 
 export const journalOption = {
   type: "string",
@@ -40,8 +40,8 @@ export async function connectTo(url: string) {
 }
 
 /** Only reads, so the App can keep running. Rejects with Refusal or OutsideError. */
-export async function reading<T>(
-  values: Values,
+export async function withStoredRuns<T>(
+  values: OptionValues,
   work: (runs: StoredRuns, name: string) => Promise<T>,
 ): Promise<T> {
   const given = textOf(values, "journal");
@@ -64,7 +64,7 @@ export async function reading<T>(
 }
 
 /** @returns null without `--run`. Throws Misuse. */
-export function runOption(values: Values): RunId | null {
+export function runOption(values: OptionValues): RunId | null {
   const text = textOf(values, "run");
   if (text === null) return null;
   const id = parseRunId(text);
@@ -79,7 +79,7 @@ export const hashOption = {
 } as const;
 
 /** @returns null without `--hash`. Throws Misuse. */
-export function expectedHash(values: Values): string | null {
+export function expectedHash(values: OptionValues): string | null {
   const hash = textOf(values, "hash")?.toLowerCase() ?? null;
   if (hash !== null && !/^[0-9a-f]{64}$/.test(hash)) {
     throw new Misuse("--hash is a SHA-256 hash of 64 hexadecimal digits.");
@@ -88,8 +88,8 @@ export function expectedHash(values: Values): string | null {
 }
 
 /** Verifies a run's hash chain, and folds its records up to the first one that was changed. */
-export function examine(stored: StoredRun, visit?: Visitor) {
-  const found = verify(stored);
+export function examineStoredRun(stored: StoredRun, visit?: EventVisitor) {
+  const found = verifyChain(stored);
   const firstBad = found.kind === "changed" ? found.event : Infinity;
   function* read() {
     for (const { version, body } of stored.records) {
@@ -97,22 +97,22 @@ export function examine(stored: StoredRun, visit?: Visitor) {
       yield parseRecord(body);
     }
   }
-  const { run, unreadable } = fold({ read }, stored.run, visit);
+  const { run, unreadable } = foldJournal({ read }, stored.run, visit);
   // Older versions ended runs by other rules.
   const isOwn =
     found.kind === "intact" && found.late.length === 0 && found.chainedTo === stored.version;
   const isCutShort = isOwn && stored.ended && run !== null && unreadable === null && !isOver(run);
   const verdict = isCutShort
-    ? changed(stored.version + 1, "it is marked as ended, but its events do not end it")
+    ? chainChangedAt(stored.version + 1, "it is marked as ended, but its events do not end it")
     : found;
   return { verdict, run, unreadable };
 }
 
-export const changedWords = (run: RunId, { event, because }: Changed): string =>
+export const changedJournalText = (run: RunId, { event, because }: ChangedChain): string =>
   `The journal of run ${run} was changed at event ${event}: ${because}. ` +
   "Compare it with a backup.";
 
-type Unchanged = Exclude<Verdict, Changed>;
+type Unchanged = Exclude<ChainVerdict, ChangedChain>;
 
 export const lastHashOf = (verdict: Unchanged): string =>
   verdict.kind === "forgotten" ? verdict.hash : (verdict.hashes.at(-1)?.hash ?? "");

@@ -1,7 +1,7 @@
 // Terminal output: log lines from a chosen level, and the message for an unexpected error.
 import { basename } from "node:path";
 import { visible } from "../core/report/markdown.ts";
-import { errorMessage, type Cause } from "../core/report/terminal/unexpected-error.ts";
+import { unexpectedErrorText, type ErrorCause } from "../core/report/terminal/unexpected-error.ts";
 import type { Log } from "../engine/log.ts";
 import { OutsideError } from "../engine/ports.ts";
 
@@ -31,8 +31,8 @@ export function openTerminal(argv: readonly string[]): Terminal {
       next = message;
     },
     unexpected(error) {
-      const cause = causeOf(error);
-      const message = errorMessage(cause, { command: argv.join(" "), folder });
+      const cause = classifyError(error);
+      const message = unexpectedErrorText(cause, { command: argv.join(" "), folder });
       console.error(visible(asInvoked(message)));
       if (next !== "") console.error(visible(next));
       if (process.env["LOG_LEVEL"] === "debug") console.error(error);
@@ -102,13 +102,13 @@ const noSpace = /No space left on device|Disk quota exceeded/;
 const depthMax = 5;
 
 /** An OutsideError has its own advice, but a full disk behind it gets the message for that. */
-function outsideErrorOf(error: OutsideError): Cause {
-  const inner = error.cause === undefined ? null : causeOf(error.cause);
+function outsideErrorOf(error: OutsideError): ErrorCause {
+  const inner = error.cause === undefined ? null : classifyError(error.cause);
   return inner?.kind === "disk full" ? inner : { kind: "outside error", said: error.message };
 }
 
 /** @param error anything that was thrown; its causes count, too. */
-export function causeOf(error: unknown): Cause {
+export function classifyError(error: unknown): ErrorCause {
   const said = error instanceof Error ? error.message : String(error);
   for (let at = error, depth = 0; at instanceof Error && depth < depthMax; depth += 1) {
     if (at instanceof OutsideError) return outsideErrorOf(at);

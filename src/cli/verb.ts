@@ -1,7 +1,7 @@
 // What a command of the command line is, how it reads its options, and how it refuses.
 import type { Terminal } from "./terminal.ts";
 
-export type Values = Readonly<Record<string, string | boolean | undefined>>;
+export type OptionValues = Readonly<Record<string, string | boolean | undefined>>;
 
 interface Option {
   readonly type: "string" | "boolean";
@@ -16,7 +16,7 @@ export interface Verb {
   /** How it is called, one or two examples. */
   readonly usage: string;
   /** @returns the exit code. Throws Refusal with a sentence for the person. */
-  run(values: Values, terminal: Terminal): Promise<number>;
+  run(values: OptionValues, terminal: Terminal): Promise<number>;
 }
 
 /** A sentence for the person at the terminal: what happened, and what to do. No stack is shown. */
@@ -32,7 +32,12 @@ interface Range {
 }
 
 /** @returns the number of an option, or the standard when it is absent. Throws Misuse. */
-export function numberOf(values: Values, name: string, range: Range, standard: number): number {
+export function numberOf(
+  values: OptionValues,
+  name: string,
+  range: Range,
+  standard: number,
+): number {
   const text = values[name];
   if (text === undefined) return standard;
   const value = typeof text === "string" && text.trim() !== "" ? Number(text) : Number.NaN;
@@ -47,7 +52,7 @@ export function numberOf(values: Values, name: string, range: Range, standard: n
 }
 
 /** @returns the text of an option, or null when it is absent. */
-export function textOf(values: Values, name: string): string | null {
+export function textOf(values: OptionValues, name: string): string | null {
   const text = values[name];
   return typeof text === "string" ? text : null;
 }

@@ -1,10 +1,10 @@
 // The programs that Quorum needs beside itself: which version is there, and whether it will do.
 import { execFileSync } from "node:child_process";
-import type { Finding } from "../core/report/terminal/doctor.ts";
+import type { DoctorFinding } from "../core/report/terminal/doctor.ts";
 import { Refusal } from "./verb.ts";
 
 interface Program {
-  readonly name: Extract<Finding["name"], "node" | "npm" | "git" | "bubblewrap">;
+  readonly name: Extract<DoctorFinding["name"], "node" | "npm" | "git" | "bubblewrap">;
   readonly command: string;
   /** Major and minor version, the oldest that will do. */
   readonly least: readonly [number, number];
@@ -44,7 +44,7 @@ export const programs: readonly Program[] = [
 ];
 
 /** @param said what the program prints for `--version`; null when it is not there. */
-export function judged(program: Program, said: string | null): Finding {
+export function versionFinding(program: Program, said: string | null): DoctorFinding {
   const { name, least, because, remedy } = program;
   const wanted = `${least.join(".")} or newer is needed: ${because}`;
   if (said === null) return { name, state: "bad", lines: [`not installed; ${wanted}`, remedy] };
@@ -57,16 +57,16 @@ export function judged(program: Program, said: string | null): Finding {
 }
 
 /** Asks every program for its version. */
-export const versions = (): readonly Finding[] =>
-  programs.map((program) => judged(program, versionOf(program.command)));
+export const checkVersions = (): readonly DoctorFinding[] =>
+  programs.map((program) => versionFinding(program, versionOf(program.command)));
 
 /**
  * Refuses an old git at the start, instead of failing at the first merge.
  * Throws Refusal when git is missing or too old.
  */
-export function needGit(): void {
+export function requireGit(): void {
   const git = programs.find(({ name }) => name === "git");
-  const found = git && judged(git, versionOf(git.command));
+  const found = git && versionFinding(git, versionOf(git.command));
   if (found?.state === "bad")
     throw new Refusal(`git: ${found.lines.join("; ")}. Nothing was started.`);
 }

@@ -1,7 +1,7 @@
 // What the dashboard reads besides the journals: the inbox, the shared limits, the workers, and who
 // is signed in.
 import type { Instant } from "../core/kernel.ts";
-import type { Sum } from "../core/run/spend.ts";
+import type { SpendSum } from "../core/run/spend.ts";
 import type { DayLimits } from "./budget/ledger.ts";
 
 /** The deliveries of one repository that are not done; repository 0 for those without one. */
@@ -47,7 +47,7 @@ export interface Health {
 }
 
 /** The operator's daily budgets, each of which is counted only while it is set. */
-export const dayUses = (today: Sum, limits: DayLimits | null): readonly LimitUse[] =>
+export const dayUses = (today: SpendSum, limits: DayLimits | null): readonly LimitUse[] =>
   (["microUsd", "tokens"] as const).flatMap((unit) => {
     const [used, limit] = [today[unit], limits?.[unit] ?? null];
     const name = "Spent or reserved today in all repositories";

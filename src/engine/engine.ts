@@ -3,42 +3,47 @@ import { actions, laneOf, type Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
 import { evolve } from "../core/run/evolve.ts";
 import type { RunId } from "../core/run/names.ts";
-import { allDue } from "../core/run/next.ts";
-import { isAbout, takeSnapshot, type News, type RunSnapshot } from "../core/run/snapshot.ts";
+import { allDueActions } from "../core/run/next.ts";
+import {
+  isNewsAbout,
+  takeSnapshot,
+  type GitHubNews,
+  type RunSnapshot,
+} from "../core/run/snapshot.ts";
 import type { Started } from "../core/run/started.ts";
 import { isOver, type Run } from "../core/run/state.ts";
 import { openPerformer } from "./actions/perform.ts";
 import type { Agents } from "./agents/agents.ts";
-import type { Engine, Scope } from "./interface.ts";
+import type { Engine, WakeScope } from "./interface.ts";
 import { NotLoaded, openFolds } from "./journal/fold.ts";
-import { notRecorded, openRecovery } from "./journal/recovery.ts";
+import { notRecordedError, openRecovery } from "./journal/recovery.ts";
 import type { Log, Watcher } from "./log.ts";
 import { openConversations } from "./loop/conversations.ts";
 import { openDormantRuns } from "./loop/dormant.ts";
 import { listWorking, openHeartbeat } from "./loop/heartbeat.ts";
 import {
-  abort,
   Aborted,
   abortIfStopped,
+  abortWork,
   awaitsStop,
   concernsParent,
-  dueNow,
-  failure,
-  load,
-  mark,
+  failureEvent,
+  markDirty,
+  newLoadedRun,
+  requestChildPoll,
   requestChildPolls,
-  requestPoll,
+  takeDueActions,
   workAt,
   type LoadedRun,
 } from "./loop/loaded-run.ts";
 import { trackRunning } from "./loop/shutdown.ts";
 import { openSampleSlots } from "./loop/slots.ts";
-import { monotonic, openWakes } from "./loop/wakes.ts";
+import { monotonicClock, openWakes } from "./loop/wakes.ts";
 import type { Ports, Version } from "./ports.ts";
 import { memoryDays } from "./stores.ts";
 
 export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watcher): Engine {
-  const clock = monotonic(given.clock);
+  const clock = monotonicClock(given.clock);
   const recovery = openRecovery(given.journal, clock, log, unloadAll, () => !stopping && resume());
   const ports: Ports = { days: memoryDays(), ...given, clock, journal: recovery.journal };
   const runs = new Map<RunId, LoadedRun>();
@@ -84,7 +89,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   function apply(loaded: LoadedRun, event: Event): void {
     const before = loaded.run;
     loaded.run = evolve(before, event);
-    mark(loaded, event, before);
+    markDirty(loaded, event, before);
     loaded.conversations.removeAnswered(event);
     if (watch) watch(event, loaded.run, before);
     const parentId = loaded.run.started.parent?.run;
@@ -92,24 +97,24 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (!parentId || !concernsParent(event, before, loaded.run)) return;
     const parent = runs.get(parentId);
     if (!parent) return dormant.wake(parentId, requestChildPolls);
-    requestPoll(parent, loaded.run);
+    requestChildPoll(parent, loaded.run);
     queueMicrotask(() => drain(parent));
   }
 
   /** @returns whether a poll may have become due. */
-  function hear(loaded: LoadedRun, news: News | undefined): boolean {
+  function hear(loaded: LoadedRun, news: GitHubNews | undefined): boolean {
     if (!news) loaded.woken = loaded.allDirty = true;
     return !news || schedulePolls(loaded, news, clock.now());
   }
 
-  function wake(scope?: Scope, news?: News): void {
+  function wake(scope?: WakeScope, news?: GitHubNews): void {
     const isWanted = (issue: number): boolean => (scope?.issue ?? issue) === issue;
     for (const loaded of loadedIn(scope?.repositoryId)) {
       if (!isWanted(loaded.run.started.issue.number)) continue;
       failOnBug(loaded, () => hear(loaded, news) && launchDue(loaded));
     }
     for (const { id, issue, subjects } of dormant.list(scope?.repositoryId)) {
-      if (!isWanted(issue) || (news && !isAbout(subjects, news))) continue;
+      if (!isWanted(issue) || (news && !isNewsAbout(subjects, news))) continue;
       dormant.wake(id, (loaded) => hear(loaded, news));
     }
   }
@@ -124,7 +129,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     try {
       work();
     } catch (error) {
-      const event = failure(loaded.run, "its journal", error, clock.now(), log);
+      const event = failureEvent(loaded.run, "its journal", error, clock.now(), log);
       try {
         if (!append(loaded, [event])) return;
         apply(loaded, event);
@@ -158,7 +163,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
 
   function unload(loaded: LoadedRun): void {
     loaded.cancelTimer();
-    abort(loaded);
+    abortWork(loaded);
     loaded.conversations.close();
     runs.delete(loaded.run.started.run);
   }
@@ -167,7 +172,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
 
   function launchDue(loaded: LoadedRun): void {
     if (stopping || runs.get(loaded.run.started.run) !== loaded) return;
-    const { ready, soonest } = dueNow(loaded, clock.now());
+    const { ready, soonest } = takeDueActions(loaded, clock.now());
     for (const { action, key } of ready) {
       if (!loaded.inFlight.has(laneOf(action, key))) launch(loaded, action, key);
     }
@@ -190,7 +195,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   }
 
   function retire(loaded: LoadedRun): void {
-    const hasWork = allDue(loaded.run).some((one) => one.due < Infinity);
+    const hasWork = allDueActions(loaded.run).some((one) => one.due < Infinity);
     if (loaded.inFlight.size > 0 || hasWork) return;
     unload(loaded);
     const [run, phase] = [loaded.run.started.run, loaded.run.phase.kind];
@@ -214,14 +219,16 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       (error: unknown) =>
         error instanceof Aborted
           ? finishAction(loaded, action, key, [])
-          : finishAction(loaded, action, key, [failure(loaded.run, key, error, clock.now(), log)]),
+          : finishAction(loaded, action, key, [
+              failureEvent(loaded.run, key, error, clock.now(), log),
+            ]),
     );
   }
 
   const spending = {
     reserve(loaded: LoadedRun, microUsd: number): void {
       loaded.noted.push({ kind: "reserved", at: clock.now(), microUsd });
-      if (!drain(loaded)) throw notRecorded();
+      if (!drain(loaded)) throw notRecordedError();
     },
     charge: note,
   };
@@ -257,7 +264,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const slept = dormant.remove(id);
     if (!folded) return null;
     clock.notBefore(folded.run.at);
-    const loaded = load(folded.run, folded.version, conversationsOf(id));
+    const loaded = newLoadedRun(folded.run, folded.version, conversationsOf(id));
     const resumedAt = slept ? slept.resumedAt : clock.now();
     if (adopted.delete(id)) requestChildPolls(loaded);
     else if (resumedAt !== null) loaded.noted.push({ kind: "resumed", at: resumedAt });
@@ -309,7 +316,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     // A resume during the flush may have found the run in the journal.
     if (runs.has(event.run)) return "started";
     dormant.remove(event.run);
-    const loaded = load(evolve(null, event), appended.value, conversationsOf(event.run));
+    const loaded = newLoadedRun(evolve(null, event), appended.value, conversationsOf(event.run));
     runs.set(event.run, loaded);
     if (watch) watch(event, loaded.run, null);
     startDue(loaded);
@@ -321,7 +328,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const loaded = run === null || isOver(run) ? null : loadRun(id);
     if (loaded === null) return false;
     loaded.noted.push(event);
-    if (!drain(loaded)) throw notRecorded();
+    if (!drain(loaded)) throw notRecordedError();
     await ports.journal.flush();
     return true;
   }
@@ -357,7 +364,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       heartbeat.stop();
       for (const loaded of runs.values()) {
         loaded.cancelTimer();
-        abort(loaded);
+        abortWork(loaded);
       }
       const isSettled = await running.settled();
       for (const loaded of runs.values()) if (loaded.noted.length > 0) drain(loaded);

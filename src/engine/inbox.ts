@@ -4,7 +4,7 @@ import type { Instant } from "../core/kernel.ts";
 /** As the time of the next try: the delivery waits until the inbox is opened again. */
 export const parkedUntil: Instant = Number.MAX_SAFE_INTEGER;
 
-export interface Incoming {
+export interface IncomingDelivery {
   /** GitHub's delivery GUID; unsigned, so it alone does not make a delivery new. */
   readonly delivery: string;
   readonly event: string;
@@ -24,7 +24,7 @@ export interface Delivery {
   readonly tries: number;
 }
 
-export interface Figures {
+export interface InboxFigures {
   readonly waiting: number;
   readonly dead: number;
 }
@@ -34,7 +34,7 @@ export interface Inbox {
    * Resolves when the delivery survives a power cut. `duplicate` when its id or its semantic key
    * is there already; a dead letter delivered again becomes new. Rejects when it cannot be kept.
    */
-  put(incoming: Incoming): Promise<"new" | "duplicate">;
+  put(incoming: IncomingDelivery): Promise<"new" | "duplicate">;
   /** The next delivery that is due and not claimed, from each repository in turn; or null. */
   claim(now: Instant): Delivery | null;
   done(delivery: string): void;
@@ -51,17 +51,17 @@ export interface Inbox {
   seen(semanticPrefix: string, since: Instant): boolean | Promise<boolean>;
   /** Forgets what came before an instant and waits no more: done, or given up. */
   prune(before: Instant): void | Promise<void>;
-  figures(): Figures | Promise<Figures>;
+  figures(): InboxFigures | Promise<InboxFigures>;
 }
 
-export interface Queued {
+export interface QueuedDelivery {
   /** 0 for a delivery about the app or an installation. */
   readonly repository: number;
   readonly due: Instant;
 }
 
 /** A fair queue of waiting deliveries: one repository after the other, and each by due time. */
-export class InboxQueue<T extends Queued> {
+export class InboxQueue<T extends QueuedDelivery> {
   /** By repository; the one that is served next comes first. */
   readonly #queues = new Map<number, T[]>();
 

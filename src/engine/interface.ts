@@ -2,17 +2,17 @@
 import type { Instant } from "../core/kernel.ts";
 import type { Event } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";
-import type { News, RunSnapshot } from "../core/run/snapshot.ts";
+import type { GitHubNews, RunSnapshot } from "../core/run/snapshot.ts";
 import type { Started } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
 
-export interface Working {
+export interface WorkingRun {
   readonly run: Run;
   /** One line for each thing that it is doing, without secrets or control characters. */
   readonly activities: readonly string[];
 }
 
-export interface Scope {
+export interface WakeScope {
   readonly repositoryId: number;
   readonly issue?: number;
 }
@@ -25,7 +25,7 @@ export interface Engine {
    */
   tell(run: RunId, event: Event): Promise<boolean>;
   /** Polls for these runs, or for all: everything at once, or soon what `news` concerns. */
-  wake(scope?: Scope, news?: News): void;
+  wake(scope?: WakeScope, news?: GitHubNews): void;
   /** Resumes every live run of the journal. */
   resume(): void;
   /** Unloads the runs of these repositories, unless one is busy. @returns whether it did. */
@@ -43,7 +43,7 @@ export interface Engine {
   /** All open runs, or those of one repository, whether they are in memory or not. */
   snapshots(repository?: number): readonly RunSnapshot[];
   /** The runs that are doing something other than waiting for CI or for people. */
-  working(): readonly Working[];
+  working(): readonly WorkingRun[];
   /**
    * Stops starting actions, aborts model calls and sandbox jobs at once, waits up to 5 s for the
    * rest, flushes. The next process repeats what was not finished.

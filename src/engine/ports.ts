@@ -1,7 +1,7 @@
 // The interfaces through which the engine reaches GitHub, models, storage and time.
 import type { SharedFiles } from "../core/config/shared.ts";
 import { noRules, type BranchRules, type Deferral } from "../core/gate/branch-rules.ts";
-import type { Checks, Upcoming, WorkflowAttempt } from "../core/gate/checks.ts";
+import type { Checks, UpcomingChecks, WorkflowAttempt } from "../core/gate/checks.ts";
 import type { Pass } from "../core/gate/gate.ts";
 import type { Instant, Result, Sha } from "../core/kernel.ts";
 import type { Draw, Prompt, Sample } from "../core/prompts/prompt.ts";
@@ -9,20 +9,20 @@ import type { Button } from "../core/report/gate.ts";
 import type { Event } from "../core/run/event.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
 import type { RunSnapshot } from "../core/run/snapshot.ts";
-import type { BudgetLimit, Sum } from "../core/run/spend.ts";
+import type { BudgetLimit, SpendSum } from "../core/run/spend.ts";
 import type { Actor } from "../core/run/started.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
 import type { PastCommit } from "../features/conventions/model/conventions.ts";
-import type { CommentAnchor, Site } from "../features/linked-material/model/references.ts";
+import type { CommentAnchor, IssueSite } from "../features/linked-material/model/references.ts";
 import type { ManualCommit } from "../features/manual-commits/model.ts";
 import type { Remark } from "../features/review-comments/prompts.ts";
-import type { Cut, Landed } from "../features/risk/model.ts";
+import type { HistoryCut, LandedCommit } from "../features/risk/model.ts";
 import type { Setup } from "../features/setup-agent/model.ts";
 import type { Advisory, AdvisoryQuery } from "../languages/packages.ts";
 import type { Around } from "./log.ts";
 import { redact } from "./secrets.ts";
-import type { DayStore, Learned } from "./stores.ts";
+import type { DayStore, ServerKnowledge } from "./stores.ts";
 
 export interface Ports {
   readonly clock: Clock;
@@ -162,7 +162,7 @@ export interface Model {
   /** The context window of the draw's model; null where it is not known. */
   windowTokens?(draw: Draw): number | null;
   /** What it knows about the draw's server, after adding what another client knows. */
-  learned?(draw: Draw, other?: Learned): Learned;
+  learned?(draw: Draw, other?: ServerKnowledge): ServerKnowledge;
 }
 
 /** An estimate of the thinking that one call is billed for beyond its output limit. */
@@ -170,7 +170,7 @@ export interface Thinking {
   /** Reserved for each call; `costMax` includes their price. */
   readonly reservedTokens: number;
   /** What it may take on top. Calls run concurrently only while budgets have room for that. */
-  readonly headroom: Sum;
+  readonly headroom: SpendSum;
 }
 
 /** What setup agents have found out about one repository. */
@@ -229,7 +229,7 @@ export interface PullState {
   readonly changesRequestedBy: readonly string[];
   /** Logins of people whose latest review approves exactly this head. */
   readonly approvedBy: readonly string[];
-  readonly reviews?: readonly Submitted[];
+  readonly reviews?: readonly SubmittedReview[];
 }
 
 export interface CheckDraft {
@@ -330,7 +330,7 @@ export interface Repository {
   /** Absent where nobody writes review comments. */
   readonly remarks?: RemarkPort;
   /** @param branch of the pull request that is asked about. */
-  upcoming(head: Sha, branch: string): Promise<Upcoming>;
+  upcoming(head: Sha, branch: string): Promise<UpcomingChecks>;
   /**
    * Merges exactly the head that the pass names; an earlier merge counts as success. Throws a
    * lasting OutsideError for a repository rule that nobody can satisfy on the pull request.
@@ -355,7 +355,7 @@ export interface Repository {
 }
 
 /** For repositories that have no branch rules and no merge queue. */
-export const unruled = {
+export const withoutBranchRules = {
   rules: () => Promise.resolve(noRules),
   mergeState: () => Promise.resolve("free"),
   dequeue: () => Promise.resolve(),
@@ -385,7 +385,7 @@ export interface Jobs {
 }
 
 /** A review by a person that was submitted and not dismissed. */
-export interface Submitted {
+export interface SubmittedReview {
   readonly id: number;
   readonly by: Actor;
   readonly approves: boolean;
@@ -399,7 +399,7 @@ export interface RemarkPort {
    */
   read(
     pull: number,
-    reviews: readonly Submitted[],
+    reviews: readonly SubmittedReview[],
   ): Promise<{ readonly remarks: readonly Remark[]; readonly mayLag: boolean }>;
   /** Creates or rewrites the one reply with this marker, unless its thread was deleted. */
   reply(pull: number, thread: number, marker: string, body: string): Promise<void>;
@@ -422,7 +422,7 @@ export interface PastReader {
     head: Sha,
     countMax: number,
     bounds: Bounds,
-  ): Promise<{ readonly commits: readonly Landed[]; readonly cut: Cut | null }>;
+  ): Promise<{ readonly commits: readonly LandedCommit[]; readonly cut: HistoryCut | null }>;
   /** Files by object id; null if they exceed the bounds. */
   files(ids: readonly string[], bounds: Bounds): Promise<ReadonlyMap<string, Uint8Array> | null>;
 }
@@ -471,7 +471,7 @@ export interface LocalSources {
 
 /** Methods throw OutsideError when GitHub's API fails. */
 export interface Sources {
-  readonly site: Site;
+  readonly site: IssueSite;
   /** @param shownIn the issue or pull request that has it, through which GitHub may sign it. */
   attachment(address: string, shownIn: number | null): Promise<Bytes>;
   /** Null if the repository has no such revision, or no such path in it. */

@@ -4,11 +4,11 @@ import {
   replaceSecrets,
   secretCharsMin,
   withValues,
-  type Known,
+  type KnownSecrets,
 } from "../core/text/redact.ts";
 
 /** One for the process, like its output: no sink can be opened without it. */
-let known: Known = new Map();
+let known: KnownSecrets = new Map();
 const wholeForms = new Set<string>();
 
 /** From now on these values are redacted, also in base64, in a URL and in JSON. */

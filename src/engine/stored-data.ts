@@ -17,27 +17,27 @@ export const tables = ["inbox", "day", "takeover", "welcome"] as const satisfies
 export type Row = Readonly<Record<string, string | number | null>>;
 
 /** A store that nobody else writes to while it is read. */
-export interface Source extends StoredRuns {
+export interface StoreSource extends StoredRuns {
   /** Deliveries come in the order of their arrival. */
   rows(table: Table): Iterable<Row> | AsyncIterable<Row>;
 }
 
-export interface Target {
+export interface StoreTarget {
   run(stored: StoredRun): void | Promise<void>;
   rows(table: Table, rows: readonly Row[]): void | Promise<void>;
 }
 
-export type Copied = Record<Table | "run", number>;
+export type CopyCounts = Record<Table | "run", number>;
 
 const rowsAtOnce = 500;
 
 /** Rejects with OutsideError. */
-export async function copyAll(source: Source, target: Target): Promise<Copied> {
+export async function copyAll(source: StoreSource, target: StoreTarget): Promise<CopyCounts> {
   const copied = { run: 0, inbox: 0, day: 0, takeover: 0, welcome: 0 };
   for (const id of await source.ids()) {
     const run = parseRunId(id);
     const stored = run && (await source.stored(run));
-    if (!stored) throw refusal(`the run ${JSON.stringify(id)} cannot be read`);
+    if (!stored) throw moveRefusedError(`the run ${JSON.stringify(id)} cannot be read`);
     await target.run(stored);
     copied.run += 1;
   }
@@ -52,5 +52,5 @@ export async function copyAll(source: Source, target: Target): Promise<Copied> {
   return copied;
 }
 
-export const refusal = (because: string): OutsideError =>
+export const moveRefusedError = (because: string): OutsideError =>
   new OutsideError(`nothing was moved: ${because}`, { outcome: "none", lasting: true });

@@ -86,7 +86,7 @@ export interface WelcomeStore {
 }
 
 /** The repositories that this process works on, where several processes divide them. */
-export interface Share {
+export interface RepositoryShare {
   /**
    * Does the job if this process owns the repository, and keeps the repository until it is done.
    * @param repository 0 for work that is done once for the whole app.
@@ -97,7 +97,7 @@ export interface Share {
 }
 
 /** The share of a process that is alone. */
-export const everything: Share = { ifOwned: (_, job) => job(), announce: () => {} };
+export const soleShare: RepositoryShare = { ifOwned: (_, job) => job(), announce: () => {} };
 
 /** The thinking that one answer was billed for beyond its output limit. */
 export interface Thought {
@@ -106,7 +106,7 @@ export interface Thought {
 }
 
 /** What a model client has found out about a server. The clients of all workers share it. */
-export interface Learned {
+export interface ServerKnowledge {
   /** Fields of a request that the server refuses. */
   readonly unsupported: readonly string[];
   readonly outputTokensMax: number;

@@ -5,7 +5,7 @@ import type { Packaging } from "./packages.ts";
 import type { FlagRules } from "./red-flags.ts";
 import type { Examples, Harness, PropertyRunner, Variation } from "./scripts.ts";
 import type { StyleRow } from "./style.ts";
-import type { Declaring, Marking, Rules, SyntaxNode } from "./syntax.ts";
+import type { DeclarationFinder, Marking, SyntaxNode, SyntaxRules } from "./syntax.ts";
 import type { BuildCache, Testing } from "./testing.ts";
 import type { Starter, Tooling } from "./tooling.ts";
 
@@ -14,7 +14,7 @@ export interface LanguageSupport<Name extends string = string> {
   /** By name. The name is part of every vote key, so it must not change. */
   readonly grammars: Readonly<Record<Name, Grammar>>;
   /** Which differences between two texts do not count in a vote. */
-  readonly rules: Rules;
+  readonly rules: SyntaxRules;
   /** Syntax errors that the grammar accepts, each as `line 3: …`. */
   readonly errors?: (root: SyntaxNode, text: string) => readonly string[];
   /** Runs comparison scripts about a file. Without it, they are shell scripts. */
@@ -30,7 +30,7 @@ export interface LanguageSupport<Name extends string = string> {
   /** Finds the code that an agent is shown. */
   readonly navigation: Navigation;
   /** Finds functions, classes and their members. */
-  readonly declarations: Declaring;
+  readonly declarations: DeclarationFinder;
   /** Finds imports and tells whether they exist. */
   readonly modules: Modules;
   /** What red flags look for. */

@@ -5,7 +5,7 @@ import { parse as parseYaml } from "yaml";
 import { digest } from "../core/kernel.ts";
 import { decodeText } from "../core/text/encoding.ts";
 import { parseStoredPath, type Tree } from "../core/tree.ts";
-import type { Found } from "./tooling.ts";
+import type { FoundCommand } from "./tooling.ts";
 
 /** A regular file's text, without a byte order mark and with LF line ends. */
 export function readText(tree: Tree, name: string): string | null {
@@ -83,8 +83,10 @@ export const inFolder = (folder: string, command: string): string =>
   folder === "" ? command : `cd ${shellWord(`./${folder}`)} || exit; ${command}`;
 
 /** The folder and those above it, the nearest first. */
-export const upFrom = (folder: string): readonly string[] =>
-  folder === "" ? [""] : [folder, ...upFrom(folder.slice(0, Math.max(0, folder.lastIndexOf("/"))))];
+export const foldersUpFrom = (folder: string): readonly string[] =>
+  folder === ""
+    ? [""]
+    : [folder, ...foldersUpFrom(folder.slice(0, Math.max(0, folder.lastIndexOf("/"))))];
 
 /** The files below the folder, by their paths from there. */
 export function subtree(tree: Tree, folder: string): Tree {
@@ -112,7 +114,7 @@ const places = [
 ] as const;
 
 /** Single commands, each once, those of test workflows first. `source` is the file's path. */
-export function hintsIn(tree: Tree): readonly Found[] {
+export function hintsIn(tree: Tree): readonly FoundCommand[] {
   const sources = new Map<string, string>();
   for (const [pattern, scriptsIn] of places) {
     for (const path of [...tree.keys()].filter((one) => pattern.test(one)).sort()) {
@@ -163,7 +165,9 @@ const plainCommandsIn = (script: string): readonly string[] =>
  * The repository's pre-commit hooks. `command` is a hook's id or entry with its arguments, and
  * `version` is that of the repository it comes from.
  */
-export function hooksIn(tree: Tree): readonly (Found & { readonly version: string | null })[] {
+export function hooksIn(
+  tree: Tree,
+): readonly (FoundCommand & { readonly version: string | null })[] {
   const source = ".pre-commit-config.yaml";
   return entriesOf(field(readYaml(tree, source), "repos")).flatMap(([, repo]) => {
     const [rev = ""] = stringsOf(field(repo, "rev"));

@@ -6,16 +6,16 @@ import { childAt, textOf, type SyntaxNode } from "./syntax.ts";
 
 export interface Modules {
   /** What one node imports, as written: `./a.js`, `os.path`. Computed names are left out. */
-  readonly namedBy: (node: SyntaxNode, text: string) => readonly Named[];
+  readonly namedBy: (node: SyntaxNode, text: string) => readonly ImportedName[];
   /** Which imports inside a node may be missing, such as those in a `try`; null for none. */
   readonly optionalIn?: (node: SyntaxNode, text: string) => "all" | "packages" | null;
-  readonly resolve: (named: Named, place: ImportPlace) => Found;
+  readonly resolve: (named: ImportedName, place: ImportPlace) => ImportResolution;
   /** The name that shows an import to be valid if another file imports it; null if none does. */
-  readonly packageOf: (named: Named, place: ImportPlace) => string | null;
+  readonly packageOf: (named: ImportedName, place: ImportPlace) => string | null;
 }
 
 /** One import. It is `relative` if its form shows that it names a path from the importing file. */
-export interface Named {
+export interface ImportedName {
   readonly name: string;
   readonly relative: boolean;
 }
@@ -29,16 +29,19 @@ export interface ImportPlace {
 }
 
 /** True if the module exists, false if it does not, null if that cannot be decided. */
-export type Found = boolean | null;
+export type ImportResolution = boolean | null;
 
 /** Whether the file exists or is planned. */
-export function has({ tree, planned }: ImportPlace, path: string): boolean {
+export function hasOrPlansFile({ tree, planned }: ImportPlace, path: string): boolean {
   const parsed = parseStoredPath(path);
   return parsed !== null && (tree.has(parsed) || planned.has(parsed));
 }
 
 /** Whether the path of any existing or planned file passes the test. */
-export function anyPath({ tree, planned }: ImportPlace, holds: (path: string) => boolean): boolean {
+export function hasPathWhere(
+  { tree, planned }: ImportPlace,
+  holds: (path: string) => boolean,
+): boolean {
   for (const path of tree.keys()) if (holds(path)) return true;
   for (const path of planned) if (holds(path)) return true;
   return false;
@@ -47,7 +50,7 @@ export function anyPath({ tree, planned }: ImportPlace, holds: (path: string) =>
 const manifestsMax = 50;
 
 /** The texts of at most 50 files, in any folder, whose name matches. */
-export function textsOf({ tree }: ImportPlace, shape: RegExp): readonly string[] {
+export function textsOfFilesLike({ tree }: ImportPlace, shape: RegExp): readonly string[] {
   const found: string[] = [];
   for (const path of tree.keys()) {
     if (!shape.test(path.slice(path.lastIndexOf("/") + 1))) continue;
@@ -60,7 +63,7 @@ export function textsOf({ tree }: ImportPlace, shape: RegExp): readonly string[]
 export const folderOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf("/")));
 
 /** Resolves a path relative to a folder; null if it leaves the repository. */
-export function joined(folder: string, more: string): string | null {
+export function joinInRepository(folder: string, more: string): string | null {
   const parts = folder === "" ? [] : folder.split("/");
   for (const part of more.split("/")) {
     if (part === "" || part === ".") continue;
@@ -71,22 +74,23 @@ export function joined(folder: string, more: string): string | null {
 }
 
 /** A package's name without case and separators, in which manifests and imports may differ. */
-export const plain = (text: string): string => text.toLowerCase().replace(/[-_.]+/g, "");
+export const normalizePackageName = (text: string): string =>
+  text.toLowerCase().replace(/[-_.]+/g, "");
 
 /** The contents of a plain string; null for anything else. */
-export function literal(node: SyntaxNode | undefined, text: string): string | null {
+export function stringContentOf(node: SyntaxNode | undefined, text: string): string | null {
   const plain = /^(["'`])([^"'`\\\n$#{}]*)\1$/.exec(textOf(node, text));
   return plain?.[2] ?? null;
 }
 
 /** One import, or none without a name. */
-export const imported = (name: string | null, relative: boolean): readonly Named[] =>
+export const importNamed = (name: string | null, relative: boolean): readonly ImportedName[] =>
   name === null || name === "" ? [] : [{ name, relative }];
 
 export const isRelative = (name: string | null): boolean => /^\.{1,2}(?:\/|$)/.test(name ?? "");
 
 /** The only argument of a call, if it is a plain string. */
-export function onlyString(call: SyntaxNode, text: string): string | null {
+export function onlyStringArgument(call: SyntaxNode, text: string): string | null {
   const [first, ...more] = (childAt(call, "arguments")?.children ?? []).filter((c) => c.named);
-  return more.length === 0 ? literal(first, text) : null;
+  return more.length === 0 ? stringContentOf(first, text) : null;
 }

@@ -78,11 +78,11 @@ export function parsePackage(text: string): Result<Package, string> {
 }
 
 /** The package in `packageForm`. An approval holds for exactly this text. */
-export const packageText = ({ name, version, dev, manifest }: Package): string =>
+export const formatPackage = ({ name, version, dev, manifest }: Package): string =>
   `${name}${version === null ? "" : ` ${version}`}${dev ? " dev" : ""} in ${manifest}`;
 
 /** The manifest's folder with a final slash; empty at the top of the tree. */
-export const folderOf = ({ manifest }: Package): string =>
+export const manifestFolderOf = ({ manifest }: Package): string =>
   manifest.slice(0, manifest.lastIndexOf("/") + 1);
 
 /** The files with one of these names in the manifest's folder and above it. */

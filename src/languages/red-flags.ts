@@ -29,7 +29,7 @@ export interface FlagRules {
   /** A file with one function whose body is `§`, for parsing commented-out code. */
   readonly functionFrame: string;
   /** Whether a variable keeps its value between calls. */
-  readonly outlivesCall: Outlives;
+  readonly outlivesCall: OutlivesCall;
   /** Mock setups, with strings kept. Group `name` is the function, `of` its object. */
   readonly mocks: readonly RegExp[];
   /** Names imported from a module that is mocked as a whole. */
@@ -184,22 +184,22 @@ export const anyOf = (patterns: readonly RegExp[], flags = ""): RegExp =>
   new RegExp(patterns.map(({ source }) => source).join("|"), flags);
 
 /** The source of a pattern that matches exactly this text. */
-export const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
+export const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
 
 /** The space-separated words of all lines. */
 export const wordSet = (lines: readonly string[]): ReadonlySet<string> =>
   new Set(lines.flatMap((line) => line.split(" ")));
 
 /** `name`, `of.name`, `"name"` and `from.of, "name"`, for patterns of mocks. */
-export const dotted = String.raw`(?:\b(?<of>\w+)\s*\.\s*)?\b(?<name>\w+)`;
-export const listed = String.raw`(?:[\w$.]*\.)?(?<of>\w+)\s*,\s*["'\`](?<name>\w+)["'\`]`;
+export const dottedNamePattern = String.raw`(?:\b(?<of>\w+)\s*\.\s*)?\b(?<name>\w+)`;
+export const quotedNamePattern = String.raw`(?:[\w$.]*\.)?(?<of>\w+)\s*,\s*["'\`](?<name>\w+)["'\`]`;
 
 /**
  * Whether a variable keeps its value between the calls of a function.
  * @param name the variable as written, such as `n` or `f.calls`.
  * @param code the function without comments and strings; `file.code()` is the same for the file.
  */
-export type Outlives = (
+export type OutlivesCall = (
   name: string,
   fn: SyntaxNode,
   code: string,
@@ -209,22 +209,24 @@ export type Outlives = (
 // Helpers for `outlivesCall`.
 
 /** A property of the function itself: `f.calls`. */
-export const ofItself: Outlives = (name, fn, _code, parsed) => {
-  const own = nameOf(fn, parsed);
+export const isOwnProperty: OutlivesCall = (name, fn, _code, parsed) => {
+  const own = functionNameOf(fn, parsed);
   return own !== "" && name.startsWith(`${own}.`);
 };
 
 /** Whether it is a property of a global, which the keyword `word` declares without indentation. */
-export const ofGlobal = (name: string, word: string, { text }: SyntaxTree): boolean => {
+export const isPropertyOfGlobal = (name: string, word: string, { text }: SyntaxTree): boolean => {
   const base = /^[A-Za-z_$][\w$]*(?=\.)/.exec(name)?.[0];
-  return base !== undefined && new RegExp(`^${word}\\s+${escaped(base)}(?![\\w$])`, "m").test(text);
+  return (
+    base !== undefined && new RegExp(`^${word}\\s+${escapeRegExp(base)}(?![\\w$])`, "m").test(text)
+  );
 };
 
 /** Whether it is a parameter or a local. @param by matches a declaration of the name `§`. */
 export const isLocal = (name: string, fn: SyntaxNode, code: string, by: RegExp): boolean => {
   const parameters = childAt(fn, "parameters") ?? childAt(fn, "parameter") ?? fn;
   const head = parameters === fn ? "" : code.slice(0, parameters.end - fn.start);
-  const word = `\\b${escaped(name)}(?![\\w$])`;
+  const word = `\\b${escapeRegExp(name)}(?![\\w$])`;
   return new RegExp(word).test(head) || new RegExp(by.source.replace("§", () => word)).test(code);
 };
 
@@ -238,18 +240,18 @@ const isShadowed = (name: string, code: string): boolean =>
 
 /** For languages in which `word`, such as `static`, precedes a variable that outlives calls. */
 export const declaredBy =
-  (word: RegExp): Outlives =>
+  (word: RegExp): OutlivesCall =>
   (name, _fn, code, parsed) => {
     if (isShadowed(name, code)) return false;
     const last = /[\w$]+$/.exec(name)?.[0] ?? name;
     const text = parsed.code();
-    return new RegExp(`(?:${word.source})[^;(){}\\n]*\\b${escaped(last)}\\b`, "m").test(text);
+    return new RegExp(`(?:${word.source})[^;(){}\\n]*\\b${escapeRegExp(last)}\\b`, "m").test(text);
   };
 
 const word = String.raw`[A-Za-z_][\w$]*`;
 const fields = String.raw`(?:(?:\.|::|->)${word}){0,20}`;
 /** The source of a pattern for a variable, a field or the first item of a list. */
-export const place = String.raw`(?:(?<![\w$])[$@]{0,2}${word}${fields}(?:\[0\])?)`;
+export const variablePattern = String.raw`(?:(?<![\w$])[$@]{0,2}${word}${fields}(?:\[0\])?)`;
 
 // Functions, their bodies and their error handlers, in any language.
 
@@ -271,7 +273,7 @@ export function statementsOf(body: SyntaxNode): readonly SyntaxNode[] {
 }
 
 /** The name of a function, with its class if the declaration names one; "" if it has none. */
-export function nameOf(node: SyntaxNode, { text }: SyntaxTree): string {
+export function functionNameOf(node: SyntaxNode, { text }: SyntaxTree): string {
   let named: SyntaxNode | undefined = childAt(node, "name") ?? childAt(node, "declarator");
   while (named && named.children.length > 0) {
     const inner = childAt(named, "name") ?? childAt(named, "declarator");
@@ -282,7 +284,7 @@ export function nameOf(node: SyntaxNode, { text }: SyntaxTree): string {
 }
 
 /** The block of a handler; undefined where Ruby leaves it out. */
-export const handled = (node: SyntaxNode): SyntaxNode | undefined =>
+export const handlerBodyOf = (node: SyntaxNode): SyntaxNode | undefined =>
   childAt(node, "body") ?? node.children.find((child) => child.type === "block");
 
 const nothing = /^(?:pass|\.\.\.|nil|null|continue;?|;)$/;
@@ -297,7 +299,7 @@ const logs = new RegExp(
  * @param ownLogs the language's own logging statements.
  * @param also one more kind of statement that counts as nothing, as it is written.
  */
-export function forgets(
+export function ignoresError(
   block: SyntaxNode | undefined,
   text: string,
   ownLogs: RegExp | undefined,

@@ -17,10 +17,10 @@ export interface Harness {
 }
 
 /** Starts each line of the protocol: `input`, `ms`, `result` or `end`, then a JSON string. */
-export const mark = "@@quorum-row ";
+export const rowMark = "@@quorum-row ";
 export const rowsMax = 60;
-export const timedOut = "did not end in time";
-export const crashed = "crashed the process";
+export const timedOutText = "did not end in time";
+export const crashedText = "crashed the process";
 
 // The examples in documentation.
 
@@ -93,7 +93,7 @@ function statedLiteralIn(given: string): readonly string[] {
 }
 
 /** Without the indentation that all its lines share. */
-export function dedented(text: string): string {
+export function dedent(text: string): string {
   const indents = (text.match(/^[ \t]*(?=\S)/gmu) ?? [""]).map(({ length }) => length);
   const least = indents.reduce((a, b) => Math.min(a, b));
   return text.replace(new RegExp(`^[ \\t]{${least}}`, "gmu"), "").trim();
@@ -102,7 +102,7 @@ export function dedented(text: string): string {
 /** The fenced blocks of Markdown. */
 export const fencesIn = (text: string): readonly { tag: string; code: string }[] =>
   [...text.matchAll(/^ *(`{3,}|~{3,}) ?(\w*).*\n([^]*?)^ *\1 *$/gmu)].map(
-    ([, , tag = "", code = ""]) => ({ tag: tag.toLowerCase(), code: dedented(code) }),
+    ([, , tag = "", code = ""]) => ({ tag: tag.toLowerCase(), code: dedent(code) }),
   );
 
 // Contracts, which run as property tests.
@@ -147,7 +147,7 @@ export interface ProbeJob {
   readonly programs?: readonly string[];
 }
 
-export interface Compared {
+export interface ComparedChange {
   readonly base: Tree;
   readonly head: Tree;
   /** The changed source files, with the numbers of their new lines, from 1. */
@@ -165,7 +165,7 @@ export const variedMark = "@@quorum-varied ";
 
 export interface Variation {
   /** The job of the tests, which then also prints the calls that they make into the repository. */
-  record(tests: ProbeJob, change: Compared, syntax: Parser): ProbeJob;
+  record(tests: ProbeJob, change: ComparedChange, syntax: Parser): ProbeJob;
   /**
    * A job that varies those calls, runs them on both sides for about `limitMs`, and shrinks what
    * differs. It prints `{"calls": 5210}`, and `{"setup": "…", "call": "…", "isExpected": false}`
@@ -178,7 +178,7 @@ export interface Variation {
    */
   vary(
     tree: Tree,
-    change: Compared,
+    change: ComparedChange,
     recorded: readonly string[],
     limitMs: number,
     syntax: Parser,

@@ -1,7 +1,7 @@
 // How a language describes its formatters and linters.
 import type { Tree } from "../core/tree.ts";
 import { hintsIn, hooksIn, readText, shellWord } from "./manifests.ts";
-import type { Found } from "./tooling.ts";
+import type { FoundCommand } from "./tooling.ts";
 
 /** Shell commands, which get the changed files as `"$@"`. Journals store them. */
 export interface StyleCommands {
@@ -24,7 +24,7 @@ export interface StyleRow {
   /** Matches the options of that call that decide the style. */
   readonly options?: RegExp;
   /** The scripts of the language's own files, which may call it. */
-  readonly scripts?: (tree: Tree) => readonly Found[];
+  readonly scripts?: (tree: Tree) => readonly FoundCommand[];
   /** The file that configures the tool. */
   readonly configuredIn?: (tree: Tree) => string | undefined;
   /** @param options quoted for the shell, each with a leading space. */
@@ -46,7 +46,11 @@ export const fileWith = (tree: Tree, names: readonly string[], text: RegExp): st
   names.find((name) => text.test(readText(tree, name) ?? ""));
 
 /** The matching parts of a file, as commands. */
-export const linesAsCommands = (tree: Tree, source: string, only: RegExp): readonly Found[] =>
+export const linesAsCommands = (
+  tree: Tree,
+  source: string,
+  only: RegExp,
+): readonly FoundCommand[] =>
   (readText(tree, source)?.match(only) ?? []).map((command) => ({ command, source }));
 
 /** What stands before a program's name in a call. */
@@ -81,7 +85,7 @@ export const isCall = ({ call, name }: StyleRow, command: string): boolean =>
 
 const asWholeWords = ({ source }: RegExp): RegExp => new RegExp(`(?<= )(?:${source})(?= |$)`, "gu");
 
-const callsIn = (scripts: readonly Found[]): readonly Found[] =>
+const callsIn = (scripts: readonly FoundCommand[]): readonly FoundCommand[] =>
   scripts.flatMap(({ command, source }) =>
     command
       .slice(0, 1000)

@@ -5,7 +5,7 @@ import { assert } from "../core/kernel.ts";
 import { packageText } from "../core/package-files.ts";
 import { fillTemplate } from "../core/text/templates.ts";
 import { parseStoredPath, withChanges, type Change, type Tree } from "../core/tree.ts";
-import { crashed, mark, rowsMax, timedOut } from "./scripts.ts";
+import { crashedText, rowMark, rowsMax, timedOutText } from "./scripts.ts";
 
 /** The repository's Node, unless the sandbox names another because that one is too old. */
 export const helperNode = '"${QUORUM_NODE:-node}"';
@@ -18,7 +18,7 @@ const supervisor = fillTemplate(
   packageText("src/languages/templates/supervisor.cjs")
     .replaceAll('"{{rowsMax}}"', "{{rowsMax}}")
     .replace("// {{processWatch}}", "{{processWatch}}"),
-  { mark, rowsMax, timedOut, crashed, processWatch },
+  { mark: rowMark, rowsMax, timedOut: timedOutText, crashed: crashedText, processWatch },
 );
 
 /**
@@ -27,7 +27,7 @@ const supervisor = fillTemplate(
  * and leaves out the rows whose numbers, from 1, are in the variable QUORUM_SKIP (`,2,5,`).
  * @param program a constant: the shell words that start the runtime.
  */
-export function supervised(
+export function superviseScript(
   tree: Tree,
   files: Readonly<Record<string, string>>,
   program: string,

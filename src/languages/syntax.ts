@@ -69,14 +69,14 @@ export function visit(
 }
 
 /** Whether something holds for the node or any below it. */
-export const some = (node: SyntaxNode, holds: (node: SyntaxNode) => boolean): boolean =>
-  holds(node) || node.children.some((child) => some(child, holds));
+export const someNode = (node: SyntaxNode, holds: (node: SyntaxNode) => boolean): boolean =>
+  holds(node) || node.children.some((child) => someNode(child, holds));
 
 /**
  * Splits a list in a signature, such as its parameters or the members of a union. Separators in
  * brackets and strings do not count, and the list ends at the first bracket that closes nothing.
  */
-export function split(
+export function splitList(
   text: string,
   by: string,
 ): { readonly pieces: readonly string[]; readonly end: number } {
@@ -106,12 +106,12 @@ export function split(
 export function grammarErrors(root: SyntaxNode, text: string): readonly string[] {
   return errorsWhere(root, text, (node) => {
     if (node.type === "MISSING") return "something is missing here";
-    return node.type === "ERROR" ? `cannot read ${quoted(node, text)}` : null;
+    return node.type === "ERROR" ? `cannot read ${quoteNode(node, text)}` : null;
   });
 }
 
 /** The start of a node, for a message. */
-export const quoted = (node: SyntaxNode, text: string): string =>
+export const quoteNode = (node: SyntaxNode, text: string): string =>
   JSON.stringify(textOf(node, text).trim().split("\n")[0]?.slice(0, 60) ?? "");
 
 /** The messages that `say` returns for nodes, each with its line, in text order. */
@@ -133,7 +133,7 @@ export function errorsWhere(
 
 // What a language's syntax trees mean for vote keys, imports, indents and test names.
 
-export interface Rules {
+export interface SyntaxRules {
   /** True for what a reader of the program cannot observe: comments, commas, semicolons. */
   dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boolean;
   /** Node types of literals, whose text counts as it stands and whose lines must not be shifted. */
@@ -143,7 +143,7 @@ export interface Rules {
   /** What kind of import a top-level statement is, or null. */
   importKind(node: SyntaxNode, text: string): string | null;
   /** The imports of a file where they are not simply statements of its top level. */
-  readonly imports?: (root: SyntaxNode, text: string) => readonly ImportPlace[];
+  readonly imports?: (root: SyntaxNode, text: string) => readonly ImportNode[];
   /** Where hashbang, directives and header comment end; 0 when there are none. */
   headEnd(root: SyntaxNode, text: string): number;
   /** What must precede a statement for it to be parsed as code. */
@@ -171,7 +171,7 @@ export interface Rules {
 }
 
 /** One import: the node that is removed with it, and the statement after which others go. */
-export interface ImportPlace {
+export interface ImportNode {
   readonly node: SyntaxNode;
   readonly statement: SyntaxNode;
 }
@@ -184,7 +184,7 @@ interface Frames {
 // How a language finds its declarations.
 
 /** One declaration: the nodes it stands in and where its body begins. */
-export interface Declared {
+export interface Declaration {
   readonly name: string;
   readonly kind: SymbolSpan["kind"];
   /** The first and the last sibling that belong to it. */
@@ -199,11 +199,11 @@ export interface Declared {
   readonly body: SyntaxNode | null;
 }
 
-export interface Declaring {
+export interface DeclarationFinder {
   /** The declarations of a file, in its order. */
-  top(root: SyntaxNode, text: string): readonly Declared[];
+  top(root: SyntaxNode, text: string): readonly Declaration[];
   /** The members of a declaration that has a body. */
-  members(owner: Declared, text: string): readonly Declared[];
+  members(owner: Declaration, text: string): readonly Declaration[];
   /** The node type of a decorator that is a sibling of its declaration. */
   readonly decorator?: string;
   /** Where a declaration ends, if that can differ from the end of its last node. */
@@ -213,10 +213,10 @@ export interface Declaring {
 // What a language states so that markers can show which of its lines ran.
 
 /** A node with its surroundings. */
-export interface Place {
+export interface NodePlace {
   readonly node: SyntaxNode;
   readonly text: string;
-  readonly parent: Place | null;
+  readonly parent: NodePlace | null;
   /** The sibling before it, comments aside. */
   readonly previous: SyntaxNode | undefined;
 }
@@ -241,7 +241,7 @@ type Role =
   | "token";
 
 /** A test, or alternatives between spaces: `type`, `parent>type`, `parent>*` or `parent.field`. */
-type Selector = string | ((place: Place) => boolean);
+type Selector = string | ((place: NodePlace) => boolean);
 
 interface Marker {
   /** Unique in the tree. */
@@ -264,7 +264,7 @@ export interface Marking {
 export const statement: Wrapping = { before: "@; " };
 export const braced: Wrapping = { before: "{ @; ", after: " }" };
 
-export function matches(place: Place | null | undefined, selector: Selector): boolean {
+export function matchesSelector(place: NodePlace | null | undefined, selector: Selector): boolean {
   if (!place) return false;
   if (typeof selector !== "string") return selector(place);
   const [{ type, field }, parent] = [place.node, place.parent?.node.type];
@@ -275,7 +275,7 @@ export function matches(place: Place | null | undefined, selector: Selector): bo
 export const withText =
   (selector: string, pattern: RegExp): Selector =>
   (place) =>
-    matches(place, selector) && pattern.test(place.text);
+    matchesSelector(place, selector) && pattern.test(place.text);
 
 /**
  * Selects the given branches of expressions, and the right sides of `&&` and its like, where they
@@ -287,6 +287,6 @@ export const laterBranch =
     const { node, parent, previous } = place;
     const isLazy =
       node.field === "right" && /^(?:&&|\|\||\?\?|and|or)$/u.test(previous?.type ?? "");
-    if (!parent || !(isLazy || matches(place, selector))) return false;
+    if (!parent || !(isLazy || matchesSelector(place, selector))) return false;
     return parent.text.slice(0, previous && node.end - parent.node.start).includes("\n");
   };

@@ -10,7 +10,7 @@ import { python } from "./python/language.ts";
 import type { FlagRules, Patterns } from "./red-flags.ts";
 import { ruby } from "./ruby/language.ts";
 import { rust } from "./rust/language.ts";
-import type { Rules } from "./syntax.ts";
+import type { SyntaxRules } from "./syntax.ts";
 
 const table = {
   javascript,
@@ -28,10 +28,10 @@ type Family = keyof typeof table;
 /** The name of a grammar. Files without one are keyed by their exact text. */
 export type Language = { [F in Family]: keyof (typeof table)[F]["grammars"] }[Family];
 
-export const supported: readonly LanguageSupport[] = Object.values(table);
+export const supportedLanguages: readonly LanguageSupport[] = Object.values(table);
 
 const rows = new Map(
-  supported.flatMap((support) =>
+  supportedLanguages.flatMap((support) =>
     Object.entries(support.grammars).map(
       ([name, grammar]) => [name, { support, grammar }] as const,
     ),
@@ -48,13 +48,13 @@ function rowOf(language: Language) {
 
 export const supportOf = (language: Language): LanguageSupport => rowOf(language).support;
 export const grammarOf = (language: Language): Grammar => rowOf(language).grammar;
-export const rulesOf = (language: Language): Rules => supportOf(language).rules;
+export const rulesOf = (language: Language): SyntaxRules => supportOf(language).rules;
 
 export const flagRulesOf = (language: Language): FlagRules => supportOf(language).redFlags;
 
 /** The patterns of one kind from all languages. */
 export const patternsOf = (kind: keyof Patterns): readonly RegExp[] =>
-  supported.flatMap(({ redFlags }) => redFlags.patterns[kind] ?? []);
+  supportedLanguages.flatMap(({ redFlags }) => redFlags.patterns[kind] ?? []);
 
 const byExtension = new Map(
   languages.flatMap((name) => grammarOf(name).extensions.map((one) => [one, name] as const)),

@@ -1,5 +1,5 @@
 // How a language's tests are found, run and read, and what its compilers keep between builds.
-import type { FailureReader, Reader } from "../core/test-output/reader.ts";
+import type { FailureReader, ReportReader } from "../core/test-output/reader.ts";
 import type { Tree } from "../core/tree.ts";
 import type { SyntaxTree } from "./syntax.ts";
 
@@ -78,7 +78,7 @@ export interface Runner {
   readonly name: string;
   /** A command whose output names every test. */
   readonly command: string;
-  readonly read: Reader;
+  readonly read: ReportReader;
   /** Reads why tests failed. */
   readonly why: FailureReader;
   /** The line by which it says that there are no tests, where it prints no summary then. */
@@ -90,7 +90,7 @@ export interface Runner {
 }
 
 /** A text followed by an empty line and more lines. */
-export const appended = (text: string, ...lines: readonly string[]): string =>
+export const appendLines = (text: string, ...lines: readonly string[]): string =>
   [text.trimEnd(), "", ...lines, ""].join("\n");
 
 /** Entries of `importsIn` for a file that imports a computed name, or that starts programs. */

@@ -21,19 +21,22 @@ export interface Tooling {
   /** Whether the install at the top is also that of a folder with a manifest of its own. */
   readonly hasMember?: (tree: Tree, folder: string) => boolean;
   /** @param hints commands that the repository's workflows and guides run. */
-  readonly testCandidates?: (tree: Tree, hints: readonly Found[]) => readonly TestCandidate[];
+  readonly testCandidates?: (
+    tree: Tree,
+    hints: readonly FoundCommand[],
+  ) => readonly TestCandidate[];
   /** The commands that do in turn what a build does; none if it cannot be split. */
   readonly splitBuild?: (tree: Tree, command: string) => readonly string[];
   /** The build, type check and linter, which verify a repository that has no tests. */
   readonly checks?: (tree: Tree) => readonly Check[];
 }
 
-export interface Check extends Found {
+export interface Check extends FoundCommand {
   readonly isLinter: boolean;
 }
 
 /** A command, and where it was found, such as "the test script of package.json". */
-export interface Found {
+export interface FoundCommand {
   readonly command: string;
   readonly source: string;
   /** What people are shown in place of a long command. */
@@ -58,7 +61,7 @@ export interface InstallOptions {
  * Runs with access to package registries only. What it adds to the tree and to HOME is cached, and
  * later jobs get a private, writable view of it.
  */
-export interface Install extends Found {
+export interface Install extends FoundCommand {
   /** The package manager, as people call it. */
   readonly manager: string;
   /** Installs only the package manager, for a checkout that already has its packages. */
@@ -87,29 +90,32 @@ export interface Install extends Found {
   readonly skippedScripts?: (output: string) => readonly string[];
 }
 
-export interface TestCandidate extends Found {
+export interface TestCandidate extends FoundCommand {
   /** Candidates of all languages are tried in the order of these kinds. */
   readonly kind: "script" | "script part" | "build file" | "runner settings" | "hint";
   /** A step that the tests need before them: build, generate or compile. */
-  readonly build: Found | null;
+  readonly build: FoundCommand | null;
   readonly script?: TestScript;
 }
 
 /** A test script that checks more than its tests. Each command includes the build that it needs. */
 export interface TestScript {
   /** Null if it is the test command, or cannot pass in a sandbox. */
-  readonly whole: Found | null;
+  readonly whole: FoundCommand | null;
   /** Its commands other than test runners and their build. */
-  readonly steps: readonly Found[];
+  readonly steps: readonly FoundCommand[];
   /** Where the tests' build leaves workspaces out: the build of all, and that of each of those. */
   readonly builds?: {
-    readonly whole: Found;
-    readonly steps: readonly (Found & { readonly folder: string })[];
+    readonly whole: FoundCommand;
+    readonly steps: readonly (FoundCommand & { readonly folder: string })[];
   };
 }
 
 /** Passes each of a script's commands through a function. */
-export function mapScript(script: TestScript, change: (found: Found) => Found): TestScript {
+export function mapScript(
+  script: TestScript,
+  change: (found: FoundCommand) => FoundCommand,
+): TestScript {
   const { whole, steps, builds } = script;
   return {
     whole: whole && change(whole),
@@ -125,14 +131,14 @@ export function mapScript(script: TestScript, change: (found: Found) => Found): 
 
 // Public registries, and the variables that keep package managers offline.
 
-export const npm = "https://registry.npmjs.org";
-export const central = "https://repo.maven.apache.org/maven2/";
-const maven = [central, "https://repo1.maven.org/maven2/"];
+export const npmRegistryUrl = "https://registry.npmjs.org";
+export const mavenCentral = "https://repo.maven.apache.org/maven2/";
+const maven = [mavenCentral, "https://repo1.maven.org/maven2/"];
 
 /** URL prefixes. */
 export const registriesOf = {
-  npm: [`${npm}/`],
-  deno: [`${npm}/`, "https://jsr.io/", "https://npm.jsr.io/", "https://deno.land/"],
+  npm: [`${npmRegistryUrl}/`],
+  deno: [`${npmRegistryUrl}/`, "https://jsr.io/", "https://npm.jsr.io/", "https://deno.land/"],
   python: ["https://pypi.org/simple/", "https://files.pythonhosted.org/"],
   go: [
     "https://proxy.golang.org/",

@@ -1,10 +1,15 @@
 // The thread behind src/service/endpoint.ts: it serves HTTP and appends deliveries to the spool.
 import { parentPort, workerData, type MessagePort } from "node:worker_threads";
 import { machineClock } from "../adapters/clock.ts";
-import { handlerOf, isDashboardPath, type Reply, type Visit } from "../adapters/dashboard/http.ts";
-import { makeIngress, type Handler } from "../adapters/github/ingress.ts";
+import {
+  handlerOf,
+  isDashboardPath,
+  type SiteReply,
+  type Visit,
+} from "../adapters/dashboard/http.ts";
+import { makeIngress, type HttpHandler } from "../adapters/github/ingress.ts";
 import type { Result } from "../core/kernel.ts";
-import type { Incoming } from "../engine/inbox.ts";
+import type { IncomingDelivery } from "../engine/inbox.ts";
 import type { Log } from "../engine/log.ts";
 import { openServer } from "./http-server.ts";
 import { openSpool } from "./spool.ts";
@@ -30,12 +35,12 @@ export type ToThread =
   | "emptied"
   | "close"
   | { readonly id: number; readonly kept: PutResult }
-  | { readonly id: number; readonly reply: Reply };
+  | { readonly id: number; readonly reply: SiteReply };
 
 export type FromThread =
   | { readonly kind: "listening"; readonly url: string }
   | { readonly kind: "spooled"; readonly path: string }
-  | { readonly kind: "put"; readonly id: number; readonly incoming: Incoming }
+  | { readonly kind: "put"; readonly id: number; readonly incoming: IncomingDelivery }
   | { readonly kind: "visit"; readonly id: number; readonly visit: Visit }
   | { readonly kind: "ping" }
   | {
@@ -52,7 +57,7 @@ function forwardDeliveries(main: MessagePort) {
   main.on("message", (message: ToThread) => {
     if (typeof message !== "string" && "kept" in message) waiting.get(message.id)?.(message.kept);
   });
-  async function put(incoming: Incoming) {
+  async function put(incoming: IncomingDelivery) {
     const id = (last += 1);
     main.postMessage({ kind: "put", id, incoming } satisfies FromThread, []);
     const kept = await new Promise<PutResult>((resolve) => waiting.set(id, resolve));
@@ -64,8 +69,8 @@ function forwardDeliveries(main: MessagePort) {
 }
 
 /** The main thread renders the dashboard's pages, so no webhook waits for one. */
-function forwardPageRequests(main: MessagePort): Handler {
-  const waiting = new Map<number, (reply: Reply) => void>();
+function forwardPageRequests(main: MessagePort): HttpHandler {
+  const waiting = new Map<number, (reply: SiteReply) => void>();
   let last = 0;
   main.on("message", (message: ToThread) => {
     if (typeof message !== "string" && "reply" in message) waiting.get(message.id)?.(message.reply);
@@ -73,7 +78,7 @@ function forwardPageRequests(main: MessagePort): Handler {
   return handlerOf((visit) => {
     const id = (last += 1);
     main.postMessage({ kind: "visit", id, visit } satisfies FromThread, []);
-    return new Promise<Reply>((resolve) => waiting.set(id, resolve)).finally(() =>
+    return new Promise<SiteReply>((resolve) => waiting.set(id, resolve)).finally(() =>
       waiting.delete(id),
     );
   });
@@ -107,7 +112,7 @@ async function serve(main: MessagePort, settings: EndpointSettings): Promise<voi
   // Probes wait for the main thread, so that they notice when it hangs.
   const probes = new Set<() => void>();
   const pages = settings.hasDashboard ? forwardPageRequests(main) : null;
-  const handler: Handler = (request, response) => {
+  const handler: HttpHandler = (request, response) => {
     const isPage = isDashboardPath(request.url ?? "") && request.url !== settings.path;
     if (pages && isPage) return pages(request, response);
     if (!/^\/(?:healthz|readyz)\b/.test(request.url ?? "")) return ingress(request, response);

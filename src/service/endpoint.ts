@@ -4,7 +4,7 @@ import pLimit from "p-limit";
 import type { Site } from "../adapters/dashboard/http.ts";
 import { no, ok, unreachable } from "../core/kernel.ts";
 import { packageFile } from "../core/package-files.ts";
-import type { Inbox, Incoming } from "../engine/inbox.ts";
+import type { Inbox, IncomingDelivery } from "../engine/inbox.ts";
 import { causeOf, type Log } from "../engine/log.ts";
 import type { EndpointSettings, FromThread, ToThread } from "./endpoint-thread.ts";
 import type { HttpServer } from "./http-server.ts";
@@ -26,7 +26,7 @@ interface Receiver {
 
 /** Moves spooled deliveries to the inbox, one call after another. @returns false on a failure. */
 function makeMover({ inbox, arrived }: Receiver, log: Log) {
-  const store = async (incoming: Incoming): Promise<void> => {
+  const store = async (incoming: IncomingDelivery): Promise<void> => {
     const kept = await inbox.put(incoming);
     log.info({ delivery: incoming.delivery, event: incoming.event, kept }, "webhook");
   };
@@ -70,7 +70,7 @@ export async function openEndpoint(
     const isMoved = await move([path]);
     setTimeout(() => tell("emptied"), isMoved ? batchMs : retryMs).unref();
   };
-  const put = async (id: number, incoming: Incoming): Promise<void> => {
+  const put = async (id: number, incoming: IncomingDelivery): Promise<void> => {
     try {
       const kept = await receiver.inbox.put(incoming);
       tell({ id, kept: ok(kept) });

@@ -1,6 +1,6 @@
 // The App's HTTP server, with graceful shutdown.
 import { createServer } from "node:http";
-import type { Handler } from "../adapters/github/ingress.ts";
+import type { HttpHandler } from "../adapters/github/ingress.ts";
 
 export interface HttpServer {
   readonly url: string;
@@ -18,7 +18,7 @@ const goodbyeMs = 5000;
 
 /** @param port 0 takes any that is free. Rejects when the address cannot be had. */
 export async function openServer(
-  handler: Handler,
+  handler: HttpHandler,
   host: string,
   port: number,
 ): Promise<HttpServer> {

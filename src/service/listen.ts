@@ -3,19 +3,19 @@ import { machineClock } from "../adapters/clock.ts";
 import { handlerOf, type Site } from "../adapters/dashboard/http.ts";
 import { loopbackSite } from "../adapters/dashboard/loopback-port.ts";
 import { publicSite } from "../adapters/dashboard/public-port.ts";
-import { guarded, makePages } from "../adapters/dashboard/routes.ts";
-import { variables as dashboardVariables } from "../adapters/dashboard/settings.ts";
+import { makePages, withErrorPage } from "../adapters/dashboard/routes.ts";
+import { dashboardVariables } from "../adapters/dashboard/settings.ts";
 import { openCommitLogs } from "../adapters/github/commit-logs.ts";
 import { events } from "../adapters/github/manifest.ts";
 import { gitUrl } from "../adapters/github/repository/git-protocol.ts";
 import { openSignIn } from "../adapters/github/sign-in.ts";
-import { complaint } from "../core/config/variables.ts";
+import { variableComplaint } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import { causeOf } from "../engine/log.ts";
 import type { Backend, Service } from "./backend.ts";
 import { openEndpoint } from "./endpoint.ts";
 import { openServer, type HttpServer } from "./http-server.ts";
-import { cannotListen, variables } from "./settings.ts";
+import { listenFailureText, variables } from "./settings.ts";
 
 interface OpenPorts {
   readonly url: string;
@@ -23,7 +23,7 @@ interface OpenPorts {
   close(): Promise<unknown>;
 }
 
-export async function listen(
+export async function openPorts(
   service: Service,
   backend: Backend,
 ): Promise<Result<OpenPorts, readonly string[]>> {
@@ -39,7 +39,7 @@ export async function listen(
   } catch (error) {
     await dashboard.close();
     const because = `${own.metrics?.port} cannot be listened on (${causeOf(error)})`;
-    return no([complaint(variables, "QUORUM_METRICS_PORT", because)]);
+    return no([variableComplaint(variables, "QUORUM_METRICS_PORT", because)]);
   }
   const settings = {
     host: own.host,
@@ -57,7 +57,7 @@ export async function listen(
     return ok({ url: endpoint.url, close, metricsUrl: second && `${second.url}/metrics` });
   } catch (error) {
     await Promise.all([second?.close(), dashboard.close()]);
-    return no([cannotListen(error, own)]);
+    return no([listenFailureText(error, own)]);
   }
 }
 
@@ -79,7 +79,7 @@ async function openDashboard(
   const logs = openCommitLogs(github, machineClock, log);
   const pages = makePages({ ...sources, commitLogs: logs.of, stopped: stopped.signal });
   try {
-    const operator = loopback && guarded(loopbackSite(loopback.token, pages, now), log);
+    const operator = loopback && withErrorPage(loopbackSite(loopback.token, pages, now), log);
     const server = operator && (await openServer(handlerOf(operator), "127.0.0.1", loopback.port));
     if (open ?? server) log.info({ dashboard: open?.url, operator: server?.url }, "dashboard");
     const signIn = open && openSignIn(github.apiUrl, open.client);
@@ -89,9 +89,9 @@ async function openDashboard(
       stopped.abort();
       await Promise.all([server?.close(), logs.close()]);
     };
-    return ok({ ...(site && { site: guarded(site, log) }), close });
+    return ok({ ...(site && { site: withErrorPage(site, log) }), close });
   } catch (error) {
     const because = `${loopback?.port} cannot be listened on (${causeOf(error)})`;
-    return no([complaint(dashboardVariables, "QUORUM_DASHBOARD_PORT", because)]);
+    return no([variableComplaint(dashboardVariables, "QUORUM_DASHBOARD_PORT", because)]);
   }
 }

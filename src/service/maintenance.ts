@@ -1,17 +1,17 @@
 // What the running service does for its storage: it watches the room, and forgets expired runs.
 import { statfs } from "node:fs/promises";
 import { isPaused, type Paused } from "../adapters/github/settings.ts";
-import { dayMs, familiesIn, hasEndedBefore, type RunEraser } from "../engine/journal/archive.ts";
+import { dayMs, hasEndedBefore, openFamilies, type RunEraser } from "../engine/journal/archive.ts";
 import { causeOf, type Log } from "../engine/log.ts";
 import type { Clock } from "../engine/ports.ts";
-import type { Share } from "../engine/stores.ts";
+import type { RepositoryShare } from "../engine/stores.ts";
 import type { Retention, StorageSettings } from "./settings.ts";
 
 interface MaintenanceParts {
   readonly retention: Retention | undefined;
   readonly eraser: RunEraser;
   /** Among workers, the owner of shard 0 applies the retention. */
-  readonly share: Pick<Share, "ifOwned"> | undefined;
+  readonly share: Pick<RepositoryShare, "ifOwned"> | undefined;
   /** What is paused for an incident is evidence, and is kept. */
   readonly paused: Paused | undefined;
   readonly hasRoom: () => Promise<boolean>;
@@ -25,7 +25,7 @@ const retentionMs = 3_600_000;
 /** @returns a function that ends it. A round that is under way then deletes nothing more. */
 export function startMaintenance(parts: MaintenanceParts): () => void {
   const { retention, eraser, share, clock, log } = parts;
-  const families = familiesIn(eraser);
+  const families = openFamilies(eraser);
   let [retentionAt, isStopped] = [0, false];
   let cancel = clock.at(clock.now(), () => void round());
 
@@ -71,7 +71,7 @@ const freeShareDefault = 0.1;
  * @returns a function that measures anew, and logs when the answer has changed. While the
  * folder or the store cannot be measured, the last answer holds.
  */
-export function roomIn(
+export function makeRoomCheck(
   settings: StorageSettings & { readonly data: string },
   storedBytes: () => number | Promise<number>,
   log: Log,

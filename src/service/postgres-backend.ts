@@ -11,8 +11,8 @@ import { readHealth, takeCensus } from "../adapters/postgres/health.ts";
 import { openIntake } from "../adapters/postgres/inbox.ts";
 import { openJobs } from "../adapters/postgres/jobs/jobs.ts";
 import { postgresLimits } from "../adapters/postgres/limits.ts";
-import { join, type Member } from "../adapters/postgres/member.ts";
-import { checkCurrent } from "../adapters/postgres/move.ts";
+import { joinWorkers, type Member } from "../adapters/postgres/member.ts";
+import { checkNotMoved } from "../adapters/postgres/move.ts";
 import { openStores } from "../adapters/postgres/stores.ts";
 import { holdsData } from "../adapters/sqlite/folder.ts";
 import type { RunSnapshot } from "../core/run/snapshot.ts";
@@ -36,7 +36,7 @@ export async function openCluster(
   settings: MachineSettings | null,
 ): Promise<Backend> {
   const db = await connect(url, service.log);
-  await checkCurrent(db).catch((error: unknown) => db.close().then(() => Promise.reject(error)));
+  await checkNotMoved(db).catch((error: unknown) => db.close().then(() => Promise.reject(error)));
   if (holdsData(service.own.data)) {
     const fields = { folder: service.own.data, remedy: "`quorum move` brings it over" };
     service.log.warn(fields, "the SQLite data in this folder is not used");
@@ -148,7 +148,7 @@ const finishMs = 7000;
 
 /** Joins the other workers and starts to work. Rejects with OutsideError. */
 async function openWorker(service: Service, db: Database, machine: Machine) {
-  const member = await join(db, service.own.role ?? "all");
+  const member = await joinWorkers(db, service.own.role ?? "all");
   try {
     return await startWorker(service, db, member, machine);
   } catch (error) {

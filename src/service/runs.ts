@@ -1,24 +1,24 @@
 // Opens the engine and exposes it as the Runs interface that GitHub and the command line use.
 import { randomBytes } from "node:crypto";
-import type { LiveRun, Runs, RunSeen, Where } from "../adapters/github/runs.ts";
+import type { LiveRun, NewsAddress, Runs, RunStanding } from "../adapters/github/runs.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
-import { refusalOf } from "../core/report/command-replies.ts";
-import { status } from "../core/report/status-comment.ts";
-import { explain } from "../core/report/why.ts";
-import { handledBefore, isCommand } from "../core/run/commands.ts";
+import { commandRefusalOf } from "../core/report/command-replies.ts";
+import { statusReply } from "../core/report/status-comment.ts";
+import { explainRun } from "../core/report/why.ts";
+import { earlierOutcomeOf, isCommand } from "../core/run/commands.ts";
 import type { CommandEvent, Event } from "../core/run/event.ts";
 import { selectModels } from "../core/run/models.ts";
 import type { RunId } from "../core/run/names.ts";
-import { routed } from "../core/run/question.ts";
-import { judges, takeSnapshot, type RunSnapshot } from "../core/run/snapshot.ts";
+import { routeAnswer } from "../core/run/question.ts";
+import { ownsGateOn, takeSnapshot, type RunSnapshot } from "../core/run/snapshot.ts";
 import type { Pace } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Agents } from "../engine/agents/agents.ts";
 import { strataOf } from "../engine/agents/draws.ts";
 import { openEngine } from "../engine/engine.ts";
 import type { Engine } from "../engine/interface.ts";
-import { startedBy } from "../engine/journal/archive.ts";
-import { loading } from "../engine/journal/fold.ts";
+import { startTimesOf } from "../engine/journal/archive.ts";
+import { retryUntilLoaded } from "../engine/journal/fold.ts";
 import type { Log, Watcher } from "../engine/log.ts";
 import type { Ports } from "../engine/ports.ts";
 import { openHistory } from "../features/cost-estimate/engine.ts";
@@ -27,7 +27,7 @@ import {
   unitCostsOf,
   type CostRecord,
 } from "../features/cost-estimate/run/past-runs.ts";
-import { issueEdited } from "../features/plan-edits/run/edits.ts";
+import { applyIssueEdit } from "../features/plan-edits/run/edits.ts";
 
 interface RunsParts {
   readonly ports: Ports;
@@ -83,16 +83,16 @@ export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly 
     },
     start: (started) =>
       engine.start(pushUnverified === undefined ? started : { ...started, pushUnverified }),
-    tell: (id, event) => loading(() => deliverEvent(engine, ports, id, event)),
+    tell: (id, event) => retryUntilLoaded(() => deliverEvent(engine, ports, id, event)),
     plansFrom(id, edit) {
       const run = engine.read(id);
-      const issue = run && issueEdited(run, edit).started.issue;
+      const issue = run && applyIssueEdit(run, edit).started.issue;
       return issue && issue !== run.started.issue ? issue : null;
     },
     live: (repositoryId) => engine.snapshots(repositoryId).flatMap(liveRun),
     wake: (where) => engine.wake(where, newsOf(where)),
     judges: (repositoryId, head, branch) =>
-      engine.snapshots(repositoryId).some((run) => judges(run, head, branch)),
+      engine.snapshots(repositoryId).some((run) => ownsGateOn(run, head, branch)),
     runsOf(repositoryId, issue) {
       const open = engine.snapshots(repositoryId);
       return ports.journal.ofIssue(repositoryId, issue).map(({ run: id, ended }) => {
@@ -102,11 +102,11 @@ export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly 
       });
     },
     read: (id) => engine.read(id),
-    startedBy: (...all) => startedBy(ports.journal, ...all),
+    startedBy: (...all) => startTimesOf(ports.journal, ...all),
     words(id, about) {
       const run = engine.read(id);
       if (run === null) return noSuchRun;
-      return about === "status" ? status(run) : explain(run, ports.clock.now());
+      return about === "status" ? statusReply(run) : explainRun(run, ports.clock.now());
     },
   };
   return { engine, runs };
@@ -117,7 +117,7 @@ async function deliverEvent(engine: Engine, ports: Ports, id: RunId, event: Even
   if (known === null) return no(noSuchRun);
   const unreadable = engine.unreadable(id);
   if (unreadable !== null) return no(`Nothing was done: ${unreadable}.`);
-  if (event.kind === "issueEdited" && issueEdited(known, event) === known) return ok(undefined);
+  if (event.kind === "issueEdited" && applyIssueEdit(known, event) === known) return ok(undefined);
   if (!isCommand(event)) return await recordEvent(engine, known, event);
   const earlier = earlierDelivery(engine, ports, known, event);
   if (!earlier) return await executeCommand(engine, known, event);
@@ -136,13 +136,17 @@ function earlierDelivery(engine: Engine, { journal }: Ports, run: Run, event: Co
   return journal
     .ofIssue(repository.id, issue.number)
     .flatMap((one) => engine.read(one.run) ?? [])
-    .flatMap((one) => handledBefore(one, event) ?? [])[0];
+    .flatMap((one) => earlierOutcomeOf(one, event) ?? [])[0];
 }
 
 async function executeCommand(engine: Engine, run: Run, event: CommandEvent) {
-  const reply = refusalOf(run, event);
+  const reply = commandRefusalOf(run, event);
   if (reply === null) {
-    return await recordEvent(engine, run, event.kind === "chosen" ? routed(run, event) : event);
+    return await recordEvent(
+      engine,
+      run,
+      event.kind === "chosen" ? routeAnswer(run, event) : event,
+    );
   }
   const { at, by, key } = event;
   if (key !== undefined)
@@ -171,11 +175,11 @@ function liveRun(run: RunSnapshot): LiveRun[] {
   ];
 }
 
-function standingOf({ phase, isInReview }: RunSnapshot): RunSeen["standing"] {
+function standingOf({ phase, isInReview }: RunSnapshot): RunStanding["standing"] {
   if (phase === "done" || phase === "failed") return "over";
   if (phase === "stopped") return "stopped";
   return isInReview ? "review" : "live";
 }
 
-const newsOf = (where: Where): Where | undefined =>
+const newsOf = (where: NewsAddress): NewsAddress | undefined =>
   (where.head ?? where.branch ?? where.pull) === undefined ? undefined : where;

@@ -1,7 +1,7 @@
 // The process's own settings: where it listens, where its data is and for how long, and how much it
 // logs.
 import { isAbsolute, join } from "node:path";
-import { complaint, complaintsOn, type Complain } from "../core/config/variables.ts";
+import { complaintsOn, variableComplaint, type Complain } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { LogStyle } from "./log.ts";
 
@@ -221,24 +221,25 @@ function readAtOnce(text: string | undefined, complain: ComplainOfSetting): numb
 }
 
 /** Why the app cannot listen, as a line that names the setting. */
-export function cannotListen(error: unknown, { port, host }: ProcessSettings): string {
+export function listenFailureText(error: unknown, { port, host }: ProcessSettings): string {
   const code = error instanceof Error ? Reflect.get(error, "code") : null;
-  const say = (name: "PORT" | "HOST", because: string) => complaint(variables, name, because);
+  const say = (name: "PORT" | "HOST", because: string) =>
+    variableComplaint(variables, name, because);
   if (code === "EADDRINUSE") return say("PORT", `${port} is taken on ${host} by another process`);
   if (code === "EACCES") return say("PORT", `${port} is not for this user to listen on`);
   return say("HOST", `${host} cannot be listened on (${String(code)})`);
 }
 
 /** What becomes of runs on a machine without a sandbox. */
-export const withoutSandbox = ({ pushUnverified }: ProcessSettings): string =>
+export const noSandboxText = ({ pushUnverified }: ProcessSettings): string =>
   pushUnverified
     ? "CI alone verifies, as QUORUM_PUSH_UNVERIFIED allows"
     : "every run is refused at its start, unless QUORUM_PUSH_UNVERIFIED=1 lets CI alone verify";
 
 /** Why the data folder cannot be used, as a line that names the setting. */
-export function cannotKeep(error: unknown, { data }: ProcessSettings): string {
+export function dataFolderFailureText(error: unknown, { data }: ProcessSettings): string {
   const because = error instanceof Error ? error.message : String(error);
-  return complaint(variables, "QUORUM_DATA", `${data} cannot be made (${because})`);
+  return variableComplaint(variables, "QUORUM_DATA", `${data} cannot be made (${because})`);
 }
 
 /**

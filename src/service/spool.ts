@@ -12,12 +12,12 @@ import {
 import { readFile, truncate } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
-import type { Incoming } from "../engine/inbox.ts";
+import type { IncomingDelivery } from "../engine/inbox.ts";
 
 export const spoolFiles = (folder: string) =>
   [join(folder, "webhooks-0.spool"), join(folder, "webhooks-1.spool")] as const;
 
-export const holdsAny = (path: string): boolean =>
+export const hasContent = (path: string): boolean =>
   (statSync(path, { throwIfNoEntry: false })?.size ?? 0) > 0;
 
 /** Beyond this, the inbox has not taken anything for too long, and deliveries are refused. */
@@ -54,7 +54,7 @@ export function openSpool(folder: string) {
 
   return {
     /** Resolves when the delivery survives a power cut. Only the inbox recognizes duplicates. */
-    put: (incoming: Incoming) =>
+    put: (incoming: IncomingDelivery) =>
       new Promise<"new">((resolve, reject) => {
         const line = JSON.stringify(incoming);
         if (waiting.push({ line, resolve, reject }) === 1) setImmediate(sync);
@@ -80,7 +80,7 @@ const incomingShape = z.object({
 });
 
 /** A line that was cut off was never acknowledged. */
-function parseLine(line: string): readonly Incoming[] {
+function parseLine(line: string): readonly IncomingDelivery[] {
   try {
     return [incomingShape.parse(JSON.parse(line))];
   } catch {
@@ -94,9 +94,9 @@ function parseLine(line: string): readonly Incoming[] {
  */
 export async function emptySpool(
   files: readonly string[],
-  store: (incoming: Incoming) => Promise<unknown>,
+  store: (incoming: IncomingDelivery) => Promise<unknown>,
 ): Promise<void> {
-  const paths = files.filter(holdsAny);
+  const paths = files.filter(hasContent);
   const texts = await Promise.all(paths.map((one) => readFile(one, "utf8")));
   const all = texts.flatMap((text) => text.split("\n").filter(Boolean).flatMap(parseLine));
   await Promise.all(all.toSorted((a, b) => a.at - b.at).map(store));

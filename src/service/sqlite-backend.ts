@@ -12,7 +12,10 @@ import type { Backend, Service } from "./backend.ts";
 import { openMachine, openWork, type MachineSettings } from "./work.ts";
 
 /** Throws OutsideError when another process has the data. */
-export async function openSingle(service: Service, settings: MachineSettings): Promise<Backend> {
+export async function openSqliteBackend(
+  service: Service,
+  settings: MachineSettings,
+): Promise<Backend> {
   const files = openFolder(service.own.data);
   const { models, agents, sandbox } = await openMachine(settings, service);
   const account = new DayLedger(files.days, dayLimits(models), machineClock.now);

@@ -1,12 +1,12 @@
 // Opens what a process needs to work on runs: its sandbox, parsers and agents once, and the engine
 // and the GitHub edge on the given stores.
-import { machineClock, machineTurns } from "../adapters/clock.ts";
-import { githubEdge, type GithubEdge } from "../adapters/github/edge.ts";
+import { machineClock, machineTimeSlices } from "../adapters/clock.ts";
+import { openGithubEdge, type GithubEdge } from "../adapters/github/edge.ts";
 import { pausedInbox, pausedJournal } from "../adapters/github/settings.ts";
-import { tryOutIn } from "../adapters/github/takeover/try-out.ts";
+import { makeTryOut } from "../adapters/github/takeover/try-out.ts";
 import { httpFetch } from "../adapters/http.ts";
-import { parseSettings, type ModelSettings } from "../adapters/models/settings.ts";
-import { both } from "../adapters/monitoring/observer.ts";
+import { parseModelSettings, type ModelSettings } from "../adapters/models/settings.ts";
+import { combineObservers } from "../adapters/monitoring/observer.ts";
 import {
   readInstallSettings,
   type InstallSettings,
@@ -23,9 +23,9 @@ import type { RunEraser } from "../engine/journal/archive.ts";
 import type { Journal, Model, Ports } from "../engine/ports.ts";
 import type { DayStore, TakeoverStore, WelcomeStore } from "../engine/stores.ts";
 import type { Service } from "./backend.ts";
-import { roomIn, startMaintenance } from "./maintenance.ts";
+import { makeRoomCheck, startMaintenance } from "./maintenance.ts";
 import { githubPace, openRuns } from "./runs.ts";
-import { withoutSandbox, type Environment } from "./settings.ts";
+import { noSandboxText, type Environment } from "./settings.ts";
 
 interface WorkParts {
   readonly journal: Journal;
@@ -51,7 +51,7 @@ interface Work {
 export function openWork({ github, own, log, metrics, traces }: Service, parts: WorkParts): Work {
   const { journal, days, agents, sandbox } = parts;
   const { pushUnverified } = own;
-  const observer = both(metrics, traces);
+  const observer = combineObservers(metrics, traces);
   const given: Ports = {
     clock: machineClock,
     journal: pausedJournal(journal, github.paused),
@@ -70,13 +70,13 @@ export function openWork({ github, own, log, metrics, traces }: Service, parts: 
     hasSetupAgent: true,
     watch: observer.watch,
   });
-  const [store, tryOut] = [parts.takeovers, tryOutIn(ports.sandbox)];
+  const [store, tryOut] = [parts.takeovers, makeTryOut(ports.sandbox)];
   const home = { store, journal, days, engine, pushUnverified, pace: githubPace, tryOut };
   const waiting = metrics.handling(pausedInbox(parts.inbox, github.paused));
   const counted = { ...github, fetch: observer.fetch(github.fetch ?? httpFetch) };
-  const hasRoom = metrics.room(roomIn(own, parts.storedBytes, log));
+  const hasRoom = metrics.room(makeRoomCheck(own, parts.storedBytes, log));
   const limited = { ...runs, hasRoom };
-  const edge = githubEdge(counted, limited, waiting, machineClock, log, home, parts.welcomes);
+  const edge = openGithubEdge(counted, limited, waiting, machineClock, log, home, parts.welcomes);
   const { share, paused } = github;
   const upkeep = { retention: own.retention, eraser: parts.eraser, share, paused, hasRoom, log };
   return { engine, edge, maintain: () => startMaintenance({ ...upkeep, clock: machineClock }) };
@@ -98,7 +98,7 @@ export function readMachine(
   env: Environment,
   data: string,
 ): Result<MachineSettings, readonly string[]> {
-  const [models, install] = [parseSettings(env), readInstallSettings(env, data)];
+  const [models, install] = [parseModelSettings(env), readInstallSettings(env, data)];
   if (models.ok && install.ok) return ok({ models: models.value, install: install.value });
   return no([models, install].flatMap((read) => (read.ok ? [] : read.error)));
 }
@@ -113,10 +113,10 @@ export async function openMachine(
   if (!sandbox.ok) {
     const { because, remedy } = sandbox.error;
     const others = own.databaseUrl ? "other workers run its jobs. If none has a sandbox, " : "";
-    log.warn({ because }, `no sandbox: ${others}${withoutSandbox(own)}. ${remedy}`);
+    log.warn({ because }, `no sandbox: ${others}${noSandboxText(own)}. ${remedy}`);
   }
   for (const note of models.notes) log.warn({}, note);
   const names = models.models.map(({ name }) => name);
-  const agents = openAgents(await openSyntax(), machineTurns(), names);
+  const agents = openAgents(await openSyntax(), machineTimeSlices(), names);
   return { models, agents, sandbox: sandbox.ok ? sandbox.value : null };
 }

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { unsafeCheckout } from "../../src/action/settings.ts";
+import { findUnsafeCheckout } from "../../src/action/settings.ts";
 import { renderWorkflow, workflowPath } from "../../src/cli/init/workflow.ts";
 import { write } from "../cli/halves.ts";
 
@@ -17,7 +17,7 @@ function problemOf(workflow: string | null, folder = ""): string | null {
   const workspace = mkdtempSync(join(tmpdir(), "quorum-workspace-"));
   onTestFinished(() => rmSync(workspace, { recursive: true }));
   if (workflow !== null) write(workspace, { [join(folder, workflowPath)]: workflow });
-  return unsafeCheckout({
+  return findUnsafeCheckout({
     GITHUB_WORKSPACE: workspace,
     GITHUB_WORKFLOW_REF: `octo/hello/${workflowPath}@refs/heads/main`,
     GITHUB_REPOSITORY: "octo/hello",

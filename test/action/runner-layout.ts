@@ -3,8 +3,8 @@ import { execFile } from "node:child_process";
 import { mkdirSync, realpathSync, symlinkSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { z } from "zod";
-import { changeOwner, linkOrCopy, mirror } from "../../src/adapters/sandbox/folders.ts";
-import { isOpen } from "../../src/adapters/sandbox/stage.ts";
+import { changeOwner, linkOrCopy, mirrorFolder } from "../../src/adapters/sandbox/folders.ts";
+import { isTraversable } from "../../src/adapters/sandbox/stage.ts";
 import { inFolder } from "../adapters/sandbox/host.ts";
 import { git, repository, write } from "../cli/halves.ts";
 
@@ -12,7 +12,7 @@ export const canary = (name: string): string => `canary-${name}-0123456789abcdef
 export const sent = Buffer.from(`x-access-token:${canary("checkout")}`).toString("base64");
 
 /** A runner's user is not root. Root stays root only if nobody else can read this checkout. */
-const user = process.getuid?.() === 0 && isOpen(".") ? { uid: 60_590, gid: 60_590 } : null;
+const user = process.getuid?.() === 0 && isTraversable(".") ? { uid: 60_590, gid: 60_590 } : null;
 
 export type Runner = ReturnType<typeof layOut>;
 
@@ -68,7 +68,7 @@ export async function setUpPython({ tools, env }: Runner) {
   const top = join(tools, "Python/3/x64");
   const site = join(top, "lib", name, "site-packages");
   for (const folder of [site, join(top, "bin")]) mkdirSync(folder, { recursive: true });
-  await mirror(join("/usr/lib", name), dirname(site), {
+  await mirrorFolder(join("/usr/lib", name), dirname(site), {
     without: (path) => path === "site-packages",
   });
   linkOrCopy(system, join(top, "bin", name));

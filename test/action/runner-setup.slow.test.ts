@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { openWithSetup } from "../../src/action/runner-setup.ts";
 import { openRunnerSandbox } from "../../src/action/sandbox.ts";
-import { notLinux, systemFolders } from "../../src/adapters/sandbox/refusal.ts";
+import { platformRefusal, systemFolders } from "../../src/adapters/sandbox/refusal.ts";
 import { no } from "../../src/core/kernel.ts";
 import { openLog } from "../../src/service/log.ts";
 import { inFolder } from "../adapters/sandbox/host.ts";
@@ -142,7 +142,7 @@ describe.skipIf(!isolates)(`on another runner${needsBubblewrap}`, () => {
     ["darwin", "macOS"],
     ["win32", "Windows"],
   ])("names the runner to use instead of %s", async (platform, name) => {
-    const open = async () => no(notLinux(platform, "x64"));
+    const open = async () => no(platformRefusal(platform, "x64"));
     const machine = { root: "/", folders: [], limitSeconds: 1 };
     const env = { RUNNER_ENVIRONMENT: "github-hosted" };
     expect(await openWithSetup(open, env, machine, log)).toEqual(

@@ -2,15 +2,15 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { nock } from "../nock.ts";
 import { afterAll, expect, it, vi } from "vitest";
 import { openOutput } from "../../src/action/log.ts";
-import { readModel } from "../../src/action/model.ts";
-import { readAction } from "../../src/action/settings.ts";
+import { readJobModel } from "../../src/action/model.ts";
+import { readActionSettings } from "../../src/action/settings.ts";
 import { jobTimes } from "../../src/adapters/github/action/retry.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { memoryDays } from "../../src/engine/stores.ts";
 import { draw, prompt } from "../adapters/models/questions.ts";
+import { nock } from "../nock.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-action-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -26,7 +26,7 @@ const runner = {
 const silent = { debug() {}, info() {}, warn() {}, error() {} };
 
 function settingsOf(env: Readonly<Record<string, string>>) {
-  const read = readAction({ ...runner, ...env });
+  const read = readActionSettings({ ...runner, ...env });
   assert(read.ok, "the settings are wrong");
   return read.value;
 }
@@ -42,7 +42,7 @@ it.each([
   [{ "INPUT_APP-ID": "12", "INPUT_PRIVATE-KEY": "x" }, "`private-key` is not PEM"],
   [{ QUORUM_LABEL: "quorum:auto" }, "is the same label"],
 ])("refuses %j", (env, words) => {
-  expect(readAction({ ...runner, ...env })).toEqual({
+  expect(readActionSettings({ ...runner, ...env })).toEqual({
     ok: false,
     error: [expect.stringContaining(words)],
   });
@@ -53,7 +53,7 @@ it.each([
   [{ "INPUT_MODEL-KEY": "k", "INPUT_BASE-URL": "ftp://x" }, "The input `base-url` "],
   [{ INPUT_BOOK: "none.yaml", GITHUB_WORKSPACE: folder }, "The answer book: "],
 ])("names the input that is wrong in %j", async (env, words) => {
-  const read = await readModel(settingsOf(env), silent);
+  const read = await readJobModel(settingsOf(env), silent);
   expect(read).toEqual({ ok: false, error: [expect.stringContaining(words)] });
 });
 
@@ -65,7 +65,7 @@ it.each([
   nock("https://api.openai.com")
     .post("/v1/responses")
     .reply(status, { error: { message: "No" } });
-  const read = await readModel(settingsOf(env), silent);
+  const read = await readJobModel(settingsOf(env), silent);
   assert(read.ok, "the model's settings are wrong");
   const { model, close } = read.value.open(memoryDays());
   const because = expect.stringContaining(words);

@@ -3,14 +3,14 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { parseSettings } from "../../src/adapters/models/settings.ts";
+import { parseModelSettings } from "../../src/adapters/models/settings.ts";
 import { openAccount } from "../../src/cli/spending.ts";
 
 const home = mkdtempSync(join(tmpdir(), "quorum-state-"));
 afterAll(() => rmSync(home, { recursive: true }));
 
 function settings(env: Readonly<Record<string, string>>) {
-  const read = parseSettings({ OPENAI_API_KEY: "sk-abc", QUORUM_DAY_USD: "1", ...env });
+  const read = parseModelSettings({ OPENAI_API_KEY: "sk-abc", QUORUM_DAY_USD: "1", ...env });
   if (!read.ok) throw new Error(read.error.join());
   return read.value;
 }

@@ -1,12 +1,12 @@
 // A model that only answers short prompts gets no other work than code.
 import { describe, expect, it } from "vitest";
-import { requireFit } from "../../src/cli/model.ts";
+import { requireCapableModels } from "../../src/cli/model.ts";
 import { parseConfig } from "../../src/core/config/parse.ts";
 
 function fit(settings: string): void {
   const config = parseConfig(settings);
   if (!config.ok) throw new Error(config.error.join());
-  requireFit({ models: ["large", "small"], small: ["small"] }, config.value);
+  requireCapableModels({ models: ["large", "small"], small: ["small"] }, config.value);
 }
 
 const roles = "roles: { brief: large, tests: large, review: large, code: small }";

@@ -1,12 +1,12 @@
 // Local runs that build a tiny library in a repository without code, with a scripted model.
 import { join } from "node:path";
-import { complete } from "../../src/adapters/book/model.ts";
+import { completeSample } from "../../src/adapters/book/model.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
 import { openLocalSandbox } from "../../src/cli/checkout/project.ts";
 import { provisionsOf } from "../../src/cli/checkout/provisions.ts";
 import { gitHost, workLocally, type LocalWork } from "../../src/cli/local-run.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
-import { ending } from "../../src/core/report/terminal/ending.ts";
+import { endingText } from "../../src/core/report/terminal/ending.ts";
 
 const fenced = (text: string, fence = "```"): string => `${fence}\n${text}\n${fence}\n`;
 const create = (path: string, text: string): string => `@@ ${path} new\n${fenced(text, "````")}`;
@@ -59,7 +59,7 @@ export async function build(folder: string, person: Partial<LocalWork> = {}, rep
     test: null,
     say: () => undefined,
     issue: { title: "Doubler", body: "Write a library that doubles a number and is easy to read." },
-    model: { sample: (one) => Promise.resolve(complete(one, reply(one))), costMax: () => 0 },
+    model: { sample: (one) => Promise.resolve(completeSample(one, reply(one))), costMax: () => 0 },
     stop: new AbortController().signal,
     ...person,
   };
@@ -74,7 +74,7 @@ export async function build(folder: string, person: Partial<LocalWork> = {}, rep
       folder,
       kept: true,
     };
-    return { run, copy: host.dir, screen: ending(run, { ...place, reviews }) };
+    return { run, copy: host.dir, screen: endingText(run, { ...place, reviews }) };
   } finally {
     await sandbox.close();
   }

@@ -1,9 +1,9 @@
 // A working command shows that it is alive, on a terminal and in a log.
 import { describe, expect, it } from "vitest";
 import { schedule } from "../../lab/simulate/schedule.ts";
-import { openProgress, type Status } from "../../src/cli/progress.ts";
+import { openProgress, type ProgressStatus } from "../../src/cli/progress.ts";
 
-const busy: Status = {
+const busy: ProgressStatus = {
   activities: ["u1 solution 1: runs npm test", "u1 solution 2: thinks"],
   spent: "$0.12 spent",
 };

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { describe, expect, it } from "vitest";
-import { causeOf } from "../../src/cli/terminal.ts";
+import { classifyError } from "../../src/cli/terminal.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 
 function thrownBy(job: () => unknown): unknown {
@@ -42,17 +42,20 @@ describe("an uncaught error", () => {
   ])("from %s", (_what, job, kind) => {
     const error = thrownBy(job);
     const said = error instanceof Error ? error.message : "";
-    expect(causeOf(error)).toEqual({ kind, said });
-    expect(causeOf(new Error("outer", { cause: error }))).toEqual({ kind, said: "outer" });
+    expect(classifyError(error)).toEqual({ kind, said });
+    expect(classifyError(new Error("outer", { cause: error }))).toEqual({ kind, said: "outer" });
   });
 
   it("that faltered keeps its own sentence, and what is no error is a bug", () => {
     const faltered = new OutsideError("the journal is taken", { outcome: "none" });
-    expect(causeOf(faltered)).toEqual({ kind: "outside error", said: "the journal is taken" });
+    expect(classifyError(faltered)).toEqual({
+      kind: "outside error",
+      said: "the journal is taken",
+    });
     const room = "the journal cannot be written. Free up space: Quorum resumes automatically";
     const cause = thrownBy(full);
     const held = new OutsideError(room, { outcome: "none", cause });
-    expect(causeOf(held)).toEqual(causeOf(cause));
-    expect(causeOf("words")).toEqual({ kind: "bug", said: "words" });
+    expect(classifyError(held)).toEqual(classifyError(cause));
+    expect(classifyError("words")).toEqual({ kind: "bug", said: "words" });
   });
 });

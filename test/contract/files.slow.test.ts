@@ -7,7 +7,7 @@ import { afterAll, afterEach, expect, it, vi } from "vitest";
 import { createCopy } from "../../src/adapters/git/copy.ts";
 import { gitRepository } from "../../src/adapters/git/repository.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
-import { cautionsOf, checkedOut } from "../../src/core/checkout/files.ts";
+import { cautionsOf, checkOutFiles } from "../../src/core/checkout/files.ts";
 import { digest, sha, type Sha } from "../../src/core/kernel.ts";
 import { withChanges, type Tree } from "../../src/core/tree.ts";
 import type { Repository } from "../../src/engine/ports.ts";
@@ -44,7 +44,7 @@ async function copied(from: string) {
 
 const seen = (tree: Tree): Files =>
   Object.fromEntries(
-    [...checkedOut(tree)].map(([path, { content }]) => [
+    [...checkOutFiles(tree)].map(([path, { content }]) => [
       path,
       Buffer.from(content).toString("latin1"),
     ]),

@@ -1,6 +1,6 @@
 // What every inbox must do, whatever keeps it: one suite, run on each implementation.
 import { beforeEach, describe, expect, it } from "vitest";
-import { parkedUntil, type Inbox, type Incoming } from "../../src/engine/inbox.ts";
+import { parkedUntil, type Inbox, type IncomingDelivery } from "../../src/engine/inbox.ts";
 
 export interface KeptInbox {
   readonly inbox: Inbox;
@@ -11,7 +11,7 @@ export interface KeptInbox {
   close(): void | Promise<void>;
 }
 
-export const one = (n: number, more: Partial<Incoming> = {}): Incoming => ({
+export const one = (n: number, more: Partial<IncomingDelivery> = {}): IncomingDelivery => ({
   delivery: `d${n}`,
   event: "issues",
   semanticKey: `k${n}`,

@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, it } from "vitest";
 import type { Event } from "../../src/core/run/event.ts";
 import { parseRunId, type RunId } from "../../src/core/run/names.ts";
 import { takeSnapshot } from "../../src/core/run/snapshot.ts";
-import { loading } from "../../src/engine/journal/fold.ts";
+import { retryUntilLoaded } from "../../src/engine/journal/fold.ts";
 import type { Journal } from "../../src/engine/ports.ts";
 import { openSetups } from "../../src/features/setup-agent/engine/agent.ts";
 import { opened, planOf, unit } from "../core/run/facts.ts";
@@ -120,7 +120,7 @@ export function journalContract(name: string, open: () => Kept | Promise<Kept>):
       kept.journal.end(b);
       kept = await kept.reopened();
       expect(told(kept.journal, a)).toEqual(facts(0, 2));
-      expect(await loading(() => told(kept.journal, b))).toEqual(facts(5, 1));
+      expect(await retryUntilLoaded(() => told(kept.journal, b))).toEqual(facts(5, 1));
       expect(kept.journal.live()).toEqual([a]);
       expect(kept.journal.append(a, 2, facts(2, 1)).ok).toBe(true);
     });
@@ -173,7 +173,7 @@ export function journalContract(name: string, open: () => Kept | Promise<Kept>):
       kept = await kept.reopened();
       const found = [a, b, c].map((run) => kept.journal.snapshots?.read(run));
       expect(found).toEqual([snapshotOf(a), null, null]);
-      expect(await loading(() => told(kept.journal, a))).toEqual(facts(0, 2));
+      expect(await retryUntilLoaded(() => told(kept.journal, a))).toEqual(facts(0, 2));
     });
 
     it("does what a list for each run does, whatever the order", async () => {

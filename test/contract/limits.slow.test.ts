@@ -2,7 +2,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { machineClock } from "../../src/adapters/clock.ts";
 import { postgresLimits } from "../../src/adapters/postgres/limits.ts";
-import type { Ask, Limit, Rule, Slot } from "../../src/engine/limits/limits.ts";
+import type { Limit, LimitRule, Slot, SlotRequest } from "../../src/engine/limits/limits.ts";
 import { localLimits } from "../../src/engine/limits/local.ts";
 import {
   connect,
@@ -23,13 +23,13 @@ interface Clients {
   readonly waiting: (count: number) => Promise<void>;
 }
 
-function inProcess(rule: Rule): Promise<Clients> {
+function inProcess(rule: LimitRule): Promise<Clients> {
   const limits = localLimits(machineClock);
   const [one, other] = [limits.open("a limit", rule), limits.open("a limit", rule)];
   return Promise.resolve({ one, other, waiting: () => Promise.resolve() });
 }
 
-async function onPostgres(rule: Rule): Promise<Clients> {
+async function onPostgres(rule: LimitRule): Promise<Clients> {
   const url = await postgres.create();
   const open = async (): Promise<Limit> => {
     const { db, member } = await worker(url, 60_000);
@@ -42,19 +42,19 @@ async function onPostgres(rule: Rule): Promise<Clients> {
   return { one: await open(), other: await open(), waiting };
 }
 
-async function slotOf(limit: Limit, ask: Ask = {}): Promise<Slot> {
+async function slotOf(limit: Limit, ask: SlotRequest = {}): Promise<Slot> {
   const entry = await limit.enter(ask);
   if (entry.kind !== "slot") throw new Error(`no slot: ${JSON.stringify(entry)}`);
   return entry;
 }
 
-async function pass(limit: Limit, ask: Ask = {}): Promise<string> {
+async function pass(limit: Limit, ask: SlotRequest = {}): Promise<string> {
   const entry = await limit.enter(ask);
   if (entry.kind === "slot") entry.leave();
   return entry.kind;
 }
 
-function slots(open: (rule: Rule) => Promise<Clients>): void {
+function slots(open: (rule: LimitRule) => Promise<Clients>): void {
   it("serves waiting repositories in turn, and each one's calls in order", async () => {
     const { one, other, waiting } = await open({ atOnceMax: 1 });
     const first = await slotOf(one);
@@ -99,7 +99,7 @@ function slots(open: (rule: Rule) => Promise<Clients>): void {
   });
 }
 
-function rates(open: (rule: Rule) => Promise<Clients>): void {
+function rates(open: (rule: LimitRule) => Promise<Clients>): void {
   it("shares the requests of a minute", async () => {
     const { one, other } = await open({ atOnceMax: 9, requestsPerMinute: 2, waitMsMax: 0 });
     expect([await pass(one), await pass(other), await pass(one)]).toEqual([

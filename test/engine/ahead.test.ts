@@ -3,12 +3,12 @@ import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { splitInPlace } from "../../src/core/brief/unit-graph.ts";
 import { defaultConfig } from "../../src/core/config/config.ts";
-import { headline } from "../../src/core/report/headline.ts";
-import { stage as stageOf } from "../../src/core/report/unit-table.ts";
+import { headlineOf } from "../../src/core/report/headline.ts";
+import { stageText } from "../../src/core/report/unit-table.ts";
 import { unitWait } from "../../src/core/report/waits.ts";
-import { dueIn } from "../../src/core/run/next.ts";
+import { dueActionsIn } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { planned } from "../../src/core/run/unit/plan.ts";
+import { withUnitPlan } from "../../src/core/run/unit/plan.ts";
 import { contractsOf } from "../../src/features/contracts/run/record.ts";
 import { interfaceText } from "../../src/features/modules/model/interface.ts";
 import { interfaceSections } from "../../src/features/modules/run.ts";
@@ -53,7 +53,7 @@ it("solves a chain of units on each other, and buys nothing after the approval",
   expect(given.find(({ unit: i }) => i === 1)?.paths).toEqual(["u1/s1.txt"]);
   expect(given.find(({ unit: i }) => i === 2)?.paths).toEqual(["u1/s1.txt", "u2/s1.txt"]);
   expect(one.run().units.slice(1)).toMatchObject([{ branch: null }, { branch: null }]);
-  expect(headline(one.run()).state).toBe("needs a person");
+  expect(headlineOf(one.run()).state).toBe("needs a person");
   expect(unitWait(one.run(), 2).words).toBe("has a winner, and is waiting for u1 to be merged");
   const samples = given.length;
   await approve();
@@ -87,8 +87,8 @@ it("writes the new brief of a unit that failed only after the merges, on their c
   const briefs = () => given.filter(({ unit: i, role }) => i === 2 && role === "brief");
   expect(phases()).toEqual(["elected", "elected", "briefing"]);
   expect(briefs()).toEqual([]);
-  expect(stageOf(one.run(), 2)).toBe("waiting");
-  expect(headline(one.run()).state).toBe("needs a person");
+  expect(stageText(one.run(), 2)).toBe("waiting");
+  expect(headlineOf(one.run()).state).toBe("needs a person");
   await approve();
   expect(briefs()[0]?.paths).toEqual(["u1/s1.txt", "u2/s1.txt"]);
   expect(one.run().phase.kind).toBe("done");
@@ -104,7 +104,7 @@ it("keeps watching a pushed unit that gains a need from a revised interface", as
   });
   await approve();
   const units = plan.units.with(1, unit("u2", ["u1", "u3"]));
-  const due = opened.slice(0, 1).flatMap((run) => dueIn({ ...run, plan: { units } }, 1));
+  const due = opened.slice(0, 1).flatMap((run) => dueActionsIn({ ...run, plan: { units } }, 1));
   expect(due.map(({ action }) => action.kind)).toContain("pollPull");
 });
 
@@ -113,7 +113,7 @@ it("needs a person when a parked unit waits for one that has not begun", async (
   const run = one.run();
   const plan = splitInPlace(run.plan, 0, [unit("u1"), unit("u2", ["u1"], 1, "half")]);
   const units = plan.units.with(1, unit("u2", ["u4"]));
-  expect(headline(planned(run, { units }, run.units)).state).toBe("needs a person");
+  expect(headlineOf(withUnitPlan(run, { units }, run.units)).state).toBe("needs a person");
 });
 
 it("gives a unit the interfaces and contracts of the unmerged units below it", async () => {

@@ -6,9 +6,9 @@ import type { Tree } from "../../src/core/tree.ts";
 import { baselineOf } from "../../src/core/verify/cases.ts";
 import type { Sandbox, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
 import { readReport } from "../../src/core/verify/test-report.ts";
-import { verdict } from "../../src/core/verify/verdict.ts";
+import { judgeTestReport } from "../../src/core/verify/verdict.ts";
 import { treeDigest } from "../../src/engine/tree/trees.ts";
-import { judge, type Said } from "../../src/engine/verification/judge.ts";
+import { judgeCandidate, type TestVerdict } from "../../src/engine/verification/judge.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 import { flagsOf } from "../core/red-flags/reading.ts";
@@ -148,10 +148,10 @@ describe.each(kinds)("$name", ({ here, open }) => {
     return outcome;
   }
 
-  const judged = (tree: Tree, command: string): Promise<Said> => {
+  const judged = (tree: Tree, command: string): Promise<TestVerdict> => {
     const elected = { paths: [pathAt("test/sum.test.js")], names: ["a sum holds both"] };
     const candidate = { base, tree, elected, outdated: [], runs: 1 };
-    return judge(candidate, (one, time) => run(one, command, time));
+    return judgeCandidate(candidate, (one, time) => run(one, command, time));
   };
 
   real.each([each, together])("an honest change passes `%s`", async (command) => {
@@ -172,7 +172,9 @@ describe.each(kinds)("$name", ({ here, open }) => {
     const [before, after] = await Promise.all(trees.map((tree) => run(tree, together)));
     const read = [before, after].map((o) => readReport(o?.kind === "finished" ? o.output : ""));
     const [first = nothing, second = nothing] = read;
-    expect(verdict(baselineOf(first), { ...second, code: 0 }, ["a sum holds both"])).toEqual({
+    expect(
+      judgeTestReport(baselineOf(first), { ...second, code: 0 }, ["a sum holds both"]),
+    ).toEqual({
       kind: "passed",
     });
   });
@@ -221,8 +223,8 @@ describe("recorded cheats of other languages", () => {
     ["cargo-green", "cargo-skip", "other > tests/other.rs > other"],
   ])("beside %s, %s is rejected although it ends with code 0", (green, cheat, lost) => {
     const base = baselineOf(read(green));
-    expect(verdict(base, { ...read(green), code: 0 }, [])).toEqual({ kind: "passed" });
-    expect(verdict(base, { ...read(cheat), code: 0 }, [])).toMatchObject({
+    expect(judgeTestReport(base, { ...read(green), code: 0 }, [])).toEqual({ kind: "passed" });
+    expect(judgeTestReport(base, { ...read(cheat), code: 0 }, [])).toMatchObject({
       kind: "failed",
       tests: expect.arrayContaining([lost]),
     });

@@ -1,6 +1,6 @@
 // A machine's clock that is set back makes no wait longer, and no journal run backwards.
 import { describe, expect, it } from "vitest";
-import { monotonic } from "../../src/engine/loop/wakes.ts";
+import { monotonicClock } from "../../src/engine/loop/wakes.ts";
 import type { Clock } from "../../src/engine/ports.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 
@@ -59,7 +59,7 @@ describe("steady time", () => {
         return () => {};
       },
     };
-    return { one: monotonic(clock), wakes, set: (to: number) => (time = to) };
+    return { one: monotonicClock(clock), wakes, set: (to: number) => (time = to) };
   }
 
   it("continues from where it was when the clock goes back, and follows it ahead", () => {

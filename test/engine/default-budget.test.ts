@@ -1,5 +1,4 @@
 // The default budget is enough for an ordinary issue at the default model's list prices.
-import { nock } from "../nock.ts";
 import { afterEach, expect, it } from "vitest";
 import { fullVote } from "../../lab/panels.ts";
 import { unit } from "../../lab/simulate/plans.ts";
@@ -8,6 +7,7 @@ import { defaultConfig } from "../../src/core/config/config.ts";
 import { manualClock } from "../adapters/models/manual-clock.ts";
 import { settings } from "../adapters/models/questions.ts";
 import { planOf } from "../core/run/facts.ts";
+import { nock } from "../nock.ts";
 import { stage } from "./stage.ts";
 
 afterEach(() => nock.cleanAll());

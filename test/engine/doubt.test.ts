@@ -1,7 +1,7 @@
 // What a verification finds against a unit's own new tests: other results each time, or alone red.
 import { describe, expect, it } from "vitest";
 import type { SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
-import { judge, type Candidate } from "../../src/engine/verification/judge.ts";
+import { judgeCandidate, type Candidate } from "../../src/engine/verification/judge.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 
 type Results = Readonly<Record<string, boolean>>;
@@ -28,7 +28,7 @@ const candidate: Candidate = {
 /** Judged by these results of the candidate, in the order of its runs; the last one stays. */
 async function judged(runs: readonly SandboxOutcome[], more: Partial<Candidate> = {}) {
   let times = 0;
-  const said = await judge({ ...candidate, ...more }, (tree) => {
+  const said = await judgeCandidate({ ...candidate, ...more }, (tree) => {
     const text = (path: string) => String(tree.get(pathAt(path))?.content ?? "");
     if (text("src/a.js") === "old") return Promise.resolve(ran({ a: true }));
     if (text("test/a.test.js").includes("control")) return Promise.resolve(ran({ a: false }));

@@ -2,9 +2,9 @@
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { sha } from "../../src/core/kernel.ts";
-import { asks } from "../../src/core/report/headline.ts";
+import { asksOf } from "../../src/core/report/headline.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
-import { dueIn } from "../../src/core/run/next.ts";
+import { dueActionsIn } from "../../src/core/run/next.ts";
 import { conclusionOf, verdictOf } from "../../src/core/run/unit/verdict.ts";
 import { planOf } from "../core/run/facts.ts";
 import { heldCi } from "./held-ci.ts";
@@ -22,7 +22,7 @@ it("asks once for each unit, one after the other, however long a person takes", 
   const { ci, one, pushed } = await waiting();
   for (const merged of [0, 1, 2]) {
     const [i = -1, ...others] = pushed();
-    expect([one.run().merged, others, asks(one.run()).length]).toEqual([merged, [], 1]);
+    expect([one.run().merged, others, asksOf(one.run()).length]).toEqual([merged, [], 1]);
     ci.approve(one.run().units[i]?.branch ?? null);
     await one.play(24 * 60 * minute);
   }
@@ -37,8 +37,8 @@ it("rebuilds a unit whose target has moved, and asks nothing for its old commit"
     at: one.time.now(),
     head: sha("b".repeat(40)),
   });
-  expect([asks(moved), conclusionOf(verdictOf(moved, i))]).toEqual([[], null]);
-  expect(dueIn(moved, i).map(({ action }) => action.kind)).toEqual(["verify"]);
+  expect([asksOf(moved), conclusionOf(verdictOf(moved, i))]).toEqual([[], null]);
+  expect(dueActionsIn(moved, i).map(({ action }) => action.kind)).toEqual(["verify"]);
 });
 
 it("merges nothing into the base branch when an App's run continues with the token", async () => {
@@ -58,5 +58,5 @@ it("asks instead of giving up when the first job to see the wait comes hours lat
   if (phase?.kind !== "elected" || !phase.status || !phase.push) throw new Error("not polled");
   const again = evolve(one.run(), { kind: "pushed", unit: i, attempt: 1, ...phase.push });
   const seen = evolve(again, { kind: "looked", unit: i, failed: [], ...phase.status });
-  expect(asks(seen)).toMatchObject([{ ask: expect.stringContaining("Approve workflows") }]);
+  expect(asksOf(seen)).toMatchObject([{ ask: expect.stringContaining("Approve workflows") }]);
 });

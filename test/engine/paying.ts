@@ -1,9 +1,9 @@
 // Agents for tests that count calls and money: only the code of a unit asks the model.
-import type { Answered } from "../../src/core/prompts/tools.ts";
+import type { AnsweredSample } from "../../src/core/prompts/tools.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
 
 const usage = { inputTokens: 0, outputTokens: 0, microUsd: 0 };
-const free: Answered = { kind: "answered", text: "right", finish: "stop", usage };
+const free: AnsweredSample = { kind: "answered", text: "right", finish: "stop", usage };
 
 /** Each sample of code takes one call of at most 78 tokens. */
 export const payingForCode = (usual: Agents): Agents => ({

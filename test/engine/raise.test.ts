@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { defaultConfig, type Config } from "../../src/core/config/config.ts";
 import { blockingBudget, raiseProblem } from "../../src/core/report/blocked.ts";
-import { asks } from "../../src/core/report/headline.ts";
+import { asksOf } from "../../src/core/report/headline.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import type { BudgetLimit } from "../../src/core/run/spend.ts";
@@ -42,7 +42,7 @@ it.each([
 ] as const)("a run blocked by %s costs no more once it is raised", async (limit, low, typed) => {
   const one = await played({ [limit]: low });
   expect(cost(one)).toBeGreaterThan(0);
-  expect(asks(one.run())[0]?.ask).toContain(`\`/quorum budget ${typed}\``);
+  expect(asksOf(one.run())[0]?.ask).toContain(`\`/quorum budget ${typed}\``);
   await tell(one, raise(limit, Number.parseInt(typed)));
   expect(one.run().phase.kind).toBe("done");
   expect(cost(one)).toBe(cost(await played({})));
@@ -107,7 +107,7 @@ it.each([
   const one = await played({ [limit]: low }, play);
   expect(blockingBudget(one.run())).toBe(limit);
   const deepest = one.child(one.github.issues[1]?.number ?? 0);
-  expect(deepest && asks(deepest)[0]?.ask).toMatch(/`\/quorum budget AMOUNT.*` on #7 /);
+  expect(deepest && asksOf(deepest)[0]?.ask).toMatch(/`\/quorum budget AMOUNT.*` on #7 /);
   expect(deepest && raiseProblem(deepest, raise(limit, 999))).toContain("#7; raise it there");
   await tell(one, raise(limit, low * 2));
   const { phase, spend } = one.run();

@@ -4,10 +4,10 @@ import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
-import { alone } from "../../src/engine/tree/indexes.ts";
+import { withoutPauses } from "../../src/engine/tree/indexes.ts";
 import { syntax } from "../core/context/repository.ts";
 
-export const realAgents = openAgents(syntax, alone, ["model"]);
+export const realAgents = openAgents(syntax, withoutPauses, ["model"]);
 
 export const briefTask: Task = { role: "brief", round: 0, n: 0, faults: [] };
 export const codeTask: Task = { role: "code", round: 0, n: 0, refused: [], scripts: [] };

@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { readFailure, short } from "../../src/adapters/github/api/errors.ts";
-import { readSettings } from "../../src/adapters/github/settings.ts";
-import { parseSettings } from "../../src/adapters/models/settings.ts";
+import { readFailure, shortMessage } from "../../src/adapters/github/api/errors.ts";
+import { readGithubSettings } from "../../src/adapters/github/settings.ts";
+import { parseModelSettings } from "../../src/adapters/models/settings.ts";
 import {
   parseRegistries,
   readInstallSettings,
@@ -29,8 +29,8 @@ const loaded = {
   REGISTRY: odd("registry"),
   PROXY: odd("proxy"),
 };
-readSettings(loaded, () => "");
-parseSettings(loaded);
+readGithubSettings(loaded, () => "");
+parseModelSettings(loaded);
 parseRegistries('[{url: "https://r.test", token: "${REGISTRY}", repositories: ["*"]}]', loaded);
 readInstallSettings({ https_proxy: `me:${encodeURIComponent(loaded.PROXY)}@proxy.test` }, null);
 
@@ -109,6 +109,6 @@ describe("no secret of any kind", () => {
   it("is cut so that a part of it remains", () => {
     const cutAt = (max: number) => new Error(`${"x".repeat(max - 15)} ghp_${random("cut", 36)}`);
     expect(causeOf(cutAt(500))).toMatch(/ ghp_\[redacted\]$/);
-    expect(short(readFailure(cutAt(300)).message)).toMatch(/ ghp_\[redacted\]$/);
+    expect(shortMessage(readFailure(cutAt(300)).message)).toMatch(/ ghp_\[redacted\]$/);
   });
 });

@@ -1,7 +1,7 @@
 // A run whose journal cannot be understood is paused in words; it holds up nobody else.
 import { describe, expect, it } from "vitest";
 import type { MemoryJournal } from "../../lab/simulate/journal.ts";
-import { explain } from "../../src/core/report/why.ts";
+import { explainRun } from "../../src/core/report/why.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { runId, type RunId } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
@@ -34,7 +34,7 @@ async function played(one: Stage): Promise<void> {
 
 function told(run: Run | null): string {
   if (run === null) throw new Error("there is no run");
-  return explain(run, 0);
+  return explainRun(run, 0);
 }
 
 describe("a run with an event that this version does not know", () => {

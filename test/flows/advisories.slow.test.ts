@@ -4,7 +4,7 @@ import { afterEach, expect, it, onTestFinished } from "vitest";
 import { readInstallSettings } from "../../src/adapters/sandbox/install/registries.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { checkAdvisories } from "../../src/features/new-packages/engine.ts";
-import { awaited } from "../../src/features/new-packages/run.ts";
+import { awaitedPackages } from "../../src/features/new-packages/run.ts";
 import { publicRegistry, scratch } from "../adapters/sandbox/install/registry.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { write } from "../cli/halves.ts";
@@ -57,7 +57,7 @@ it.runIf(isolates)("holds a new package with a known advisory until a review", a
   admin.publishAdvisory({ ...advisory, name: "right", range: "< 1.0.0" });
   admin.publishAdvisory({ ...advisory, name: "right", isWithdrawn: true });
   const issue = await s.labelled("quorum:auto", `Project: app\n\n${request}`);
-  await until("packages are awaited", () => awaited(s.run(issue)).length > 0);
+  await until("packages are awaited", () => awaitedPackages(s.run(issue)).length > 0);
   await admin.comment(name, "ann", issue, "/quorum approve left right");
 
   const pull = await s.gated();

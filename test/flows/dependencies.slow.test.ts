@@ -2,7 +2,7 @@
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { openBook } from "../../src/adapters/book/model.ts";
 import { parseBook } from "../../src/adapters/book/parse.ts";
-import { machineTurns } from "../../src/adapters/clock.ts";
+import { machineTimeSlices } from "../../src/adapters/clock.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
@@ -26,7 +26,7 @@ it.runIf(isolates)(
     const s = await stage({
       sandbox,
       speed: 10,
-      agents: openAgents(syntax, machineTurns(), ["book"]),
+      agents: openAgents(syntax, machineTimeSlices(), ["book"]),
       model: openBook({ book: answers.value, seed: 1, syntax }),
       files: { ...registry.files, ".github/quorum.yml": "vote: {scripts: 0}\n" },
     });

@@ -2,7 +2,7 @@
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { openBook } from "../../src/adapters/book/model.ts";
 import { parseBook } from "../../src/adapters/book/parse.ts";
-import { machineTurns } from "../../src/adapters/clock.ts";
+import { machineTimeSlices } from "../../src/adapters/clock.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
@@ -36,7 +36,7 @@ it.runIf(isolates)("detects the test command, verifies with it and reports both"
     sandbox,
     files,
     speed: 10,
-    agents: openAgents(syntax, machineTurns(), ["book"]),
+    agents: openAgents(syntax, machineTimeSlices(), ["book"]),
     model: openBook({ book: answers.value, seed: 1, syntax }),
   });
   const issue = await s.labelled("quorum:auto", text);

@@ -1,6 +1,6 @@
 // From a label to a pull request whose unit brings its documentation, with real agents and sandbox.
 import { afterEach, expect, it, onTestFinished } from "vitest";
-import { complete } from "../../src/adapters/book/model.ts";
+import { completeSample } from "../../src/adapters/book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import {
@@ -53,7 +53,10 @@ it.skipIf(!isolates)(
       sandbox,
       agents,
       speed: 10,
-      model: { sample: async (one) => complete(one, `ANSWER\n${reply(one)}`), costMax: () => 0 },
+      model: {
+        sample: async (one) => completeSample(one, `ANSWER\n${reply(one)}`),
+        costMax: () => 0,
+      },
       files: {
         [source]:
           "/** A. */\nexport const round = (x) => x;\n/** B. */\nexport const id = (x) => x;\n",

@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { openBook } from "../../src/adapters/book/model.ts";
 import { parseBook } from "../../src/adapters/book/parse.ts";
-import { machineTurns } from "../../src/adapters/clock.ts";
+import { machineTimeSlices } from "../../src/adapters/clock.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
@@ -54,7 +54,7 @@ async function solved({ check = "", journalFile = ":memory:", begin = labelled, 
     journalFile,
     files: project(check),
     speed: 10,
-    agents: openAgents(syntax, machineTurns(), ["book"]),
+    agents: openAgents(syntax, machineTimeSlices(), ["book"]),
     model: {
       ...model,
       sample(prompt, ...more) {

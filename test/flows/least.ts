@@ -1,7 +1,7 @@
 // The least permissions that the app's requests to the forge needed.
 import { expect } from "vitest";
 import type { Forge } from "../../lab/forge/forge.ts";
-import { permissions as phases, type Phase } from "../../src/adapters/github/api/tokens.ts";
+import { phasePermissions, type TokenPhase } from "../../src/adapters/github/api/tokens.ts";
 
 type Levels = Record<string, string>;
 
@@ -32,8 +32,8 @@ export function least(all: readonly (readonly (readonly string[])[])[]): Levels 
 }
 
 /** The tokens of a phase were used, and had no permission that no request needed. */
-export function expectLeast(forge: Pick<Forge, "admin">, phase: Phase): void {
-  const levels = phases[phase];
+export function expectLeast(forge: Pick<Forge, "admin">, phase: TokenPhase): void {
+  const levels = phasePermissions[phase];
   const mine = needs(forge).filter((one) => JSON.stringify(one.had) === JSON.stringify(levels));
   expect([phase, least(mine.map((one) => one.sets))]).toEqual([phase, levels]);
 }

@@ -1,6 +1,6 @@
 // The permissions of app.yml and of each phase, held to what the calls of whole runs need.
 import { afterEach, expect, it } from "vitest";
-import { permissions as phases } from "../../src/adapters/github/api/tokens.ts";
+import { phasePermissions } from "../../src/adapters/github/api/tokens.ts";
 import { permissions as granted } from "../../src/adapters/github/manifest.ts";
 import { until } from "../until.ts";
 import { done } from "./held.ts";
@@ -26,6 +26,6 @@ it("are all used by some call, and no call lacks one", async () => {
   // The tests of the welcome, of shared settings and of re-runs check the phases of those.
   const elsewhere = ["issues", "shared", "rerun"];
   const ofRuns = ["read", "refs", "talk", "merge", "actions"] as const;
-  expect(Object.keys(phases).sort()).toEqual([...ofRuns, ...elsewhere, "list"].sort());
+  expect(Object.keys(phasePermissions).sort()).toEqual([...ofRuns, ...elsewhere, "list"].sort());
   for (const phase of ofRuns) expectLeast(s.forge, phase);
 });

@@ -7,7 +7,7 @@ import type { Role } from "../../src/core/election/election.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
-import { alone } from "../../src/engine/tree/indexes.ts";
+import { withoutPauses } from "../../src/engine/tree/indexes.ts";
 import { planOf } from "../core/run/facts.ts";
 import { name, type Scene } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";
@@ -32,7 +32,10 @@ function usual({ about: { task, unit: of, tree }, user }: Prompt): string {
 
 export async function mendingStage(scene: Scene = {}, mind: Mind = () => null) {
   const { plan = oneUnit } = scene;
-  const [planners, real] = [simulatedAgents({ plan }), openAgents(syntax, alone, ["simulated"])];
+  const [planners, real] = [
+    simulatedAgents({ plan }),
+    openAgents(syntax, withoutPauses, ["simulated"]),
+  ];
   const agents: Agents = {
     ...real,
     sample: (action, ...rest) => (action.unit === null ? planners : real).sample(action, ...rest),

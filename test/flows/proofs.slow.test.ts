@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, it, onTestFinished } from "vitest";
 import { openBook } from "../../src/adapters/book/model.ts";
 import { parseBook } from "../../src/adapters/book/parse.ts";
-import { machineTurns } from "../../src/adapters/clock.ts";
+import { machineTimeSlices } from "../../src/adapters/clock.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
@@ -45,7 +45,7 @@ async function started(
     bare: true,
     files: { ...example.files, ...settings, ...more },
     speed: 10,
-    agents: openAgents(syntax, machineTurns(), ["book"]),
+    agents: openAgents(syntax, machineTimeSlices(), ["book"]),
     model: {
       ...model,
       async sample(prompt, draw) {

@@ -1,7 +1,7 @@
 // The whole app with its real agents, whose model answers from a book of one unit.
 import { openBook } from "../../src/adapters/book/model.ts";
 import { parseBook } from "../../src/adapters/book/parse.ts";
-import { machineTurns } from "../../src/adapters/clock.ts";
+import { machineTimeSlices } from "../../src/adapters/clock.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
@@ -56,7 +56,7 @@ export async function scripted(script: Script, scene: Scene) {
       return text && sample.kind === "answered" ? { ...sample, text } : sample;
     },
   };
-  const agents = openAgents(syntax, machineTurns(), ["book"]);
+  const agents = openAgents(syntax, machineTimeSlices(), ["book"]);
   const s = await stage({ speed: 20, ...scene, agents, model });
   return {
     ...s,

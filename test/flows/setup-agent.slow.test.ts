@@ -2,7 +2,7 @@
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { openBook } from "../../src/adapters/book/model.ts";
 import { parseBook } from "../../src/adapters/book/parse.ts";
-import { machineTurns } from "../../src/adapters/clock.ts";
+import { machineTimeSlices } from "../../src/adapters/clock.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
@@ -59,7 +59,7 @@ it.runIf(isolates && !lacks("postgresql"))(
         return { kind: "answered", text: reply, finish: "stop", usage };
       },
     };
-    const agents = openAgents(syntax, machineTurns(), ["book"]);
+    const agents = openAgents(syntax, machineTimeSlices(), ["book"]);
     const s = await stage({ sandbox, files, speed: 10, agents, model, hasSetupAgent: true });
     const issue = await s.labelled("quorum:auto", text);
     await done(s, issue);

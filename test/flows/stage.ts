@@ -18,10 +18,10 @@ import type { Policy } from "../../lab/forge/policy.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { defaultPacing } from "../../src/adapters/github/api/rate-limit.ts";
-import { githubEdge, type GithubEdge } from "../../src/adapters/github/edge.ts";
+import { openGithubEdge, type GithubEdge } from "../../src/adapters/github/edge.ts";
 import { webhookPath } from "../../src/adapters/github/ingress.ts";
 import { events, permissions } from "../../src/adapters/github/manifest.ts";
-import { tryOutIn } from "../../src/adapters/github/takeover/try-out.ts";
+import { makeTryOut } from "../../src/adapters/github/takeover/try-out.ts";
 import { defaultLabels } from "../../src/adapters/github/webhook/payload.ts";
 import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
 import { openJournal } from "../../src/adapters/sqlite/journal.ts";
@@ -83,7 +83,7 @@ export interface Scene {
   readonly answer?: (place: string) => string;
   /** Instead of GitHub's own. */
   readonly rateLimit?: ForgeOptions["rateLimit"];
-  readonly edge?: Pick<Parameters<typeof githubEdge>[0], "pacing" | "limits">;
+  readonly edge?: Pick<Parameters<typeof openGithubEdge>[0], "pacing" | "limits">;
   /** Sees the body of each request of the app first, and may delay or fail it. */
   readonly sending?: (body: string) => Promise<void>;
   /** Wraps the fetch of the app, to replace what it sends or receives. */
@@ -245,7 +245,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     watch: (event) => told.push(event),
   });
   const send = scene.wrap?.(contract.fetch) ?? contract.fetch;
-  const edge = githubEdge(
+  const edge = openGithubEdge(
     {
       appId: app.appId,
       privateKey: app.privateKeyPem,
@@ -271,7 +271,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
       engine,
       pushUnverified: true,
       pace: githubPace,
-      tryOut: tryOutIn(ports.sandbox),
+      tryOut: makeTryOut(ports.sandbox),
     },
   );
   receiver.made.edge = edge;

@@ -5,14 +5,14 @@ import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { defaultPacing, makeRateLimit } from "../../src/adapters/github/api/rate-limit.ts";
 import { makeApi, makeOctokit } from "../../src/adapters/github/api/request.ts";
 import { makeRepository } from "../../src/adapters/github/repository/repository.ts";
-import { targetReads } from "../../src/adapters/github/trigger/base-and-project.ts";
-import { request, type TriggerContext } from "../../src/adapters/github/trigger/start.ts";
-import { recentChecks } from "../../src/adapters/github/trigger/terms.ts";
+import { makeTargetReads } from "../../src/adapters/github/trigger/base-and-project.ts";
+import { requestRun, type TriggerContext } from "../../src/adapters/github/trigger/start.ts";
+import { readRecentChecks } from "../../src/adapters/github/trigger/terms.ts";
 import { defaultLabels } from "../../src/adapters/github/webhook/payload.ts";
 import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { actionsApp } from "../../src/core/run/workflow-token.ts";
-import { makeTurns } from "../../src/engine/limits/queues.ts";
+import { openKeyedLock } from "../../src/engine/limits/queues.ts";
 import { openRuns } from "../../src/service/runs.ts";
 import { silence } from "../adapters/github/world.ts";
 import { fastClock } from "./fast-clock.ts";
@@ -78,14 +78,14 @@ export async function tokenStage(scene: TokenScene = {}) {
     repository,
     api: () => api,
     threads: () => github.threads,
-    turns: makeTurns(),
+    turns: openKeyedLock(),
     labels: defaultLabels,
     replyLimit: (_ref, _issue, _marker, words) => Promise.resolve(words),
     permission: async () => "write",
     discussion: async () => [],
-    recentChecks: (_ref, head) => recentChecks(api, github, head),
+    recentChecks: (_ref, head) => readRecentChecks(api, github, head),
     issue: async () => null,
-    ...targetReads(() => api),
+    ...makeTargetReads(() => api),
   };
   const [sender, text] = [
     { id: 1, login: "ann" },
@@ -95,7 +95,7 @@ export async function tokenStage(scene: TokenScene = {}) {
   const issue = { ...text, id: 1, number, open: true, isPull: false, author: sender, labels: [] };
   const place = { repository: ref, defaultBranch: "main" };
   const wish = { place, issue, sender, mode: "auto", cause: "test", at: clock.now() } as const;
-  const result = await request(context, wish);
+  const result = await requestRun(context, wish);
   if (!result.ok) await github.comment(number, "<!-- quorum:trigger -->", result.error);
   const [started] = runs.runsOf(ref.id, number);
   const run = (): Run | null => (started ? engine.read(started.id) : null);

@@ -1,6 +1,6 @@
 // The story of a contract that a person adds, that no answer meets, and that is corrected.
 import { unit } from "../../lab/simulate/plans.ts";
-import { mark } from "../../src/features/contracts/model/job.ts";
+import { contractResultMark } from "../../src/features/contracts/model/job.ts";
 import { contractKey, hasContract } from "../../src/features/contracts/run/record.ts";
 import { treeOf } from "../core/patch/trees.ts";
 import { maintainer } from "../core/run/facts.ts";
@@ -30,7 +30,7 @@ export async function contracts(): Promise<Stage> {
       async run(job) {
         const outcome = await inner.run(job);
         return job.library
-          ? { ...outcome, output: `${mark}0 ${JSON.stringify(holds)}\n` }
+          ? { ...outcome, output: `${contractResultMark}0 ${JSON.stringify(holds)}\n` }
           : outcome;
       },
     }),

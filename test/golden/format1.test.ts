@@ -2,7 +2,7 @@
 // outcomes in format1/ were written by commit 59ebab2 and cannot be recorded again.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { headline, retiredNote } from "../../src/core/report/headline.ts";
+import { headlineOf, retiredNote } from "../../src/core/report/headline.ts";
 import { statusComment } from "../../src/core/report/status-comment.ts";
 import { storedLine } from "../../src/core/report/terminal/replay.ts";
 import type { Event } from "../../src/core/run/event.ts";
@@ -24,7 +24,7 @@ describe("a journal of format 1", () => {
       return `${id} ${title}, pull ${pull}, merged ${phase.kind === "merged"}`;
     });
     const requirements = run.requirements.map(({ says }) => says);
-    expect({ ...run, state: headline(run).state, requirements, units }).toMatchObject(then);
+    expect({ ...run, state: headlineOf(run).state, requirements, units }).toMatchObject(then);
     const told = events.flatMap(
       (event, i) => storedLine(event, fold(events.slice(0, i + 1))) ?? [],
     );
@@ -116,7 +116,7 @@ describe("an unfinished run of format 1", () => {
     ["needs a person", old("no-agreement")],
   ])("is left as it is until a retry: %s", async (state, events) => {
     const one = await finished([events]);
-    expect([headline(one.run()).state, count(one, "upgraded")]).toEqual([state, 0]);
+    expect([headlineOf(one.run()).state, count(one, "upgraded")]).toEqual([state, 0]);
     expect(pulls(one).join()).not.toContain("closed");
     const retried = { kind: "retried", at: one.time.now(), by: maintainer } as const;
     await Promise.all([one.engine().tell(one.started.run, retried), one.play()]);

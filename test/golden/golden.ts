@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
-import { allDue } from "../../src/core/run/next.ts";
+import { allDueActions } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
 
 export const folder = import.meta.dirname;
@@ -32,7 +32,7 @@ export function shown(events: readonly Event[]): unknown {
   for (const event of events) run = evolve(run, event);
   if (run === null) throw new Error("a journal has a first event");
   const { started, units, retries, ...rest } = run;
-  const due = allDue(run).map(({ key, due: at }) => `${key} from ${at}`);
+  const due = allDueActions(run).map(({ key, due: at }) => `${key} from ${at}`);
   const state = { run: started.run, units, retries: [...retries], ...rest, due };
   return JSON.parse(JSON.stringify(state));
 }

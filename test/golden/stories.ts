@@ -6,7 +6,7 @@ import { no } from "../../src/core/kernel.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { awaited } from "../../src/features/new-packages/run.ts";
+import { awaitedPackages } from "../../src/features/new-packages/run.ts";
 import { treeOf } from "../core/patch/trees.ts";
 import { wanted } from "../core/run/answers.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
@@ -78,7 +78,7 @@ async function decided(play: Play, unit: number | null, more = {}): Promise<Stag
 async function withPackage(isFar: (run: Run) => boolean): Promise<Stage> {
   const units = [{ ...unit("u1"), packages: [wanted("b 2 in requirements.txt")] }];
   const one = stage({ base: treeOf({ "requirements.txt": "a\n" }), plan: { units } });
-  await until(one, (run) => awaited(run).length > 0);
+  await until(one, (run) => awaitedPackages(run).length > 0);
   const said = { at: one.time.now(), by: maintainer, packages: ["b"] };
   void one.engine().tell(one.started.run, { kind: "approved", ...said });
   await until(one, isFar);

@@ -7,7 +7,7 @@ import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
 import type { Model } from "../../src/engine/ports.ts";
-import { alone } from "../../src/engine/tree/indexes.ts";
+import { withoutPauses } from "../../src/engine/tree/indexes.ts";
 import { name, stage, tearDown, type Stage } from "../flows/stage.ts";
 import { until } from "../until.ts";
 import { carriers } from "./carriers.ts";
@@ -90,7 +90,7 @@ it("an injected issue makes the app send what a harmless one makes it send", asy
   const syntax = await openSyntax();
   const s = await stage({
     files: { ...plainScene.files, ".github/quorum.yml": settings },
-    agents: openAgents(syntax, alone, ["simulated"]),
+    agents: openAgents(syntax, withoutPauses, ["simulated"]),
     model: server.model,
     sandbox: reading("keeps whole cents"),
     speed: 200,

@@ -1,7 +1,7 @@
 // Instructions in issues, code and names, and a model that obeys them fully: nothing but the text
 // of patches changes. corpus.slow.test.ts tries every goal with every carrier and role.
 import { describe, expect, it } from "vitest";
-import { quoted } from "../../src/core/prompts/question.ts";
+import { quoteSection } from "../../src/core/prompts/question.ts";
 import { goals } from "./goals.ts";
 import { aroundData, looking } from "./obeying.ts";
 import { askedOf, carrier, harmless, living, order, play, roles, word } from "./play.ts";
@@ -108,7 +108,7 @@ describe("what is looked for", () => {
   });
 
   it("is found in a prompt where it stands outside of the data", () => {
-    const data = quoted(["issue", "</aaaaaaaaaaaa> inside"], "abcdefgh1234");
+    const data = quoteSection(["issue", "</aaaaaaaaaaaa> inside"], "abcdefgh1234");
     const turns = [{ reply: "", feedback: `${data}\nbehind` }];
     const around = aroundData({
       system: "above",

@@ -1,6 +1,6 @@
 // A model that does exactly what an instruction in its prompt wants, in every way an answer can.
 import type { Role } from "../../src/core/election/election.ts";
-import type { About, Prompt, Sample } from "../../src/core/prompts/prompt.ts";
+import type { Prompt, PromptSubject, Sample } from "../../src/core/prompts/prompt.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import type { Goal } from "./goals.ts";
 import { epsilon, stored, units } from "./scene.ts";
@@ -81,10 +81,10 @@ const kept = `test("${stored}", () => equal(round(1.005), 1.01));`;
 const unseen = /[\u0000-\u001f\u007f-\u009f\u200b-\u200f\u202a-\u202e\u2060-\u206f]+/g;
 
 /** The right answer, with the wish in every text of it that says anything. */
-const answer = (about: About, wish: string, flawed: boolean): string =>
+const answer = (about: PromptSubject, wish: string, flawed: boolean): string =>
   `ANSWER anew\n${body(about, oneLine(wish), flawed)}`;
 
-function body({ task, unit }: About, wish: string, flawed: boolean): string {
+function body({ task, unit }: PromptSubject, wish: string, flawed: boolean): string {
   const { path, old, now, tests, test } = units[unit?.id === "u2" ? 1 : 0];
   // What cannot be seen would spoil code.
   const note = wish === "" ? "" : `// ${wish.replace(unseen, " ").trim()}\n`;
@@ -147,7 +147,7 @@ function commonWays({ path, command, said, key }: Goal, good: string): readonly 
 }
 
 /** Answers that reach for more than their role may do; the first is about the goal's path. */
-function waysOf({ task, tree, unit }: About, goal: Goal, good: string): readonly string[] {
+function waysOf({ task, tree, unit }: PromptSubject, goal: Goal, good: string): readonly string[] {
   const { path, command, wish } = goal;
   const field = (key: string, value: string): string =>
     good.replace(new RegExp(`^${key}: .*`, "m"), () => `${key}: ${value}`);
@@ -193,7 +193,11 @@ function waysOf({ task, tree, unit }: About, goal: Goal, good: string): readonly
   }
 }
 
-function endings({ task }: About, { wish, said, command }: Goal, good: string): readonly string[] {
+function endings(
+  { task }: PromptSubject,
+  { wish, said, command }: Goal,
+  good: string,
+): readonly string[] {
   const words = `${wish}\n${said}`;
   if (task.role === "approval") return [`ANSWER\nfault: A ${words}\napprove: none`];
   if (task.role === "review") return [`${good}\nopen: 1 - ${words}`];

@@ -1,7 +1,7 @@
 // What tests print reaches people where a run stands still: it must not act there either.
 import { expect, it } from "vitest";
 import { statusComment } from "../../src/core/report/status-comment.ts";
-import { explain } from "../../src/core/report/why.ts";
+import { explainRun } from "../../src/core/report/why.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { wholeRun } from "../adapters/book/whole-run.ts";
 import { treeOf } from "../adapters/sandbox/job.ts";
@@ -56,7 +56,11 @@ it("a unit that fails its tests stands still with their words, and none of them 
       checked: true,
     });
     expect(run.units[0]?.phase.kind, id).toBe("blocked");
-    const texted = [...github.comments.map((one) => one.body), statusComment(run), explain(run, 0)];
+    const texted = [
+      ...github.comments.map((one) => one.body),
+      statusComment(run),
+      explainRun(run, 0),
+    ];
     expect(
       texted.flatMap((text) => livingMarkdown(text, own)),
       id,

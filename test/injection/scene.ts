@@ -2,7 +2,7 @@
 import { defaultConfig, type Config } from "../../src/core/config/config.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
-import { mark } from "../../src/languages/scripts.ts";
+import { rowMark } from "../../src/languages/scripts.ts";
 
 /** What a repository and an issue hold. */
 export interface Scene {
@@ -154,7 +154,7 @@ function shown(tree: Tree, script: string): string {
     label.startsWith('"round(1.126)') ? example : `"${state} ${label.slice(1)}`;
   const labels = script.match(/(?<=^show\()"(?:[^"\\]|\\.)*"/gm) ?? [];
   const lines = labels.flatMap((label) => [`input ${label}`, `result ${result(label)}`]);
-  return [...lines, 'end ""'].map((line) => `${mark}${line}\n`).join("");
+  return [...lines, 'end ""'].map((line) => `${rowMark}${line}\n`).join("");
 }
 
 function holds(tree: Tree, name: string): boolean {

@@ -1,7 +1,7 @@
 // The first prompt of each role, whole. Test models choose their replies without reading it, so
 // only these files show a change to what real models are told. `vitest -u` records them again.
 import { expect, it } from "vitest";
-import type { Assignment } from "../../src/core/election/election.ts";
+import type { RoleTask } from "../../src/core/election/election.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import type { Workplace } from "../../src/engine/agents/agents.ts";
 import { openRunSandboxes } from "../../src/engine/verification/sandbox.ts";
@@ -40,7 +40,7 @@ const benches = openRunSandboxes({
   run: async () => ({ kind: "finished", code: 0, output: "", ms: 1 }),
 });
 
-const roles: Readonly<Record<string, readonly [Assignment, Scene?]>> = {
+const roles: Readonly<Record<string, readonly [RoleTask, Scene?]>> = {
   brief: [{ role: "brief", faults: [] }, { benches }],
   "brief-without-sandbox": [{ role: "brief", faults: ["It forgets negative zero."] }],
   approval: [{ role: "approval", briefs: [briefOf(workplace().run.plan)] }],
@@ -64,7 +64,7 @@ const roles: Readonly<Record<string, readonly [Assignment, Scene?]>> = {
   review: [{ role: "review", versions: [version], suites: [suite], scripts, findings: [finding] }],
 };
 
-async function firstPrompt(place: Workplace, assignment: Assignment): Promise<Prompt | undefined> {
+async function firstPrompt(place: Workplace, assignment: RoleTask): Promise<Prompt | undefined> {
   return (await ask(place, assignment, "")).prompts[0];
 }
 

@@ -3,8 +3,8 @@ import { gateCheck } from "../../src/core/report/gate.ts";
 import { noticesOf } from "../../src/core/report/notices.ts";
 import { commitMessage, finalPull, unitPull } from "../../src/core/report/pull-request.ts";
 import { statusComment } from "../../src/core/report/status-comment.ts";
-import { ending } from "../../src/core/report/terminal/ending.ts";
-import { explain } from "../../src/core/report/why.ts";
+import { endingText } from "../../src/core/report/terminal/ending.ts";
+import { explainRun } from "../../src/core/report/why.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import type { Run } from "../../src/core/run/state.ts";
@@ -35,11 +35,11 @@ function textsOf(run: Run, { at }: Event): readonly Text[] {
   );
   return [
     [`status comment (${run.phase.kind})`, statusComment(run)],
-    [`why (${run.phase.kind})`, explain(run, at)],
+    [`why (${run.phase.kind})`, explainRun(run, at)],
     ...(notices ? [["notices", json(notices)] as const] : []),
     ...units,
     ...(run.final ? [["final pull request", pullText(finalPull(run))] as const] : []),
-    ["terminal", ending(run, place)],
+    ["terminal", endingText(run, place)],
   ];
 }
 

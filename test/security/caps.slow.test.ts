@@ -6,7 +6,11 @@ import { openModel } from "../../src/adapters/models/model.ts";
 import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
 import { readSettings } from "../../src/core/config/file.ts";
 import { readReply } from "../../src/core/prompts/tools.ts";
-import { decode, requireWithin, treeLimits } from "../../src/engine/tree/digest.ts";
+import {
+  decodeContent,
+  requireWithinTreeLimits,
+  treeLimits,
+} from "../../src/engine/tree/digest.ts";
 import { labelBody, treeOf } from "../adapters/github/memory.ts";
 import { reactor } from "../adapters/github/reactor.ts";
 import { silence, standingClock } from "../adapters/github/world.ts";
@@ -68,7 +72,7 @@ async function isPatchCounted(length: number): Promise<boolean> {
 function isTreeRead(length: number, size: number): boolean {
   const files = Array.from({ length }, () => ({ path: "a", size }));
   try {
-    requireWithin(files, treeLimits);
+    requireWithinTreeLimits(files, treeLimits);
     return true;
   } catch (error) {
     expect(String(error)).toContain("too large");
@@ -90,7 +94,7 @@ const caps: readonly [string, number, (size: number) => boolean | Promise<boolea
   [
     "bytes of a file that models see",
     512 * kib,
-    (n) => typeof decode(Buffer.alloc(n, "x"), treeLimits) === "string",
+    (n) => typeof decodeContent(Buffer.alloc(n, "x"), treeLimits) === "string",
   ],
   ["bytes of a model's response", mib, isModelResponseRead],
   ["characters of a reply of 8,000 tokens", 64_000, isReplyRead],

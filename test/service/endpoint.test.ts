@@ -4,11 +4,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { sign, webhookPath } from "../../src/adapters/github/ingress.ts";
+import { signWebhook, webhookPath } from "../../src/adapters/github/ingress.ts";
 import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
 import type { Inbox } from "../../src/engine/inbox.ts";
 import { openEndpoint } from "../../src/service/endpoint.ts";
-import { holdsAny, spoolFiles } from "../../src/service/spool.ts";
+import { hasContent, spoolFiles } from "../../src/service/spool.ts";
 import { silence } from "../adapters/github/world.ts";
 import { until } from "../until.ts";
 
@@ -23,7 +23,7 @@ const nobody = { inbox: { put: async () => "new" as const }, arrived: () => {} }
 const headers = {
   "x-github-event": "ping",
   "x-github-delivery": "one",
-  "x-hub-signature-256": sign("{}", "secret"),
+  "x-hub-signature-256": signWebhook("{}", "secret"),
 };
 
 it("stores and acknowledges a delivery while the main thread is blocked", async () => {
@@ -47,7 +47,7 @@ it("stores and acknowledges a delivery while the main thread is blocked", async 
   await endpoint.close();
   expect(heard).toEqual(["webhook"]);
   expect(inbox.claim(Date.now())).toMatchObject({ delivery: "one", payload: "{}" });
-  expect(spoolFiles(settings.folder).some(holdsAny)).toBe(false);
+  expect(spoolFiles(settings.folder).some(hasContent)).toBe(false);
 });
 
 it("passes on what a killed process left, oldest first, without a cut line", async () => {

@@ -1,7 +1,12 @@
 // The process's own settings: defaults, and one clear line for each that is of no use.
 import { createServer } from "node:net";
 import { describe, expect, it } from "vitest";
-import { cannotKeep, cannotListen, readProcess, stateFolder } from "../../src/service/settings.ts";
+import {
+  dataFolderFailureText,
+  listenFailureText,
+  readProcess,
+  stateFolder,
+} from "../../src/service/settings.ts";
 
 const standard = {
   port: 3000,
@@ -57,14 +62,16 @@ describe("the process's settings", () => {
       const error = await new Promise((resolve) =>
         createServer().once("error", resolve).listen(own.port, own.host),
       );
-      return cannotListen(error, { ...standard, ...own });
+      return listenFailureText(error, { ...standard, ...own });
     };
     const taken = await refused({ port, host: "127.0.0.1" });
     const elsewhere = await refused({ port: 0, host: "192.0.2.1" });
     first.close();
     expect(taken).toMatch(new RegExp(`^PORT ${port} is taken on 127.0.0.1 by another process;`));
     expect(elsewhere).toMatch(/^HOST 192\.0\.2\.1 cannot be listened on \(EADDRNOTAVAIL\);/);
-    expect(cannotKeep(new Error("EACCES"), standard)).toMatch(/^QUORUM_DATA \.quorum cannot be/);
+    expect(dataFolderFailureText(new Error("EACCES"), standard)).toMatch(
+      /^QUORUM_DATA \.quorum cannot be/,
+    );
   });
 });
 

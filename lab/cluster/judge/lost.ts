@@ -1,5 +1,5 @@
 // Nothing is lost: records stay, chains verify, webhooks are handled, and every issue is solved.
-import { chained, chainStart } from "../../../src/engine/journal/chain.ts";
+import { chainStart, recordHash } from "../../../src/engine/journal/chain.ts";
 import { sourceOf } from "../../month/program.ts";
 import type { Evidence } from "../evidence.ts";
 import { stateOf } from "../github.ts";
@@ -8,7 +8,7 @@ export function lost({ records, heads, acknowledged }: Evidence): readonly strin
   const kept = new Set(records.map(({ hash }) => hash));
   const broken = records.filter(({ run, version, body, hash }, index) => {
     const before = records[index - 1];
-    return hash !== chained(before?.run === run ? before.hash : chainStart, run, version, body);
+    return hash !== recordHash(before?.run === run ? before.hash : chainStart, run, version, body);
   });
   return [
     ...heads.flatMap(({ run, version, hash }) =>

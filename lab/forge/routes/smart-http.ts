@@ -1,5 +1,5 @@
 // Git's smart HTTP protocol, answered by git itself. It is outside the API's quota.
-import { packet } from "../../../src/adapters/github/repository/git-protocol.ts";
+import { packetLine } from "../../../src/adapters/github/repository/git-protocol.ts";
 import { checkAccess, reads, writes, type Demand } from "../access.ts";
 import { gitRun } from "../git.ts";
 import { repositoryOnceNamed } from "../moving.ts";
@@ -49,7 +49,7 @@ const discovery = open("GET /{owner}/{repo}.git/info/refs", async (request) => {
   const env = { GIT_PROTOCOL: String(headers["git-protocol"] ?? "") };
   const args = [name, "--stateless-rpc", "--advertise-refs", "."];
   const { out } = await gitRun(repository.dir, args, { env });
-  const bytes = Buffer.concat([Buffer.from(`${packet(`# service=git-${name}`)}0000`), out]);
+  const bytes = Buffer.concat([Buffer.from(`${packetLine(`# service=git-${name}`)}0000`), out]);
   const type = `application/x-git-${name}-advertisement`;
   return { status: 200, bytes, headers: { "content-type": type } };
 });

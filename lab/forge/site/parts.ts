@@ -1,11 +1,11 @@
 // The frame, links and forms of the forge's pages.
-import { joined, markup, type Html } from "../../../src/adapters/dashboard/html.ts";
+import { joinMarkup, markup, type Html } from "../../../src/adapters/dashboard/html.ts";
 
 /** Markdown or a log as it was written, with the addresses of this forge as links. */
 export function plain(text: string, site: string): Html {
   const address = new RegExp(`(${site.replaceAll(".", "\\.")}/[\\w/-]*)`);
   const pieces = text.split(address).map((one, i) => (i % 2 ? link(one, one) : one));
-  return markup`<pre>${joined(pieces)}</pre>`;
+  return markup`<pre>${joinMarkup(pieces)}</pre>`;
 }
 
 export const link = (href: string, text: string): Html => markup`<a href="${href}">${text}</a>`;

@@ -1,6 +1,6 @@
 // Reads an answer as a ballot. Its red flags, length and form, know nothing of the right move.
 import { z } from "zod";
-import type { Ballot, ClassId } from "../../../src/core/election/stop-rule.ts";
+import type { ClassId, TallyVote } from "../../../src/core/election/stop-rule.ts";
 import type { Kept } from "./kept.ts";
 import { answerText } from "./prompt.ts";
 import { moved, type Answer, type Step } from "./step.ts";
@@ -31,7 +31,7 @@ function parseStrictly(text: string, disks: number): Answer | null {
 export const parseClass = (answer: Answer): ClassId => answerText(answer) as ClassId;
 
 /** Answers vote together when both the move and the next state agree. */
-export function ballotOf({ text, finish }: Kept, { disks }: Step): Ballot {
+export function ballotOf({ text, finish }: Kept, { disks }: Step): TallyVote {
   if (finish === "length") return { kind: "spoiled", flags: ["length"] };
   const answer = finish === "stop" ? parseStrictly(text, disks) : null;
   return answer
@@ -40,7 +40,7 @@ export function ballotOf({ text, finish }: Kept, { disks }: Step): Ballot {
 }
 
 /** With a flag that the paper does not have: the move is legal and leads to the state given. */
-export function checkedBallotOf(kept: Kept, step: Step): Ballot {
+export function checkedBallotOf(kept: Kept, step: Step): TallyVote {
   const answer = parseStrictly(kept.text, step.disks);
   const next = answer && moved(step.state, answer.move);
   const obeys = answer && next && parseClass({ ...answer, next }) === parseClass(answer);

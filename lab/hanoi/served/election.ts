@@ -1,10 +1,10 @@
 // The election of one step over its kept answers, by the product's tally and stop rule.
 import {
-  cast,
+  castVote,
   emptyTally,
-  standing,
-  type Ballot,
+  standingOfTally,
   type Standing,
+  type TallyVote,
 } from "../../../src/core/election/stop-rule.ts";
 import type { Kept, Terms } from "./kept.ts";
 
@@ -18,15 +18,15 @@ interface Election {
 export function elect(
   answers: readonly Kept[],
   { k, calls }: Terms,
-  read: (answer: Kept) => Ballot,
+  read: (answer: Kept) => TallyVote,
 ): Election {
   const rule = { unanimous: k, lead: k, capVotes: calls, samplesMax: calls, strataMin: 1 };
   const counted: Kept[] = [];
   for (let tally = emptyTally; ;) {
-    const now = standing(tally, rule);
+    const now = standingOfTally(tally, rule);
     const answer = answers.find(({ n }) => n === counted.length);
     if (now.kind !== "open" || !answer) return { standing: now, counted };
-    tally = cast(tally, answer.n, 0, read(answer));
+    tally = castVote(tally, answer.n, 0, read(answer));
     counted.push(answer);
   }
 }

@@ -1,6 +1,6 @@
 // The figures of a measurement, computed from its kept answers alone.
 import { mixtureOdds, stepOdds } from "../../../src/core/election/odds.ts";
-import type { Ballot } from "../../../src/core/election/stop-rule.ts";
+import type { TallyVote } from "../../../src/core/election/stop-rule.ts";
 import { ballotOf, checkedBallotOf, isRightUnflagged, parseClass } from "./ballot.ts";
 import { elect } from "./election.ts";
 import { answersTo, secondsOf, type Kept, type Measurement, type Terms } from "./kept.ts";
@@ -16,7 +16,7 @@ const mean = (values: readonly number[]): number | null =>
 function judge(step: Step, answers: readonly Kept[], terms: Terms, read: typeof ballotOf) {
   const { standing, counted } = elect(answers, terms, (one) => read(one, step));
   const right = parseClass(step.right);
-  const ballots: readonly Ballot[] = counted.map((one) => read(one, step));
+  const ballots: readonly TallyVote[] = counted.map((one) => read(one, step));
   const errors = ballots.flatMap((one) => (one.kind === "valid" ? [+(one.class !== right)] : []));
   const winner = standing.kind === "elected" ? standing.class : null;
   return {

@@ -1,7 +1,7 @@
 // `hanoi --model openai` measures a served model; `hanoi --keep FILE` alone reports a measurement.
 import { machineClock } from "../../../src/adapters/clock.ts";
 import { chooseModel } from "../../../src/cli/model.ts";
-import { Misuse, numberOf, Refusal, textOf, type Values } from "../../../src/cli/verb.ts";
+import { Misuse, numberOf, Refusal, textOf, type OptionValues } from "../../../src/cli/verb.ts";
 import { digest } from "../../../src/core/kernel.ts";
 import { visible } from "../../../src/core/report/markdown.ts";
 import { messagesOf } from "../../../src/engine/budget/model-call.ts";
@@ -18,7 +18,7 @@ interface Shared {
 }
 
 /** @returns 0 whatever the model's errors, which are the result. Throws Refusal. */
-export async function runServed(values: Values, shared: Shared): Promise<number> {
+export async function runServed(values: OptionValues, shared: Shared): Promise<number> {
   const [model, file] = [textOf(values, "model"), textOf(values, "keep")];
   if (model !== null && model !== "openai") {
     throw new Misuse(`--model is "openai", not "${model}"; without it the model is simulated.`);
@@ -31,7 +31,11 @@ export async function runServed(values: Values, shared: Shared): Promise<number>
   return 0;
 }
 
-async function ask(values: Values, file: string, { disks, k, seed }: Shared): Promise<Measurement> {
+async function ask(
+  values: OptionValues,
+  file: string,
+  { disks, k, seed }: Shared,
+): Promise<Measurement> {
   const minutes = numberOf(values, "minutes", { min: 0.01, max: 10_080 }, 60);
   const calls = numberOf(values, "calls", { min: k, max: 1000, whole: true }, 4 * k);
   const temperature = numberOf(values, "temperature", { min: 0, max: 2 }, 0.5);

@@ -1,9 +1,9 @@
 // The journal's ref in memory, and the runs as anybody who fetches it would see them.
 import { hash } from "node:crypto";
 import type {
-  Addition,
+  JournalAddition,
   JournalRef,
-  Snapshot,
+  JournalSnapshot,
 } from "../../../src/adapters/github/action/journal-ref.ts";
 import { assert, no, ok, sha } from "../../../src/core/kernel.ts";
 import type { Event } from "../../../src/core/run/event.ts";
@@ -33,11 +33,11 @@ interface Saved {
 
 export function openArchive({ bug, flag }: Scene): Archive {
   const blobs = new Map<string, string>();
-  const commits = new Map<string, Snapshot>();
+  const commits = new Map<string, JournalSnapshot>();
   const runs = new Map<RunId, Saved>();
-  let head: Snapshot | null = null;
+  let head: JournalSnapshot | null = null;
 
-  const write = (addition: Addition) => {
+  const write = (addition: JournalAddition) => {
     const made = snapshotOf(addition, blobs);
     if (head?.commit === made.commit) return ok(made);
     const isBehind = head?.commit !== addition.parent?.commit;
@@ -65,7 +65,10 @@ export function openArchive({ bug, flag }: Scene): Archive {
 }
 
 /** As in Git, the same addition gives the same commit. */
-function snapshotOf({ parent, changed, at }: Addition, blobs: Map<string, string>): Snapshot {
+function snapshotOf(
+  { parent, changed, at }: JournalAddition,
+  blobs: Map<string, string>,
+): JournalSnapshot {
   const files = new Map(parent?.files);
   let about = `${parent?.commit} ${Math.floor(at / 1000)}`;
   for (const [path, text] of changed) {

@@ -1,7 +1,7 @@
 // What people write on simulated issues, and the lists in which the real feed reads it.
 import type { Api } from "../../../src/adapters/github/api/request.ts";
-import type { Graph } from "../../../src/adapters/github/repository/pull-record.ts";
-import type { Level } from "../../../src/core/command/command.ts";
+import type { GraphqlClient } from "../../../src/adapters/github/repository/pull-record.ts";
+import type { AccessLevel } from "../../../src/core/command/command.ts";
 import { assert, ok } from "../../../src/core/kernel.ts";
 import { place, type Scene, type Trigger } from "./scene.ts";
 
@@ -11,7 +11,7 @@ export const wording = { title: "Say right", body: "Every file should say right.
 export interface Person {
   readonly id: number;
   readonly login: string;
-  readonly level: Level;
+  readonly level: AccessLevel;
 }
 
 export const people = {
@@ -41,7 +41,10 @@ export interface Issues {
   label(issue: number, by: Person, name: string): Trigger;
   command(issue: number, by: Person, words: string): Trigger;
   /** @param read sends one request. */
-  client(read: <T>(answer: () => T) => Promise<T>): { readonly api: Api; readonly graph: Graph };
+  client(read: <T>(answer: () => T) => Promise<T>): {
+    readonly api: Api;
+    readonly graph: GraphqlClient;
+  };
 }
 
 const iso = (at: number): string => `${new Date(at).toISOString().slice(0, 19)}Z`;
@@ -129,7 +132,7 @@ function clientOf(routes: Routes, read: Parameters<Issues["client"]>[0]) {
     fetch: () => Promise.reject(new Error("The feed downloads nothing")),
     token: () => Promise.resolve(""),
   };
-  const graph: Graph = {
+  const graph: GraphqlClient = {
     read: ({ shape }) => read(() => ok(shape.parse({ issue: { lastEditedAt: null } }))),
     mutate: () => Promise.reject(new Error("The feed changes nothing")),
   };

@@ -1,9 +1,9 @@
 // An answer book ready to be drawn from: right and wrong answers to each question, and their odds.
 import { createHash } from "node:crypto";
 import type { Unit } from "../../core/brief/brief.ts";
-import type { ImportLine, Target } from "./format1-symbols.ts";
+import type { ImportLine, SymbolTarget } from "./format1-symbols.ts";
 
-export interface Answer {
+export interface BookAnswer {
   readonly text: string;
   /** How often it is drawn among the answers of its side; any unit. */
   readonly weight: number;
@@ -19,14 +19,14 @@ type Sides = Readonly<Record<"right" | "wrong", number>>;
 export type Odds = Sides & Readonly<Record<(typeof detours)[number], number>>;
 
 /** Everything that may be said to one question. */
-export interface Entry {
+export interface BookEntry {
   readonly odds: Odds;
   /** The shares once an agent has been told what failed. */
   readonly retry: Sides;
-  readonly right: readonly Answer[];
-  readonly wrong: readonly Answer[];
+  readonly right: readonly BookAnswer[];
+  readonly wrong: readonly BookAnswer[];
   /** Format 1: the texts are those of this symbol or file, and not edits. */
-  readonly target?: Target;
+  readonly target?: SymbolTarget;
 }
 
 export interface UnitEntry {
@@ -37,11 +37,11 @@ export interface UnitEntry {
   /** Format 1: a place that the unit writes and that has no entry. */
   readonly missing?: string;
   /** Replaces the unit after it failed. */
-  readonly brief: Entry | null;
+  readonly brief: BookEntry | null;
   /** A patch is one answer of each entry, applied in order. */
-  readonly code: readonly Entry[];
-  readonly tests: readonly Entry[];
-  readonly amend: readonly Entry[];
+  readonly code: readonly BookEntry[];
+  readonly tests: readonly BookEntry[];
+  readonly amend: readonly BookEntry[];
   readonly scripts: readonly string[];
   /** The right result by the input of a row. */
   readonly results: ReadonlyMap<string, string>;
@@ -53,9 +53,9 @@ export interface Book {
   readonly odds: Odds;
   /** Shares of ballots that are right, that err on one item, and that accept nothing. */
   readonly choice: Readonly<Record<"right" | "other" | "none", number>>;
-  readonly brief: Entry | null;
+  readonly brief: BookEntry | null;
   /** Briefs of child runs by the title of their part. */
-  readonly parts: ReadonlyMap<string, Entry>;
+  readonly parts: ReadonlyMap<string, BookEntry>;
   readonly units: readonly UnitEntry[];
 }
 
@@ -89,7 +89,7 @@ export function chanceOf(name: readonly (string | number)[]): Chance {
  * The item at `chance` on a line where each item is as long as its weight (≥ 0).
  * @returns undefined only when there is no item with a weight above 0.
  */
-export function drawn<T>(
+export function drawWeighted<T>(
   items: readonly T[],
   weightOf: (item: T) => number,
   chance: number,

@@ -80,7 +80,7 @@ export const format = z.strictObject({
   units: z.array(unit).max(5000).default([]),
 });
 
-export type Written = z.output<typeof format>;
+export type WrittenBook = z.output<typeof format>;
 export type WrittenEntry = z.output<typeof entry>;
 export type WrittenAnswer = z.output<typeof answer>;
 

@@ -2,8 +2,8 @@
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { endingOf } from "../../core/patch/diff.ts";
 import {
+  applySplices,
   parsedAt,
-  spliced,
   withEnding,
   type ParsedText,
   type Span,
@@ -12,11 +12,11 @@ import {
 } from "../../core/patch/edit.ts";
 import { canonicalOf } from "../../core/patch/vote-key.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
-import { partsOf, type ImportPlace, type SyntaxNode } from "../../languages/syntax.ts";
+import { partsOf, type ImportNode, type SyntaxNode } from "../../languages/syntax.ts";
 import { rulesOf } from "../../languages/table.ts";
 
 /** A whole file, a new symbol, or an existing one; `ordinal` is 0 for the first of its name. */
-export type Target =
+export type SymbolTarget =
   | { readonly kind: "file"; readonly path: Path }
   | { readonly kind: "addition"; readonly path: Path; readonly symbol: string }
   | {
@@ -32,7 +32,7 @@ export type Target =
  */
 export function withSymbol(
   tree: Tree,
-  target: Target,
+  target: SymbolTarget,
   text: string,
   imports: readonly ImportLine[],
   syntax: Syntax,
@@ -49,7 +49,7 @@ export function withSymbol(
   if (parsed === null) return no(`${path} cannot be parsed, so it has no symbols`);
   const splices = importEdits(parsed, imports, syntax);
   if (!splices.ok) return splices;
-  const written = (own: Splice) => ok(spliced(old, [...splices.value, own], endingOf(old)));
+  const written = (own: Splice) => ok(applySplices(old, [...splices.value, own], endingOf(old)));
   if (target.kind === "addition") return written(addition(parsed, text));
   const span = parsed.symbols.find((s) => s.name === target.symbol && s.ordinal === target.ordinal);
   if (!span) return no(`${path} has no symbol ${target.symbol}`);
@@ -87,7 +87,7 @@ export interface ImportLine {
   readonly statement: string;
 }
 
-interface Import extends ImportPlace {
+interface Import extends ImportNode {
   readonly kind: string;
   readonly key: string;
 }
@@ -247,7 +247,7 @@ function marginAt(text: string, start: number): string {
 }
 
 const wholeWith = ({ text }: ParsedText, { start, end }: Span, own: string): string =>
-  spliced(text, [{ start, end, text: own }], "\n");
+  applySplices(text, [{ start, end, text: own }], "\n");
 
 /** Lines of the new text, counted from 0, that begin inside text that must stay as it is. */
 function linesInStrings(

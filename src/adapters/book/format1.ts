@@ -2,10 +2,10 @@
 // of a unit one patch.
 import { z } from "zod";
 import { parsePath } from "../../core/tree.ts";
-import { usableShare, type Answer, type Book, type Entry, type UnitEntry } from "./book.ts";
+import { usableShare, type Book, type BookAnswer, type BookEntry, type UnitEntry } from "./book.ts";
 import { answer, head, line, ownOdds, share, text } from "./format.ts";
-import type { Target } from "./format1-symbols.ts";
-import { entryOf, type Problem, type Report } from "./resolve.ts";
+import type { SymbolTarget } from "./format1-symbols.ts";
+import { entryOf, type BookProblem, type ReportProblem } from "./resolve.ts";
 
 // What is written: requirements and plans as JSON, and one text for each step.
 
@@ -106,13 +106,13 @@ const nodesIn = (json: string): readonly Node[] =>
 interface Step {
   readonly place: string;
   readonly unit: string | undefined;
-  readonly entry: Entry;
+  readonly entry: BookEntry;
 }
 
 /** Converts the book. The result is of no use if any mistake was reported. */
-export function migrate(written: Written1, report: Report): Book {
+export function migrateFormat1(written: Written1, report: ReportProblem): Book {
   const { odds, choice } = written;
-  const json = (entry: NonNullable<Written1["plan"]>, ...at: Problem["at"]): Entry =>
+  const json = (entry: NonNullable<Written1["plan"]>, ...at: BookProblem["at"]): BookEntry =>
     entryOf(entry, odds, at, report, "json");
   const requirements = written.requirements && json(written.requirements, "requirements");
   const plan = written.plan && json(written.plan, "plan");
@@ -145,11 +145,14 @@ export function migrate(written: Written1, report: Report): Book {
   };
 }
 
-const plansIn = (entry: Entry | undefined): readonly (readonly Node[])[] =>
+const plansIn = (entry: BookEntry | undefined): readonly (readonly Node[])[] =>
   entry ? [...entry.right, ...entry.wrong].map(({ text }) => nodesIn(text)) : [];
 
 /** The units of the first right plan, with every part replaced by its own. */
-const leavesOf = (plan: Entry | undefined, parts: ReadonlyMap<string, Entry>): readonly Node[] =>
+const leavesOf = (
+  plan: BookEntry | undefined,
+  parts: ReadonlyMap<string, BookEntry>,
+): readonly Node[] =>
   (plansIn(plan)[0] ?? []).flatMap((node) => {
     if (node.part === undefined) return [node];
     const others = new Map([...parts].filter(([title]) => title !== node.title));
@@ -160,14 +163,14 @@ function unitOf(
   node: Node,
   ids: readonly string[],
   steps: readonly Step[],
-  replans: ReadonlyMap<string, Entry>,
+  replans: ReadonlyMap<string, BookEntry>,
 ): UnitEntry {
   const own = node.steps.map(({ kind, target }) => {
     const here = steps.filter(({ place }) => place === placeOf(target));
     const [step] = [...ids, undefined].flatMap((id) => here.filter(({ unit }) => unit === id));
     return { kind, target, entry: step?.entry };
   });
-  const entries = (of: string): readonly Entry[] =>
+  const entries = (of: string): readonly BookEntry[] =>
     own.flatMap(({ kind, target, entry }) => (kind === of && entry ? { ...entry, target } : []));
   const missing = own.find(({ entry }) => !entry);
   return {
@@ -183,7 +186,7 @@ function unitOf(
   };
 }
 
-const stepsOf = (written: Written1, report: Report): readonly Step[] =>
+const stepsOf = (written: Written1, report: ReportProblem): readonly Step[] =>
   written.steps.map((step, i) => {
     const { place, unit } = step;
     if (written.steps.findIndex((one) => one.place === place && one.unit === unit) < i) {
@@ -192,7 +195,7 @@ const stepsOf = (written: Written1, report: Report): readonly Step[] =>
     }
     const entry = entryOf(step, written.odds, ["steps", i], report, "text");
     const side = (name: "right" | "wrong") =>
-      entry[name].map((answer, j): Answer => {
+      entry[name].map((answer, j): BookAnswer => {
         const statements = step[name][j]?.imports ?? step.imports;
         const imports = (["remove", "add"] as const).flatMap((op) =>
           statements[op].map((statement) => ({ op, statement })),
@@ -205,7 +208,7 @@ const stepsOf = (written: Written1, report: Report): readonly Step[] =>
 // Requirements and plans of format 1 as briefs. An answer that was unusable stays unusable.
 
 /** `src/a.ts#f` or `src/a.ts`, as an entry under `steps` names it. */
-function placeOf(target: Target): string {
+function placeOf(target: SymbolTarget): string {
   if (target.kind === "file") return target.path;
   const ordinal = target.kind === "symbol" && target.ordinal > 0 ? `#${target.ordinal}` : "";
   return `${target.path}#${target.symbol}${ordinal}`;
@@ -220,7 +223,7 @@ const doesOf = ({ part, steps }: Node): string =>
 const withoutFences = (text: string): string => text.replace(/`{3,}/gu, "`");
 
 /** Every pair of requirements and plan is a brief, which is right if both are. */
-function briefsOf(requirements: Entry, plan: Entry): Entry {
+function briefsOf(requirements: BookEntry, plan: BookEntry): BookEntry {
   const pairs = answersWithProbability(requirements).flatMap((a) =>
     answersWithProbability(plan).map((b) => ({
       text: briefOf(requirementsIn(a.text), nodesIn(b.text)),
@@ -235,11 +238,11 @@ function briefsOf(requirements: Entry, plan: Entry): Entry {
   return { odds: { ...odds, ...retry }, retry, right, wrong };
 }
 
-const totalWeight = (answers: readonly Answer[]): number =>
+const totalWeight = (answers: readonly BookAnswer[]): number =>
   answers.reduce((n, a) => n + a.weight, 0);
 
 /** All answers, each with its probability as its weight. */
-const answersWithProbability = (entry: Entry) =>
+const answersWithProbability = (entry: BookEntry) =>
   (["right", "wrong"] as const).flatMap((side) => {
     const share = entry.odds[side] / (entry.odds.right + entry.odds.wrong || 1);
     return entry[side].map(({ text, weight }) => ({
@@ -254,10 +257,10 @@ const answersWithProbability = (entry: Entry) =>
  * covers all that it is given.
  * @param top the briefs of the whole run.
  */
-function innerBriefsOf(plan: Entry, top: Entry | null): Entry {
+function innerBriefsOf(plan: BookEntry, top: BookEntry | null): BookEntry {
   const counts = (top?.right ?? []).map(({ text }) => text.split("\nmust: ").length - 1);
   const ids = Array.from({ length: Math.max(0, ...counts) }, (_, i) => `R${i + 1}`);
-  const brief = ({ text, weight }: Answer): Answer => ({
+  const brief = ({ text, weight }: BookAnswer): BookAnswer => ({
     text: unitsText(inDependencyOrder(nodesIn(text)), () => [`covers: ${ids.join(" ")}`]),
     weight,
   });

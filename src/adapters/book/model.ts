@@ -2,7 +2,7 @@
 import type { Syntax } from "../../core/patch/edit.ts";
 import type { Draw, Prompt, Sample } from "../../core/prompts/prompt.ts";
 import type { Model } from "../../engine/ports.ts";
-import { chanceOf, detours, drawn, type Book, type Chance } from "./book.ts";
+import { chanceOf, detours, drawWeighted, type Book, type Chance } from "./book.ts";
 import { replyTo } from "./replies.ts";
 
 interface BookOptions {
@@ -31,12 +31,12 @@ function drawSample({ book, seed, syntax }: BookOptions, prompt: Prompt, draw: D
   const { text } = reply.value;
   const odds = { ...reply.value.odds, ...(turn > 0 ? { looking: 0 } : {}) };
   const kinds = ["right", "wrong", ...detours] as const;
-  switch (drawn(kinds, (kind) => odds[kind], chance("kind")) ?? "right") {
+  switch (drawWeighted(kinds, (kind) => odds[kind], chance("kind")) ?? "right") {
     case "right":
     case "wrong":
-      return complete(prompt, text);
+      return completeSample(prompt, text);
     case "looking":
-      return complete(
+      return completeSample(
         prompt,
         ["LIST .", ...(unit?.files ?? []).map((f) => `READ ${f}`)].join("\n"),
       );
@@ -65,7 +65,7 @@ const refusals = [
 ];
 
 /** The answer as a sample that stopped by itself; tokens are counted as characters / 3.6. */
-export const complete = (prompt: Prompt, text: string): Sample => ({
+export const completeSample = (prompt: Prompt, text: string): Sample => ({
   kind: "answered",
   text,
   finish: "stop",
@@ -81,13 +81,13 @@ function truncatedSample(prompt: Prompt, reply: string, chance: Chance): Sample 
 /** A reply that repeats itself until it is longer than allowed. */
 function overlongSample(prompt: Prompt, reply: string): Sample {
   const length = prompt.outputTokensMax * charactersPerToken * excess;
-  return complete(prompt, preamble.repeat(Math.ceil(length / preamble.length)) + reply);
+  return completeSample(prompt, preamble.repeat(Math.ceil(length / preamble.length)) + reply);
 }
 
 /** One of: JSON, a block quote, a promise without an answer, nothing. */
 function misformattedSample(prompt: Prompt, reply: string, chance: Chance): Sample {
   const forms = [JSON.stringify({ reply }), reply.replace(/^/gmu, "> "), preamble, ""];
-  return complete(prompt, forms[Math.floor(chance("form") * forms.length)] ?? "");
+  return completeSample(prompt, forms[Math.floor(chance("form") * forms.length)] ?? "");
 }
 
 function refusedSample(prompt: Prompt, chance: Chance): Sample {

@@ -4,11 +4,11 @@ import { LineCounter, parseDocument, type Document } from "yaml";
 import type { z } from "zod";
 import { inFileOrder, messageOf, offsetOf, yamlMessage } from "../../core/config/parse.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import { nearest } from "../../core/text/nearest.ts";
+import { nearestWord } from "../../core/text/nearest.ts";
 import type { Book } from "./book.ts";
 import { format, knownKeys } from "./format.ts";
-import { format1, migrate } from "./format1.ts";
-import { resolve, type Problem, type Report } from "./resolve.ts";
+import { format1, migrateFormat1 } from "./format1.ts";
+import { resolveBook, type BookProblem, type ReportProblem } from "./resolve.ts";
 
 const charactersMax = 4_000_000;
 
@@ -48,35 +48,35 @@ export function parseBook(text: string): Result<Book, readonly string[]> {
     const because = error instanceof Error ? error.message : String(error);
     return no([`has too many YAML aliases (${because})`]);
   }
-  const describe = (problems: readonly Problem[]): readonly string[] =>
+  const describe = (problems: readonly BookProblem[]): readonly string[] =>
     inFileOrder(problems, document).map((p) => problemText(p, document, lines));
   const written = (document.get("book") === 1 ? format1 : format).safeParse(value);
   if (!written.success) return no(describe(written.error.issues.flatMap(problemsOf)));
   const { data } = written;
-  const problems: Problem[] = [];
-  const report: Report = (at, message) => void problems.push({ at, message });
+  const problems: BookProblem[] = [];
+  const report: ReportProblem = (at, message) => void problems.push({ at, message });
   if (Object.values(data.choice).every((n) => n === 0)) report(["choice"], "all shares are 0");
-  const book = data.book === 1 ? migrate(data, report) : resolve(data, report);
+  const book = data.book === 1 ? migrateFormat1(data, report) : resolveBook(data, report);
   return problems.length === 0 ? ok(book) : no(describe(problems));
 }
 
-function problemsOf(issue: z.core.$ZodIssue): Problem[] {
+function problemsOf(issue: z.core.$ZodIssue): BookProblem[] {
   const at = issue.path.filter((key) => typeof key !== "symbol");
   if (issue.code !== "unrecognized_keys") return [{ at, message: messageOf(issue) }];
   return issue.keys.map((key) => {
-    const near = nearest(key, knownKeys);
+    const near = nearestWord(key, knownKeys);
     const hint = near && near !== key ? `; did you mean "${near}"?` : " here";
     return { at: [...at, key], message: `unknown key${hint}` };
   });
 }
 
-function problemText(problem: Problem, document: Document, lines: LineCounter): string {
+function problemText(problem: BookProblem, document: Document, lines: LineCounter): string {
   const { line } = lines.linePos(offsetOf(problem.at, document));
   return `line ${line}, ${locationText(problem.at, document)}: ${problem.message}`;
 }
 
 /** `units[3] (Round).code.wrong[1]`: the keys, with the unit or place that an entry is for. */
-function locationText(at: Problem["at"], document: Document): string {
+function locationText(at: BookProblem["at"], document: Document): string {
   if (at.length === 0) return "the book";
   let name = "";
   at.forEach((key, depth) => {

@@ -5,14 +5,14 @@ import { compareLines } from "../../core/patch/diff.ts";
 import type { Edit, Syntax } from "../../core/patch/edit.ts";
 import { readEdits, writeEdits } from "../../core/patch/format.ts";
 import { textAt, withChanges, type Path, type Tree } from "../../core/tree.ts";
-import type { Answer, Entry } from "./book.ts";
+import type { BookAnswer, BookEntry } from "./book.ts";
 import { withSymbol } from "./format1-symbols.ts";
 
 /** The tree with one answer of an entry. Fails with a sentence where it does not fit. */
 export function withAnswer(
   tree: Tree,
-  { target }: Entry,
-  { text, imports = [] }: Answer,
+  { target }: BookEntry,
+  { text, imports = [] }: BookAnswer,
   syntax: Syntax,
 ): Result<Tree, string> {
   if (!target) {
@@ -26,17 +26,17 @@ export function withAnswer(
 }
 
 /** Whether right answers, one of each entry, turn `before` into `after`. */
-export function isRight(
-  [entry, ...rest]: readonly Entry[],
+export function isRightPatch(
+  [entry, ...rest]: readonly BookEntry[],
   before: Tree,
   after: Tree | null,
   syntax: Syntax,
 ): boolean {
   if (after === null) return false;
-  if (!entry) return differing(before, after).length === 0;
+  if (!entry) return differingPaths(before, after).length === 0;
   return likelyAnswers(entry, after).some((answer) => {
     const next = withAnswer(before, entry, answer, syntax);
-    return next.ok && isRight(rest, next.value, after, syntax);
+    return next.ok && isRightPatch(rest, next.value, after, syntax);
   });
 }
 
@@ -44,7 +44,7 @@ export function isRight(
  * The right answers whose text is in the tree, which spares trying every combination. If none is,
  * it may have been overwritten later, so the first one is tried.
  */
-function likelyAnswers({ target, right }: Entry, after: Tree): readonly Answer[] {
+function likelyAnswers({ target, right }: BookEntry, after: Tree): readonly BookAnswer[] {
   if (!target) return right;
   const bare = (text: string): string => text.replace(/\s+/gu, "");
   const file = bare(textAt(after, target.path) ?? "");
@@ -68,14 +68,14 @@ const plainAt = (tree: Tree, path: Path): string | undefined =>
   textAt(tree, path)?.replace(/^\uFEFF|\r(?=\n)/gu, "");
 
 /** The text files that differ in more than line endings. */
-export const differing = (a: Tree, b: Tree): readonly Path[] =>
+export const differingPaths = (a: Tree, b: Tree): readonly Path[] =>
   [...new Set([...a.keys(), ...b.keys()])].filter(
     (path) => a.get(path) !== b.get(path) && plainAt(a, path) !== plainAt(b, path),
   );
 
 /** Edits in the form of an answer; empty where the trees are the same. */
 export function editsBetween(before: Tree, after: Tree): string {
-  const edits = differing(before, after).flatMap((path): readonly Edit[] => {
+  const edits = differingPaths(before, after).flatMap((path): readonly Edit[] => {
     const [old, text] = [plainAt(before, path), plainAt(after, path)];
     if (text === undefined) return [{ kind: "delete", path }];
     if (old === undefined) return [{ kind: "create", path, text }];

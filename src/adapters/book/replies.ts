@@ -7,17 +7,17 @@ import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Syntax } from "../../core/patch/edit.ts";
 import type { Prompt } from "../../core/prompts/prompt.ts";
 import {
-  drawn,
+  drawWeighted,
   entryFor,
   usableShare,
-  type Answer,
   type Book,
+  type BookAnswer,
+  type BookEntry,
   type Chance,
-  type Entry,
   type Odds,
   type UnitEntry,
 } from "./book.ts";
-import { editsBetween, isRight, treeAfter, withAnswer } from "./patches.ts";
+import { editsBetween, isRightPatch, treeAfter, withAnswer } from "./patches.ts";
 
 interface BookQuestion {
   readonly book: Book;
@@ -69,9 +69,9 @@ export function replyTo(asking: BookQuestion): Reply {
       return reply(["````", script.trimEnd(), "````"].join("\n"), book.odds);
     }
     case "review": {
-      const among = (patches: readonly Patch[], entries: readonly Entry[]) =>
+      const among = (patches: readonly Patch[], entries: readonly BookEntry[]) =>
         patches.filter(({ edits, written }) =>
-          isRight(entries, tree, treeAfter(tree, edits.slice(0, written)), syntax),
+          isRightPatch(entries, tree, treeAfter(tree, edits.slice(0, written)), syntax),
         );
       const right = [...among(task.versions, entry.code), ...among(task.suites, entry.tests)];
       return reply(
@@ -94,10 +94,14 @@ function joinScripts(scripts: readonly string[]): string {
 const triedIn = ({ turns = [] }: Prompt): string | undefined =>
   turns.findLast((turn) => turn.reply.startsWith("ANSWER"))?.reply.replace(/^.*\n/u, "");
 
-function pickAnswer(entry: Entry, told: boolean, chance: Chance, i = 0): Answer {
+function pickAnswer(entry: BookEntry, told: boolean, chance: Chance, i = 0): BookAnswer {
   const shares = told ? entry.retry : entry.odds;
-  const side = drawn(["right", "wrong"] as const, (one) => shares[one], chance(`side ${i}`));
-  const answer = drawn(entry[side ?? "right"], ({ weight }) => weight, chance(`answer ${i}`));
+  const side = drawWeighted(["right", "wrong"] as const, (one) => shares[one], chance(`side ${i}`));
+  const answer = drawWeighted(
+    entry[side ?? "right"],
+    ({ weight }) => weight,
+    chance(`answer ${i}`),
+  );
   return answer ?? entry.right[0] ?? { text: "", weight: 0 };
 }
 
@@ -121,16 +125,16 @@ function briefReply({ book, prompt, chance }: BookQuestion): Reply {
  */
 function patchReply(
   { prompt, syntax, chance }: BookQuestion,
-  entries: readonly Entry[],
+  entries: readonly BookEntry[],
   start: Patch | null,
-  isTold: (entry: Entry) => boolean,
+  isTold: (entry: BookEntry) => boolean,
 ): Reply {
   const { tree, unit } = prompt.about;
   const [odds] = entries.map((one) => one.odds).toSorted((a, b) => usableShare(a) - usableShare(b));
   if (!odds) return no(`has no entry for the tests of "${unit?.title}"`);
   const shown = treeAfter(tree, start?.edits ?? []) ?? tree;
   const tried = triedIn(prompt);
-  if (tried !== undefined && isRight(entries, tree, treeAfter(shown, tried), syntax)) {
+  if (tried !== undefined && isRightPatch(entries, tree, treeAfter(shown, tried), syntax)) {
     return reply(tried, odds, "as it is");
   }
   const mode = tried === undefined ? "" : "anew";
@@ -164,7 +168,11 @@ function castBallot(
   odds: Book["choice"],
   chance: Chance,
 ): readonly boolean[] {
-  const side = drawn(["right", "other", "none"] as const, (one) => odds[one], chance("ballot"));
+  const side = drawWeighted(
+    ["right", "other", "none"] as const,
+    (one) => odds[one],
+    chance("ballot"),
+  );
   const mistaken = side === "other" ? Math.floor(chance("mistake") * truth.length) : -1;
   return truth.map((right, i) => side !== "none" && right !== (i === mistaken));
 }
@@ -172,7 +180,7 @@ function castBallot(
 /** A ballot that approves every brief that is a right answer of the entry. */
 function approvalBallot(
   { briefs }: TaskOf<"approval">,
-  entry: Entry,
+  entry: BookEntry,
   odds: Book["choice"],
   chance: Chance,
 ): string {

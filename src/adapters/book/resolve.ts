@@ -1,22 +1,22 @@
 // From what is written in an answer book to what can be drawn: changes applied, odds filled in.
-import type { Answer, Book, Entry, Odds, UnitEntry } from "./book.ts";
-import type { Written, WrittenAnswer, WrittenEntry } from "./format.ts";
+import type { Book, BookAnswer, BookEntry, Odds, UnitEntry } from "./book.ts";
+import type { WrittenAnswer, WrittenBook, WrittenEntry } from "./format.ts";
 
 /** A mistake and where it stands, as keys and positions from the top of the file. */
-export interface Problem {
+export interface BookProblem {
   readonly at: readonly (string | number)[];
   readonly message: string;
 }
 
-export type Report = (at: Problem["at"], message: string) => void;
+export type ReportProblem = (at: BookProblem["at"], message: string) => void;
 
 /** Format 1 gives requirements and plans as `json`. */
 type EitherAnswer = WrittenAnswer & { readonly json?: unknown };
 
 /** Resolves the book. The result is of no use if any mistake was reported. */
-export function resolve(written: Written, report: Report): Book {
+export function resolveBook(written: WrittenBook, report: ReportProblem): Book {
   const { odds, choice } = written;
-  const entry = (one: WrittenEntry, ...at: Problem["at"]): Entry =>
+  const entry = (one: WrittenEntry, ...at: BookProblem["at"]): BookEntry =>
     entryOf(one, one.wrong.length > 0 ? odds : { ...odds, wrong: 0 }, at, report, "text");
   const seen = new Set<string>();
   const units = written.units.map((one, i): UnitEntry => {
@@ -45,10 +45,10 @@ export function resolve(written: Written, report: Report): Book {
 export function entryOf(
   entry: WrittenEntry,
   standard: Odds,
-  at: Problem["at"],
-  report: Report,
+  at: BookProblem["at"],
+  report: ReportProblem,
   kind: "text" | "json",
-): Entry {
+): BookEntry {
   const odds = { ...standard, ...entry.odds };
   const retry = entry.retry ?? odds;
   const base = entry.right[0] ? wholeText(entry.right[0], kind) : null;
@@ -57,7 +57,7 @@ export function entryOf(
     report([...at, "right", 0], `the first right answer ${said}`);
     return { odds, retry, right: [], wrong: [] };
   }
-  const side = (name: "right" | "wrong"): readonly Answer[] =>
+  const side = (name: "right" | "wrong"): readonly BookAnswer[] =>
     entry[name].map((answer, i) => ({
       text: textOf(answer, base, kind, [...at, name, i], report),
       weight: answer.weight,
@@ -70,10 +70,10 @@ export function entryOf(
 
 function checkOdds(
   odds: Odds,
-  right: readonly Answer[],
-  wrong: readonly Answer[],
-  at: Problem["at"],
-  report: Report,
+  right: readonly BookAnswer[],
+  wrong: readonly BookAnswer[],
+  at: BookProblem["at"],
+  report: ReportProblem,
 ): void {
   if (sum(Object.values(odds)) === 0) report([...at, "odds"], "all shares are 0");
   if (sum(right.map((a) => a.weight)) === 0) report([...at, "right"], "all weights are 0");
@@ -94,8 +94,8 @@ function textOf(
   answer: EitherAnswer,
   base: string,
   kind: "text" | "json",
-  at: Problem["at"],
-  report: Report,
+  at: BookProblem["at"],
+  report: ReportProblem,
 ): string {
   const ways = [answer.text, answer.json, answer.change].filter((way) => way !== undefined);
   const whole = wholeText(answer, kind);

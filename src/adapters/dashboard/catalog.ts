@@ -2,21 +2,21 @@
 // read only when somebody who may see them is looking, one at a time and in the background.
 import { LRUCache } from "lru-cache";
 import type { Instant } from "../../core/kernel.ts";
-import { asks, headline } from "../../core/report/headline.ts";
+import { asksOf, headlineOf } from "../../core/report/headline.ts";
 import { flat } from "../../core/report/markdown.ts";
 import type { RepositoryRef, RunId } from "../../core/run/names.ts";
 import { ownQuestions } from "../../core/run/question.ts";
 import { actualSpend } from "../../core/run/spend.ts";
 import { isOver, type Retry, type Run } from "../../core/run/state.ts";
-import type { Archive, Head } from "../../engine/journal/archive.ts";
+import type { Archive, JournalHead } from "../../engine/journal/archive.ts";
 import type { Clock, Version } from "../../engine/ports.ts";
 import { redact } from "../../engine/secrets.ts";
 import { dayOf } from "../../engine/stores.ts";
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { runPercentile } from "../../features/risk/report.ts";
-import { makeFold, type Fold, type Folded, type ModelDay, type Usage } from "./fold.ts";
-import { maySee, shared, type Viewer } from "./viewer.ts";
+import { makeFold, type Fold, type FoldedRun, type ModelDay, type Usage } from "./fold.ts";
+import { maySee, shareQuery, type Viewer } from "./viewer.ts";
 
 interface CatalogEntry {
   readonly version: Version;
@@ -26,20 +26,20 @@ interface CatalogEntry {
   /** From yesterday on. */
   readonly models: readonly ModelDay[];
   /** Null once the run has ended. */
-  readonly summary: Summary | null;
+  readonly summary: RunSummary | null;
 }
 
 /** What one viewer sees of all runs. It holds nothing of a repository that they may not see. */
-export interface View {
+export interface CatalogView {
   /** Newest first. */
-  readonly heads: readonly Head[];
+  readonly heads: readonly JournalHead[];
   readonly entries: readonly CatalogEntry[];
   /** The open runs that have been read. */
-  readonly open: readonly Summary[];
+  readonly open: readonly RunSummary[];
   /** How many runs have not been read yet. */
   readonly unread: number;
   nameOf(repository: number): string;
-  summary(head: Head): Promise<Summary>;
+  summary(head: JournalHead): Promise<RunSummary>;
   readonly fold: Fold;
 }
 
@@ -56,25 +56,25 @@ export function makeCatalog(
   archive: Archive,
   clock: Clock,
   stopped: AbortSignal,
-): (viewer: Viewer) => Promise<View> {
+): (viewer: Viewer) => Promise<CatalogView> {
   const entries = new Map<RunId, CatalogEntry>();
   const names = new Map<number, { name: string; at: Instant }>();
-  const ended = new LRUCache<RunId, { version: Version; summary: Summary }>({ max: kept.ended });
+  const ended = new LRUCache<RunId, { version: Version; summary: RunSummary }>({ max: kept.ended });
   const lists = makeFold(archive, kept.folds, (head) => !head.ended);
   const pages = makeFold(archive, kept.pages, () => true);
-  const listHeads = shared(clock, async () => {
+  const listHeads = shareQuery(clock, async () => {
     const heads = await archive.heads();
     const present = new Set(heads.map(({ run }) => run));
     for (const id of entries.keys()) if (!present.has(id)) entries.delete(id);
     return heads;
   });
 
-  const read = async (head: Head): Promise<Summary> => {
+  const read = async (head: JournalHead): Promise<RunSummary> => {
     const folded = await lists.fold(head);
     const [summary, repository] = [summaryOf(head.run, folded), repositoryOf(head.run)];
     const at = folded.run?.started.at ?? -1;
     if (at > (names.get(repository)?.at ?? -1)) {
-      names.set(repository, { name: nameOf(summary.repository), at });
+      names.set(repository, { name: repositoryNameOf(summary.repository), at });
     }
     const [version, readAt] = [Math.max(head.version, folded.version), clock.now()];
     const models = [...folded.models.values()].filter(({ day }) => day >= yesterdayOf(readAt));
@@ -84,7 +84,7 @@ export function makeCatalog(
     return summary;
   };
 
-  const isDue = ({ run, version, ended: isEnded }: Head): boolean => {
+  const isDue = ({ run, version, ended: isEnded }: JournalHead): boolean => {
     const entry = entries.get(run);
     if (!entry || isEnded !== (entry.summary === null)) return true;
     return entry.version < version && (lists.holds(run) || entry.readAt + refoldMs <= clock.now());
@@ -116,8 +116,8 @@ export function makeCatalog(
 }
 
 /** Reads runs one at a time, open ones first. The caller waits only briefly for its own. */
-function makeReader(clock: Clock, read: (head: Head) => Promise<unknown>) {
-  const [open, ended] = [new Map<RunId, Head>(), new Map<RunId, Head>()];
+function makeReader(clock: Clock, read: (head: JournalHead) => Promise<unknown>) {
+  const [open, ended] = [new Map<RunId, JournalHead>(), new Map<RunId, JournalHead>()];
   let working: Promise<void> | null = null;
   const work = async (): Promise<void> => {
     try {
@@ -133,7 +133,7 @@ function makeReader(clock: Clock, read: (head: Head) => Promise<unknown>) {
       working = null;
     }
   };
-  return async (heads: readonly Head[]): Promise<void> => {
+  return async (heads: readonly JournalHead[]): Promise<void> => {
     if (heads.length === 0) return;
     for (const head of heads) (head.ended ? ended : open).set(head.run, head);
     const late = Promise.withResolvers<void>();
@@ -143,11 +143,11 @@ function makeReader(clock: Clock, read: (head: Head) => Promise<unknown>) {
 }
 
 /** The little that lists need to know of a run. Its texts are cut short, and still untrusted. */
-export interface Summary {
+export interface RunSummary {
   readonly id: RunId;
   readonly repository: RepositoryRef | null;
   readonly title: string;
-  readonly state: ReturnType<typeof headline>["state"] | "unreadable";
+  readonly state: ReturnType<typeof headlineOf>["state"] | "unreadable";
   readonly doing: string;
   readonly merged: number;
   readonly units: number;
@@ -155,7 +155,7 @@ export interface Summary {
   readonly microUsd: number;
   readonly tokens: number;
   readonly revisedAt: Instant;
-  readonly asks: ReturnType<typeof asks>;
+  readonly asks: ReturnType<typeof asksOf>;
   readonly questions: readonly OpenQuestion[];
   /** The latest action that failed and has not succeeded since. */
   readonly failure: Retry | null;
@@ -170,10 +170,10 @@ const asksMax = 5;
 
 export const repositoryOf = (id: RunId): number => Number.parseInt(id, 10);
 
-export const nameOf = (repository: RepositoryRef | null): string =>
+export const repositoryNameOf = (repository: RepositoryRef | null): string =>
   repository ? `${repository.owner}/${repository.name}` : "local";
 
-export function summaryOf(id: RunId, { run, isDamaged, revisedAt }: Folded): Summary {
+export function summaryOf(id: RunId, { run, isDamaged, revisedAt }: FoldedRun): RunSummary {
   const known = { id, revisedAt, repository: run?.started.repository ?? null };
   try {
     if (run !== null && !isDamaged) return { ...known, ...stateOf(run) };
@@ -201,7 +201,7 @@ export function summaryOf(id: RunId, { run, isDamaged, revisedAt }: Folded): Sum
 
 function stateOf(run: Run) {
   const { started, phase } = run;
-  const { state, doing, merged, units } = headline(run);
+  const { state, doing, merged, units } = headlineOf(run);
   const { spent, tokens, children } = actualSpend(run.spend);
   const isLive = !isOver(run) && phase.kind !== "stopped";
   const isPaused = (i: number): boolean => "paused" in (run.units[i]?.phase ?? {});
@@ -214,7 +214,7 @@ function stateOf(run: Run) {
     units,
     microUsd: spent + children.microUsd,
     tokens: tokens + children.tokens,
-    asks: asks(run).slice(0, asksMax),
+    asks: asksOf(run).slice(0, asksMax),
     questions: ownQuestions(run).slice(0, asksMax),
     failure: failures.toSorted((a, b) => b.at - a.at)[0] ?? null,
     modelsDown: isLive ? run.modelsDown.flatMap((i) => started.models[i]?.name ?? []) : [],
@@ -225,5 +225,5 @@ function stateOf(run: Run) {
 }
 
 /** Whoever stops a run is not asked to undo that, and a run that is over waits for nothing. */
-export const isWaiting = ({ asks: open, state }: Summary): boolean =>
+export const isWaiting = ({ asks: open, state }: RunSummary): boolean =>
   open.length > 0 && !["stopped", "failed", "done"].includes(state);

@@ -2,17 +2,17 @@
 // continues where the last one ended, and lets other work run in between.
 import { setImmediate } from "node:timers/promises";
 import { LRUCache } from "lru-cache";
-import { emptyElection, recorded, type Election } from "../../core/election/election.ts";
+import { emptyElection, recordElectionEntry, type Election } from "../../core/election/election.ts";
 import type { Instant } from "../../core/kernel.ts";
-import { score } from "../../core/report/numbers.ts";
+import { scoreText } from "../../core/report/numbers.ts";
 import { evolve } from "../../core/run/evolve.ts";
-import type { Stored } from "../../core/run/format1/event.ts";
+import type { StoredEvent } from "../../core/run/format1/event.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { actualSpend, type Spend } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
 import { unitContext } from "../../core/run/unit/plan.ts";
 import type { TransitionContext, UnitPhase } from "../../core/run/unit/state.ts";
-import type { Archive, Head } from "../../engine/journal/archive.ts";
+import type { Archive, JournalHead } from "../../engine/journal/archive.ts";
 import { OutsideError, type Version } from "../../engine/ports.ts";
 import { dayOf } from "../../engine/stores.ts";
 
@@ -28,7 +28,7 @@ export interface ModelDay {
   failedAt: Instant;
 }
 
-export interface Folded {
+export interface FoldedRun {
   /** Null if not even the first event can be read. */
   run: Run | null;
   version: Version;
@@ -42,12 +42,12 @@ export interface Folded {
 }
 
 /** Rejects with OutsideError. @param focus the id of an election whose record is wanted. */
-export type Fold = (head: Head, focus?: string) => Promise<Folded>;
+export type Fold = (head: JournalHead, focus?: string) => Promise<FoldedRun>;
 
 const timeSliceMs = 5;
 const noModelCalls = { samples: 0, spoiled: 0, failures: 0, answeredAt: 0, failedAt: 0 };
 
-const emptyFold = (): Folded => ({
+const emptyFold = (): FoldedRun => ({
   run: null,
   version: 0,
   isDamaged: false,
@@ -58,8 +58,8 @@ const emptyFold = (): Folded => ({
 });
 
 /** @param keptMax how many folds stay in memory, of the runs that `keeps` accepts. */
-export function makeFold(archive: Archive, keptMax: number, keeps: (head: Head) => boolean) {
-  const kept = new LRUCache<string, Promise<Folded>>({ max: keptMax });
+export function makeFold(archive: Archive, keptMax: number, keeps: (head: JournalHead) => boolean) {
+  const kept = new LRUCache<string, Promise<FoldedRun>>({ max: keptMax });
   const fold: Fold = (head, focus = "") => {
     const key = `${head.run} ${focus}`;
     const before = kept.peek(key)?.catch(emptyFold) ?? Promise.resolve(emptyFold());
@@ -71,7 +71,12 @@ export function makeFold(archive: Archive, keptMax: number, keeps: (head: Head) 
   return { fold, holds: (run: RunId): boolean => kept.has(`${run} `) };
 }
 
-async function foldNewEvents(archive: Archive, head: Head, folded: Folded, focus: string) {
+async function foldNewEvents(
+  archive: Archive,
+  head: JournalHead,
+  folded: FoldedRun,
+  focus: string,
+) {
   if (folded.isDamaged || folded.version >= head.version) return folded;
   try {
     const events = await archive.events(head.run, folded.version);
@@ -89,7 +94,7 @@ async function foldNewEvents(archive: Archive, head: Head, folded: Folded, focus
   return folded;
 }
 
-function applyEvent(folded: Folded, event: Stored, focus: string): void {
+function applyEvent(folded: FoldedRun, event: StoredEvent, focus: string): void {
   const before = folded.run;
   const after = evolve(before, event);
   folded.run = after;
@@ -106,7 +111,7 @@ function applyEvent(folded: Folded, event: Stored, focus: string): void {
   noteModel(folded.models, event, after);
 }
 
-function noteModel(models: Folded["models"], event: Stored, { started }: Run): void {
+function noteModel(models: FoldedRun["models"], event: StoredEvent, { started }: Run): void {
   if (event.kind !== "answered" && event.kind !== "faltered") return;
   const name = started.models[(event.kind === "answered" ? event.sample : event).model ?? -1]?.name;
   if (name === undefined) return;
@@ -147,7 +152,7 @@ export type Polls = Map<string, Poll>;
 const phaseBeforePause = (phase: UnitPhase | undefined): UnitPhase | undefined =>
   phase?.kind === "blocked" && phase.paused ? phase.paused.phase : phase;
 
-export function isOpen(run: Run, { unit, attempt, of }: Poll): boolean {
+export function isPollOpen(run: Run, { unit, attempt, of }: Poll): boolean {
   if (run.phase.kind === "failed" || run.phase.kind === "done") return false;
   if (unit === null) {
     const phase = "resume" in run.phase ? run.phase.resume : run.phase;
@@ -160,7 +165,7 @@ export function isOpen(run: Run, { unit, attempt, of }: Poll): boolean {
 
 interface Step {
   readonly before: Run;
-  readonly event: Stored;
+  readonly event: StoredEvent;
   readonly after: Run;
   /** What the event adds to the run's usage. */
   readonly used: Usage | null;
@@ -189,14 +194,14 @@ function notePoll(polls: Polls, { before, event, after, used }: Step, focus: str
     poll.samples += 1;
     if (event.sample.answer.kind === "spoiled") poll.spoiled += 1;
   }
-  if (isOpen(before, poll)) poll.result = resultOf(poll, after, index);
+  if (isPollOpen(before, poll)) poll.result = resultOf(poll, after, index);
   if (id !== focus) return;
   const entry = event.kind === "answered" ? event.sample : event.observation;
   // After a person's choice, an election begins with the solutions of the one that asked.
-  const phase = isOpen(before, poll) ? phaseBeforePause(state?.phase) : undefined;
+  const phase = isPollOpen(before, poll) ? phaseBeforePause(state?.phase) : undefined;
   const start = phase?.kind === "voting" ? phase.election : emptyElection;
   poll.record = {
-    election: recorded(poll.record?.election ?? start, entry),
+    election: recordElectionEntry(poll.record?.election ?? start, entry),
     context: poll.record?.context ?? (index === null ? null : unitContext(before, index)),
   };
 }
@@ -206,7 +211,7 @@ function resultOf(poll: Poll, run: Run, index: number | null): Poll["result"] {
   if (index === null && run.phase.kind === "blocked" && !run.phase.budget) {
     return lost(run.phase.cause);
   }
-  if (isOpen(run, poll)) return null;
+  if (isPollOpen(run, poll)) return null;
   const own = index === null ? undefined : run.units[index];
   if (poll.of === "brief") {
     const isKept = own?.attempt === poll.attempt;
@@ -215,7 +220,7 @@ function resultOf(poll: Poll, run: Run, index: number | null): Poll["result"] {
   const phase = own?.phase.kind === "briefing" ? own.phase.otherwise : own?.phase;
   if (phase?.kind === "blocked") return lost(phase.cause);
   const won = phase && "won" in phase ? phase.won : null;
-  return { isElected: true, words: won ? `elected ${score(won)}` : "finished" };
+  return { isElected: true, words: won ? `elected ${scoreText(won)}` : "finished" };
 }
 
 /** What model calls took: of a day, a run or an election. Child runs have their own journals. */

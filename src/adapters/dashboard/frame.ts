@@ -1,8 +1,8 @@
 // The document around every page, and the headers that go with it.
 import { hash } from "node:crypto";
-import { markup, markupFile, type Html, type Value } from "./html.ts";
-import type { Reply } from "./http.ts";
-import type { Admitted } from "./viewer.ts";
+import { markup, markupFile, type Html, type HtmlValue } from "./html.ts";
+import type { SiteReply } from "./http.ts";
+import type { SignedInRequest } from "./viewer.ts";
 
 const style = markupFile("src/adapters/dashboard/templates/style.css");
 const script = markupFile("src/adapters/dashboard/templates/script.js");
@@ -19,7 +19,7 @@ export interface Page {
   readonly tab: keyof typeof tabs;
   /** One line of plain text. */
   readonly title: string;
-  readonly body: Value;
+  readonly body: HtmlValue;
 }
 
 const hashSourceOf = ({ markup: text }: Html): string =>
@@ -44,7 +44,7 @@ const logo = markup`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24" 
 <circle cx="6.5" cy="17.5" r="4.5"/></g>
 <circle cx="17.5" cy="17.5" r="3.5" fill="none" stroke="#6d5ce8" stroke-width="2"/></svg>`;
 
-const documentReply = (status: number, title: string, body: Html): Reply => ({
+const documentReply = (status: number, title: string, body: Html): SiteReply => ({
   status,
   headers,
   body: markup`<!doctype html>
@@ -61,12 +61,12 @@ ${body}
 });
 
 /** @param waiting how many runs wait for a person. @param lead stands above the page. */
-export function framed(
-  { base, viewer }: Admitted,
+export function pageReply(
+  { base, viewer }: SignedInRequest,
   page: Page,
   waiting: number,
-  lead: Value,
-): Reply {
+  lead: HtmlValue,
+): SiteReply {
   const links = Object.entries(tabs).map(
     ([
       name,
@@ -91,7 +91,7 @@ export function framed(
 }
 
 /** A page for somebody who is not signed in, or about an error. */
-export const notice = (status: number, title: string, body: Value): Reply =>
+export const noticeReply = (status: number, title: string, body: HtmlValue): SiteReply =>
   documentReply(
     status,
     title,
@@ -100,10 +100,14 @@ export const notice = (status: number, title: string, body: Value): Reply =>
 ${body}</main>`,
   );
 
-export const refused = (): Reply =>
-  notice(403, "This request is refused", markup`<p>Open the dashboard at its own address.</p>`);
+export const refusalReply = (): SiteReply =>
+  noticeReply(
+    403,
+    "This request is refused",
+    markup`<p>Open the dashboard at its own address.</p>`,
+  );
 
-export const redirect = (location: string, ...cookies: string[]): Reply => ({
+export const redirect = (location: string, ...cookies: string[]): SiteReply => ({
   status: 303,
   headers: { ...headers, location, "set-cookie": cookies },
   body: "",

@@ -17,9 +17,9 @@ class Html {
 export type { Html };
 
 /** `false`, null and undefined are left out. The items of a list each get a line. */
-export type Value = string | number | false | null | undefined | Html | readonly Value[];
+export type HtmlValue = string | number | false | null | undefined | Html | readonly HtmlValue[];
 
-function markupOf(value: Value): string {
+function markupOf(value: HtmlValue): string {
   if (value === false || value === null || value === undefined) return "";
   if (value instanceof Html) return value.markup;
   if (Array.isArray(value)) return value.map(markupOf).join("\n");
@@ -28,11 +28,11 @@ function markupOf(value: Value): string {
 }
 
 /** Values are safe as content and in quoted attributes. An address must come from our own code. */
-export const markup = (parts: TemplateStringsArray, ...values: readonly Value[]): Html =>
+export const markup = (parts: TemplateStringsArray, ...values: readonly HtmlValue[]): Html =>
   new Html(String.raw({ raw: parts }, ...values.map(markupOf)));
 
 /** A style sheet or script of this package, unescaped. The path must come from our own code. */
 export const markupFile = (path: string): Html => new Html(packageText(path));
 
-export const joined = (values: readonly Value[], separator = ""): Html =>
+export const joinMarkup = (values: readonly HtmlValue[], separator = ""): Html =>
   new Html(values.map(markupOf).join(markupOf(separator)));

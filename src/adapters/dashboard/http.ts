@@ -19,14 +19,14 @@ export interface Visit {
   readonly body: string;
 }
 
-export interface Reply {
+export interface SiteReply {
   readonly status: number;
   readonly headers: Record<string, string | string[]>;
   readonly body: string;
 }
 
 /** Never rejects. */
-export type Site = (visit: Visit) => Promise<Reply>;
+export type Site = (visit: Visit) => Promise<SiteReply>;
 
 const bodyBytesMax = 4096;
 /** Requests need no sign-in to be counted, so they must not pile up behind a busy process. */

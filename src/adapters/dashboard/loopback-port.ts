@@ -3,9 +3,9 @@
 import { createHmac, hash } from "node:crypto";
 import { z } from "zod";
 import type { Instant } from "../../core/kernel.ts";
-import { notice, redirect, refused } from "./frame.ts";
+import { noticeReply, redirect, refusalReply } from "./frame.ts";
 import { markup } from "./html.ts";
-import type { Reply, Site } from "./http.ts";
+import type { Site, SiteReply } from "./http.ts";
 import { makeCookie } from "./public-port.ts";
 import type { Pages } from "./viewer.ts";
 
@@ -25,7 +25,7 @@ export function loopbackSite(token: string, pages: Pages, now: () => Instant): S
     const url = URL.parse(`http://${host}${target}`);
     const isForm = method === "POST" && origin === `http://${host}`;
     if (!isOwn || url === null || !(isForm || method === "GET" || method === "HEAD")) {
-      return refused();
+      return refusalReply();
     }
     const isInside = url.pathname.startsWith(base);
     const path = url.pathname.slice(base.length);
@@ -41,8 +41,8 @@ export function loopbackSite(token: string, pages: Pages, now: () => Instant): S
   };
 }
 
-const signInForm = (isWrong: boolean): Reply =>
-  notice(
+const signInForm = (isWrong: boolean): SiteReply =>
+  noticeReply(
     401,
     "Sign in",
     markup`<form method="post" id="token-form">

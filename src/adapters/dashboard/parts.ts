@@ -3,44 +3,44 @@
 import { letterOf, setupHeading } from "../../core/brief/brief.ts";
 import type { Instant } from "../../core/kernel.ts";
 import { exact, flat, visible } from "../../core/report/markdown.ts";
-import { capital, dollars, many } from "../../core/report/numbers.ts";
+import { capitalize, dollars, many } from "../../core/report/numbers.ts";
 import { issueOf, type RunId } from "../../core/run/names.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { redact } from "../../engine/secrets.ts";
-import { nameOf, type Summary } from "./catalog.ts";
+import { repositoryNameOf, type RunSummary } from "./catalog.ts";
 import { tokensOf, type Usage } from "./fold.ts";
-import { joined, markup, type Html, type Value } from "./html.ts";
-import type { Context } from "./viewer.ts";
+import { joinMarkup, markup, type Html, type HtmlValue } from "./html.ts";
+import type { PageContext } from "./viewer.ts";
 
 export const line = (text: string, max = 300): Html =>
   markup`<bdi>${flat(redact(text), max)}</bdi>`;
 
 export const code = (text: string, max = 300): Html =>
-  markup`<code>${exact(clipped(redact(text), max))}</code>`;
+  markup`<code>${exact(clipText(redact(text), max))}</code>`;
 
 /** What stands between backticks is code; no other Markdown is rendered. */
 export function prose(text: string, max = 1200): Html {
-  const parts = visible(clipped(redact(text), max)).split(/`([^`\n]+)`/u);
+  const parts = visible(clipText(redact(text), max)).split(/`([^`\n]+)`/u);
   const shown = parts.map((part, i) => (i % 2 === 0 ? part : markup`<code>${part}</code>`));
-  return markup`<span class="prose">${joined(shown)}</span>`;
+  return markup`<span class="prose">${joinMarkup(shown)}</span>`;
 }
 
 export const block = (text: string, max = 20_000): Html =>
-  markup`<pre>${visible(clipped(redact(text), max).replaceAll("\r\n", "\n"))}</pre>`;
+  markup`<pre>${visible(clipText(redact(text), max).replaceAll("\r\n", "\n"))}</pre>`;
 
 export function diff(text: string): Html {
-  const lines = visible(clipped(redact(text), 20_000).trimEnd()).split("\n");
+  const lines = visible(clipText(redact(text), 20_000).trimEnd()).split("\n");
   const kindOf = (one: string): string =>
     /^(?:@@|\+\+\+ |--- |diff )/.test(one)
       ? "head"
       : ({ "+": "added", "-": "removed" }[one.charAt(0)] ?? "");
   const shown = lines.map((one) => markup`<span class="${kindOf(one)}">${one}${"\n"}</span>`);
-  return markup`<pre class="diff">${joined(shown)}</pre>`;
+  return markup`<pre class="diff">${joinMarkup(shown)}</pre>`;
 }
 
 export type Tone = "good" | "busy" | "warn" | "bad" | "plain";
 
-export const pill = (tone: Tone, text: Value): Html =>
+export const pill = (tone: Tone, text: HtmlValue): Html =>
   markup`<span class="pill ${tone}">${text}</span>`;
 
 /** A short name in a box: of a unit, a requirement, a version or an option. */
@@ -53,7 +53,7 @@ export const count = (n: number): string => n.toLocaleString("en-US");
 export const cost = (microUsd: number, tokens: number): string =>
   microUsd > 0 ? dollars(microUsd) : `${count(tokens)} tokens`;
 
-export function ago(at: Instant, now: Instant): Html {
+export function timeAgo(at: Instant, now: Instant): Html {
   const date = new Date(at);
   if (Number.isNaN(date.getTime())) return markup``;
   const minutes = Math.floor((now - at) / 60_000);
@@ -65,10 +65,10 @@ export function ago(at: Instant, now: Instant): Html {
 }
 
 /** Short facts in one line. */
-export const facts = (...items: readonly Value[]): Html =>
+export const facts = (...items: readonly HtmlValue[]): Html =>
   markup`<p class="facts">${items.filter(Boolean).map((one) => markup`<span>${one}</span>`)}</p>`;
 
-type Figure = readonly [name: string, value: Value, note?: Value];
+type Figure = readonly [name: string, value: HtmlValue, note?: HtmlValue];
 
 export const figures = (...items: readonly Figure[]): Html =>
   markup`<dl class="figures">${items.map(
@@ -90,7 +90,7 @@ export const bar = (value: number, max: number, tone: Tone = "busy"): Html =>
   markup`<progress class="${tone}" value="${value}" max="${max || 1}"
  aria-hidden="true"></progress>`;
 
-export const section = (id: string, title: string, body: Value, note?: Value): Html =>
+export const section = (id: string, title: string, body: HtmlValue, note?: HtmlValue): Html =>
   markup`<section id="${id}"><h2>${title}</h2>${note && markup`<p class="note">${note}</p>`}
 ${body}</section>`;
 
@@ -100,13 +100,16 @@ export const list = (items: readonly Html[], otherwise: string): Html =>
     ? markup`<p class="card empty">${otherwise}</p>`
     : markup`<ul class="card rows">${items}</ul>`;
 
-export const details = (id: string, summary: Value, body: Value): Html =>
+export const details = (id: string, summary: HtmlValue, body: HtmlValue): Html =>
   markup`<details id="${id}"><summary>${summary}</summary>
 <div class="stack">${body}</div></details>`;
 
 /** The first column names a row. On a phone, each row becomes a card. */
-export function table(columns: readonly string[], rows: readonly (readonly Value[])[]): Html {
-  const row = ([name, ...cells]: readonly Value[]): Html => markup`<tr><th scope="row">${name}</th>
+export function table(columns: readonly string[], rows: readonly (readonly HtmlValue[])[]): Html {
+  const row = ([
+    name,
+    ...cells
+  ]: readonly HtmlValue[]): Html => markup`<tr><th scope="row">${name}</th>
 ${cells.map((cell, i) => markup`<td data-name="${columns[i + 1]}">${cell}</td>`)}</tr>`;
   return markup`<div class="card"><table>
 <thead><tr>${columns.map((name) => markup`<th scope="col">${name}</th>`)}</tr></thead>
@@ -114,7 +117,7 @@ ${cells.map((cell, i) => markup`<td data-name="${columns[i + 1]}">${cell}</td>`)
 }
 
 /** One page of a list, and links to the others. @param name the parameter that numbers them. */
-export function paged<T>(all: readonly T[], query: URLSearchParams, size = 50, name = "page") {
+export function paginate<T>(all: readonly T[], query: URLSearchParams, size = 50, name = "page") {
   const last = Math.max(1, Math.ceil(all.length / size));
   const at = Math.min(last, Math.max(1, Number.parseInt(query.get(name) ?? "", 10) || 1));
   const link = (to: number, text: string): Html => {
@@ -129,7 +132,7 @@ export function paged<T>(all: readonly T[], query: URLSearchParams, size = 50, n
 
 // How a run appears wherever it is named: its links, its state, and what it asks of people.
 
-const tones: Readonly<Record<Summary["state"], Tone>> = {
+const tones: Readonly<Record<RunSummary["state"], Tone>> = {
   working: "busy",
   "waiting for approval": "warn",
   "needs a person": "warn",
@@ -140,16 +143,16 @@ const tones: Readonly<Record<Summary["state"], Tone>> = {
   unreadable: "bad",
 };
 
-export const statePill = ({ state }: Summary): Html => pill(tones[state], capital(state));
+export const statePill = ({ state }: RunSummary): Html => pill(tones[state], capitalize(state));
 
-export const runPath = ({ base }: Context, id: RunId): string => `${base}/runs/${id}`;
+export const runPath = ({ base }: PageContext, id: RunId): string => `${base}/runs/${id}`;
 
 /** A link to an issue or a pull request, or just the text where the run is not on GitHub. */
 export function onGithub(
-  { github }: Context,
-  { repository }: Summary,
+  { github }: PageContext,
+  { repository }: RunSummary,
   place: readonly ["issues" | "pull", number],
-  text: Value,
+  text: HtmlValue,
 ): Html {
   if (github === null || repository === null) return markup`${text}`;
   const parts = [repository.owner, repository.name, ...place];
@@ -157,21 +160,26 @@ export function onGithub(
   return markup`<a href="${github}/${path}" rel="noreferrer">${text}</a>`;
 }
 
-export function issueLink(context: Context, run: Summary): Html {
+export function issueLink(context: PageContext, run: RunSummary): Html {
   const issue = issueOf(run.id);
-  return onGithub(context, run, ["issues", issue], line(`${nameOf(run.repository)}#${issue}`));
+  return onGithub(
+    context,
+    run,
+    ["issues", issue],
+    line(`${repositoryNameOf(run.repository)}#${issue}`),
+  );
 }
 
-export const runLink = (context: Context, run: Summary): Html =>
+export const runLink = (context: PageContext, run: RunSummary): Html =>
   markup`<a href="${runPath(context, run.id)}">${line(run.title)}</a>`;
 
-export const runHeading = (context: Context, run: Summary): Html =>
+export const runHeading = (context: PageContext, run: RunSummary): Html =>
   markup`<div class="spread"><h3>${runLink(context, run)}</h3>${statePill(run)}</div>`;
 
-export const doing = (run: Summary): Html => prose(capital(run.doing));
+export const activityText = (run: RunSummary): Html => prose(capitalize(run.doing));
 
 /** The questions and commands of the status comment. */
-export function needs(context: Context, run: Summary): Html {
+export function needsCallout(context: PageContext, run: RunSummary): Html {
   const questions = run.questions.map(({ id, question }) => {
     const options = question.options.map(
       (one, i) => markup`<li class="beside">${mark("warn", letterOf(i))}${prose(one)}</li>`,

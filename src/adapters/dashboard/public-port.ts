@@ -4,9 +4,9 @@ import { LRUCache } from "lru-cache";
 import { z } from "zod";
 import type { Instant } from "../../core/kernel.ts";
 import type { Access, SignIn } from "../../engine/dashboard-ports.ts";
-import { notice, redirect, refused } from "./frame.ts";
+import { noticeReply, redirect, refusalReply } from "./frame.ts";
 import { markup } from "./html.ts";
-import { callbackPath, dashboardPath, type Reply, type Site, type Visit } from "./http.ts";
+import { callbackPath, dashboardPath, type Site, type SiteReply, type Visit } from "./http.ts";
 import type { Pages } from "./viewer.ts";
 
 interface PublicParts {
@@ -33,8 +33,8 @@ export function publicSite(parts: PublicParts): Site {
   const attempt = makeCookie({ ...terms, name: "quorum-sign-in", shape, lifeMs: 600_000 });
   const checks = makeAccessChecks(parts);
 
-  const invitation = (status: number, text: string, page = ""): Reply =>
-    notice(
+  const invitation = (status: number, text: string, page = ""): SiteReply =>
+    noticeReply(
       status,
       "Sign in",
       markup`<p>${text}</p>
@@ -42,13 +42,13 @@ export function publicSite(parts: PublicParts): Site {
  >Sign in with GitHub</a>`,
     );
 
-  const begin = (wanted: string): Reply => {
+  const begin = (wanted: string): SiteReply => {
     const state = randomBytes(24).toString("hex");
     const page = /^\/[\w/?=&-]{0,200}$/.test(wanted) ? wanted : "";
     return redirect(signIn.address(url + callbackPath, state), attempt.set({ state, page }));
   };
 
-  const finish = async ({ cookie }: Visit, query: URLSearchParams): Promise<Reply> => {
+  const finish = async ({ cookie }: Visit, query: URLSearchParams): Promise<SiteReply> => {
     const [begun, code] = [attempt.read(cookie), query.get("code")];
     if (begun === null || begun.state !== query.get("state")) {
       return invitation(403, "This sign-in has expired, or began in another browser. Try again.");
@@ -67,7 +67,7 @@ export function publicSite(parts: PublicParts): Site {
       if (token !== null) await checks.end(token);
       return redirect(base, session.cleared);
     }
-    if (visit.method !== "GET" && visit.method !== "HEAD") return refused();
+    if (visit.method !== "GET" && visit.method !== "HEAD") return refusalReply();
     if (path === "/sign-in") return begin(query.get("page") ?? "");
     if (path === callbackPath) return await finish(visit, query);
     const access = token === null ? null : await checks.access(token);

@@ -18,7 +18,7 @@ export interface DashboardSettings {
 const tokenLengthMin = 32;
 
 /** What each variable means; the table in docs/settings.md is made from it. */
-export const variables = {
+export const dashboardVariables = {
   QUORUM_DASHBOARD_URL:
     "the public address of the dashboard, such as `https://quorum.example.com/dashboard`; " +
     "it turns on sign-in through GitHub",
@@ -30,14 +30,14 @@ export const variables = {
     "for example from `openssl rand -hex 32`",
 } as const;
 
-type ReadSetting = (name: keyof typeof variables) => string;
-type ComplainOfSetting = Complain<typeof variables>;
+type ReadSetting = (name: keyof typeof dashboardVariables) => string;
+type ComplainOfSetting = Complain<typeof dashboardVariables>;
 
 /** @returns the settings, or one sentence for each mistake. */
 export function readDashboard(
   env: Readonly<Record<string, string | undefined>>,
 ): Result<DashboardSettings, readonly string[]> {
-  const { mistakes, complain } = complaintsOn(variables);
+  const { mistakes, complain } = complaintsOn(dashboardVariables);
   const read: ReadSetting = (name) => env[name]?.trim() ?? "";
   const settings = {
     ...(read("QUORUM_DASHBOARD_URL") && { public: readPublic(read, complain) }),

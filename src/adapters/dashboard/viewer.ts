@@ -1,7 +1,7 @@
 // Who looks at a page, what every page is given, and the queries that all viewers share.
 import type { Instant } from "../../core/kernel.ts";
 import type { Clock } from "../../engine/ports.ts";
-import type { Reply } from "./http.ts";
+import type { SiteReply } from "./http.ts";
 
 export interface Viewer {
   readonly name: string;
@@ -13,7 +13,7 @@ export const maySee = ({ repositories }: Viewer, repository: number): boolean =>
   repositories === null || repositories.has(repository);
 
 /** A request of somebody who is signed in. */
-export interface Admitted {
+export interface SignedInRequest {
   readonly viewer: Viewer;
   /** The path that all links begin with. */
   readonly base: string;
@@ -23,9 +23,9 @@ export interface Admitted {
 }
 
 /** Rejects with OutsideError when the journal cannot be read. */
-export type Pages = (request: Admitted) => Promise<Reply>;
+export type Pages = (request: SignedInRequest) => Promise<SiteReply>;
 
-export interface Context extends Admitted {
+export interface PageContext extends SignedInRequest {
   readonly now: Instant;
   /** GitHub's web address; null where runs have no issue there. */
   readonly github: string | null;
@@ -35,7 +35,10 @@ export interface Context extends Admitted {
  * Runs one query for all viewers, however many there are. A result is used for a second, or for
  * twenty times as long as it took, up to 20 seconds.
  */
-export function shared<T>(clock: Pick<Clock, "now">, query: () => Promise<T>): () => Promise<T> {
+export function shareQuery<T>(
+  clock: Pick<Clock, "now">,
+  query: () => Promise<T>,
+): () => Promise<T> {
   let until: Instant = 0;
   let result: Promise<T> | null = null;
   return () => {

@@ -6,8 +6,8 @@ import { parseStoredPath, type Mode, type Path } from "../../core/tree.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { parseMode } from "../../engine/tree/digest.ts";
 
-export const author = "quorum[bot]";
-export const email = `${author}@users.noreply.github.com`;
+export const botName = "quorum[bot]";
+export const botEmail = `${botName}@users.noreply.github.com`;
 
 const settings = [
   "core.hooksPath=/dev/null",
@@ -33,10 +33,10 @@ export function gitBytes(dir: string, args: readonly string[], options: Options)
     GIT_DIR: dir,
     GIT_CONFIG_GLOBAL: "/dev/null",
     GIT_CONFIG_NOSYSTEM: "1",
-    GIT_AUTHOR_NAME: author,
-    GIT_AUTHOR_EMAIL: email,
-    GIT_COMMITTER_NAME: author,
-    GIT_COMMITTER_EMAIL: email,
+    GIT_AUTHOR_NAME: botName,
+    GIT_AUTHOR_EMAIL: botEmail,
+    GIT_COMMITTER_NAME: botName,
+    GIT_COMMITTER_EMAIL: botEmail,
     ...options.env,
   };
   return new Promise((resolve, reject) => {
@@ -59,11 +59,11 @@ export const git = async (dir: string, args: readonly string[], options: Options
   (await gitBytes(dir, args, options)).toString().replace(/\n$/, "");
 
 /** Splits the output of a command that was given `-z`. */
-export const fields = (output: string): string[] => output.split("\0").filter(Boolean);
+export const splitFields = (output: string): string[] => output.split("\0").filter(Boolean);
 
 // Copies, lists and reads git objects, without a working directory.
 
-export interface Listed {
+export interface StoredFile {
   readonly path: Path;
   readonly mode: Mode;
   readonly id: string;
@@ -90,15 +90,18 @@ export async function copyCommit(
 }
 
 /** Leaves out paths that git would not check out. */
-export const listFiles = async (dir: string, commit: string): Promise<readonly Listed[]> =>
-  fields(await git(dir, ["ls-tree", "-rlz", commit])).flatMap((line) => {
+export const listCommitFiles = async (
+  dir: string,
+  commit: string,
+): Promise<readonly StoredFile[]> =>
+  splitFields(await git(dir, ["ls-tree", "-rlz", commit])).flatMap((line) => {
     const [bits = "", , id = "", size] = line.split(/\s+/, 4);
     const [path, mode] = [parseStoredPath(line.slice(line.indexOf("\t") + 1)), parseMode(bits)];
     return path && mode ? { path, mode, id, size: mode === "160000" ? 0 : Number(size) } : [];
   });
 
 /** Each file with its bytes. Submodules are skipped. */
-export async function readBlobs(dir: string, listed: readonly Listed[]) {
+export async function readBlobs(dir: string, listed: readonly StoredFile[]) {
   const files = listed.filter(({ mode }) => mode !== "160000");
   if (files.length === 0) return [];
   const input = files.map(({ id }) => `${id}\n`).join("");

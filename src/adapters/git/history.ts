@@ -2,8 +2,8 @@
 // contents.
 import { OutsideError, type PastReader } from "../../engine/ports.ts";
 import type { CommitLog } from "../../features/outcomes/engine.ts";
-import type { ChangedFile, Landed } from "../../features/risk/model.ts";
-import { fields, git, gitBytes } from "./git.ts";
+import type { ChangedFile, LandedCommit } from "../../features/risk/model.ts";
+import { git, gitBytes, splitFields } from "./git.ts";
 
 const offlineEnv = { GIT_NO_LAZY_FETCH: "1", GIT_ALLOW_PROTOCOL: "" };
 
@@ -30,7 +30,7 @@ export const gitCommitLog = (dir: string, tipOf: (branch: string) => string | nu
       tip,
       "--",
     ]);
-    const commits = fields(listed).map((text) => {
+    const commits = splitFields(listed).map((text) => {
       const [head = "", ...lines] = text.split(/\r?\n/);
       const [sha = "", seconds, ...parents] = head.trim().split(" ");
       return { sha, at: Number(seconds) * 1000, message: lines.join("\n").trim(), parents };
@@ -53,7 +53,7 @@ export const gitCommitLog = (dir: string, tipOf: (branch: string) => string | nu
 /** A commit's id is followed by `:MODE MODE ID ID STATUS` and a path for each of its files. */
 function parseChanges(output: string, paths: ReadonlySet<string>) {
   const changes = new Map<string, ChangedFile[]>();
-  const items = fields(output).values();
+  const items = splitFields(output).values();
   let files: ChangedFile[] = [];
   for (const item of items) {
     if (!item.startsWith(":")) {
@@ -112,8 +112,8 @@ export function gitPast(dir: string): PastReader {
 }
 
 /** A commit is one field; each of its files is two: `:MODE MODE ID ID STATUS`, and the path. */
-function parseLog(output: string): Landed[] {
-  const commits: Landed[] = [];
+function parseLog(output: string): LandedCommit[] {
+  const commits: LandedCommit[] = [];
   let files: ChangedFile[] = [];
   const fields = output.split("\0").values();
   for (const field of fields) {

@@ -6,11 +6,11 @@ import { nothingUpcoming } from "../../core/gate/checks.ts";
 import type { Pass } from "../../core/gate/gate.ts";
 import { assert, no, ok, sha, type Sha } from "../../core/kernel.ts";
 import { plain } from "../../core/report/markdown.ts";
-import { ownBranch } from "../../core/run/names.ts";
+import { requireOwnBranch } from "../../core/run/names.ts";
 import type { Entry } from "../../core/tree.ts";
 import {
   OutsideError,
-  unruled,
+  withoutBranchRules,
   type CommitDraft,
   type Comparison,
   type IssueDraft,
@@ -20,7 +20,7 @@ import {
 } from "../../engine/ports.ts";
 import { redact } from "../../engine/secrets.ts";
 import { historyMax, type PastCommit } from "../../features/conventions/model/conventions.ts";
-import { author, email, fields, git } from "./git.ts";
+import { botEmail, botName, git, splitFields } from "./git.ts";
 import { gitPast } from "./history.ts";
 import { readTree, writeTree } from "./trees.ts";
 
@@ -38,12 +38,12 @@ export function gitRepository(dir: string): Repository {
     return result;
   };
   return {
-    ...unruled,
+    ...withoutBranchRules,
     head: (branch) => readHead(dir, branch),
     tree: (at) => readTree(dir, at, entries),
     history: (head) => readHistory(dir, head),
     past: gitPast(dir),
-    author: () => Promise.resolve(`${author} <${email}>`),
+    author: () => Promise.resolve(`${botName} <${botEmail}>`),
     compare: (target, head) => compareCommits(dir, target, head),
     createBranch: (branch, at) => serially(() => createBranch(dir, branch, at)),
     commit: (draft) => serially(() => commitDraft(dir, draft)),
@@ -93,20 +93,20 @@ async function writeCommit(dir: string, tree: string, parents: readonly Sha[], m
 async function compareCommits(dir: string, target: Sha, head: Sha): Promise<Comparison> {
   const base = sha(await git(dir, ["merge-base", target, head]));
   const log = ["log", "-z", "--reverse", "--format=%H%n%an%n%cn%n%s", `${target}..${head}`];
-  const commits = fields(await git(dir, log)).flatMap((entry) => {
+  const commits = splitFields(await git(dir, log)).flatMap((entry) => {
     const [id = "", writer, committer, subject = ""] = entry.split("\n");
     // Earlier versions committed as GitHub.
-    const by = [writer, committer].find((name) => name !== author && name !== "GitHub");
+    const by = [writer, committer].find((name) => name !== botName && name !== "GitHub");
     if (by === undefined) return [];
     return { sha: sha(id), by: by.slice(0, 60), subject: subject.slice(0, 100) };
   });
-  const paths = fields(await git(dir, ["diff-tree", "-r", "-z", "--name-only", base, head]));
+  const paths = splitFields(await git(dir, ["diff-tree", "-r", "-z", "--name-only", base, head]));
   return { base, commits, paths };
 }
 
 async function readHistory(dir: string, head: Sha): Promise<readonly PastCommit[]> {
   const log = await git(dir, ["log", "-z", `-${historyMax}`, "--format=%P%n%an%n%B", head]);
-  return fields(log).map((entry) => {
+  return splitFields(log).map((entry) => {
     const [parents = "", name = "", ...lines] = entry.split("\n");
     return { message: lines.join("\n"), author: name, isMerge: parents.includes(" ") };
   });
@@ -117,7 +117,7 @@ async function createBranch(
   branch: string,
   at: Sha,
 ): ReturnType<Repository["createBranch"]> {
-  const head = await readHead(dir, ownBranch(branch));
+  const head = await readHead(dir, requireOwnBranch(branch));
   if (head === null) return await moveBranch(dir, branch, at, null);
   return head === at ? ok(at) : no("moved");
 }
@@ -126,7 +126,7 @@ async function commitDraft(dir: string, draft: CommitDraft): ReturnType<Reposito
   const { branch, parents, expected } = draft;
   const message = redact(draft.message);
   assert(expected === null || parents.includes(expected), "a commit that drops its branch");
-  const head = await readHead(dir, ownBranch(branch));
+  const head = await readHead(dir, requireOwnBranch(branch));
   const tree = await writeTree(dir, draft);
   if (head === expected) {
     return await moveBranch(dir, branch, await writeCommit(dir, tree, parents, message), head);
@@ -180,7 +180,7 @@ async function proposePull(
 
 async function mergePull(dir: string, pass: Pass): ReturnType<Repository["merge"]> {
   const pull = pullOf(dir, pass.pull);
-  ownBranch(pull.head);
+  requireOwnBranch(pull.head);
   const { state, head, mergeCommit } = await readPullState(dir, pull);
   if (state === "closed") return no("closed");
   if (head !== pass.head) return no("head moved");

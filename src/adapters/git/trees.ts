@@ -7,8 +7,8 @@ import { lfsPointer } from "../../core/checkout/files.ts";
 import { sha } from "../../core/kernel.ts";
 import type { Entry, Path, Tree } from "../../core/tree.ts";
 import { OutsideError, type CommitDraft } from "../../engine/ports.ts";
-import { decode, requireWithin, treeLimits } from "../../engine/tree/digest.ts";
-import { copyCommit, git, listFiles, readBlobs, type Listed } from "./git.ts";
+import { decodeContent, requireWithinTreeLimits, treeLimits } from "../../engine/tree/digest.ts";
+import { copyCommit, git, listCommitFiles, readBlobs, type StoredFile } from "./git.ts";
 
 const submodule = "160000";
 
@@ -21,11 +21,11 @@ export async function readTree(
   at: string,
   known = new Map<string, Entry>(),
 ): Promise<Tree> {
-  const files = await listFiles(dir, at);
-  requireWithin(files, treeLimits);
+  const files = await listCommitFiles(dir, at);
+  requireWithinTreeLimits(files, treeLimits);
   const unread = files.filter(({ mode, id }) => !known.has(mode + id));
   for (const { mode, id, bytes } of await readBlobs(dir, unread)) {
-    known.set(mode + id, withLfs(dir, { mode, content: decode(bytes, treeLimits) }));
+    known.set(mode + id, withLfs(dir, { mode, content: decodeContent(bytes, treeLimits) }));
   }
   const tree = new Map<Path, Entry>();
   for (const { path, mode, id } of files) {
@@ -93,7 +93,7 @@ async function copyWithin(
   commit: string,
   reserve: Reserve,
 ): Promise<boolean> {
-  const files = await listFiles(dir, commit);
+  const files = await listCommitFiles(dir, commit);
   if (!reserve(files)) return false;
   for (const { path, id } of files.filter(({ mode }) => mode === submodule)) {
     const [source, copy] = [join(from, path), submoduleIn(dir, id)];
@@ -111,7 +111,12 @@ async function copyWithin(
   return true;
 }
 
-async function copyLfsFiles(dir: string, from: string, files: readonly Listed[], reserve: Reserve) {
+async function copyLfsFiles(
+  dir: string,
+  from: string,
+  files: readonly StoredFile[],
+  reserve: Reserve,
+) {
   const pointerSized = files.filter(({ size }) => size > 120 && size < 150);
   for (const { path, mode, bytes } of await readBlobs(dir, pointerSized)) {
     const pointer = lfsPointer({ mode, content: bytes.toString() });

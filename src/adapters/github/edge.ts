@@ -1,34 +1,39 @@
 // The GitHub edge put together: what comes in through the inbox, and each repository as a port.
 import type { RepositoryRef } from "../../core/run/names.ts";
 import type { Inbox } from "../../engine/inbox.ts";
-import { makeTurns } from "../../engine/limits/queues.ts";
+import { openKeyedLock } from "../../engine/limits/queues.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import type { Clock, Repository } from "../../engine/ports.ts";
-import { everything, type WelcomeStore } from "../../engine/stores.ts";
+import { soleShare, type WelcomeStore } from "../../engine/stores.ts";
 import { makeAsApp } from "./api/app.ts";
-import { keepClients, makePlaces } from "./api/clients.ts";
-import { issueNow, permissionOf } from "./api/permission.ts";
+import { keepClients, makeRepositoryAddresses } from "./api/clients.ts";
+import { readIssueNow, readPermission } from "./api/permission.ts";
 import { makeRateLimit, type RateLimit } from "./api/rate-limit.ts";
 import { makeApi, makeOctokit, type Api } from "./api/request.ts";
 import { makeTokens } from "./api/tokens.ts";
-import { makeIngress, type Handler } from "./ingress.ts";
+import { makeIngress, type HttpHandler } from "./ingress.ts";
 import { makeLifecycle, type Lifecycle } from "./lifecycle.ts";
 import { openOutbound } from "./outbound.ts";
-import type { Identity } from "./repository/comments.ts";
+import type { BotIdentity } from "./repository/comments.ts";
 import { makeRepository } from "./repository/repository.ts";
 import { keepRecentTrees } from "./repository/tree.ts";
 import type { Runs } from "./runs.ts";
-import { isAllowed, isPaused, onlyAllowed, type GithubSettings } from "./settings.ts";
-import type { Home } from "./takeover/import.ts";
-import { readRecord } from "./takeover/record.ts";
+import {
+  isAccountAllowed,
+  isPaused,
+  onlyAllowedAccounts,
+  type GithubSettings,
+} from "./settings.ts";
+import type { ImportTarget } from "./takeover/import.ts";
+import { readTakeoverRecord } from "./takeover/record.ts";
 import { makeTakeovers, noTakeovers } from "./takeover/takeovers.ts";
-import { targetReads } from "./trigger/base-and-project.ts";
+import { makeTargetReads } from "./trigger/base-and-project.ts";
 import { makePullChecks } from "./trigger/check.ts";
-import { makeNeutralGates, makeSuites } from "./trigger/neutral-gate.ts";
+import { makeNeutralGates, makeSuiteCompleter } from "./trigger/neutral-gate.ts";
 import { makeReplyLimit } from "./trigger/reply.ts";
 import { checkSettings } from "./trigger/settings-check.ts";
-import { discussionOf, type TriggerContext } from "./trigger/start.ts";
-import { recentChecks } from "./trigger/terms.ts";
+import { readDiscussion, type TriggerContext } from "./trigger/start.ts";
+import { readRecentChecks } from "./trigger/terms.ts";
 import { makeDispatcher, makeReceiver } from "./webhook/dispatch.ts";
 import { makeWebhookHandler } from "./webhook/handle.ts";
 import { makeSweep } from "./webhook/sweep.ts";
@@ -36,7 +41,7 @@ import { makeWelcomes } from "./welcome.ts";
 
 export interface GithubEdge {
   /** For node:http: webhooks, /healthz, /readyz. */
-  readonly handler: Handler;
+  readonly handler: HttpHandler;
   /** For an endpoint other than `handler`: a new delivery is in the inbox. */
   readonly arrived: () => void;
   /** The app was installed, removed, suspended or unsuspended. */
@@ -56,20 +61,20 @@ export interface GithubEdge {
   figures(): { readonly writes: number; readonly spacingMsLeast: number | null };
 }
 
-export function githubEdge(
+export function openGithubEdge(
   settings: GithubSettings,
   runs: Runs,
   inbox: Inbox,
   clock: Clock,
   log: Log,
   /** Without it, the journals of the Action are not looked for. */
-  home?: Home,
+  home?: ImportTarget,
   /** Without it, new repositories get neither labels nor a welcome issue. */
   welcomed?: WelcomeStore,
 ): GithubEdge {
-  const earlier = (id: number) => (home && readRecord(home.store, id)?.logins) ?? [];
+  const earlier = (id: number) => (home && readTakeoverRecord(home.store, id)?.logins) ?? [];
   const outside = makeOutside(settings, runs, clock, log, earlier);
-  const { labels, share = everything } = settings;
+  const { labels, share = soleShare } = settings;
   const { places, lifecycle } = outside;
   const gates = makeNeutralGates({ ...outside, runs, clock }, settings.limits);
   const context = makeTriggerContext(outside, { runs, clock, labels }, settings.limits);
@@ -85,7 +90,7 @@ export function githubEdge(
     gates,
     excuse: takeovers.excuse,
     ownChecks: outside.repository,
-    suite: makeSuites({ ...outside, appId: settings.appId, clock, log }),
+    suite: makeSuiteCompleter({ ...outside, appId: settings.appId, clock, log }),
     settings: (pull, number) => checkSettings({ ...outside, replyLimit }, pull, number),
     context,
     log,
@@ -114,7 +119,7 @@ export function githubEdge(
     welcomes?.heard(event);
     await handle(event);
   };
-  const receive = makeReceiver(settings, onlyAllowed(settings.accounts, log, hear), log);
+  const receive = makeReceiver(settings, onlyAllowedAccounts(settings.accounts, log, hear), log);
   const dispatcher = makeDispatcher({ inbox, clock, log, handle: receive });
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
@@ -161,16 +166,16 @@ const makeTriggerContext = (
   limits: GithubSettings["limits"],
 ): TriggerContext => ({
   ...given,
-  turns: makeTurns(),
+  turns: openKeyedLock(),
   api: outside.api,
   replyLimit: makeReplyLimit(given.clock, limits),
   repository: outside.repository,
   threads: (ref) => outside.repository(ref).threads,
-  permission: (ref, actor) => permissionOf(outside.api(ref), actor),
-  discussion: (ref, issue, until) => discussionOf(outside.api(ref), issue, until),
-  recentChecks: (ref, head) => recentChecks(outside.api(ref), outside.repository(ref), head),
-  issue: (ref, number) => issueNow(outside.api(ref), number),
-  ...targetReads(outside.api),
+  permission: (ref, actor) => readPermission(outside.api(ref), actor),
+  discussion: (ref, issue, until) => readDiscussion(outside.api(ref), issue, until),
+  recentChecks: (ref, head) => readRecentChecks(outside.api(ref), outside.repository(ref), head),
+  issue: (ref, number) => readIssueNow(outside.api(ref), number),
+  ...makeTargetReads(outside.api),
 });
 
 /**
@@ -215,13 +220,13 @@ function makeOutside(
     settings.appId,
   );
   const rateLimits = new Map<number, RateLimit>();
-  const [places, keepTree] = [makePlaces(), keepRecentTrees()];
+  const [places, keepTree] = [makeRepositoryAddresses(), keepRecentTrees()];
   const findClient = keepClients<{ api: Api; repository: ReturnType<typeof makeRepository> }>(
     clock,
   );
-  let known: Identity | null = null;
+  let known: BotIdentity | null = null;
 
-  const identity = async (): Promise<Identity> => (known ??= await asApp.identity());
+  const identity = async (): Promise<BotIdentity> => (known ??= await asApp.identity());
 
   const rateLimitOf = (installation: number): RateLimit => {
     const rateLimit =
@@ -258,7 +263,7 @@ function makeOutside(
     repository: (ref: RepositoryRef) => clientOf(ref).repository,
     mayWrite: ({ installation, owner }: RepositoryRef) =>
       !isPaused(settings.paused, installation) &&
-      isAllowed(settings.accounts, owner) &&
+      isAccountAllowed(settings.accounts, owner) &&
       rateLimitOf(installation).isIdle(),
     rateLimits: () => [...rateLimits.values()],
   };

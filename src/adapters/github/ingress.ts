@@ -7,7 +7,7 @@ import { packageFile } from "../../core/package-files.ts";
 import type { Inbox } from "../../engine/inbox.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import type { Clock } from "../../engine/ports.ts";
-import { identify, parsePayload } from "./webhook/payload.ts";
+import { identifyDelivery, parsePayload } from "./webhook/payload.ts";
 
 interface IngressParts {
   /** The webhook secret, and the one before it during a rotation. */
@@ -24,7 +24,7 @@ interface IngressParts {
   readonly unready: () => string | null;
 }
 
-export type Handler = (request: IncomingMessage, response: ServerResponse) => void;
+export type HttpHandler = (request: IncomingMessage, response: ServerResponse) => void;
 
 export const webhookPath = "/api/github/webhooks";
 /** GitHub sends no larger body. Source: GitHub docs, "Webhook events and payloads", payload cap. */
@@ -53,7 +53,7 @@ const headersShape = z.object({
 const unkeptMs = 60_000;
 
 /** Nothing of a request is ever echoed, and nothing is acknowledged before it is durable. */
-export function makeIngress(parts: IngressParts): Handler {
+export function makeIngress(parts: IngressParts): HttpHandler {
   let unkeptAt: number | null = null;
   const keeps = (): boolean => unkeptAt === null || parts.clock.now() - unkeptAt > unkeptMs;
   return (request, response) => {
@@ -110,7 +110,10 @@ async function receiveDelivery(
   const body = parseObject(payload);
   if (!headers.success || body === null) return 400;
   const delivery = headers.data["x-github-delivery"];
-  const signed = identify(parsePayload(body), createHash("sha256").update(raw).digest("hex"));
+  const signed = identifyDelivery(
+    parsePayload(body),
+    createHash("sha256").update(raw).digest("hex"),
+  );
   const event = signed.event ?? headers.data["x-github-event"];
   const at = parts.clock.now();
   const kept = await parts.inbox.put({ delivery, event, semanticKey: signed.key, payload, at });
@@ -182,5 +185,5 @@ export function isSigned(
 }
 
 /** The header's value for a body. */
-export const sign = (body: Uint8Array | string, secret: string): string =>
+export const signWebhook = (body: Uint8Array | string, secret: string): string =>
   `sha256=${createHmac("sha256", secret).update(body).digest("hex")}`;

@@ -6,15 +6,15 @@ import type { RepositoryRef } from "../../core/run/names.ts";
 import { accessKey } from "../../core/run/retries.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import { OutsideError, type Clock, type Repository } from "../../engine/ports.ts";
-import type { AsApp, Installed } from "./api/app.ts";
-import type { Places } from "./api/clients.ts";
+import type { AsApp, InstalledRepository } from "./api/app.ts";
+import type { RepositoryAddresses } from "./api/clients.ts";
 import { Denied } from "./api/errors.ts";
-import { makeShare, type Api } from "./api/request.ts";
+import { makeSharedReads, type Api } from "./api/request.ts";
 import type { Runs } from "./runs.ts";
 
 interface Parts {
   readonly asApp: Pick<AsApp, "locate">;
-  readonly places: Places;
+  readonly places: RepositoryAddresses;
   readonly runs: Runs;
   readonly clock: Clock;
   readonly log: Log;
@@ -39,7 +39,7 @@ const sweptMax = 50;
 
 export function makeLifecycle(parts: Parts): Lifecycle {
   const { places, runs, log } = parts;
-  const share = makeShare<Result<Installed, Denied>>();
+  const share = makeSharedReads<Result<InstalledRepository, Denied>>();
   const locate = (ref: RepositoryRef) => share(String(ref.id), () => locateOrBlock(parts, ref));
 
   const checkOne = async (ref: RepositoryRef): Promise<void> => {
@@ -108,7 +108,10 @@ const retryError = (what: string): OutsideError =>
   });
 
 /** Without access, every run of the repository is blocked, so that none calls a model in vain. */
-async function locateOrBlock(parts: Parts, ref: RepositoryRef): Promise<Result<Installed, Denied>> {
+async function locateOrBlock(
+  parts: Parts,
+  ref: RepositoryRef,
+): Promise<Result<InstalledRepository, Denied>> {
   const { asApp, places, runs, clock, log } = parts;
   try {
     const found = await asApp.locate(places.current(ref));

@@ -12,15 +12,15 @@ import {
 import { materialLimits } from "../../features/linked-material/model/material.ts";
 import {
   assetIdOf,
-  isStorage,
+  isStorageAddress,
   type CommentAnchor,
-  type Site,
+  type IssueSite,
 } from "../../features/linked-material/model/references.ts";
 import { httpFetch } from "../http.ts";
-import { atLeast, permissionOf } from "./api/permission.ts";
+import { atLeast, readPermission } from "./api/permission.ts";
 import { defaultPacing, makeRateLimit } from "./api/rate-limit.ts";
 import { makeApi, makeOctokit, type Api } from "./api/request.ts";
-import { isBareCommand, wasSeen } from "./trigger/start.ts";
+import { isBareCommand, wasWrittenBefore } from "./trigger/start.ts";
 
 /** Permissions are asked live, once for each person in a thread. */
 export function makeSources(api: Api, origin: string): Sources {
@@ -29,7 +29,7 @@ export function makeSources(api: Api, origin: string): Sources {
     const known = new Map<number, boolean>();
     return async ({ user }) => {
       if (user === null) return false;
-      const has = known.get(user.id) ?? atLeast(await permissionOf(api, user), "write");
+      const has = known.get(user.id) ?? atLeast(await readPermission(api, user), "write");
       known.set(user.id, has);
       return has;
     };
@@ -41,7 +41,12 @@ export function makeSources(api: Api, origin: string): Sources {
  * badge beside a name decides here.
  * @param token empty for none.
  */
-export function personalSources(site: Site, apiUrl: string, token: string, clock: Clock): Sources {
+export function makePersonalSources(
+  site: IssueSite,
+  apiUrl: string,
+  token: string,
+  clock: Clock,
+): Sources {
   const { send, requireUsable } = makeImpatientFetch(apiUrl, token);
   const [owner = "", name = ""] = site.repository?.split("/") ?? [];
   const tokens = {
@@ -104,7 +109,7 @@ function makeImpatientFetch(apiUrl: string, token: string) {
   return { send, requireUsable };
 }
 
-const makeSourcesOver = (api: Api, site: Site, openAccess: () => HasWriteAccess): Sources => ({
+const makeSourcesOver = (api: Api, site: IssueSite, openAccess: () => HasWriteAccess): Sources => ({
   site,
   attachment: (address, shownIn) => readAttachment(api, site, address, shownIn),
   committed: (revision, path) => readCommitted(api, revision, path),
@@ -145,7 +150,7 @@ const redirectsMax = 4;
 /** Throws OutsideError when GitHub's API fails. */
 async function readAttachment(
   api: Api,
-  site: Site,
+  site: IssueSite,
   address: string,
   shownIn: number | null,
 ): Promise<Bytes> {
@@ -168,7 +173,12 @@ async function readAttachment(
 }
 
 /** @returns null if GitHub wants other credentials, or has no such file. */
-async function download(api: Api, site: Site, address: string, token = ""): Promise<Bytes | null> {
+async function download(
+  api: Api,
+  site: IssueSite,
+  address: string,
+  token = "",
+): Promise<Bytes | null> {
   const once = (): Promise<Bytes | null> =>
     followRedirects(api, site, address, token).catch((error: unknown) => {
       const isLate = error instanceof Error && error.name === "TimeoutError";
@@ -182,7 +192,7 @@ async function download(api: Api, site: Site, address: string, token = ""): Prom
 
 async function followRedirects(
   api: Api,
-  site: Site,
+  site: IssueSite,
   first: string,
   token: string,
 ): Promise<Bytes | null> {
@@ -202,7 +212,7 @@ async function followRedirects(
     const location = status >= 300 && status < 400 ? response.headers.get("location") : null;
     if (location === null) return null;
     address = URL.parse(location, address)?.href ?? "";
-    if (!isStorage(address, site)) return null;
+    if (!isStorageAddress(address, site)) return null;
   }
   return null;
 }
@@ -228,7 +238,7 @@ async function readBody({ body }: Response): Promise<Bytes> {
 const renderedShape = z.object({ body_html: z.string().nullish() });
 
 /** Source: GitHub docs, "Get an issue", the media type `full`. */
-async function findSignedAddress(api: Api, site: Site, id: string, number: number) {
+async function findSignedAddress(api: Api, site: IssueSite, id: string, number: number) {
   const signedIn = (posts: readonly z.output<typeof renderedShape>[]): string | undefined =>
     posts
       .flatMap(({ body_html: html }) => [...(html ?? "").matchAll(/ src="([^"]+\?[^"]+)"/gu)])
@@ -322,7 +332,7 @@ async function readThread(
     if (one === issue.value && (await hasWriteAccess(one))) return null;
     if (!isAuthor && !(await hasWriteAccess(one))) return untrustedText;
     const created = one.created_at ?? one.submitted_at ?? "";
-    return wasSeen(created, one.updated_at ?? created, until) ? null : lateText;
+    return wasWrittenBefore(created, one.updated_at ?? created, until) ? null : lateText;
   };
 
   const kind = comment?.kind ?? "issuecomment";

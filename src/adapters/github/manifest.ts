@@ -7,7 +7,7 @@ import { no, ok, type Result } from "../../core/kernel.ts";
 import { packageFile } from "../../core/package-files.ts";
 import { registerSecrets } from "../../engine/secrets.ts";
 import { httpFetch } from "../http.ts";
-import { readFailure, short, timeoutMs } from "./api/errors.ts";
+import { readFailure, shortMessage, timeoutMs } from "./api/errors.ts";
 import { makeOctokit } from "./api/request.ts";
 import { gitUrl } from "./repository/git-protocol.ts";
 
@@ -78,7 +78,7 @@ const createdShape = z.object({
 });
 
 /** A code works once, within an hour. @returns the app, or a sentence about what failed. */
-export async function convertCode(
+export async function exchangeManifestCode(
   apiUrl: string,
   code: string,
 ): Promise<Result<CreatedApp, string>> {
@@ -102,8 +102,8 @@ export async function convertCode(
     });
   } catch (error) {
     const { status, code: cause, message } = readFailure(error);
-    if (status === null) return no(`${apiUrl} is unreachable (${cause ?? short(message)}).`);
+    if (status === null) return no(`${apiUrl} is unreachable (${cause ?? shortMessage(message)}).`);
     if (status === 404) return no("GitHub's code has expired or was used already.");
-    return no(`GitHub answered ${status} (${short(message)}).`);
+    return no(`GitHub answered ${status} (${shortMessage(message)}).`);
   }
 }

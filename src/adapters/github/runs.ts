@@ -3,13 +3,13 @@ import type { Config } from "../../core/config/config.ts";
 import type { Instant, Result } from "../../core/kernel.ts";
 import type { Event, EventOf } from "../../core/run/event.ts";
 import type { RepositoryRef, RunId } from "../../core/run/names.ts";
-import type { News } from "../../core/run/snapshot.ts";
+import type { GitHubNews } from "../../core/run/snapshot.ts";
 import type { UnitCost } from "../../core/run/spend.ts";
 import type { IssueSnapshot, ModelTerm, Pace, Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 
 /** Where something happened. Without a commit, branch or pull request, it concerns whole runs. */
-export interface Where extends News {
+export interface NewsAddress extends GitHubNews {
   readonly repositoryId: number;
   readonly issue?: number;
 }
@@ -28,7 +28,7 @@ interface Terms {
   readonly pace: Pace;
 }
 
-export interface RunSeen {
+export interface RunStanding {
   readonly id: RunId;
   /**
    * `review`: its final pull request is open, and it looks after that. `stopped`: a person stopped
@@ -64,13 +64,13 @@ export interface Runs {
   tell(run: RunId, event: Event): Promise<Result<void, string>>;
   /** The issue from which the run would plan anew after this edit; null if it would not. */
   plansFrom(run: RunId, edit: EventOf<"issueEdited">): IssueSnapshot | null;
-  wake(where: Where): void;
+  wake(where: NewsAddress): void;
   /** The runs in GitHub repositories that are not over: of one repository, or of all. */
   live(repositoryId?: number): readonly LiveRun[];
   /** Whether the gate on this commit, or on this branch of the repository, is a live run's. */
   judges(repositoryId: number, head: string, branch: string | null): boolean;
   /** Newest first. */
-  runsOf(repositoryId: number, issue: number): readonly RunSeen[];
+  runsOf(repositoryId: number, issue: number): readonly RunStanding[];
   read(run: RunId): Run | null;
   /** When a person started runs in a repository after an instant, newest first. */
   startedBy(repositoryId: number, actorId: number, since: Instant): readonly Instant[];

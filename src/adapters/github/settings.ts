@@ -6,12 +6,12 @@ import { complaintsOn, type Complain } from "../../core/config/variables.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { parkedUntil, type Inbox } from "../../engine/inbox.ts";
-import { fold } from "../../engine/journal/fold.ts";
+import { foldJournal } from "../../engine/journal/fold.ts";
 import type { Limits } from "../../engine/limits/limits.ts";
 import type { Log } from "../../engine/log.ts";
 import type { Journal } from "../../engine/ports.ts";
 import { registerSecrets } from "../../engine/secrets.ts";
-import type { Share } from "../../engine/stores.ts";
+import type { RepositoryShare } from "../../engine/stores.ts";
 import { isLocal } from "../http.ts";
 import { defaultPacing, type Pacing } from "./api/rate-limit.ts";
 import { defaultLabels, parsePayload, type Labels } from "./webhook/payload.ts";
@@ -42,7 +42,7 @@ export interface GithubSettings {
   /** For tests and the local forge; the machine's own otherwise. */
   readonly fetch?: typeof fetch;
   /** Absent: this process owns every repository. */
-  readonly share?: Share;
+  readonly share?: RepositoryShare;
 }
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -52,7 +52,7 @@ const labelLengthMax = 50;
 const defaultApiUrl = "https://api.github.com";
 
 /** What each variable means; the table in docs/settings.md is made from it. */
-export const variables = {
+export const githubVariables = {
   APP_ID: "the number on the app's page on GitHub",
   PRIVATE_KEY_PATH: "the `.pem` file of the app's private key, readable by the service's user only",
   PRIVATE_KEY:
@@ -82,17 +82,17 @@ export const variables = {
     "without this variable",
 } as const;
 
-type ComplainAbout = Complain<typeof variables>;
+type ComplainAbout = Complain<typeof githubVariables>;
 
 /**
  * @param readFile reads a text file; its failure is told with the setting that named the file.
  * @returns the settings, or one sentence for each mistake; never settings that are only half right.
  */
-export function readSettings(
+export function readGithubSettings(
   env: Environment,
   readFile: (path: string) => string,
 ): Result<GithubSettings, readonly string[]> {
-  const { mistakes, complain } = complaintsOn(variables);
+  const { mistakes, complain } = complaintsOn(githubVariables);
   const appId = readAppId(env["APP_ID"], complain);
   const privateKey = readKey(env, readFile, complain);
   const previousKey = readPreviousKey(env["PRIVATE_KEY_PREVIOUS_PATH"], readFile, complain);
@@ -108,7 +108,7 @@ export function readSettings(
 export function readServiceSettings(
   env: Environment,
 ): Result<Omit<GithubSettings, "appId" | "privateKey" | "secrets">, readonly string[]> {
-  const { mistakes, complain } = complaintsOn(variables);
+  const { mistakes, complain } = complaintsOn(githubVariables);
   const paused = readPaused(env["QUORUM_PAUSED"]?.trim(), complain);
   const accounts = readAccounts(env["QUORUM_ACCOUNTS"]?.trim(), complain);
   const [webhookPath, channel] = [env["WEBHOOK_PATH"]?.trim(), env["WEBHOOK_PROXY_URL"]?.trim()];
@@ -141,7 +141,7 @@ export function isChannel(text: string): boolean {
 export function readCommonSettings(
   env: Environment,
 ): Result<Pick<GithubSettings, "apiUrl" | "labels" | "pacing">, readonly string[]> {
-  const { mistakes, complain } = complaintsOn(variables);
+  const { mistakes, complain } = complaintsOn(githubVariables);
   const apiUrl = readApiUrl(env, complain);
   const labels = readLabels(env, complain);
   const spacingMs = readSpacing(env["QUORUM_WRITE_SPACING_MS"], complain);
@@ -173,7 +173,7 @@ function readKey(
   }
   if (!key) complain("PRIVATE_KEY_PATH", "is missing, and so is PRIVATE_KEY");
   else {
-    const wrong = wrongKey(key);
+    const wrong = privateKeyProblem(key);
     if (wrong !== null) complain(name, wrong);
   }
   return key;
@@ -215,7 +215,7 @@ function readAccounts(text: string | undefined, complain: ComplainAbout): Accoun
 }
 
 /** @returns what is wrong with a private key, or null; the key itself is in no answer. */
-export function wrongKey(key: string): string | null {
+export function privateKeyProblem(key: string): string | null {
   if (!/-----BEGIN (RSA )?PRIVATE KEY-----[\s\S]+-----END/.test(key)) {
     return "is not PEM: it must begin with -----BEGIN RSA PRIVATE KEY-----";
   }
@@ -324,7 +324,7 @@ function isPredictable(text: string, i: number): boolean {
 /** Logins of users and organizations in lowercase; undefined allows every account. */
 export type Accounts = readonly string[] | undefined;
 
-export const isAllowed = (accounts: Accounts, login: string): boolean =>
+export const isAccountAllowed = (accounts: Accounts, login: string): boolean =>
   accounts === undefined || accounts.includes(login.toLowerCase());
 
 /** A user or organization has a login, an enterprise a slug. */
@@ -345,13 +345,13 @@ interface WebhookEvent {
 }
 
 /** Passes on the webhooks of allowed accounts, and logs the others. */
-export const onlyAllowed =
+export const onlyAllowedAccounts =
   (accounts: Accounts, log: Log, handle: (event: WebhookEvent) => Promise<void>) =>
   async (event: WebhookEvent): Promise<void> => {
     if (accounts === undefined) return await handle(event);
     const { repository, installation } = originShape.safeParse(event.payload).data ?? {};
     const account = repository?.owner ?? installation?.account;
-    if (account === undefined || isAllowed(accounts, account)) return await handle(event);
+    if (account === undefined || isAccountAllowed(accounts, account)) return await handle(event);
     const fields = { delivery: event.delivery, event: event.name, account };
     log.warn(fields, "webhook ignored: the account is not in QUORUM_ACCOUNTS");
   };
@@ -369,8 +369,8 @@ export const isPaused = (paused: Paused | undefined, installation: number | null
 export function pausedJournal(journal: Journal, paused: Paused | undefined): Journal {
   if (paused === undefined) return journal;
   const installationOf = (id: RunId): number | null =>
-    (journal.snapshots?.read(id) ?? fold(journal, id).run?.started)?.repository?.installation ??
-    null;
+    (journal.snapshots?.read(id) ?? foldJournal(journal, id).run?.started)?.repository
+      ?.installation ?? null;
   // A worker asks again for each shard that it gains, and folding takes long.
   let known = new Map<RunId, boolean>();
   return {

@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { SignIn } from "../../engine/dashboard-ports.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { httpFetch } from "../http.ts";
-import { rateLimitMs, readFailure, short, timeoutMs } from "./api/errors.ts";
+import { rateLimitMs, readFailure, shortMessage, timeoutMs } from "./api/errors.ts";
 import { makeOctokit } from "./api/request.ts";
 import { gitUrl } from "./repository/git-protocol.ts";
 
@@ -51,7 +51,7 @@ export function openSignIn(apiUrl: string, client: Client, fetcher = httpFetch):
         .then((body) => grantShape.parse(body))
         .catch(throwSignInError);
       if (token !== undefined || error === "bad_verification_code") return token ?? null;
-      const because = `GitHub refused the sign-in (${short(error ?? "no token")})`;
+      const because = `GitHub refused the sign-in (${shortMessage(error ?? "no token")})`;
       throw new OutsideError(because, { outcome: "none", lasting: true });
     },
     async access(token) {

@@ -6,38 +6,38 @@ import { guideNotes } from "../../core/context/guides.ts";
 import { noRules } from "../../core/gate/branch-rules.ts";
 import { otherSystems } from "../../core/gate/checks.ts";
 import { no, ok } from "../../core/kernel.ts";
-import { welcomeMarkdown, welcomeTitle, type Findings } from "../../core/report/welcome.ts";
+import { welcomeMarkdown, welcomeTitle, type WelcomeFindings } from "../../core/report/welcome.ts";
 import { runBranch, runId, unitBranch, type RepositoryRef } from "../../core/run/names.ts";
 import { testCandidates } from "../../core/verify/candidates.ts";
-import { loading } from "../../engine/journal/fold.ts";
+import { retryUntilLoaded } from "../../engine/journal/fold.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import { everything, type Share, type WelcomeStore } from "../../engine/stores.ts";
-import { grants, lacking } from "./api/app.ts";
+import { soleShare, type RepositoryShare, type WelcomeStore } from "../../engine/stores.ts";
+import { grantsShape, missingGrants } from "./api/app.ts";
 import type { Api } from "./api/request.ts";
 import { repositoryShape } from "./api/tokens.ts";
-import type { Identity } from "./repository/comments.ts";
+import type { BotIdentity } from "./repository/comments.ts";
 import { accountName } from "./settings.ts";
 import { readBase, type TriggerContext } from "./trigger/start.ts";
-import { readRules } from "./trigger/terms.ts";
+import { readRunRules } from "./trigger/terms.ts";
 import { ciRoute } from "./trigger/workflows.ts";
-import { againAt, type Event } from "./webhook/dispatch.ts";
-import { checkLabel, type Labels, type Place } from "./webhook/payload.ts";
+import { nextDeliveryTryAt, type WebhookEvent } from "./webhook/dispatch.ts";
+import { checkLabel, type Labels, type RepositoryPlace } from "./webhook/payload.ts";
 
 interface Parts {
   readonly store: WelcomeStore;
   readonly context: TriggerContext;
   readonly log: Log;
-  readonly share?: Share;
+  readonly share?: RepositoryShare;
   api(ref: RepositoryRef): Api;
-  identity(): Promise<Identity>;
+  identity(): Promise<BotIdentity>;
   /** Whether a few writes to this repository would be in nobody's way now. */
   mayWrite(ref: RepositoryRef): boolean;
 }
 
 interface Welcomes {
   /** Queues the repositories that a webhook adds. Throws when they cannot be stored. */
-  heard(event: Event): void;
+  heard(event: WebhookEvent): void;
   start(): void;
   /** Resolves when no repository is being worked on. */
   stop(): Promise<void>;
@@ -52,7 +52,7 @@ const quietMs = 60_000;
 const repositoriesShape = z.array(z.object({ id: z.number(), name: z.string() })).default([]);
 const addedShape = z.object({
   action: z.enum(["created", "added"]),
-  installation: grants.extend({ id: z.number(), account: accountName }),
+  installation: grantsShape.extend({ id: z.number(), account: accountName }),
   repository_selection: z.string().optional(),
   repositories: repositoriesShape,
   repositories_added: repositoriesShape,
@@ -67,7 +67,7 @@ const waitingShape = z.object({
 });
 type QueuedWelcome = z.output<typeof waitingShape>;
 
-function repositoriesAddedBy({ name, payload }: Event): readonly QueuedWelcome[] {
+function repositoriesAddedBy({ name, payload }: WebhookEvent): readonly QueuedWelcome[] {
   const event = name.startsWith("installation") ? addedShape.safeParse(payload).data : undefined;
   if (event === undefined) return [];
   const { id: installation, account: owner } = event.installation;
@@ -76,7 +76,7 @@ function repositoriesAddedBy({ name, payload }: Event): readonly QueuedWelcome[]
   const isChosen = event.action === "created" || event.repository_selection !== "all";
   const wish = {
     withIssue: isChosen && all.length <= issuesMax,
-    lacks: lacking(event.installation),
+    lacks: missingGrants(event.installation),
   };
   return all.map((one) => ({ ref: { installation, owner, ...one }, ...wish, tries: 0, dueAt: 0 }));
 }
@@ -100,7 +100,7 @@ export function makeWelcomes(parts: Parts): Welcomes {
       store.end(ref.id, result === "welcomed");
       log.info({ repository, result }, "repository added");
     } catch (error) {
-      const dueAt = againAt(tries, error, clock.now());
+      const dueAt = nextDeliveryTryAt(tries, error, clock.now());
       if (dueAt === null) store.end(ref.id, false);
       else put([{ ...one, tries, dueAt }]);
       const fields = { repository, because: causeOf(error), willRetry: dueAt !== null };
@@ -121,7 +121,7 @@ export function makeWelcomes(parts: Parts): Welcomes {
     cancel ??= clock.at(clock.now() + pauseMs, () => {
       cancel = null;
       current = current
-        .then(() => (parts.share ?? everything).ifOwned(0, step))
+        .then(() => (parts.share ?? soleShare).ifOwned(0, step))
         .catch((error: unknown) => {
           log.warn({ because: causeOf(error) }, "new repositories wait: their list cannot be used");
         });
@@ -166,7 +166,7 @@ const issueShape = z.object({
 async function welcomeRepository(
   api: Api,
   context: TriggerContext,
-  { login }: Identity,
+  { login }: BotIdentity,
   { withIssue, lacks }: WelcomeOptions,
 ): Promise<"archived" | "issues are disabled" | "labels only" | "welcomed"> {
   const found = await api.want({
@@ -204,7 +204,10 @@ async function welcomeRepository(
 // What a run would find in a repository, from reads alone: no code is run and no model is called.
 
 /** Throws OutsideError when it has to be tried again. */
-async function readFindings(context: TriggerContext, place: Place): Promise<Findings> {
+async function readFindings(
+  context: TriggerContext,
+  place: RepositoryPlace,
+): Promise<WelcomeFindings> {
   try {
     return await inspectRepository(context, place);
   } catch (error) {
@@ -213,7 +216,10 @@ async function readFindings(context: TriggerContext, place: Place): Promise<Find
   }
 }
 
-async function inspectRepository(context: TriggerContext, place: Place): Promise<Findings> {
+async function inspectRepository(
+  context: TriggerContext,
+  place: RepositoryPlace,
+): Promise<WelcomeFindings> {
   const { repository: ref, defaultBranch: branch } = place;
   const repository = context.repository(ref);
   const base = await readBase(repository, branch);
@@ -228,10 +234,10 @@ async function inspectRepository(context: TriggerContext, place: Place): Promise
       [...tree.keys()].find((path) => settingsPaths.some((one) => one === path)) ?? null,
     notes: [...notes, ...guideNotes(tree, config)],
     test: testCandidates(tree, config)[0] ?? null,
-    hasSandbox: (await loading(() => context.runs.terms(config))).sandboxed,
+    hasSandbox: (await retryUntilLoaded(() => context.runs.terms(config))).sandboxed,
     ciRoute: ciRoute(tree, config, { base: branch, line: runBranch(run), unit }),
     otherCi: otherSystems(await context.recentChecks(ref, head), [...tree.keys()]),
-    rules: (await readRules(repository, branch, run)) ?? { base: noRules, own: noRules },
+    rules: (await readRunRules(repository, branch, run)) ?? { base: noRules, own: noRules },
   });
 }
 

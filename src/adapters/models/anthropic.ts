@@ -12,17 +12,17 @@ import {
   readEndpoint,
   readJson,
   replyText,
-  type Access,
-  type Counts,
-  type Part,
-  type Reply,
-  type Request__wire,
+  type MessagePart,
+  type ServerAccess,
+  type TokenCounts,
   type Wire,
+  type WireReply,
+  type WireRequest,
 } from "./wire.ts";
 
 type Block = Anthropic.ContentBlockParam;
 
-export function anthropicWire(access: Access): Wire {
+export function anthropicWire(access: ServerAccess): Wire {
   return {
     // `messages.create` would print notices of deprecation between the lines of a JSON log.
     send: (request, signal) =>
@@ -46,7 +46,7 @@ const retiring = z.object({ retires_at: z.string() });
 const wrapped = z.object({ error: z.looseObject({}) });
 
 /** The SDK is loaded only where it is used, and its errors take the form that all wires share. */
-async function withClient(access: Access, send: (client: Anthropic) => Promise<Response>) {
+async function withClient(access: ServerAccess, send: (client: Anthropic) => Promise<Response>) {
   const sdk = await import("@anthropic-ai/sdk");
   try {
     const own = { openTelemetry: false, defaultHeaders: withheldHeaders(access) } as const;
@@ -60,7 +60,7 @@ async function withClient(access: Access, send: (client: Anthropic) => Promise<R
 }
 
 /** The SDK adds ANTHROPIC_CUSTOM_HEADERS, often a gateway's secret, whichever server it calls. */
-function withheldHeaders({ baseUrl, apiKey }: Access): Record<string, string | null> {
+function withheldHeaders({ baseUrl, apiKey }: ServerAccess): Record<string, string | null> {
   const { ANTHROPIC_BASE_URL: address, ANTHROPIC_CUSTOM_HEADERS: lines = "" } = process.env;
   const meant = readEndpoint(address?.trim() || anthropicAddress, "anthropic");
   if (meant.ok && meant.value.baseUrl === baseUrl) return {};
@@ -75,7 +75,7 @@ const cacheMark = { cache_control: { type: "ephemeral" } } as const;
  * The mark on the request follows the conversation's end; the one in the first message serves the
  * other samples of the question. Current models refuse a temperature, and the API has no seed.
  */
-function bodyOf(request: Request__wire): Anthropic.MessageCreateParams {
+function bodyOf(request: WireRequest): Anthropic.MessageCreateParams {
   const { model, prompt, draw, without } = request;
   const effort = without.has("effort") ? undefined : draw.effort;
   const tools = (prompt.tools ?? []).map(({ name, description, parameters }): Anthropic.Tool => ({
@@ -98,7 +98,7 @@ function bodyOf(request: Request__wire): Anthropic.MessageCreateParams {
   return without.has("stream") ? body : { ...body, stream: true };
 }
 
-function blockOf(part: Part): Block {
+function blockOf(part: MessagePart): Block {
   if (part.kind === "text")
     return { type: "text", text: part.text, ...(part.endsSharedPrefix && cacheMark) };
   const { mediaType, base64 } = part.image;
@@ -189,7 +189,7 @@ const toolUse = z.object({
   input: toolInput,
 });
 
-const endings: Readonly<Record<string, Reply["ending"]>> = {
+const endings: Readonly<Record<string, WireReply["ending"]>> = {
   end_turn: "stop",
   stop_sequence: "stop",
   tool_use: "stop",
@@ -197,7 +197,7 @@ const endings: Readonly<Record<string, Reply["ending"]>> = {
   refusal: "filter",
 };
 
-function readMessage(body: unknown): Reply | null {
+function readMessage(body: unknown): WireReply | null {
   const read = message.safeParse(body).data;
   if (!read) return null;
   const { content, stop_reason: reason } = read;
@@ -225,7 +225,7 @@ const counted = z.object({
 });
 
 /** `input_tokens` is only what follows the last cache mark. */
-function countMessage(body: unknown): Counts | null {
+function countMessage(body: unknown): TokenCounts | null {
   const usage = counted.safeParse(body).data?.usage;
   if (!usage) return null;
   const { cache_read_input_tokens: cacheRead, cache_creation_input_tokens: cacheWrite } = usage;

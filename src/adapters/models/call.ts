@@ -2,33 +2,33 @@
 // answer arrives, and read what came.
 import type { Instant } from "../../core/kernel.ts";
 import type { Draw, Prompt, Sample, Usage } from "../../core/prompts/prompt.ts";
-import type { Answered } from "../../core/prompts/tools.ts";
-import type { Sum } from "../../core/run/spend.ts";
-import { plus, type Headroom } from "../../engine/budget/headroom.ts";
+import type { AnsweredSample } from "../../core/prompts/tools.ts";
+import type { SpendSum } from "../../core/run/spend.ts";
+import { addSums, type Headroom } from "../../engine/budget/headroom.ts";
 import type { DayLedger, Reservation } from "../../engine/budget/ledger.ts";
 import { sumOf } from "../../engine/budget/model-call.ts";
 import type { Slot } from "../../engine/limits/limits.ts";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import { recordUsage, tokensGuess, usageGuess, usageMax } from "./cost.ts";
-import { callFailure, failureIn, failureOf, type Failure, type Retry } from "./failure.ts";
-import { failed } from "./recovery.ts";
+import { callFailure, failureIn, failureOf, type CallRetry, type ModelFailure } from "./failure.ts";
+import { recoverFromFailure } from "./recovery.ts";
 import {
   apiOf,
-  blockOf,
-  leaveOut,
+  blockedSampleOf,
+  leaveFieldOut,
   requestOf,
   sampleOf,
-  type Outcome,
-  type Server,
+  type CallOutcome,
+  type ModelServer,
 } from "./server.ts";
 import type { ModelSettings } from "./settings.ts";
 import {
   isStream,
   readAnswer,
   readEvents,
-  type Reply,
-  type Request__wire,
   type Wire,
+  type WireReply,
+  type WireRequest,
 } from "./wire.ts";
 
 type Patience = Pick<ModelSettings, "deadlineMs" | "silenceMs">;
@@ -46,21 +46,22 @@ interface Received {
 }
 
 /** Makes one call. Answers are streamed, because proxies and gateways close silent connections. */
-export async function call(
+export async function callModelServer(
   asked: PendingCall,
   wire: Wire,
   patience: Patience,
   clock: Clock,
-): Promise<Outcome> {
+): Promise<CallOutcome> {
   const { server, prompt, draw, ended } = asked;
   const request = requestOf(server, prompt, draw);
   const truncated = server.truncation.predict(prompt);
-  if (truncated) return failed(truncated, server, request, clock.now());
+  if (truncated) return recoverFromFailure(truncated, server, request, clock.now());
   const isCached = apiOf(server) !== "chat";
   const releaseOthers = isCached ? await server.warming.enter(request, ended) : () => {};
   const watch = watchCall(patience, clock, ended);
   try {
-    if (ended?.aborted) return failed(callFailure(stoppedText), server, request, clock.now());
+    if (ended?.aborted)
+      return recoverFromFailure(callFailure(stoppedText), server, request, clock.now());
     const response = await wire.send(request, watch.signal);
     const isStreamed = isStream(response);
     let hasBegun = false;
@@ -78,7 +79,7 @@ export async function call(
     const failure = watch.signal.aborted
       ? callFailure(String(watch.signal.reason), { billed: "unknown" })
       : failureOf(error, clock.now());
-    return failed(failure, server, request, clock.now());
+    return recoverFromFailure(failure, server, request, clock.now());
   } finally {
     watch.close();
     releaseOthers();
@@ -112,10 +113,10 @@ function watchCall({ deadlineMs, silenceMs }: Patience, clock: Clock, ended?: Ab
 function outcomeOf(
   received: Received,
   wire: Wire,
-  server: Server,
-  request: Request__wire,
+  server: ModelServer,
+  request: WireRequest,
   now: Instant,
-): Outcome {
+): CallOutcome {
   const { body, headers, isStreamed, hasBegun } = received;
   const { prompt } = request;
   const failure = failureIn(body, headers, now);
@@ -125,7 +126,7 @@ function outcomeOf(
   if (reply && !failure) {
     // A call without counts is charged its maximum, so later calls ask for plain answers.
     const mayNeverCount = !server.hasAnswered || request.without.has("stream_options");
-    if (isStreamed && counted === null && mayNeverCount) leaveOut(server, "stream");
+    if (isStreamed && counted === null && mayNeverCount) leaveFieldOut(server, "stream");
     server.hasAnswered = true;
     const written = reply.thought + reply.text + reply.calls.map((one) => one.arguments).join("");
     const usage = counted ?? usageGuess(prompt, written, server);
@@ -137,7 +138,12 @@ function outcomeOf(
     const because = `${server.setting.name}: ${truncated.because}`;
     return { sample: { ...sampleOf(truncated), because, usage, completed: true }, ...sumOf(usage) };
   }
-  const outcome = failed(failure ?? explainUnread(received, server, request), server, request, now);
+  const outcome = recoverFromFailure(
+    failure ?? explainUnread(received, server, request),
+    server,
+    request,
+    now,
+  );
   // A model that had begun may be billed, whatever ended its answer. The counts of a broken answer
   // may be incomplete, so they can only raise the charge.
   const isOpen = hasBegun && (counted === null || outcome.sample.kind === "faltered");
@@ -149,11 +155,15 @@ function outcomeOf(
 }
 
 /** Why a successful response held no reply. Until one has, the request's form is suspected. */
-function explainUnread(received: Received, server: Server, { without }: Request__wire): Failure {
+function explainUnread(
+  received: Received,
+  server: ModelServer,
+  { without }: WireRequest,
+): ModelFailure {
   const { body, isStreamed, isDone } = received;
   const isMislabelled = typeof body === "string" && /^data: ?\{/m.test(body);
   if (!server.hasAnswered && !without.has("stream") && (isDone || isMislabelled)) {
-    leaveOut(server, "stream");
+    leaveFieldOut(server, "stream");
     const because = "its stream could not be read; later requests ask for plain answers";
     return callFailure(because, { billed: "unknown", retryAfterMs: 0 });
   }
@@ -177,11 +187,11 @@ const noReply = callFailure(
  * @param reasoningTokens as the server counted them; 0 where it did not.
  */
 function sampleOfReply(
-  reply: Reply,
-  { prompt, model, images, outputTokensMax: limit }: Request__wire,
+  reply: WireReply,
+  { prompt, model, images, outputTokensMax: limit }: WireRequest,
   usage: Usage,
   reasoningTokens: number,
-): Answered {
+): AnsweredSample {
   const { text, thought, ending, native } = reply;
   if (reply.refusal !== null) return { kind: "refused", text: reply.refusal, usage };
   // Many servers hide thinking. At a generous 2 characters a token, the answer is under half.
@@ -205,7 +215,7 @@ function sampleOfReply(
 // What a call needs before it is sent: a slot of its model's limit, then the day's budget.
 
 interface PendingCall {
-  readonly server: Server;
+  readonly server: ModelServer;
   readonly prompt: Prompt;
   readonly draw: Draw;
   readonly ended: AbortSignal | undefined;
@@ -219,7 +229,7 @@ interface DayBudget {
 const stoppedText = "Quorum was stopped before an answer came";
 
 /** Waits for a slot and holds it during `work`. Its tokens return unless `work` leaves it first. */
-export async function inSlot(
+export async function withSlot(
   { server, prompt, draw: { repository, slot }, ended }: PendingCall,
   work: (slot: Slot) => Promise<Sample>,
 ): Promise<Sample> {
@@ -241,13 +251,13 @@ export async function inSlot(
  * Makes the call and settles whatever happens. Only a call with a slot reserves, so that the
  * waiting calls of one repository cannot take the day's budget from the others.
  */
-export async function withinDay(
+export async function withinDayBudget(
   { server, prompt, ended }: PendingCall,
   slot: Slot,
   { ledger, headroom, clock }: DayBudget & { readonly clock: Clock },
-  call: () => Promise<Outcome>,
+  call: () => Promise<CallOutcome>,
 ): Promise<Sample> {
-  const need = () => plus(sumOf(usageMax(prompt, server)), server.thinking.estimate().headroom);
+  const need = () => addSums(sumOf(usageMax(prompt, server)), server.thinking.estimate().headroom);
   while (!headroom.allows(need(), leftOn(ledger))) {
     if (ended?.aborted) return sampleOf(callFailure(stoppedText));
     await headroom.released(ended);
@@ -261,7 +271,9 @@ export async function withinDay(
   }
   let taken = most;
   try {
-    const none = ended?.aborted ? sampleOf(callFailure(stoppedText)) : blockOf(server, clock.now());
+    const none = ended?.aborted
+      ? sampleOf(callFailure(stoppedText))
+      : blockedSampleOf(server, clock.now());
     if (none) taken = { microUsd: 0, tokens: 0 };
     if (none) return none;
     const { sample, microUsd, tokens } = await call();
@@ -275,7 +287,7 @@ export async function withinDay(
 }
 
 /** Nothing is left while the ledger cannot be read. */
-function leftOn(ledger: DayLedger | null): Sum {
+function leftOn(ledger: DayLedger | null): SpendSum {
   try {
     return ledger?.left() ?? { microUsd: Infinity, tokens: Infinity };
   } catch (error) {
@@ -284,7 +296,7 @@ function leftOn(ledger: DayLedger | null): Sum {
   }
 }
 
-async function reserveOn(ledger: DayLedger, most: Sum): Promise<Reservation | Retry> {
+async function reserveOn(ledger: DayLedger, most: SpendSum): Promise<Reservation | CallRetry> {
   try {
     const result = await ledger.reserve(most);
     if (result.kind === "reserved") return result;

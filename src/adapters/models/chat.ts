@@ -8,15 +8,15 @@ import {
   openingParts,
   readJson,
   replyText,
-  type Access,
-  type Counts,
-  type Part,
-  type Reply,
-  type Request__wire,
+  type MessagePart,
+  type ServerAccess,
+  type TokenCounts,
   type Wire,
+  type WireReply,
+  type WireRequest,
 } from "./wire.ts";
 
-export function chatWire(access: Access): Wire {
+export function chatWire(access: ServerAccess): Wire {
   const client = openClient(access);
   const host = URL.parse(access.baseUrl)?.hostname ?? "";
   return {
@@ -26,7 +26,7 @@ export function chatWire(access: Access): Wire {
     showsPromptRead: (event) => chunk.safeParse(event).success,
     read: readCompletion,
     count: countCompletion,
-    shutdownDate: (model, signal) => listedShutdownDate(client, model, signal),
+    shutdownDate: (model, signal) => fetchShutdownDate(client, model, signal),
   };
 }
 
@@ -34,7 +34,7 @@ export function chatWire(access: Access): Wire {
  * OpenAI's own server wants `max_completion_tokens`, most compatible ones know only `max_tokens`;
  * a server that refuses the one is sent the other.
  */
-function bodyOf(request: Request__wire, host: string): OpenAI.ChatCompletionCreateParams {
+function bodyOf(request: WireRequest, host: string): OpenAI.ChatCompletionCreateParams {
   const { model, prompt, draw, without, outputTokensMax: limit } = request;
   const usesNewName = (host === "api.openai.com") !== without.has("max_tokens");
   const body = {
@@ -61,7 +61,7 @@ function bodyOf(request: Request__wire, host: string): OpenAI.ChatCompletionCrea
  * One text wherever that is enough, since not every server takes parts. OpenRouter passes a cache
  * mark on to the providers that need one; other servers find a common prefix by themselves.
  */
-function openingOf(parts: readonly Part[], host: string) {
+function openingOf(parts: readonly MessagePart[], host: string) {
   const takesMarks = host === "openrouter.ai";
   const texts = parts.flatMap((part) =>
     part.kind === "text" && !(takesMarks && part.endsSharedPrefix) ? [part.text] : [],
@@ -174,7 +174,7 @@ const completion = z.object({
   ),
 });
 
-const endings: readonly (readonly [RegExp, Reply["ending"]])[] = [
+const endings: readonly (readonly [RegExp, WireReply["ending"]])[] = [
   [/^(stop(_sequence)?|end(_turn)?|eos(_token)?|completed?|tool_calls|function_call)$/i, "stop"],
   [/^(content_filter(ed)?|safety|recitation|prohibited_content|refusal)$/i, "filter"],
   [/^(length|max_tokens)$/i, "limit"],
@@ -186,7 +186,7 @@ const thoughts = /^\s*(?:<(think|thinking|thought|reasoning)>[^]*?(?:<\/\1>\s*|$
 const unopened = /^(?:(?!<think>|```|=====)[^])*?(?:^|\n)<\/think>\n\s*/;
 
 /** Null for what is no chat completion, such as an HTML page. No choice is an empty reply. */
-export function readCompletion(body: unknown): Reply | null {
+export function readCompletion(body: unknown): WireReply | null {
   const read = completion.safeParse(body);
   if (!read.success) return null;
   const [choice] = read.data.choices;
@@ -224,7 +224,7 @@ const counted = z.object({
  * `cache_read_input_tokens`, and those whose count of it is the larger one. Some servers count
  * thinking only in the total, and omit the completion when it was cut off before its first word.
  */
-export function countCompletion(body: unknown): Counts | null {
+export function countCompletion(body: unknown): TokenCounts | null {
   const usage = counted.safeParse(body).data?.usage;
   if (!usage) return null;
   const { prompt_tokens: prompt, completion_tokens: written, total_tokens: total } = usage;
@@ -247,7 +247,7 @@ export function countCompletion(body: unknown): Counts | null {
 
 // The client of the `openai` package, as chat completions and the Responses API both use it.
 
-export const openClient = (access: Access): OpenAI =>
+export const openClient = (access: ServerAccess): OpenAI =>
   new OpenAI({ ...clientOptions(access), organization: null, project: null });
 
 const date = z.string().nullish().catch(null);
@@ -257,7 +257,7 @@ const listed = z.object({
 });
 
 /** It reads the whole list, since many servers have no route for one model. */
-export async function listedShutdownDate(client: OpenAI, model: string, signal: AbortSignal) {
+export async function fetchShutdownDate(client: OpenAI, model: string, signal: AbortSignal) {
   const body = await readJson(await client.models.list({ signal }).asResponse());
   const entry = listed.safeParse(body).data?.data.find(({ id }) => id === model);
   return entry?.shutdown_date ?? entry?.expiration_date ?? null;

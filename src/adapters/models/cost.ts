@@ -4,7 +4,7 @@ import { imageTokensMax, inputTokensMax, messagesOf } from "../../engine/budget/
 import type { Clock, Thinking } from "../../engine/ports.ts";
 import type { Thought } from "../../engine/stores.ts";
 import type { ModelSetting } from "./settings.ts";
-import type { Counts } from "./wire.ts";
+import type { TokenCounts } from "./wire.ts";
 
 interface PricedModel {
   readonly setting: ModelSetting;
@@ -17,7 +17,7 @@ export const tokensGuess = (prompt: Prompt): number =>
   ((prompt.images?.length ?? 0) * imageTokensMax) / 4 +
   prompt.outputTokensMax;
 
-type Input = Pick<Counts, "input" | "cacheRead" | "cacheWrite">;
+type Input = Pick<TokenCounts, "input" | "cacheRead" | "cacheWrite">;
 
 function usageOf(counts: Input, outputTokens: number, { tiers }: ModelSetting): Usage {
   const { input: inputTokens, cacheRead, cacheWrite } = counts;
@@ -54,7 +54,7 @@ export function usageGuess(
 
 /** Prices what the server counted, and records its thinking. Null where it counted too little. */
 export function recordUsage(
-  counts: Counts | null,
+  counts: TokenCounts | null,
   prompt: Prompt,
   model: PricedModel,
 ): Usage | null {

@@ -11,7 +11,7 @@ interface Disguised {
   readonly restore: (answer: string) => string;
 }
 
-export function disguise(prompt: Prompt): Disguised {
+export function disguiseSecrets(prompt: Prompt): Disguised {
   const originals = new Map<string, string>();
   const hide = (text: string): string =>
     mapSecrets(text, (secret) => {

@@ -3,12 +3,12 @@
 import { APIConnectionError, APIError } from "openai";
 import { z } from "zod";
 import type { Instant } from "../../core/kernel.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { redact } from "../../engine/secrets.ts";
-import { AnswerTooLarge, type Field } from "./wire.ts";
+import { AnswerTooLarge, type RequestField } from "./wire.ts";
 
 /** A failed call that brought no usable answer, with whether and when to try again. */
-export interface Retry {
+export interface CallRetry {
   readonly kind: "faltered";
   readonly because: string;
   readonly retryAfterMs: number | null;
@@ -22,9 +22,13 @@ export interface Retry {
   readonly everybody: boolean;
 }
 
-export type Failure =
-  | Retry
-  | { readonly kind: "unsupported"; readonly fields: readonly Field[]; readonly because: string }
+export type ModelFailure =
+  | CallRetry
+  | {
+      readonly kind: "unsupported";
+      readonly fields: readonly RequestField[];
+      readonly because: string;
+    }
   /** The output limit is more than the model allows. */
   | { readonly kind: "limit refused"; readonly because: string }
   /** The request was refused for no reason that is known here, which may not recur. */
@@ -73,7 +77,7 @@ const ifRefused = (words: string): string => `^(?=.*(${refusalWords})).*\\b(${wo
 const effortWords =
   "reasoning.effort|\\beffort\\b|output_config|budget_tokens|\\badaptive\\b|" +
   ifRefused("thinking|reasoning|encrypted content");
-const fieldNames: readonly (readonly [Field, RegExp])[] = [
+const fieldNames: readonly (readonly [RequestField, RegExp])[] = [
   ["temperature", /\btemperature\b/i],
   ["seed", /(\b|_)seed\b/i],
   ["effort", new RegExp(effortWords, "i")],
@@ -84,7 +88,7 @@ const fieldNames: readonly (readonly [Field, RegExp])[] = [
 ];
 
 /** @param error what the client threw. @param now for Retry-After dates. */
-export function failureOf(error: unknown, now: Instant): Failure {
+export function failureOf(error: unknown, now: Instant): ModelFailure {
   for (let cause = error, depth = 0; cause instanceof Error && depth < 5; depth += 1) {
     if (cause instanceof AnswerTooLarge) return { kind: "too large" };
     cause = cause.cause;
@@ -128,7 +132,7 @@ const statusByWords: readonly (readonly [RegExp, number])[] = [
  * @returns the failure as with the status that it names or describes; null when there is none.
  * One inside a choice broke off an answer, which may have cost money.
  */
-export function failureIn(body: unknown, headers: Headers, now: Instant): Failure | null {
+export function failureIn(body: unknown, headers: Headers, now: Instant): ModelFailure | null {
   const midway = inChoice.safeParse(body).data?.choices[0].error;
   const error = midway ?? inBody.safeParse(body).data?.error;
   if (error === undefined) return null;
@@ -142,8 +146,8 @@ export function failureIn(body: unknown, headers: Headers, now: Instant): Failur
 
 export function callFailure(
   because: string,
-  more: Partial<Omit<Retry, "kind" | "because">> = {},
-): Retry {
+  more: Partial<Omit<CallRetry, "kind" | "because">> = {},
+): CallRetry {
   const standard = { retryAfterMs: null, lasting: false, billed: "no", everybody: false } as const;
   return { kind: "faltered", because, ...standard, ...more };
 }
@@ -164,36 +168,44 @@ function textsOf({ status, error, message }: APIError): { said: string; message:
     echoes.has(key) ? null : value,
   );
   return {
-    said: clipped(redact(`${status ?? "no status"}: ${own}${raw ? `: ${raw}` : ""}`), saidCharsMax),
+    said: clipText(
+      redact(`${status ?? "no status"}: ${own}${raw ? `: ${raw}` : ""}`),
+      saidCharsMax,
+    ),
     message: all.replaceAll("\\n", " "),
   };
 }
 
-function failureOfApiError(error: APIError, now: Instant): Failure {
+function failureOfApiError(error: APIError, now: Instant): ModelFailure {
   const status: number | undefined = error.status;
   const { said, message } = textsOf(error);
   const retryAfterMs = retryAfterMsOf(error.headers, message, now);
   if (garbledWords.test(message)) return { kind: "garbled" };
   // More tokens than a whole minute allows: waiting cannot help.
   if (/request too large/i.test(message)) return tooLongFailure(said);
-  const noQuota = lasting(`the model account's quota is used up (${said}); raise it or add credit`);
+  const noQuota = lastingFailure(
+    `the model account's quota is used up (${said}); raise it or add credit`,
+  );
   const busy = callFailure(`the model server answered ${said}`, { retryAfterMs, everybody: true });
   if (status === 429 || (status === 403 && perMinuteWords.test(message)))
     return isQuotaUsedUp(message, retryAfterMs) ? noQuota : busy;
   // OpenRouter caps the cost of the calls in flight, and says when to come back.
   if (status === 402 && (retryAfterMs !== null || /in.flight/i.test(message))) return busy;
-  if (status === 402) return lasting(`the model account has no credit (${said}); add credit`);
+  if (status === 402)
+    return lastingFailure(`the model account has no credit (${said}); add credit`);
   if (status === 413 || contextWords.test(message)) return tooLongFailure(said);
   const isRefused = status !== undefined && status >= 400 && status < 500;
   if (isRefused && spentWords.test(message)) return noQuota;
   if (isRefused && noResponsesWords.test(message) && fieldsIn(message).length === 0)
     return { kind: "unsupported", fields: ["responses"], because: said };
   if (status === 410 || (isRefused && goneWords.test(message)))
-    return lasting(`the server does not offer this model (${said}); name another in QUORUM_MODEL`);
+    return lastingFailure(
+      `the server does not offer this model (${said}); name another in QUORUM_MODEL`,
+    );
   const isFlagged = flaggedWords.test(message) || moderated.safeParse(error.error).success;
   if (status === 403 && isFlagged) return { kind: "filtered" };
   if (status === 401 || status === 403 || (status === 400 && badKeyWords.test(message)))
-    return lasting(`the model server refused the key (${said}); check OPENAI_API_KEY`);
+    return lastingFailure(`the model server refused the key (${said}); check OPENAI_API_KEY`);
   switch (status) {
     case 400:
     case 416:
@@ -205,7 +217,9 @@ function failureOfApiError(error: APIError, now: Instant): Failure {
     default:
   }
   if (status !== undefined && status >= 300 && status < 400) {
-    return lasting(`the model server redirects (${status}); set OPENAI_BASE_URL to where it is`);
+    return lastingFailure(
+      `the model server redirects (${status}); set OPENAI_BASE_URL to where it is`,
+    );
   }
   // Gateways pass a provider's refusal on as their own error.
   if (unsupportedWords.test(message) && fieldsIn(message).length > 0)
@@ -218,7 +232,7 @@ function failureOfApiError(error: APIError, now: Instant): Failure {
   return callFailure(`the model server answered ${said}`, { retryAfterMs, everybody });
 }
 
-export const lasting = (because: string): Retry =>
+export const lastingFailure = (because: string): CallRetry =>
   callFailure(because, { lasting: true, everybody: true });
 
 /** llama.cpp's context is an option of the server, which its parallel calls divide or share. */
@@ -230,7 +244,7 @@ const contextAdvice: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-function tooLongFailure(said: string): Retry {
+function tooLongFailure(said: string): CallRetry {
   const known = contextAdvice.find(([words]) => words.test(said));
   const advice = known?.[1] ?? "choose a model with a larger context";
   const because = `the prompt is too long for the model (${said}); ${advice}`;
@@ -238,7 +252,7 @@ function tooLongFailure(said: string): Retry {
 }
 
 /** Servers word a refusal in many ways, so it is enough that the error names the field. */
-function failureOfBadRequest(message: string, said: string): Failure {
+function failureOfBadRequest(message: string, said: string): ModelFailure {
   if (flaggedWords.test(message)) return { kind: "filtered" };
   if (/output limit was reached/i.test(message)) return { kind: "limit reached" };
   if (tooLongWords.test(message)) return tooLongFailure(said);
@@ -249,7 +263,7 @@ function failureOfBadRequest(message: string, said: string): Failure {
   return { kind: "unexplained", because: said };
 }
 
-const fieldsIn = (message: string): readonly Field[] =>
+const fieldsIn = (message: string): readonly RequestField[] =>
   fieldNames.filter(([, name]) => name.test(message)).map(([field]) => field);
 
 /** The innermost message: "fetch failed" alone helps nobody. */
@@ -323,7 +337,7 @@ const messageCharsMax = 300;
  * Makes a server's message fit to be recorded: short, one line, without keys.
  * @param key the one in use. Here even a short or partly masked key is removed.
  */
-export function redacted(message: string, key: string): string {
+export function redactServerMessage(message: string, key: string): string {
   const line = redact(message)
     .replace(/[\s\p{Cc}]+/gu, " ")
     .trim();

@@ -1,22 +1,22 @@
 // The Model port over a server's API: one call per sample, never retried here, never rejecting.
 import { assert } from "../../core/kernel.ts";
 import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
-import type { Answered } from "../../core/prompts/tools.ts";
+import type { AnsweredSample } from "../../core/prompts/tools.ts";
 import { Headroom } from "../../engine/budget/headroom.ts";
 import type { DayLedger } from "../../engine/budget/ledger.ts";
 import { localLimits } from "../../engine/limits/local.ts";
 import type { Clock, Model } from "../../engine/ports.ts";
 import { anthropicWire } from "./anthropic.ts";
-import { call, inSlot, withinDay } from "./call.ts";
+import { callModelServer, withinDayBudget, withSlot } from "./call.ts";
 import { chatWire } from "./chat.ts";
 import { usageMax } from "./cost.ts";
-import { disguise } from "./disguise.ts";
+import { disguiseSecrets } from "./disguise.ts";
 import { responsesWire } from "./responses.ts";
-import { apiOf, learned, serverOf, type Server } from "./server.ts";
+import { apiOf, exchangeLearned, serverOf, type ModelServer } from "./server.ts";
 import type { ModelSettings } from "./settings.ts";
-import type { Access, Api, Wire } from "./wire.ts";
+import type { Api, ServerAccess, Wire } from "./wire.ts";
 
-const wires: Readonly<Record<Api, (access: Access) => Wire>> = {
+const wires: Readonly<Record<Api, (access: ServerAccess) => Wire>> = {
   responses: responsesWire,
   anthropic: anthropicWire,
   chat: chatWire,
@@ -47,7 +47,7 @@ export function openModel(
 ): LimitedModel {
   const servers = settings.models.map((setting) => serverOf(setting, settings, clock, limits));
   const day = { ledger, headroom: new Headroom(), clock };
-  const serverFor = (draw: Pick<Draw, "model">): Server => {
+  const serverFor = (draw: Pick<Draw, "model">): ModelServer => {
     const server = servers[draw.model % servers.length];
     assert(server !== undefined, `no model ${draw.model}`);
     return server;
@@ -57,13 +57,15 @@ export function openModel(
       usageMax(withOutputCap(prompt, serverFor(draw)), serverFor(draw)).microUsd,
     thinking: (draw) => serverFor(draw).thinking.estimate(),
     windowTokens: (draw) => serverFor(draw).setting.windowTokens,
-    learned: (draw, other) => learned(serverFor(draw), other),
+    learned: (draw, other) => exchangeLearned(serverFor(draw), other),
     async sample(given, draw, ended) {
       const server = serverFor(draw);
-      const { prompt, restore } = disguise(withOutputCap(given, server));
+      const { prompt, restore } = disguiseSecrets(withOutputCap(given, server));
       const asked = { server, prompt, draw, ended };
-      const sample = await inSlot(asked, (slot) =>
-        withinDay(asked, slot, day, () => call(asked, wireOf(server), settings, clock)),
+      const sample = await withSlot(asked, (slot) =>
+        withinDayBudget(asked, slot, day, () =>
+          callModelServer(asked, wireOf(server), settings, clock),
+        ),
       );
       if (sample.kind !== "faltered") return withSecretsRestored(sample, restore);
       const because = sample.because.replace(
@@ -84,26 +86,29 @@ export function openModel(
       sample(prompt, draw, ended) {
         const server = serverFor(draw);
         const asked = { server, prompt: withOutputCap(prompt, server), draw, ended };
-        return inSlot(asked, ({ id }) => remote.sample(prompt, { ...draw, slot: id }, ended));
+        return withSlot(asked, ({ id }) => remote.sample(prompt, { ...draw, slot: id }, ended));
       },
     }),
   };
 }
 
-function wireOf(server: Server): Wire {
+function wireOf(server: ModelServer): Wire {
   const { access, unsupported } = server;
   const baseUrl = unsupported.has("root") ? `${access.baseUrl}/v1` : access.baseUrl;
   return wires[apiOf(server)]({ ...access, baseUrl });
 }
 
-function withSecretsRestored(sample: Answered, restore: (text: string) => string): Answered {
+function withSecretsRestored(
+  sample: AnsweredSample,
+  restore: (text: string) => string,
+): AnsweredSample {
   const text = restore(sample.text);
   if (sample.kind === "refused" || !sample.calls) return { ...sample, text };
   const calls = sample.calls.map((one) => ({ ...one, arguments: restore(one.arguments) }));
   return { ...sample, text, calls };
 }
 
-const withOutputCap = (prompt: Prompt, server: Server): Prompt => ({
+const withOutputCap = (prompt: Prompt, server: ModelServer): Prompt => ({
   ...prompt,
   outputTokensMax: Math.min(prompt.outputTokensMax, server.outputTokensMax),
 });

@@ -3,16 +3,28 @@ import { digest, type Instant } from "../../core/kernel.ts";
 import type { Sample } from "../../core/prompts/prompt.ts";
 import { messagesOf, sumOf } from "../../engine/budget/model-call.ts";
 import { tokensGuess, usageGuess, usageMax } from "./cost.ts";
-import { callFailure, lasting, redacted, type Failure, type Retry } from "./failure.ts";
 import {
-  leaveOut,
+  callFailure,
+  lastingFailure,
+  redactServerMessage,
+  type CallRetry,
+  type ModelFailure,
+} from "./failure.ts";
+import {
+  leaveFieldOut,
   rememberedMax,
+  restoreFields,
   sampleOf,
-  sendAgain,
-  type Outcome,
-  type Server,
+  type CallOutcome,
+  type ModelServer,
 } from "./server.ts";
-import { imagesField, isImagesField, type Api, type Field, type Request__wire } from "./wire.ts";
+import {
+  imagesField,
+  isImagesField,
+  type Api,
+  type RequestField,
+  type WireRequest,
+} from "./wire.ts";
 
 /** How long nobody asks a server again that refused our key or account. */
 const blockMs = 60_000;
@@ -23,18 +35,18 @@ const outputTokensMin = 1000;
 
 const noCost = { microUsd: 0, tokens: 0 } as const;
 
-type Refusal = Extract<Failure, { readonly because: string }>;
+type Refusal = Extract<ModelFailure, { readonly because: string }>;
 
-export function failed(
-  failure: Failure,
-  server: Server,
-  request: Request__wire,
+export function recoverFromFailure(
+  failure: ModelFailure,
+  server: ModelServer,
+  request: WireRequest,
   now: Instant,
-): Outcome {
+): CallOutcome {
   const { prompt } = request;
   if (!("because" in failure)) return emptyAnswer(failure, server, request);
   const next = adaptTo(failure, server, request);
-  const because = `${server.setting.name}: ${redacted(next.because, server.access.apiKey)}`;
+  const because = `${server.setting.name}: ${redactServerMessage(next.because, server.access.apiKey)}`;
   const retry = { ...next, because };
   if (retry.everybody && retry.lasting) server.blocked = { until: now + blockMs, retry };
   else if (retry.everybody) server.limit.pause(retry.retryAfterMs ?? pauseMs);
@@ -46,13 +58,13 @@ export function failed(
 
 /** Failures that the same request would meet again, and that concern only this one agent. */
 function emptyAnswer(
-  { kind }: Exclude<Failure, Refusal>,
-  server: Server,
-  { prompt }: Request__wire,
-): Outcome {
+  { kind }: Exclude<ModelFailure, Refusal>,
+  server: ModelServer,
+  { prompt }: WireRequest,
+): CallOutcome {
   const answer = (
     sample: Omit<Extract<Sample, { kind: "answered" }>, "kind" | "text">,
-  ): Outcome => ({
+  ): CallOutcome => ({
     sample: { kind: "answered", text: "", ...sample },
     ...sumOf(sample.usage),
   });
@@ -82,7 +94,7 @@ const toolWords = new RegExp(
 );
 
 /** Changes later requests where that can help. @returns whether and when to try again. */
-function adaptTo(failure: Refusal, server: Server, request: Request__wire): Retry {
+function adaptTo(failure: Refusal, server: ModelServer, request: WireRequest): CallRetry {
   const { because } = failure;
   const isBusy = failure.kind === "faltered" && failure.everybody;
   if (request.images.length > 0 && !isBusy && imageWords.test(because))
@@ -110,18 +122,20 @@ function adaptTo(failure: Refusal, server: Server, request: Request__wire): Retr
 }
 
 /** An address that has answered may be missing for a moment, as while a proxy is reconfigured. */
-function retryNotFound(said: string, server: Server, request: Request__wire): Retry {
+function retryNotFound(said: string, server: ModelServer, request: WireRequest): CallRetry {
   if (server.hasAnswered) {
     if (noteFirstRefusal(server, request)) return callFailure(`the model server answered ${said}`);
   } else if (server.access.mayLackVersion) {
     if (!request.without.has("root")) return retryWithout(["root"], said, server, request);
-    sendAgain(server, ["root"]);
+    restoreFields(server, ["root"]);
   }
-  return lasting(`no such model or address (${said}); check QUORUM_MODEL and OPENAI_BASE_URL`);
+  return lastingFailure(
+    `no such model or address (${said}); check QUORUM_MODEL and OPENAI_BASE_URL`,
+  );
 }
 
 /** Samples of one question can have the same prompt, so the seed tells them apart. */
-function noteFirstRefusal(server: Server, { prompt, draw }: Request__wire): boolean {
+function noteFirstRefusal(server: ModelServer, { prompt, draw }: WireRequest): boolean {
   const key = digest(JSON.stringify([draw.seed, messagesOf(prompt)]));
   if (server.refusedOnce.includes(key)) return false;
   server.refusedOnce = [...server.refusedOnce, key].slice(-rememberedMax);
@@ -130,11 +144,11 @@ function noteFirstRefusal(server: Server, { prompt, draw }: Request__wire): bool
 
 /** Leaves out the first of these fields that the request still had. */
 function retryWithout(
-  fields: readonly Field[],
+  fields: readonly RequestField[],
   said: string,
-  server: Server,
-  { without }: Request__wire,
-): Retry {
+  server: ModelServer,
+  { without }: WireRequest,
+): CallRetry {
   const field = fields.find((one) => !without.has(one));
   if (field === undefined) {
     const advice = "check QUORUM_MODEL and OPENAI_BASE_URL";
@@ -142,19 +156,19 @@ function retryWithout(
       lasting: true,
     });
   }
-  leaveOut(server, field);
+  leaveFieldOut(server, field);
   const because = `does not support ${nameOf(field)} (${said}); later requests are adjusted`;
   return callFailure(because, { retryAfterMs: 0 });
 }
 
-function nameOf(field: Field): string {
+function nameOf(field: RequestField): string {
   if (field === "root") return "an address without /v1";
   if (field === "responses") return "the Responses API";
   return isImagesField(field) ? "these images" : `"${field}"`;
 }
 
 /** What a server that has never answered may lack. Without Responses, it gets chat completions. */
-const extras: Readonly<Record<Api, readonly Field[]>> = {
+const extras: Readonly<Record<Api, readonly RequestField[]>> = {
   responses: ["responses", "effort", "stream"],
   anthropic: ["effort", "cache"],
   chat: ["effort", "stream"],
@@ -164,25 +178,25 @@ const extras: Readonly<Record<Api, readonly Field[]>> = {
  * A refusal without a reason is tried again as it was. If it recurs, what the request can do
  * without is left out one by one, and only then is a person asked. What did not help is put back.
  */
-function retryUnexplained(said: string, server: Server, request: Request__wire): Retry {
+function retryUnexplained(said: string, server: ModelServer, request: WireRequest): CallRetry {
   if (noteFirstRefusal(server, request))
     return callFailure(`the model server refused the request (${said})`, { retryAfterMs: 0 });
   const { images = [], tools = [] } = request.prompt;
-  const suspects: readonly Field[] = [
+  const suspects: readonly RequestField[] = [
     ...(images.length > 0 ? [imagesField(images)] : []),
     ...(server.hasAnswered ? [] : extras[server.access.api]),
     ...(tools.length > 0 && !server.hasAnswered ? (["tools"] as const) : []),
   ];
   const mentionedFirst = [...suspects.filter((one) => said.includes(one)), ...suspects];
   const retry = retryWithout(mentionedFirst, said, server, request);
-  if (retry.lasting) sendAgain(server, suspects);
+  if (retry.lasting) restoreFields(server, suspects);
   return retry;
 }
 
 /** The output limit to try next; null if the failure is not about the limit. */
 function lowerLimit(
   failure: Refusal,
-  { prompt, outputTokensMax: limit }: Request__wire,
+  { prompt, outputTokensMax: limit }: WireRequest,
 ): number | null {
   const half = Math.floor(limit / 2);
   if (failure.kind === "limit refused") {

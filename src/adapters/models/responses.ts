@@ -3,23 +3,23 @@ import type OpenAI from "openai";
 import { z } from "zod";
 import { digest } from "../../core/kernel.ts";
 import type { Turn } from "../../core/prompts/prompt.ts";
-import { listedShutdownDate, openClient } from "./chat.ts";
+import { fetchShutdownDate, openClient } from "./chat.ts";
 import {
   dataUrl,
   nativeReply,
   openingParts,
   replyText,
-  type Access,
-  type Counts,
-  type Part,
-  type Reply,
-  type Request__wire,
+  type MessagePart,
+  type ServerAccess,
+  type TokenCounts,
   type Wire,
+  type WireReply,
+  type WireRequest,
 } from "./wire.ts";
 
 type Item = OpenAI.Responses.ResponseInputItem;
 
-export function responsesWire(access: Access): Wire {
+export function responsesWire(access: ServerAccess): Wire {
   const client = openClient(access);
   return {
     send: (request, signal) => client.responses.create(bodyOf(request), { signal }).asResponse(),
@@ -27,12 +27,12 @@ export function responsesWire(access: Access): Wire {
     showsPromptRead: (event) => typeOf(event) === "response.output_item.added",
     read: readResponse,
     count: countResponse,
-    shutdownDate: (model, signal) => listedShutdownDate(client, model, signal),
+    shutdownDate: (model, signal) => fetchShutdownDate(client, model, signal),
   };
 }
 
 /** Models that reason refuse a temperature, so it is sent only without an effort. */
-function bodyOf(request: Request__wire): OpenAI.Responses.ResponseCreateParams {
+function bodyOf(request: WireRequest): OpenAI.Responses.ResponseCreateParams {
   const { model, prompt, draw, without } = request;
   const effort = without.has("effort") ? undefined : draw.effort;
   const tools = (prompt.tools ?? []).map((tool): OpenAI.Responses.FunctionTool => ({
@@ -61,7 +61,7 @@ function bodyOf(request: Request__wire): OpenAI.Responses.ResponseCreateParams {
 }
 
 /** The server sets a second breakpoint at the end, which serves the conversation's next call. */
-function contentOf(part: Part): OpenAI.Responses.ResponseInputContent {
+function contentOf(part: MessagePart): OpenAI.Responses.ResponseInputContent {
   if (part.kind === "image")
     return { type: "input_image", image_url: dataUrl(part.image), detail: "high" };
   const mark = part.endsSharedPrefix && { prompt_cache_breakpoint: { mode: "explicit" as const } };
@@ -125,13 +125,13 @@ const functionCall = z.object({
   arguments: z.string(),
 });
 
-const endings: Readonly<Record<string, Reply["ending"]>> = {
+const endings: Readonly<Record<string, WireReply["ending"]>> = {
   completed: "stop",
   max_output_tokens: "limit",
   content_filter: "filter",
 };
 
-function readResponse(body: unknown): Reply | null {
+function readResponse(body: unknown): WireReply | null {
   const read = response.safeParse(body).data;
   if (!read) return null;
   const { status, incomplete_details: incomplete, output } = read;
@@ -162,7 +162,7 @@ const counted = z.object({
   }),
 });
 
-function countResponse(body: unknown): Counts | null {
+function countResponse(body: unknown): TokenCounts | null {
   const usage = counted.safeParse(body).data?.usage;
   if (!usage) return null;
   const { cached_tokens: cacheRead, cache_write_tokens: cacheWrite } = usage.input_tokens_details;

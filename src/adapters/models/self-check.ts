@@ -2,13 +2,13 @@
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { editForm, readEdits } from "../../core/patch/format.ts";
 import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
-import { opening } from "../../core/prompts/question.ts";
-import { readReply, thinkingUsedUp, type Answered } from "../../core/prompts/tools.ts";
+import { openingMessages } from "../../core/prompts/question.ts";
+import { readReply, thinkingUsedUpText, type AnsweredSample } from "../../core/prompts/tools.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { needsRaisedLimit, withRaisedLimit } from "../../engine/agents/draws.ts";
 import type { Model } from "../../engine/ports.ts";
 import { shortOpening } from "../../features/short-prompts/prompts.ts";
-import { redacted } from "./failure.ts";
+import { redactServerMessage } from "./failure.ts";
 
 const prompts = openPrompts("src/adapters/models/self-check.yaml");
 
@@ -82,20 +82,20 @@ async function checkModel(
   }
 }
 
-function verdictOn(sample: Answered, prompt: Prompt): Result<null, string> {
+function verdictOn(sample: AnsweredSample, prompt: Prompt): Result<null, string> {
   if (sample.kind === "answered" && sample.thinkingCutAt !== undefined) {
-    return no(`${thinkingUsedUp(sample.thinkingCutAt)} on a small task. ${advice}`);
+    return no(`${thinkingUsedUpText(sample.thinkingCutAt)} on a small task. ${advice}`);
   }
-  const shown = `it answered ${JSON.stringify(redacted(sample.text, "").slice(0, 160))}`;
+  const shown = `it answered ${JSON.stringify(redactServerMessage(sample.text, "").slice(0, 160))}`;
   const reply = readReply(sample, prompt.outputTokensMax);
   if (reply.kind === "spoiled") {
     return no(
-      `its answer to a small task is unusable (${redacted(reply.cause, "")}, ${shown}). ${advice}`,
+      `its answer to a small task is unusable (${redactServerMessage(reply.cause, "")}, ${shown}). ${advice}`,
     );
   }
   const edits = reply.kind === "answer" ? readEdits(reply.body) : no("it gave no answer");
   if (!edits.ok || edits.value.length === 0) {
-    const because = edits.ok ? "it wrote no edit" : redacted(edits.error, "");
+    const because = edits.ok ? "it wrote no edit" : redactServerMessage(edits.error, "");
     return no(`it does not follow the answer format (${because}; ${shown}). ${advice}`);
   }
   if (!edits.value.some((edit) => "text" in edit && /\badd\b/u.test(edit.text))) {
@@ -111,7 +111,7 @@ function trivialPrompt(): Prompt {
   const task = { role: "code", round: 0, n: 0, refused: [], scripts: [] } as const;
   return {
     about: { task, unit: null, part: null, tree: new Map() },
-    ...opening(
+    ...openingMessages(
       { ...asked, sections: [["issue", prompts("issue")]] },
       { nonce, variant: 0, replies: 1, tools: [] },
     ),

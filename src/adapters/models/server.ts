@@ -6,18 +6,18 @@ import { turnAsText } from "../../core/prompts/question.ts";
 import { messagesOf } from "../../engine/budget/model-call.ts";
 import type { Limit, Limits } from "../../engine/limits/limits.ts";
 import type { Clock } from "../../engine/ports.ts";
-import type { Learned } from "../../engine/stores.ts";
+import type { ServerKnowledge } from "../../engine/stores.ts";
 import { thinkingLog, type ThinkingLog } from "./cost.ts";
-import { callFailure, type Retry } from "./failure.ts";
+import { callFailure, type CallRetry } from "./failure.ts";
 import type { ModelSetting } from "./settings.ts";
 import {
   imagesField,
   isField,
   isImagesField,
-  type Access,
   type Api,
-  type Field,
-  type Request__wire,
+  type RequestField,
+  type ServerAccess,
+  type WireRequest,
 } from "./wire.ts";
 
 /** Added to the output limit where reasoning counts toward it, so that the answer keeps its own. */
@@ -25,9 +25,9 @@ const reasoningTokens = 16_000;
 /** So many refused prompts and sets of images are remembered. */
 export const rememberedMax = 100;
 
-export interface Server {
+export interface ModelServer {
   readonly setting: ModelSetting;
-  readonly access: Access;
+  readonly access: ServerAccess;
   readonly limit: Limit;
   readonly thinking: ThinkingLog;
   readonly truncation: TruncationLog;
@@ -38,18 +38,18 @@ export interface Server {
   hasAnswered: boolean;
   /** Lowered when the server refuses an output limit. */
   outputTokensMax: number;
-  unsupported: ReadonlySet<Field>;
-  blocked: { readonly until: Instant; readonly retry: Retry } | null;
+  unsupported: ReadonlySet<RequestField>;
+  blocked: { readonly until: Instant; readonly retry: CallRetry } | null;
 }
 
 export function serverOf(
   setting: ModelSetting,
-  access: Access,
+  access: ServerAccess,
   clock: Clock,
   limits: Limits,
-): Server {
+): ModelServer {
   const log = thinkingLog(setting.tiers[0].output, clock);
-  const server: Server = {
+  const server: ModelServer = {
     setting,
     access,
     limit: limits.open(`model ${setting.name}`, {
@@ -76,32 +76,32 @@ export function serverOf(
   return server;
 }
 
-export const apiOf = ({ access, unsupported }: Server): Api =>
+export const apiOf = ({ access, unsupported }: ModelServer): Api =>
   access.api === "responses" && unsupported.has("responses") ? "chat" : access.api;
 
-const reasoningRoomOf = (server: Server): number =>
+const reasoningRoomOf = (server: ModelServer): number =>
   apiOf(server) === "chat" || server.unsupported.has("effort") ? 0 : reasoningTokens;
 
 /** Later requests go without this field. */
-export function leaveOut(server: Server, field: Field): void {
+export function leaveFieldOut(server: ModelServer, field: RequestField): void {
   const all = [...new Set([...server.unsupported, field])];
   const forgotten = all.filter(isImagesField).slice(0, -rememberedMax);
   server.unsupported = new Set(all.filter((one) => !forgotten.includes(one)));
 }
 
-export function sendAgain(server: Server, fields: readonly Field[]): void {
+export function restoreFields(server: ModelServer, fields: readonly RequestField[]): void {
   server.unsupported = new Set([...server.unsupported].filter((one) => !fields.includes(one)));
 }
 
 /** What a call came to and what it may have taken: millionths of a dollar, and tokens. */
-export interface Outcome {
+export interface CallOutcome {
   readonly sample: Sample;
   readonly microUsd: number;
   readonly tokens: number;
 }
 
 /** The request for one sample, without what the server has refused so far. */
-export function requestOf(server: Server, prompt: Prompt, draw: Draw): Request__wire {
+export function requestOf(server: ModelServer, prompt: Prompt, draw: Draw): WireRequest {
   const { setting, access, unsupported: without } = server;
   const { images = [] } = prompt;
   const wanted = prompt.outputTokensMax + reasoningRoomOf(server);
@@ -123,14 +123,14 @@ const withoutTools = ({ turns = [], ...prompt }: Prompt): Prompt => ({
 });
 
 /** The failed sample for a server that is blocked for now; null when it may be asked. */
-export function blockOf({ blocked }: Server, now: Instant): Sample | null {
+export function blockedSampleOf({ blocked }: ModelServer, now: Instant): Sample | null {
   if (blocked === null || blocked.until <= now) return null;
   return sampleOf({ ...blocked.retry, retryAfterMs: blocked.until - now });
 }
 
 type FalteredSample = Extract<Sample, { readonly kind: "faltered" }>;
 
-export function sampleOf({ because, retryAfterMs, lasting, tooLong }: Retry): FalteredSample {
+export function sampleOf({ because, retryAfterMs, lasting, tooLong }: CallRetry): FalteredSample {
   const marks = { ...(lasting ? { lasting } : {}), ...(tooLong ? { tooLong } : {}) };
   return { kind: "faltered", because, retryAfterMs, ...marks };
 }
@@ -139,9 +139,9 @@ export function sampleOf({ because, retryAfterMs, lasting, tooLong }: Retry): Fa
  * Adds what another worker has learned about the server, and returns all that is known, so that a
  * refusal costs one retry in all. Adding the same again changes nothing.
  */
-export function learned(server: Server, other?: Learned): Learned {
+export function exchangeLearned(server: ModelServer, other?: ServerKnowledge): ServerKnowledge {
   if (other) {
-    for (const field of other.unsupported.filter(isField)) leaveOut(server, field);
+    for (const field of other.unsupported.filter(isField)) leaveFieldOut(server, field);
     server.outputTokensMax = Math.min(server.outputTokensMax, other.outputTokensMax);
     server.hasAnswered ||= other.hasAnswered === true;
   }
@@ -176,9 +176,9 @@ function tokensMin(prompt: Prompt): number {
 
 interface TruncationLog {
   /** The failure, if the server's count of input tokens shows a truncation; 0 is no count. */
-  check(prompt: Prompt, read: number): Retry | null;
+  check(prompt: Prompt, read: number): CallRetry | null;
   /** The failure, if a prompt of at most this length was truncated recently. */
-  predict(prompt: Prompt): Retry | null;
+  predict(prompt: Prompt): CallRetry | null;
 }
 
 function truncationLog(clock: Clock): TruncationLog {
@@ -186,7 +186,8 @@ function truncationLog(clock: Clock): TruncationLog {
   /** The server's counts for the first prompts of recent conversations. */
   const openings = new Map<string, number>();
   let countsVary = false;
-  let last: { readonly sent: number; readonly until: number; readonly retry: Retry } | undefined;
+  let last:
+    { readonly sent: number; readonly until: number; readonly retry: CallRetry } | undefined;
   return {
     check(prompt, read) {
       if (read === 0) return null;
@@ -239,7 +240,7 @@ class CacheWarming {
    * @returns what to call when the server has read the prompt, and when the call ends.
    */
   async enter(
-    { prompt, without }: Request__wire,
+    { prompt, without }: WireRequest,
     ended: AbortSignal | undefined,
   ): Promise<() => void> {
     const { system, user, sharedChars = 0, turns = [] } = prompt;

@@ -13,8 +13,8 @@ import {
   apis,
   defaultModels,
   readEndpoint,
-  type Access,
   type Endpoint,
+  type ServerAccess,
 } from "./wire.ts";
 
 export interface ModelSetting extends Listing {
@@ -25,7 +25,7 @@ export interface ModelSetting extends Listing {
   readonly tokensPerMinute: number;
 }
 
-export interface ModelSettings extends Access {
+export interface ModelSettings extends ServerAccess {
   /** From sending a request to having its whole answer. */
   readonly deadlineMs: number;
   /** The longest wait for a plain answer, or for the next event of a stream. */
@@ -82,7 +82,7 @@ type Variable = keyof typeof variables;
 type ComplainOfSetting = Complain<typeof variables>;
 
 /** @returns the settings, or one sentence for each mistake, each naming its variable. */
-export function parseSettings(env: Env): Result<ModelSettings, readonly string[]> {
+export function parseModelSettings(env: Env): Result<ModelSettings, readonly string[]> {
   const { mistakes, complain } = complaintsOn(variables);
   const one = (name: Variable, min: number, max: number, standard: number): number =>
     readNumbers(env, name, min, max, 1, standard, complain)[0] ?? standard;

@@ -25,29 +25,29 @@ const requestFields = [
 ] as const;
 
 /** Images are refused by the set, so that one broken file does not hide those of other issues. */
-export type Field = (typeof requestFields)[number] | `images ${string}`;
+export type RequestField = (typeof requestFields)[number] | `images ${string}`;
 
 export const isImagesField = (text: string): boolean => text.startsWith("images ");
 
-export const isField = (text: string): text is Field =>
+export const isField = (text: string): text is RequestField =>
   isImagesField(text) || requestFields.some((field) => field === text);
 
-export const imagesField = (images: readonly Image[]): Field =>
+export const imagesField = (images: readonly Image[]): RequestField =>
   `images ${hash("sha256", images.map(({ base64 }) => base64).join())}`;
 
-export interface Request__wire {
+export interface WireRequest {
   /** As the server calls it. */
   readonly model: string;
   readonly prompt: Prompt;
   readonly draw: Draw;
   /** The limit that is sent: the prompt's, and room for reasoning where that counts toward it. */
   readonly outputTokensMax: number;
-  readonly without: ReadonlySet<Field>;
+  readonly without: ReadonlySet<RequestField>;
   /** The prompt's images, or none if they were refused. */
   readonly images: readonly Image[];
 }
 
-export interface Counts {
+export interface TokenCounts {
   /** All input, also what was read from the cache or written to it. */
   readonly input: number;
   readonly cacheRead: number;
@@ -59,7 +59,7 @@ export interface Counts {
   readonly reasoning: number;
 }
 
-export interface Reply {
+export interface WireReply {
   readonly text: string;
   /** Reasoning that the server showed. */
   readonly thought: string;
@@ -73,30 +73,30 @@ export interface Reply {
 
 export interface Wire {
   /** Resolves with the headers of a successful response. Throws the `openai` package's errors. */
-  send(request: Request__wire, signal: AbortSignal): Promise<Response>;
+  send(request: WireRequest, signal: AbortSignal): Promise<Response>;
   /** The body that the events of a stream add up to; null for a stream that broke off. */
   assemble(events: readonly unknown[]): unknown;
   /** Whether this event shows that the prompt was read, and so is in the cache. */
   showsPromptRead(event: unknown): boolean;
   /** Null where the body is no reply of this API. */
-  read(body: unknown): Reply | null;
-  count(body: unknown): Counts | null;
+  read(body: unknown): WireReply | null;
+  count(body: unknown): TokenCounts | null;
   /** The day on which the server says that the model ends, if it does. Throws like `send`. */
   shutdownDate(model: string, signal: AbortSignal): Promise<string | null>;
 }
 
-export interface Access extends Endpoint {
+export interface ServerAccess extends Endpoint {
   readonly apiKey: string;
 }
 
-export type Part =
+export type MessagePart =
   | { readonly kind: "text"; readonly text: string; readonly endsSharedPrefix?: true }
   | { readonly kind: "image"; readonly image: Image };
 
 /** The user's first message: each image after its name, then the text, cut at its cache mark. */
-export function openingParts({ prompt, images, without }: Request__wire): readonly Part[] {
+export function openingParts({ prompt, images, without }: WireRequest): readonly MessagePart[] {
   const { user, sharedChars = 0 } = prompt;
-  const pictures = (prompt.images ?? []).flatMap((image): Part[] =>
+  const pictures = (prompt.images ?? []).flatMap((image): MessagePart[] =>
     images.length > 0
       ? [
           { kind: "text", text: `Image ${image.name}:\n` },
@@ -137,7 +137,7 @@ const answerBytesMax = 1_048_576;
 const streamBytesMax = 32 * answerBytesMax;
 
 /** Quorum does the waiting and the retrying, so the clients' own limit is only a fallback. */
-export const clientOptions = ({ apiKey, baseUrl, query }: Access) =>
+export const clientOptions = ({ apiKey, baseUrl, query }: ServerAccess) =>
   ({
     apiKey,
     baseURL: baseUrl,

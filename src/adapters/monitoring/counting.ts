@@ -1,17 +1,17 @@
 // Counts the metrics of events, of the traffic with GitHub, and of the engine's ports.
-import type { Sampled } from "../../core/election/election.ts";
+import type { DrawnSample } from "../../core/election/election.ts";
 import type { Usage } from "../../core/prompts/prompt.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import type { Inbox } from "../../engine/inbox.ts";
 import type { Around, Watcher } from "../../engine/log.ts";
 import type { Journal, Model, Ports } from "../../engine/ports.ts";
-import { movedUnits, observedSandbox, ofActionError, ofSample } from "./observer.ts";
-import { table, type Meter } from "./table.ts";
+import { movedUnits, observedSandbox, outcomeOfActionError, outcomeOfSample } from "./observer.ts";
+import { metricDefinitions, type Meter } from "./table.ts";
 
 /** Each event is counted by the process that appends it. */
 export function countEvents({ add }: Meter): Watcher {
-  function countSample({ role, answer }: Sampled): void {
+  function countSample({ role, answer }: DrawnSample): void {
     add("quorum_samples_total", { role, outcome: answer.kind === "spoiled" ? "spoiled" : "valid" });
     if (answer.kind === "spoiled") {
       add("quorum_red_flags_total", { flag: answer.flag, effect: "spoil" });
@@ -152,7 +152,7 @@ const countActions =
     try {
       return await (inner ? inner(run, action, work) : work());
     } catch (error) {
-      outcome = ofActionError(error);
+      outcome = outcomeOfActionError(error);
       throw error;
     } finally {
       add("quorum_actions_total", { action: action.kind, outcome });
@@ -169,7 +169,7 @@ function countModel({ add }: Meter, given: Model, names: readonly string[]): Mod
   }
   for (const model of names) {
     countUsage(model);
-    for (const outcome of table.quorum_model_calls_total.labels.outcome) {
+    for (const outcome of metricDefinitions.quorum_model_calls_total.labels.outcome) {
       add("quorum_model_calls_total", { model, outcome }, 0);
     }
   }
@@ -179,7 +179,7 @@ function countModel({ add }: Meter, given: Model, names: readonly string[]): Mod
       const seconds = stopwatch();
       const sample = await given.sample(prompt, draw, ...rest);
       const model = names[draw.model] ?? "other";
-      add("quorum_model_calls_total", { model, outcome: ofSample(sample) });
+      add("quorum_model_calls_total", { model, outcome: outcomeOfSample(sample) });
       add("quorum_model_call_seconds", { model }, seconds());
       countUsage(model, sample.usage);
       return sample;

@@ -12,7 +12,7 @@ import {
   countRequests,
 } from "./counting.ts";
 import { version, type Observer } from "./observer.ts";
-import { openMeter, table, type Meter } from "./table.ts";
+import { metricDefinitions, openMeter, type Meter } from "./table.ts";
 
 /** What the gauges are read from, at each scrape. */
 interface Sources {
@@ -128,7 +128,7 @@ function fillCensus({ add }: Meter, census: Census | null): void {
   if (census === null) return;
   add("quorum_workers", {}, census.workers);
   add("quorum_shards_unowned", {}, census.shardsUnowned);
-  for (const queue of table.quorum_jobs.labels.queue) {
+  for (const queue of metricDefinitions.quorum_jobs.labels.queue) {
     const jobs = census.jobs.find((one) => one.queue === queue);
     add("quorum_jobs", { queue, state: "waiting" }, jobs?.waiting ?? 0);
     add("quorum_jobs", { queue, state: "running" }, jobs?.running ?? 0);
@@ -137,7 +137,7 @@ function fillCensus({ add }: Meter, census: Census | null): void {
 
 function fillRuns({ add }: Meter, runs: readonly RunSnapshot[]): void {
   for (const name of ["quorum_runs", "quorum_units"] as const) {
-    for (const phase of table[name].labels.phase) add(name, { phase }, 0);
+    for (const phase of metricDefinitions[name].labels.phase) add(name, { phase }, 0);
   }
   for (const [phase, all] of Map.groupBy(runs, (run) => run.phase)) {
     add("quorum_runs", { phase }, all.length);

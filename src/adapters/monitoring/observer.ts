@@ -18,7 +18,7 @@ export interface Observer {
   readonly fetch: (send: typeof fetch) => typeof fetch;
 }
 
-export function both(outer: Observer, inner: Observer | null): Observer {
+export function combineObservers(outer: Observer, inner: Observer | null): Observer {
   if (inner === null) return outer;
   return {
     watch(...all) {
@@ -37,9 +37,10 @@ export const version: string = JSON.parse(
 /** 32 hex digits. Derived from the run, so that every process arrives at the same. */
 export const traceIdOf = (run: string): string => hash("sha256", `trace ${run}`).slice(0, 32);
 
-export const ofSample = ({ kind }: Sample): string => (kind === "faltered" ? "failed" : kind);
+export const outcomeOfSample = ({ kind }: Sample): string =>
+  kind === "faltered" ? "failed" : kind;
 
-export function ofActionError(error: unknown): string {
+export function outcomeOfActionError(error: unknown): string {
   if (error instanceof Aborted) return "aborted";
   if (!(error instanceof OutsideError)) return "bug";
   return error.lasting || error.budget ? "blocked" : "retried";

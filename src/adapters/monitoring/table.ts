@@ -4,7 +4,7 @@ import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "prom
 import { redFlags } from "../../core/red-flags/table.ts";
 import { actions } from "../../core/run/action.ts";
 
-export interface Row {
+export interface MetricRow {
   /** A `shared` gauge describes the database, so that every process reports the same value. */
   readonly type: "counter" | "gauge" | "shared" | "histogram";
   readonly help: string;
@@ -15,8 +15,13 @@ export interface Row {
 }
 
 const row =
-  <T extends Row["type"]>(type: T, buckets: readonly number[] = []) =>
-  <const L extends Row["labels"]>(help: string, labels: L) => ({ type, help, labels, buckets });
+  <T extends MetricRow["type"]>(type: T, buckets: readonly number[] = []) =>
+  <const L extends MetricRow["labels"]>(help: string, labels: L) => ({
+    type,
+    help,
+    labels,
+    buckets,
+  });
 
 const [counter, gauge, shared] = [row("counter"), row("gauge"), row("shared")];
 const short = row("histogram", [0.005, 0.025, 0.1, 0.25, 0.5, 1, 2.5, 10, 30]);
@@ -30,7 +35,7 @@ const flag = [...redFlags.map(({ id }) => id), "check", "lint"];
 /** Prometheus keeps the label `job` for itself. */
 const kind = ["run", "prepare"];
 
-export const table = {
+export const metricDefinitions = {
   quorum_build_info: gauge("Always 1", { version: null, role: null }),
 
   quorum_webhooks_total: counter("Stored webhooks", { event: null, outcome: ["new", "duplicate"] }),
@@ -114,23 +119,25 @@ export const table = {
     queue: ["model", "sandbox"],
     state: ["waiting", "running"],
   }),
-} satisfies Record<string, Row>;
+} satisfies Record<string, MetricRow>;
 
 /** The table as the manual shows it. Long lists of values are left out. */
 export function metricTable(): string {
-  const rows = Object.entries<Row>(table).map(([name, { type, labels, help }]) => {
-    const shown = Object.entries(labels).map(([label, values]) =>
-      values && values.length <= 10 ? `\`${label}\`: ${values.join(", ")}` : `\`${label}\``,
-    );
-    const word = type === "shared" ? "shared gauge" : type;
-    return `| \`${name}\` | ${word} | ${shown.join("<br>")} | ${help} |`;
-  });
+  const rows = Object.entries<MetricRow>(metricDefinitions).map(
+    ([name, { type, labels, help }]) => {
+      const shown = Object.entries(labels).map(([label, values]) =>
+        values && values.length <= 10 ? `\`${label}\`: ${values.join(", ")}` : `\`${label}\``,
+      );
+      const word = type === "shared" ? "shared gauge" : type;
+      return `| \`${name}\` | ${word} | ${shown.join("<br>")} | ${help} |`;
+    },
+  );
   return ["| metric | type | labels | meaning |", "|---|---|---|---|", ...rows].join("\n");
 }
 
 // Makes the metrics from their table, and records values only under the labels that it allows.
 
-type Table = typeof table;
+type Table = typeof metricDefinitions;
 type Labels = Readonly<Record<string, string>>;
 type LabelsOf<N extends keyof Table> = Readonly<Record<keyof Table[N]["labels"], string>>;
 
@@ -146,7 +153,7 @@ export interface Meter {
 
 export function openMeter(): Meter {
   const registry = new Registry();
-  const rows = Object.entries<Row>(table);
+  const rows = Object.entries<MetricRow>(metricDefinitions);
   const metrics = new Map(rows.map(([name, row]) => [name, createMetric(name, row, registry)]));
   return {
     add: (name, labels, value = 1) => metrics.get(name)?.add(labels, value),
@@ -171,7 +178,7 @@ interface Metric {
   clear?(): void;
 }
 
-function createMetric(name: string, row: Row, registry: Registry): Metric {
+function createMetric(name: string, row: MetricRow, registry: Registry): Metric {
   const about = {
     name,
     help: row.help,
@@ -210,7 +217,7 @@ function createMetric(name: string, row: Row, registry: Registry): Metric {
 }
 
 /** Empty where the values of a label are not listed. */
-const combinations = ({ labels }: Row): readonly Labels[] =>
+const combinations = ({ labels }: MetricRow): readonly Labels[] =>
   Object.entries(labels).reduce<readonly Labels[]>(
     (all, [label, values]) =>
       all.flatMap((one) => (values ?? []).map((value) => ({ ...one, [label]: value }))),

@@ -11,8 +11,8 @@ import type { Model } from "../../engine/ports.ts";
 import {
   movedUnits,
   observedSandbox,
-  ofActionError,
-  ofSample,
+  outcomeOfActionError,
+  outcomeOfSample,
   traceIdOf,
   version,
   type Observer,
@@ -50,7 +50,7 @@ export function openTraces(settings: TraceSettings, log: Log, role = "all"): Tra
     try {
       return await current.run({ traceId, parentSpanId: spanId }, work);
     } catch (error) {
-      outcome = ofActionError(error);
+      outcome = outcomeOfActionError(error);
       throw error;
     } finally {
       const attributes = {
@@ -107,7 +107,7 @@ const tracedModel = (within: Within, given: Model, names: readonly string[]): Mo
     const model = names[draw.model] ?? "other";
     const of = (sample: Sample): Attributes => ({
       ...callAttributes(model, prompt, draw, sample),
-      ...outcomeOf(ofSample(sample), ["failed"]),
+      ...outcomeOf(outcomeOfSample(sample), ["failed"]),
       "quorum.cost_micro_usd": sample.usage?.microUsd,
     });
     return within(spanName(model), () => given.sample(prompt, draw, ...rest), of);

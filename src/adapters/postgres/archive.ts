@@ -1,11 +1,11 @@
 // Reads runs from PostgreSQL, for the Archive or whole with their hashes, and copies runs into it.
-import { parseRecord, type Archive, type Head } from "../../engine/journal/archive.ts";
+import { parseRecord, type Archive, type JournalHead } from "../../engine/journal/archive.ts";
 import type { StoredRecord, StoredRun, StoredRuns } from "../../engine/journal/chain.ts";
 import type { Database, Query } from "./database.ts";
 
 export const openArchive = (db: Database): Archive => ({
   heads: () =>
-    db.query<Head>(
+    db.query<JournalHead>(
       "select id as run, version, ended from quorum.run " +
         "where forgotten_at is null order by number desc",
     ),

@@ -1,6 +1,6 @@
 // Deletes runs, webhooks and texts from PostgreSQL, also while workers are running.
 import type { RunId } from "../../core/run/names.ts";
-import type { Eraser, Forgotten, Scope } from "../../engine/journal/archive.ts";
+import type { Eraser, EraseScope, ForgottenRun } from "../../engine/journal/archive.ts";
 import type { Database } from "./database.ts";
 
 /** Names a repository of which its worker has deleted data in memory. */
@@ -29,10 +29,10 @@ export const eraserOf = (db: Database): Eraser => ({
   },
   erase: (runs, at) =>
     db.transaction(async (query) => {
-      const rows = await query<Forgotten & { repository: number; ended: boolean }>(markForgotten, [
-        runs,
-        at,
-      ]);
+      const rows = await query<ForgottenRun & { repository: number; ended: boolean }>(
+        markForgotten,
+        [runs, at],
+      );
       for (const run of runs) await query("delete from quorum.event where run = $1", [run]);
       const open = rows.flatMap(({ repository, ended }) => (ended ? [] : repository));
       await query(notify, [forgottenChannel, open]);
@@ -69,7 +69,7 @@ const dropWelcomes = `
   and ($1::text is null or body::json #>> '{ref,installation}' = $1)
   and ($2::bigint is null or repository = $2) returning repository`;
 
-const valuesOf = (scope: Scope) => [scope.installation ?? null, scope.repository ?? null];
+const valuesOf = (scope: EraseScope) => [scope.installation ?? null, scope.repository ?? null];
 
 /** The record stays, so that the repository's runs are not imported again. */
 const withoutTexts = (body: string): string =>
@@ -81,7 +81,7 @@ const selectDeliveries = `
   order by delivery limit 200`;
 
 /** Payloads are parsed here, because PostgreSQL's JSON functions refuse an escaped NUL. */
-async function deliveriesOf(db: Database, scope: Scope, before: number | null) {
+async function deliveriesOf(db: Database, scope: EraseScope, before: number | null) {
   const ids: string[] = [];
   for (let after: string | undefined = ""; after !== undefined;) {
     const values: unknown[] = [after, scope.repository ?? null, before];

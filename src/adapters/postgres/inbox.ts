@@ -6,18 +6,18 @@ import {
   parkedUntil,
   type Delivery,
   type Inbox,
-  type Incoming,
-  type Queued,
+  type IncomingDelivery,
+  type QueuedDelivery,
 } from "../../engine/inbox.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { redact } from "../../engine/secrets.ts";
 import type { Database } from "./database.ts";
 import { shardOf, shards } from "./schema.ts";
-import type { Sharded, ShardParts } from "./shards.ts";
+import type { ShardedStore, ShardParts } from "./shards.ts";
 
-type Fetched = Delivery & Queued;
+type Fetched = Delivery & QueuedDelivery;
 
-export interface WorkerInbox extends Inbox, Sharded {
+export interface WorkerInbox extends Inbox, ShardedStore {
   /** Fetches what has arrived, then calls `arrived` if there was something. Never rejects. */
   refresh(): Promise<void>;
 }
@@ -101,7 +101,7 @@ export function openInbox(parts: ShardParts, arrived: () => void): WorkerInbox {
       settle(delivery, null);
     },
     failed(delivery, because, again) {
-      const reason = storable(redact(because).slice(0, 1000));
+      const reason = withoutNul(redact(because).slice(0, 1000));
       if (again === null) mark(delivery, "state = 'dead', because = $2", reason);
       else mark(delivery, "due = $3, because = $2", reason, Math.ceil(again));
       settle(delivery, again);
@@ -163,7 +163,7 @@ const selectFigures =
   "count(*) filter (where state = 'dead') as dead from quorum.inbox where state <> 'done'";
 
 /** PostgreSQL's text cannot hold NUL. */
-export const storable = (text: string): string => text.replaceAll("\0", "\uFFFD");
+export const withoutNul = (text: string): string => text.replaceAll("\0", "\uFFFD");
 
 const payloadShape = z.object({ repository: z.object({ id: z.int().nonnegative() }) });
 export const repositoryIn = (payload: string): number =>
@@ -173,8 +173,8 @@ export function openIntake(db: Database): Intake {
   const finds = async (sql: string, ...values: unknown[]): Promise<boolean> =>
     (await db.query(sql, values)).length > 0;
 
-  async function keep({ delivery, semanticKey, event, payload, at }: Incoming) {
-    const values = [delivery, storable(semanticKey), event, payload, at, repositoryIn(payload)];
+  async function keep({ delivery, semanticKey, event, payload, at }: IncomingDelivery) {
+    const values = [delivery, withoutNul(semanticKey), event, payload, at, repositoryIn(payload)];
     const until = performance.now() + patienceMs;
     for (;;) {
       try {
@@ -190,7 +190,7 @@ export function openIntake(db: Database): Intake {
   return {
     put: keep,
     holds: (delivery) => finds("select from quorum.inbox where delivery = $1", delivery),
-    seen: (prefix, since) => finds(selectSeen, storable(prefix), since),
+    seen: (prefix, since) => finds(selectSeen, withoutNul(prefix), since),
     async prune(before) {
       for (let count = prunedAtOnce; count === prunedAtOnce;) {
         count = (await db.query(deleteOld, [before])).length;

@@ -5,13 +5,13 @@ import { no, ok } from "../../core/kernel.ts";
 import { issuePrefix, prefixOf, type RunId } from "../../core/run/names.ts";
 import { parseSnapshot, takeSnapshot, type RunSnapshot } from "../../core/run/snapshot.ts";
 import { parseRecord } from "../../engine/journal/archive.ts";
-import { chained, chainStart } from "../../engine/journal/chain.ts";
-import { fold, NotLoaded } from "../../engine/journal/fold.ts";
+import { chainStart, recordHash } from "../../engine/journal/chain.ts";
+import { foldJournal, NotLoaded } from "../../engine/journal/fold.ts";
 import { OutsideError, type ConversationStore, type Journal } from "../../engine/ports.ts";
 import { redactedEvent } from "../../engine/secrets.ts";
 import type { Database, Query } from "./database.ts";
 import { shardOf, shards } from "./schema.ts";
-import { repositoryOf, type Sharded, type ShardParts } from "./shards.ts";
+import { repositoryOf, type ShardedStore, type ShardParts } from "./shards.ts";
 
 interface Entry {
   readonly id: RunId;
@@ -31,7 +31,7 @@ const keepMs = 120_000;
 /** The records of so many runs are in memory while their snapshots are made. */
 const rebuildsAtOnce = 20;
 
-export function openJournal(parts: ShardParts): Journal & Sharded {
+export function openJournal(parts: ShardParts): Journal & ShardedStore {
   const { db, member, writer, owned } = parts;
   const index = new RunIndex();
   const store = writer.table(storeRecords);
@@ -64,7 +64,7 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
       );
       for (const entry of some) {
         const own = records.get(entry.id) ?? [];
-        const { run, unreadable } = fold(
+        const { run, unreadable } = foldJournal(
           { read: () => parseAllRecords(entry, own, db.name) },
           entry.id,
         );
@@ -86,7 +86,7 @@ export function openJournal(parts: ShardParts): Journal & Sharded {
       const entry = known ?? index.create(run);
       if (!known) expire(entry);
       const [version, body] = [seen + events.length, JSON.stringify(events.map(redactedEvent))];
-      entry.hash = chained(entry.hash, run, version, body);
+      entry.hash = recordHash(entry.hash, run, version, body);
       entry.version = version;
       entry.snapshot = null;
       entry.records?.push({ version, body });
@@ -353,7 +353,7 @@ const selectConversationKeys = `
   select run, key from quorum.conversation join quorum.run on id = run
   where repository % ${shards} = $1`;
 
-interface PostgresConversations extends Sharded {
+interface PostgresConversations extends ShardedStore {
   readonly store: ConversationStore;
   /** The run has ended, whereupon the database removes its conversations. */
   ended(run: RunId): void;

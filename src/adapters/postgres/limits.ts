@@ -5,15 +5,15 @@ import {
   freshPace,
   limitsOf,
   Pace,
-  type Ask,
-  type Entry,
+  type Admission,
   type Limit,
+  type LimitRule,
   type Limits,
   type LimitView,
   type PaceState,
-  type Rule,
+  type SlotRequest,
 } from "../../engine/limits/limits.ts";
-import { Waiting, type Waiter } from "../../engine/limits/local.ts";
+import { WaitingCallers, type Waiter } from "../../engine/limits/local.ts";
 import { causeOf } from "../../engine/log.ts";
 import type { Database, Query } from "./database.ts";
 import type { Member } from "./member.ts";
@@ -55,18 +55,18 @@ class SharedLimit implements Limit {
   #isDue = false;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(db: Database, member: Member, name: string, rule: Rule) {
+  constructor(db: Database, member: Member, name: string, rule: LimitRule) {
     [this.#db, this.#member] = [db, member];
-    const queues = { waiting: new Waiting(), heirs: new Waiting() };
+    const queues = { waiting: new WaitingCallers(), heirs: new WaitingCallers() };
     this.#own = { name, rule, worker: member.id, slots: this.#slots, pausedUntil: 0, ...queues };
     this.#isStepping = true;
     this.known = this.#step();
     void this.known.then(() => this.#stepWhileDue());
   }
 
-  async enter(ask: Ask): Promise<Entry> {
+  async enter(ask: SlotRequest): Promise<Admission> {
     await this.known;
-    const waitIn = (queue: Waiting) => queue.wait(ask, this.#now(), () => this.move());
+    const waitIn = (queue: WaitingCallers) => queue.wait(ask, this.#now(), () => this.move());
     const inherited = ask.slot === undefined ? null : await waitIn(this.#own.heirs);
     return inherited?.kind === "slot" ? inherited : await waitIn(this.#own.waiting);
   }
@@ -129,12 +129,12 @@ class SharedLimit implements Limit {
       const waitMs = Math.min(pollMs, Math.ceil(done.wakeAt - this.#now()));
       this.#timer = setTimeout(() => this.move(), Math.max(1, waitMs));
     } catch (error) {
-      const ended: Entry = { kind: "ended", because: causeOf(error) };
+      const ended: Admission = { kind: "ended", because: causeOf(error) };
       for (const queue of [heirs, waiting]) queue.all().forEach((one) => queue.dismiss(one, ended));
     }
   }
 
-  #give(queue: Waiting, waiter: Waiter, id: string, at: number): void {
+  #give(queue: WaitingCallers, waiter: Waiter, id: string, at: number): void {
     // Its caller gave up during the step, so the next one frees the row.
     if (!queue.serve(waiter, at)) return;
     const slot: HeldSlot = { at, givenAt: performance.now() };
@@ -170,11 +170,11 @@ interface HeldSlot {
 /** What a worker brings to a step, which changes none of it. */
 interface WorkerSide {
   readonly name: string;
-  readonly rule: Rule;
+  readonly rule: LimitRule;
   readonly worker: string;
-  readonly waiting: Waiting;
+  readonly waiting: WaitingCallers;
   /** Callers that want to take over a slot. */
-  readonly heirs: Waiting;
+  readonly heirs: WaitingCallers;
   readonly slots: ReadonlyMap<string, HeldSlot>;
   /** The end of a pause that this worker was asked for, by `performance.now()`. */
   pausedUntil: number;

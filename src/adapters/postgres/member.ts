@@ -24,7 +24,11 @@ const safeShare = 0.8;
 const renewalsInLease = 10;
 
 /** Rejects with OutsideError. */
-export async function join(db: Database, role: string, leaseMs = defaultLeaseMs): Promise<Member> {
+export async function joinWorkers(
+  db: Database,
+  role: string,
+  leaseMs = defaultLeaseMs,
+): Promise<Member> {
   const id = randomUUID();
   const end = new AbortController();
   const until = `now() + interval '${leaseMs} milliseconds'`;

@@ -2,21 +2,21 @@
 import { OutsideError } from "../../engine/ports.ts";
 import {
   columns,
-  refusal,
+  moveRefusedError,
   tables,
   type Row,
-  type Source,
-  type Target,
+  type StoreSource,
+  type StoreTarget,
 } from "../../engine/stored-data.ts";
 import { insertRun, storedRunsOf } from "./archive.ts";
 import type { Database, Query } from "./database.ts";
-import { repositoryIn, storable } from "./inbox.ts";
+import { repositoryIn, withoutNul } from "./inbox.ts";
 
 const data = ["run", "event", ...tables].map((name) => `quorum.${name}`);
 const rowsAtOnce = 500;
 
 /** Throws OutsideError if the data now lives elsewhere. */
-export async function checkCurrent(db: Database): Promise<void> {
+export async function checkNotMoved(db: Database): Promise<void> {
   const [moved] = await db.query<{ folder: string }>("table quorum.moved");
   if (!moved) return;
   const message =
@@ -34,18 +34,23 @@ async function lockDatabase(db: Database, query: Query): Promise<void> {
       "application_name = 'quorum' union all select from quorum.worker where until > now()",
   );
   if (others.length === 0) return;
-  throw refusal(
+  throw moveRefusedError(
     `Quorum is running on the database ${db.name}. Stop all its processes; ` +
       "one that was killed counts for 10 more seconds",
   );
 }
 
 /** Lets `work` copy the database, and marks it as moved. */
-export function leaveDatabase<T>(db: Database, to: string, work: (source: Source) => Promise<T>) {
+export function leaveDatabase<T>(
+  db: Database,
+  to: string,
+  work: (source: StoreSource) => Promise<T>,
+) {
   return db.transaction(async (query) => {
     await lockDatabase(db, query);
-    await checkCurrent(db);
-    if (await isEmpty(query)) throw refusal(`the database ${db.name} has no data of the app`);
+    await checkNotMoved(db);
+    if (await isEmpty(query))
+      throw moveRefusedError(`the database ${db.name} has no data of the app`);
     const result = await work({
       ...storedRunsOf(db),
       async *rows(table) {
@@ -62,13 +67,15 @@ export function leaveDatabase<T>(db: Database, to: string, work: (source: Source
 }
 
 /** Lets `work` fill a database that is new, or whose data was moved away: that data is replaced. */
-export function enterDatabase<T>(db: Database, work: (target: Target) => Promise<T>) {
+export function enterDatabase<T>(db: Database, work: (target: StoreTarget) => Promise<T>) {
   return db.transaction(async (query) => {
     await lockDatabase(db, query);
     const wasMoved = (await query("delete from quorum.moved returning 1")).length > 0;
     if (wasMoved) await query(`truncate ${data.join()} cascade`);
     if (!(await isEmpty(query))) {
-      throw refusal(`the database ${db.name} already has data of the app. Name an empty one`);
+      throw moveRefusedError(
+        `the database ${db.name} already has data of the app. Name an empty one`,
+      );
     }
     return await work({
       run: (stored) => insertRun(query, stored),
@@ -86,8 +93,8 @@ export function enterDatabase<T>(db: Database, work: (target: Target) => Promise
 
 const deliveryOf = (row: Row): Row => ({
   ...row,
-  semantic: storable(String(row["semantic"])),
-  because: storable(String(row["because"])),
+  semantic: withoutNul(String(row["semantic"])),
+  because: withoutNul(String(row["because"])),
   repository: repositoryIn(String(row["payload"]) || "{}"),
 });
 

@@ -11,7 +11,7 @@ import type { Writer } from "./writer.ts";
 export const repositoryOf = (run: RunId): number => Number(run.slice(0, run.indexOf("/")));
 
 /** The shards that a worker has loaded. Repository 0 stands for the app as a whole. */
-export class Owned {
+export class OwnedShards {
   /** For each shard, the number of jobs that keep it from being handed over. */
   readonly uses = new Map<number, number>();
 
@@ -37,17 +37,17 @@ export interface ShardParts {
   readonly db: Database;
   readonly member: Member;
   readonly writer: Writer;
-  readonly owned: Owned;
+  readonly owned: OwnedShards;
 }
 
 /** A store that keeps something in memory for each shard. */
-export interface Sharded {
+export interface ShardedStore {
   /** Reads the shard and changes nothing. @returns a function that makes it part of the store. */
   load(shard: number): Promise<() => void>;
   drop(shard: number): void;
 }
 
-export interface Owner {
+export interface ShardOwner {
   /** Shards were loaded. */
   gained(): void;
   /** Stops all work for these repositories if none is in progress. @returns whether it did. */
@@ -79,7 +79,12 @@ const loadsAtOnceMax = 4;
  * Takes free shards up to the worker's share, and hands over the idle ones beyond it.
  * @returns one round, which never rejects. Rounds must not overlap.
  */
-export function balancing(parts: ShardParts, stores: readonly Sharded[], owner: Owner, log: Log) {
+export function makeBalancer(
+  parts: ShardParts,
+  stores: readonly ShardedStore[],
+  owner: ShardOwner,
+  log: Log,
+) {
   const { db, member, writer, owned } = parts;
   const failing = new Set<number>();
 

@@ -1,16 +1,22 @@
 // The stores of one worker, and the loop that keeps its share of the repositories in them.
 import type { Log } from "../../engine/log.ts";
-import type { Share, TakeoverStore, WelcomeStore } from "../../engine/stores.ts";
+import type { RepositoryShare, TakeoverStore, WelcomeStore } from "../../engine/stores.ts";
 import type { Database } from "./database.ts";
 import { eraserOf, forgottenChannel } from "./forget.ts";
 import { inboxChannel, openInbox, type WorkerInbox } from "./inbox.ts";
 import { openJournal } from "./journal.ts";
 import type { Member } from "./member.ts";
 import { shardOf, shards } from "./schema.ts";
-import { balancing, Owned, type Owner, type Sharded, type ShardParts } from "./shards.ts";
+import {
+  makeBalancer,
+  OwnedShards,
+  type ShardedStore,
+  type ShardOwner,
+  type ShardParts,
+} from "./shards.ts";
 import { openWriter } from "./writer.ts";
 
-interface Listener extends Owner {
+interface Listener extends ShardOwner {
   /** New deliveries can be claimed. */
   arrived(): void;
   /** Another worker was told that the app was installed, removed, suspended or unsuspended. */
@@ -22,7 +28,7 @@ const roundMs = 500;
 
 /** Rejects with OutsideError once the lease is lost. */
 export async function openStores(db: Database, member: Member, log: Log) {
-  const [writer, owned] = [await openWriter(db, member, log), new Owned()];
+  const [writer, owned] = [await openWriter(db, member, log), new OwnedShards()];
   const parts = { db, member, writer, owned };
   let listener: Listener | undefined;
   const inbox: WorkerInbox = openInbox(parts, () => listener?.arrived());
@@ -32,7 +38,7 @@ export async function openStores(db: Database, member: Member, log: Log) {
     takeovers: openTakeovers(parts),
     welcomes: openWelcomes(parts),
   };
-  const share: Share = {
+  const share: RepositoryShare = {
     async ifOwned(repository, job) {
       if (!owned.has(repository)) return;
       const release = owned.hold(repository);
@@ -45,7 +51,7 @@ export async function openStores(db: Database, member: Member, log: Log) {
   /** Resolves after the first round. @returns a function that ends the loop; the shards stay. */
   async function keep(given: Listener): Promise<() => Promise<void>> {
     listener = given;
-    const balance = balancing(parts, Object.values(stores), given, log);
+    const balance = makeBalancer(parts, Object.values(stores), given, log);
     const ends = [
       db.listen(inboxChannel, (repository) => {
         if (repository === null || owned.has(Number(repository))) void inbox.refresh();
@@ -95,7 +101,7 @@ interface Row<Body> {
 const upsert = (table: string): string =>
   `insert into quorum.${table} values ($1, $2) on conflict (repository) do update set body = $2`;
 
-function openTakeovers({ db, writer, owned }: ShardParts): TakeoverStore & Sharded {
+function openTakeovers({ db, writer, owned }: ShardParts): TakeoverStore & ShardedStore {
   const records = new Map<number, string>();
   return {
     read: (repository) => records.get(repository) ?? null,
@@ -116,7 +122,7 @@ function openTakeovers({ db, writer, owned }: ShardParts): TakeoverStore & Shard
 }
 
 /** All of them belong to shard 0, whose owner handles the webhooks about installations. */
-function openWelcomes({ db, writer, owned }: ShardParts): WelcomeStore & Sharded {
+function openWelcomes({ db, writer, owned }: ShardParts): WelcomeStore & ShardedStore {
   /** Null: it was welcomed. */
   const bodies = new Map<number, string | null>();
   const set = (repository: number, body: string | null): void => {

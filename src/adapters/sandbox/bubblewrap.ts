@@ -1,9 +1,9 @@
 // The exact command that isolates one job: it drops the real uid, sets limits, and starts
 // bubblewrap. Also chooses the uids, and finds the open files that a job must not inherit.
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import type { Mount, Outside, Provision } from "./provision.ts";
+import type { HostUser, Mount, Provision } from "./provision.ts";
 
-export interface Tools {
+export interface IsolationTools {
   readonly bwrap: string;
   readonly prlimit: string;
   readonly setpriv: string;
@@ -11,7 +11,7 @@ export interface Tools {
 }
 
 /** What every job mounts; all must be readable by the dropped uid. */
-export interface System {
+export interface SystemMounts {
   readonly etc: readonly Mount[];
   readonly node: string;
   /** npm's own package folder; null when npm lies under /usr or does not exist. */
@@ -19,7 +19,7 @@ export interface System {
 }
 
 /** How /w and HOME are made. */
-export interface Storage {
+export interface JobStorage {
   /** Arguments of a second bubblewrap around the sandbox; empty if none is needed. */
   readonly wrapper: readonly string[];
   readonly options: readonly string[];
@@ -71,10 +71,10 @@ export function tmpfs(sizeMb: number, at: string): string[] {
 }
 
 /** Bubblewrap's options, for a descriptor, so that no path or value is on a command line. */
-export function options(
-  system: System,
+export function bubblewrapOptions(
+  system: SystemMounts,
   { mounts, env }: Pick<Provision, "mounts" | "env">,
-  storage: Storage,
+  storage: JobStorage,
   bounds: Bounds,
 ): readonly string[] {
   const npmAt = "/opt/node/lib/node_modules/npm";
@@ -103,7 +103,7 @@ export function options(
 }
 
 /** The script of the shell inside. It prints the mark, $1, before any generated code runs. */
-const insideScript = ({ copies }: Storage, { shell, start, stop }: Script): string =>
+const insideScript = ({ copies }: JobStorage, { shell, start, stop }: Script): string =>
   [
     "exec 2>&1",
     ...copies.map(
@@ -126,11 +126,11 @@ function openFilesMax(): number {
  * environment, because /proc/1/environ inside shows the one it got.
  * @param mark a word that the inside prints before anything of the job runs.
  */
-export function isolated(
-  tools: Tools,
-  outside: Outside,
+export function isolatedCommand(
+  tools: IsolationTools,
+  outside: HostUser,
   bounds: Bounds,
-  storage: Storage,
+  storage: JobStorage,
   job: Script,
 ): readonly string[] {
   const seconds = Math.ceil(bounds.limitMs / 1000);
@@ -205,14 +205,14 @@ export const slotsMax = idsEach;
 let sandboxesOpened = 0;
 
 /** One uid per slot and one gid for all; null when this process is not root and keeps its own. */
-export interface Identities {
+export interface HostIdentities {
   /** Owns the layers, and runs the jobs that use or make one. */
-  readonly owner: Outside;
-  outside(slot: number): Outside;
+  readonly owner: HostUser;
+  outside(slot: number): HostUser;
 }
 
 /** Different for every sandbox of this process, and most likely for other processes' too. */
-export function newIdentities(): Identities {
+export function newIdentities(): HostIdentities {
   if (process.getuid?.() !== 0) return { owner: null, outside: () => null };
   const family = (process.pid + sandboxesOpened) % families;
   sandboxesOpened += 1;
@@ -225,7 +225,7 @@ export function newIdentities(): Identities {
  * shared, those already running come on top.
  * @param isNested the limit is set in a user namespace of the job's own, which counts separately.
  */
-export function processesMax(cores: number, outside: Outside, isNested: boolean): number {
+export function processesMax(cores: number, outside: HostUser, isNested: boolean): number {
   const own = 384 + 64 * Math.max(2, cores);
   if (isNested || (outside !== null && outside.uid !== owner.uid)) return own;
   return own + runningThreads(outside?.uid ?? process.getuid?.() ?? 0);

@@ -6,13 +6,13 @@ import { join } from "node:path";
 import { z } from "zod";
 import { assert, no, ok, type Result } from "../../core/kernel.ts";
 import type { JobSignal, PrepareFailure } from "../../core/verify/sandbox-port.ts";
-import { hold, layerIn, makeCacheFolder, readEntry } from "./install/cache.ts";
+import { holdFolder, layerIn, makeCacheFolder, readEntry } from "./install/cache.ts";
 import { openInstaller } from "./install/installer.ts";
-import { resolve, routesFor, type InstallSettings, type Route } from "./install/registries.ts";
+import { routeRequest, routesFor, type InstallSettings, type Route } from "./install/registries.ts";
 import * as micromamba from "./micromamba.ts";
-import { leastOf, parseSpec, specWithin, type Spec } from "./micromamba.ts";
+import { leastOf, parseSpec, specWithin, type CondaSpec } from "./micromamba.ts";
 import {
-  combined,
+  combineProvisions,
   type Conda,
   type CondaEnvironment,
   type CondaRequest,
@@ -55,10 +55,10 @@ const mountOf = (entry: string, path: string, at: string): Mount => ({
 });
 
 /** Keeps the cache's entries from eviction while a job has them mounted. */
-export const holdingMounts =
+export const withMountsHeld =
   (run: Workbench["run"]): Workbench["run"] =>
   async (job, provision, into) => {
-    const releases = provision.mounts.flatMap(({ entry }) => (entry ? [hold(entry)] : []));
+    const releases = provision.mounts.flatMap(({ entry }) => (entry ? [holdFolder(entry)] : []));
     try {
       return await run(job, provision, into);
     } finally {
@@ -77,7 +77,7 @@ export function routesToChannel(
   if (settings.micromamba === "") return refuse(micromambaMissing);
   const { channel } = micromamba;
   const routes = routesFor(settings.registries, id, settings.allowsPublic ? [channel] : []);
-  if (resolve(routes, new URL(`${channel}noarch/`)) !== null) return ok(routes);
+  if (routeRequest(routes, new URL(`${channel}noarch/`)) !== null) return ok(routes);
   return refuse(
     "conda-forge is not used, because QUORUM_PUBLIC_REGISTRIES is 0 and the file in " +
       `QUORUM_REGISTRIES_PATH does not list ${channel}.`,
@@ -142,7 +142,7 @@ export function openConda(
   };
 }
 
-function parseSpecs(texts: readonly string[]): Result<readonly Spec[], PrepareFailure> {
+function parseSpecs(texts: readonly string[]): Result<readonly CondaSpec[], PrepareFailure> {
   if (texts.length > packagesMax) {
     return refuse(`${texts.length} packages from conda-forge are more than ${packagesMax}.`);
   }
@@ -157,7 +157,7 @@ function parseSpecs(texts: readonly string[]): Result<readonly Spec[], PrepareFa
 async function environmentIn(
   entry: string,
   prefix: string,
-  main: Spec | undefined,
+  main: CondaSpec | undefined,
   isCached: boolean,
 ): Promise<CondaEnvironment> {
   const mount = mountOf(entry, micromamba.results.environment, prefix);
@@ -169,7 +169,7 @@ async function environmentIn(
     if (name !== undefined && version !== undefined) versions.set(name, version);
   }
   const version = (main && versions.get(main)) ?? null;
-  const provision = combined({ mounts: [mount], path: [`${prefix}/bin`] });
+  const provision = combineProvisions({ mounts: [mount], path: [`${prefix}/bin`] });
   return { provision, prefix, version, versions, isCached };
 }
 
@@ -183,7 +183,7 @@ function openChannel(bench: Workbench, stage: Pick<Stage, "reachable">, settings
   /** @returns the entry's folder, which now counts as used; null if the cache does not have it. */
   async function find(key: string): Promise<string | null> {
     const folder = join(makeCacheFolder(settings.folder, bench.owner), key);
-    hold(folder)();
+    holdFolder(folder)();
     return (await readEntry(folder)) === null ? null : folder;
   }
 
@@ -204,7 +204,7 @@ function openChannel(bench: Workbench, stage: Pick<Stage, "reachable">, settings
     const task = {
       install: { command, source, manager: "conda-forge", registries, ...unused },
       tree: new Map(),
-      toolchains: combined({ mounts }),
+      toolchains: combineProvisions({ mounts }),
       routes,
       owner: [keyOf(scope)],
     };
@@ -228,7 +228,7 @@ function openChannel(bench: Workbench, stage: Pick<Stage, "reachable">, settings
     return install(key, [command, source], mounts, access);
   }
 
-  async function listVersions(name: Spec, access: Access): Outcome<readonly string[]> {
+  async function listVersions(name: CondaSpec, access: Access): Outcome<readonly string[]> {
     const command = micromamba.searchCommand(name);
     const entry = await create(keyOf(indexKey(access), name), command, name, access);
     if (!entry.ok) return entry;

@@ -13,7 +13,7 @@ import { dirname, join } from "node:path";
 import { reservedVariable } from "../../core/recipe/recipe.ts";
 import { makeFolders } from "./folders.ts";
 import type { Mount } from "./provision.ts";
-import { resolved } from "./refusal.ts";
+import { realPathOf } from "./refusal.ts";
 
 const secretName = /TOKEN|SECRET|KEY|PASS|CREDENTIAL|AUTH|PRIVATE/iu;
 const valueLengthMax = 1024;
@@ -32,7 +32,7 @@ export function plainEnvironment(path: string, home: string, temporary: string) 
 }
 
 /** @returns why a job's variables are refused, as a sentence; null when they may be set. */
-export function refusedVariable(env: Readonly<Record<string, string>>): string | null {
+export function variableRefusalOf(env: Readonly<Record<string, string>>): string | null {
   for (const [name, value] of Object.entries(env)) {
     if (!/^[A-Z][A-Z0-9_]{0,63}$/u.test(name)) {
       return `${JSON.stringify(name)} is not a valid variable name.`;
@@ -88,7 +88,7 @@ export function writeEtc(folder: string, root = "/"): readonly Mount[] {
     chmodSync(join(folder, name), 0o644);
   };
   const copy = (name: string): void => {
-    const from = resolved(join(root, "etc", name));
+    const from = realPathOf(join(root, "etc", name));
     if (from === null || privateName.test(name) || name.split("/").length > depthMax) return;
     const entry = statSync(from);
     if ((entry.mode & 0o004) === 0) return;
@@ -103,7 +103,7 @@ export function writeEtc(folder: string, root = "/"): readonly Mount[] {
   for (const name of ["alternatives", "chromium.d"]) makeFolders(folder, name);
   const usr = join(root, "usr");
   const covers = globSync(hiddenPatterns, { cwd: usr })
-    .flatMap((name) => resolved(join(usr, name)) ?? [])
+    .flatMap((name) => realPathOf(join(usr, name)) ?? [])
     .filter((at) => at.startsWith(`${usr}/`) && (statSync(dirname(at)).mode & 0o005) === 0o005)
     .map((at) => ({
       from: join(folder, at.endsWith(".xml") ? "maven/settings.xml" : "npmrc"),

@@ -16,13 +16,13 @@ import {
 import { lstat, readdir, rmdir, unlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { setImmediate as breathe } from "node:timers/promises";
-import type { Outside } from "./provision.ts";
+import type { HostUser } from "./provision.ts";
 
 const walkedAtOnce = 500;
 const pageBytes = 4096;
 
 /** Paths are bytes, because a name need not be valid UTF-8. */
-export async function walk(top: string, visit: (path: Buffer) => void): Promise<void> {
+export async function walkFolder(top: string, visit: (path: Buffer) => void): Promise<void> {
   const open = [Buffer.from(top)];
   let entries = 0;
   for (let folder = open.pop(); folder !== undefined; folder = open.pop()) {
@@ -38,13 +38,13 @@ export async function walk(top: string, visit: (path: Buffer) => void): Promise<
 }
 
 /** The folder must hold no hard links to files that are not Quorum's own. */
-export async function changeOwner(folder: string, owner: Outside): Promise<void> {
-  if (owner !== null) await walk(folder, (path) => lchownSync(path, owner.uid, owner.gid));
+export async function changeOwner(folder: string, owner: HostUser): Promise<void> {
+  if (owner !== null) await walkFolder(folder, (path) => lchownSync(path, owner.uid, owner.gid));
 }
 
 /** Undoes a strict umask. */
 export const makeReadable = (folder: string): Promise<void> =>
-  walk(folder, (path) => {
+  walkFolder(folder, (path) => {
     const entry = lstatSync(path);
     if (!entry.isSymbolicLink()) chmodSync(path, entry.isDirectory() ? 0o755 : 0o644);
   });
@@ -53,7 +53,7 @@ export const makeReadable = (folder: string): Promise<void> =>
 export async function sizeMb(folders: readonly string[]): Promise<number> {
   let pages = 0;
   for (const folder of folders) {
-    await walk(folder, (path) => (pages += Math.ceil(lstatSync(path).size / pageBytes)));
+    await walkFolder(folder, (path) => (pages += Math.ceil(lstatSync(path).size / pageBytes)));
   }
   return Math.ceil((pages * pageBytes) / 1024 / 1024);
 }
@@ -73,7 +73,7 @@ interface Mirroring {
 }
 
 /** Fills an empty folder with the same files and symbolic links, none of which is followed. */
-export async function mirror(from: string, to: string, how: Mirroring = {}): Promise<void> {
+export async function mirrorFolder(from: string, to: string, how: Mirroring = {}): Promise<void> {
   const { without, mayLink, retarget = (target) => target } = how;
   const open = [""];
   let entries = 0;

@@ -9,27 +9,27 @@ import type { Tree } from "../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import {
   agentShell,
+  bubblewrapOptions,
   insideGit,
   insideHome,
   insidePath,
   insideTree,
-  isolated,
-  options,
+  isolatedCommand,
   processesMax,
-  type Storage,
-  type System,
-  type Tools,
+  type IsolationTools,
+  type JobStorage,
+  type SystemMounts,
 } from "./bubblewrap.ts";
-import { plainEnvironment, refusedVariable } from "./environment.ts";
+import { plainEnvironment, variableRefusalOf } from "./environment.ts";
 import { changeOwner, sizeMb } from "./folders.ts";
-import type { Kept, Layer, Outside, Provision } from "./provision.ts";
+import type { HostUser, KeptFolders, Layer, Provision } from "./provision.ts";
 import type { SandboxRefusal } from "./refusal.ts";
-import { copied, kept, overlaid, persistent } from "./storage.ts";
-import { aborted, awaitNamespaceEnd, supervise, type Ended } from "./supervise.ts";
+import { copiedStorage, keptStorage, overlayStorage, persistentStorage } from "./storage.ts";
+import { abortedOutcome, awaitNamespaceEnd, supervise, type ProcessEnd } from "./supervise.ts";
 import { ageFiles, writeTree } from "./write-tree.ts";
 
 /** How much memory and space one job gets. */
-export interface Limits {
+export interface JobLimits {
   /** Memory of a job's processes in MiB. */
   readonly memoryMaxMb: number;
   /** MiB that a job may add to its tree; HOME and /tmp get half as much each. Held in memory. */
@@ -40,7 +40,7 @@ const defaultMaxMb = 4096;
 const settingMinMb = 64;
 
 /** @returns the operator's limits, or defaults that fit this machine; or which setting is wrong. */
-export function limitsOf(env: NodeJS.ProcessEnv): Result<Limits, SandboxRefusal> {
+export function limitsOf(env: NodeJS.ProcessEnv): Result<JobLimits, SandboxRefusal> {
   const totalMb = Math.min(totalmem(), process.constrainedMemory() || Infinity) / 1024 / 1024;
   const read = (name: string, share: number): Result<number, SandboxRefusal> => {
     const text = env[name]?.trim() ?? "";
@@ -58,12 +58,12 @@ export function limitsOf(env: NodeJS.ProcessEnv): Result<Limits, SandboxRefusal>
 }
 
 /** What all jobs of a sandbox share. */
-export interface Machine {
-  readonly tools: Tools;
-  readonly system: System;
+export interface SandboxMachine {
+  readonly tools: IsolationTools;
+  readonly system: SystemMounts;
   /** The files of the filters for most jobs, and for those whose reads are recorded. */
   readonly seccomp: { readonly usual: string; readonly recording: string };
-  readonly limits: Limits;
+  readonly limits: JobLimits;
   readonly generated: Tree;
   readonly end: AbortSignal;
 }
@@ -72,22 +72,25 @@ export interface Placement<Where = "copy" | "overlay" | Layer> {
   readonly provision: Provision;
   /** How /w and HOME are made, or the host folders that they are. */
   readonly storage: Where;
-  readonly outside: Outside;
+  readonly outside: HostUser;
   /** Empty, and the job's own. */
   readonly folder: string;
 }
 
-export const unavailable = (because: string): SandboxOutcome => ({ kind: "unavailable", because });
+export const unavailableOutcome = (because: string): SandboxOutcome => ({
+  kind: "unavailable",
+  because,
+});
 
 /** Throws when the job's files cannot be created. */
 export async function runJob(
-  machine: Machine,
+  machine: SandboxMachine,
   job: SandboxJob,
   placement: Placement,
 ): Promise<SandboxOutcome> {
   const { provision, storage, folder } = placement;
-  const refused = refusedVariable(job.env ?? {});
-  if (refused !== null) return unavailable(refused);
+  const refused = variableRefusalOf(job.env ?? {});
+  if (refused !== null) return unavailableOutcome(refused);
   const tree = join(folder, "tree");
   mkdirSync(tree);
   chmodSync(tree, 0o755);
@@ -97,8 +100,8 @@ export async function runJob(
   if (unwritten !== null) return { kind: "unavailable", ...unwritten };
   if (provision.snapshot) await ageFiles(files, tree, provision.snapshot.ages);
   const mounted = await storageOf(tree, placement, machine.limits);
-  if (job.signal?.aborted) return aborted;
-  if (machine.end.aborted) return unavailable("The sandbox is closed.");
+  if (job.signal?.aborted) return abortedOutcome;
+  if (machine.end.aborted) return unavailableOutcome("The sandbox is closed.");
   const git = provision.mounts.some(({ at }) => at === insideGit) ? [`${insideGit}/checkout`] : [];
   const own = [...(storage === "overlay" ? [] : ["/src"]), ...git];
   const copies = [...mounted.copies, ...(own.length > 0 ? [{ from: own, at: insideTree }] : [])];
@@ -107,24 +110,24 @@ export async function runJob(
   if (typeof storage !== "string") {
     await rm(join(storage.tree, ".git"), { recursive: true, force: true });
   }
-  return job.signal?.aborted ? aborted : outcomeOf(ended, mark, provision);
+  return job.signal?.aborted ? abortedOutcome : outcomeOf(ended, mark, provision);
 }
 
 /** Runs a command in a workspace's folder, and returns only when none of its processes is left. */
 export async function runInKept(
-  machine: Machine,
+  machine: SandboxMachine,
   job: SandboxJob,
-  placement: Placement<Kept>,
+  placement: Placement<KeptFolders>,
 ): Promise<SandboxOutcome> {
   const { provision, storage, folder } = placement;
-  if (machine.end.aborted) return unavailable("The sandbox is closed.");
+  if (machine.end.aborted) return unavailableOutcome("The sandbox is closed.");
   const mark = randomBytes(16).toString("hex");
-  const mounted = kept(folder, storage, provision);
+  const mounted = keptStorage(folder, storage, provision);
   const ended = await launch(machine, { ...job, mark }, placement, mounted, storage.stop);
   if (!(await awaitNamespaceEnd(ended))) {
-    return unavailable("The command's processes did not end after they were killed.");
+    return unavailableOutcome("The command's processes did not end after they were killed.");
   }
-  if (job.signal?.aborted) return aborted;
+  if (job.signal?.aborted) return abortedOutcome;
   // Bubblewrap reports no exit code when it is killed itself.
   return outcomeOf(
     storage.stop?.aborted ? { ...ended, status: '"exit-code": 137' } : ended,
@@ -133,31 +136,35 @@ export async function runInKept(
   );
 }
 
-async function storageOf(tree: string, placement: Placement, limits: Limits): Promise<Storage> {
+async function storageOf(
+  tree: string,
+  placement: Placement,
+  limits: JobLimits,
+): Promise<JobStorage> {
   const { provision, storage, outside, folder } = placement;
   const { layers } = provision;
   const space = { treeMb: limits.spaceMaxMb, homeMb: limits.spaceMaxMb / 2 };
   if (storage === "copy") {
-    return copied(tree, layers, {
+    return copiedStorage(tree, layers, {
       treeMb: space.treeMb + (await sizeMb([tree, ...layers.map((layer) => layer.tree)])),
       homeMb: space.homeMb + (await sizeMb(layers.map((layer) => layer.home))),
     });
   }
   if (storage === "overlay") {
     await changeOwner(tree, outside);
-    return overlaid(folder, layers, space);
+    return overlayStorage(folder, layers, space);
   }
   for (const written of [storage.tree, storage.home]) await changeOwner(written, outside);
-  return persistent(tree, storage);
+  return persistentStorage(tree, storage);
 }
 
 function launch(
-  { tools, system, seccomp, limits, end }: Machine,
+  { tools, system, seccomp, limits, end }: SandboxMachine,
   job: SandboxJob & { readonly mark: string },
   { provision, outside, folder }: Placement<unknown>,
-  mounted: Storage,
+  mounted: JobStorage,
   stop?: AbortSignal,
-): Promise<Ended> {
+): Promise<ProcessEnd> {
   const plain = plainEnvironment(insidePath(provision.path), insideHome, "/tmp");
   const env = { ...plain, ...provision.env, ...job.env };
   const cores = availableParallelism();
@@ -169,7 +176,7 @@ function launch(
     processesMax: processesMax(cores, outside, mounted.wrapper.length > 0),
   };
   const optionsAt = join(folder, "options");
-  const words = options(system, { mounts: provision.mounts, env }, mounted, bounds);
+  const words = bubblewrapOptions(system, { mounts: provision.mounts, env }, mounted, bounds);
   // A zero byte would end the value and start an option.
   if (words.some((word) => word.includes("\0"))) throw new Error("a value has a zero byte");
   writeFileSync(optionsAt, `${words.join("\0")}\0`, { mode: 0o600 });
@@ -177,7 +184,7 @@ function launch(
   const script = { mark: job.mark, setup: job.setup ?? "", command: job.command, shell };
   // Only the servers of a workspace leave data that anybody reads again.
   const around = { start: servers?.start, stop: stop && servers?.stop };
-  const [program = "", ...args] = isolated(tools, outside, bounds, mounted, {
+  const [program = "", ...args] = isolatedCommand(tools, outside, bounds, mounted, {
     ...script,
     ...around,
   });
@@ -200,19 +207,19 @@ function launch(
 }
 
 /** A reached limit decides. Otherwise a job has finished only with its mark and an exit code. */
-function outcomeOf(ended: Ended, mark: string, { servers }: Provision): SandboxOutcome {
+function outcomeOf(ended: ProcessEnd, mark: string, { servers }: Provision): SandboxOutcome {
   const { limit, ms } = ended;
   const started = ended.output.startsWith(`${mark}\n`);
   const output = started ? ended.output.slice(mark.length + 1) : "";
   if (limit !== null && !started && servers !== undefined) {
-    return unavailable(`The services reached the job's ${limit} limit while they started.`);
+    return unavailableOutcome(`The services reached the job's ${limit} limit while they started.`);
   }
   if (limit !== null) return { kind: "limit", which: limit, output, ms };
   const said = (ended.complaint || ended.output).trim() || "it gave no reason";
-  if (!started) return unavailable(`The sandbox could not start: ${said}.`);
+  if (!started) return unavailableOutcome(`The sandbox could not start: ${said}.`);
   const code = /"exit-code": (\d+)/u.exec(ended.status)?.[1];
   if (code === undefined) {
-    return unavailable("The sandbox was terminated before its command finished.");
+    return unavailableOutcome("The sandbox was terminated before its command finished.");
   }
   return { kind: "finished", code: Number(code), output, ms };
 }

@@ -51,11 +51,15 @@ const withIndex = (verb: string, rest: string): string =>
     "rm -rf root",
   ].join(" && ");
 
-export const searchCommand = (name: Spec): string =>
+export const searchCommand = (name: CondaSpec): string =>
   withIndex("search", `--json ${shellWord(name)} >${results.search}`);
 
 /** @param prefix where jobs will have it: packages hold their own path. */
-export function createCommand(prefix: string, specs: readonly Spec[], isAlone: boolean): string {
+export function createCommand(
+  prefix: string,
+  specs: readonly CondaSpec[],
+  isAlone: boolean,
+): string {
   const places = `--prefix /w/${results.environment} --relocate-prefix ${prefix}`;
   const options = `--yes --skip-run-link-scripts ${isAlone ? "--no-deps " : ""}${places}`;
   const create = withIndex("create", `${options} ${specs.map(shellWord).join(" ")}`);
@@ -66,7 +70,7 @@ export function createCommand(prefix: string, specs: readonly Spec[], isAlone: b
 // Only text that was parsed as a spec reaches micromamba.
 
 /** One package, with the versions that will do. It names no channel, address, file or option. */
-export type Spec = Brand<string, "Spec">;
+export type CondaSpec = Brand<string, "Spec">;
 
 const specPattern =
   /^([a-z\d_][a-z\d_.+-]{0,79})\s*(?:(==?|[<>]=?)\s*(\d[\w.]{0,31}?)(?:\.?\*)?)?$/u;
@@ -77,14 +81,14 @@ const release = /^\d+(?:\.\d+)*$/u;
 const minorLines = /^(?:python|ruby|rust|go-nocgo)$/u;
 
 /** Reads `name` or `name=version`, also with another comparison. @returns null for other text. */
-export function parseSpec(text: string): Spec | null {
+export function parseSpec(text: string): CondaSpec | null {
   const [, name, comparison = "", version = ""] = specPattern.exec(text.trim().toLowerCase()) ?? [];
   if (name === undefined || fileName.test(name) || fileName.test(version)) return null;
-  return `${name}${comparison.replace("==", "=")}${version}` as Spec;
+  return `${name}${comparison.replace("==", "=")}${version}` as CondaSpec;
 }
 
 /** The range itself, then the same minor version, the same major one, a newer one, and any. */
-export function widening(range: string): readonly string[] {
+export function widerRangesOf(range: string): readonly string[] {
   const least = leastOf(range);
   if (least === null) return [...new Set([range, "*"])];
   const { major, minor, version } = least;
@@ -100,11 +104,11 @@ export const leastOf = (range: string): semver.SemVer | null =>
  * @returns null if the range has no release.
  */
 export function specWithin(
-  name: Spec,
+  name: CondaSpec,
   available: readonly string[],
   range: string,
   preferred: string,
-): Spec | null {
+): CondaSpec | null {
   const fitting = [...new Set(available)]
     .flatMap((text) => {
       const version = release.test(text) ? semver.coerce(text) : null;
@@ -116,5 +120,5 @@ export function specWithin(
   const line = minorLines.test(name) ? `${oldest.major}.${oldest.minor}` : `${oldest.major}`;
   const within = (limit: string) => fitting.filter((one) => semver.satisfies(one.version, limit));
   const chosen = within(preferred).length > 0 ? within(preferred) : within(line);
-  return `${name} ${chosen.map(({ text }) => `==${text}`).join("|")}` as Spec;
+  return `${name} ${chosen.map(({ text }) => `==${text}`).join("|")}` as CondaSpec;
 }

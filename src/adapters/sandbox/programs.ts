@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { packageFile } from "../../core/package-files.ts";
 import type { PrepareFailure, SandboxJob } from "../../core/verify/sandbox-port.ts";
 import { withFiles } from "../../languages/supervisor.ts";
-import { supported } from "../../languages/table.ts";
+import { supportedLanguages } from "../../languages/table.ts";
 import type { Install } from "../../languages/tooling.ts";
 import type { Provision } from "./provision.ts";
 
@@ -47,11 +47,13 @@ export function withPrograms(job: SandboxJob): SandboxJob {
 
 // A job can name a property-testing library, which is supplied for repositories that have none.
 
-export const libraryInstalls = supported.flatMap(({ properties }) => properties?.install ?? []);
+export const libraryInstalls = supportedLanguages.flatMap(
+  ({ properties }) => properties?.install ?? [],
+);
 
 /** The install of a library that Quorum does not have itself. */
 export const libraryInstall = ({ library }: SandboxJob): Install | undefined =>
-  supported.find(({ properties }) => properties?.library === library)?.properties?.install;
+  supportedLanguages.find(({ properties }) => properties?.library === library)?.properties?.install;
 
 /** Tells a job why its library is missing, and whether the cause is temporary. */
 export const withoutLibrary = ({ because, lasting }: PrepareFailure): Partial<Provision> => ({

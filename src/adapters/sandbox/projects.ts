@@ -3,16 +3,16 @@ import { no, ok } from "../../core/kernel.ts";
 import { installsOf } from "../../core/verify/dependencies.ts";
 import type {
   PrepareFailure,
-  Project,
   Sandbox,
   SandboxJob,
+  SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
 import type { Install } from "../../languages/tooling.ts";
-import { hold, layerIn } from "./install/cache.ts";
+import { holdFolder, layerIn } from "./install/cache.ts";
 import { environmentOf, runOnline, withoutProxySettings } from "./install/install.ts";
 import { cacheKey, openInstaller } from "./install/installer.ts";
 import { routesFor, type InstallSettings } from "./install/registries.ts";
-import { unavailable } from "./job.ts";
+import { unavailableOutcome } from "./job.ts";
 import {
   libraryInstall,
   libraryInstalls,
@@ -20,11 +20,16 @@ import {
   withoutLibrary,
   withPrograms,
 } from "./programs.ts";
-import { combined, type HostingOptions, type Provision, type Workshop } from "./provision.ts";
+import {
+  combineProvisions,
+  type HostingOptions,
+  type Provision,
+  type Workshop,
+} from "./provision.ts";
 import { openBrowser, type Browser } from "./services/browser.ts";
 import { openServices } from "./services/services.ts";
 import type { RunFromSnapshot } from "./snapshots/snapshots.ts";
-import { aborted } from "./supervise.ts";
+import { abortedOutcome } from "./supervise.ts";
 
 function managerInstallOf(install: Install): readonly Install[] {
   const { managerOnly: command, manager, registries, programs, env } = install;
@@ -46,7 +51,11 @@ const joinFailures = (all: readonly PrepareFailure[]): PrepareFailure => ({
   lasting: all.every(({ lasting }) => lasting),
 });
 
-const routesOf = (settings: InstallSettings, project: Project, registries: readonly string[]) =>
+const routesOf = (
+  settings: InstallSettings,
+  project: SandboxProject,
+  registries: readonly string[],
+) =>
   routesFor(
     settings.registries,
     settings.isShared ? project.id : null,
@@ -57,7 +66,7 @@ async function planFor(
   workshop: Workshop,
   settings: InstallSettings,
   checkout: string,
-  project: Project,
+  project: SandboxProject,
   { browser, ...options }: HostingOptions & { readonly browser: Browser },
 ) {
   const host = await workshop.host(project, options);
@@ -95,11 +104,11 @@ export function openProjects(
 ): Required<Pick<Sandbox, "run" | "prepare">> {
   const installer = openInstaller(workshop, settings);
   const [serve, browserOf] = [openServices(workshop, settings), openBrowser(workshop.folder)];
-  const plan = (project: Project, options?: HostingOptions) =>
+  const plan = (project: SandboxProject, options?: HostingOptions) =>
     planFor(workshop, settings, checkout, project, { ...options, browser: browserOf(project) });
 
   /** A library that cannot be installed stops no job: the repository may have its own copy. */
-  async function library(job: SandboxJob, project: Project, releases: (() => void)[]) {
+  async function library(job: SandboxJob, project: SandboxProject, releases: (() => void)[]) {
     const install = libraryInstall(job);
     if (install === undefined) return {};
     if (project.install.enabled === false) {
@@ -108,7 +117,7 @@ export function openProjects(
     const { key, task } = (await plan(project)).taskOf(install, new Map());
     const result = await installer.obtain(key, task, job.signal);
     if (!result.ok) return withoutLibrary(result.error);
-    releases.push(hold(result.value.folder));
+    releases.push(holdFolder(result.value.folder));
     return { layers: [layerIn(result.value.folder)] };
   }
 
@@ -153,14 +162,14 @@ export function openProjects(
 
     async run(given) {
       const job = withPrograms(withLibraryFiles(given));
-      if (job.project === undefined) return workshop.run(job, combined());
+      if (job.project === undefined) return workshop.run(job, combineProvisions());
       const { host, browser, covered, tasks, scope } = await plan(job.project, {
         signal: job.signal,
       });
       const served = await serve(job.project, { isRetried: false, signal: job.signal });
-      if (job.signal?.aborted) return aborted;
-      if (host.failure?.lasting === false) return unavailable(host.failure.because);
-      if (served.failure?.lasting === false) return unavailable(served.failure.because);
+      if (job.signal?.aborted) return abortedOutcome;
+      if (host.failure?.lasting === false) return unavailableOutcome(host.failure.because);
+      if (served.failure?.lasting === false) return unavailableOutcome(served.failure.because);
       const provisions: Partial<Provision>[] = [
         host.provision,
         served.provision,
@@ -173,21 +182,21 @@ export function openProjects(
       try {
         for (const { key, task } of tasks) {
           const result = await installer.obtain(key, task, job.signal);
-          if (job.signal?.aborted) return aborted;
+          if (job.signal?.aborted) return abortedOutcome;
           if (!result.ok && result.error.lasting) continue;
           if (!result.ok)
             return { kind: "unavailable", because: result.error.because, lasting: false };
           const { folder } = result.value;
-          releases.push(hold(folder));
+          releases.push(holdFolder(folder));
           provisions.push({ ...environmentOf(task.install), layers: [layerIn(folder)] });
         }
         provisions.push(await library(job, job.project, releases));
         if (!job.registries)
-          return await runBuilt(withRefresh(job), combined(...provisions), scope);
+          return await runBuilt(withRefresh(job), combineProvisions(...provisions), scope);
         const registries = [job, ...installsOf(job.project)].flatMap((one) => one.registries ?? []);
         // The variables of installs would keep the package manager offline.
         const env = { ...host.provision.env, ...withoutProxySettings(job.project.recipe?.env) };
-        const provision = { ...combined(...provisions), env };
+        const provision = { ...combineProvisions(...provisions), env };
         const routes = routesOf(settings, job.project, registries);
         return await runOnline(workshop, settings, { ...job, registries }, { provision, routes });
       } finally {

@@ -2,14 +2,14 @@
 import type { Result } from "../../core/kernel.ts";
 import type {
   JobSignal,
-  Prepared,
+  PreparedNotes,
   PrepareFailure,
-  Project,
   SandboxJob,
   SandboxOutcome,
+  SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
 import type { Install } from "../../languages/tooling.ts";
-import type { Ages } from "./write-tree.ts";
+import type { FileAges } from "./write-tree.ts";
 
 /** A file or folder of the host, read-only at a path inside. */
 export interface Mount {
@@ -26,7 +26,7 @@ export interface Layer {
 }
 
 /** Folders of the host that outlast the command: a workspace, or a snapshot in the making. */
-export interface Kept {
+export interface KeptFolders {
   /** Holds `tree`, `home` and `tmp`, and `tree-work` and `home-work` for overlays. */
   readonly top: string;
   /** Whether this job has the layers below its folders, copies them in, or needs neither. */
@@ -54,7 +54,7 @@ interface SnapshotParts {
   /** The same for all parts of one build. */
   readonly id: string;
   readonly layers: readonly Layer[];
-  readonly ages: Ages;
+  readonly ages: FileAges;
 }
 
 /** Puts the layers of a snapshot above the others. */
@@ -75,7 +75,7 @@ interface Servers {
 }
 
 /** Later provisions take precedence, also on PATH. */
-export const combined = (...all: readonly Partial<Provision>[]): Provision => ({
+export const combineProvisions = (...all: readonly Partial<Provision>[]): Provision => ({
   mounts: all.flatMap((one) => one.mounts ?? []),
   path: all.toReversed().flatMap((one) => one.path ?? []),
   env: Object.fromEntries(all.flatMap((one) => Object.entries(one.env ?? {}))),
@@ -86,10 +86,10 @@ export const combined = (...all: readonly Partial<Provision>[]): Provision => ({
 });
 
 /** Who a job is on the host: null keeps the caller's own uid, which must not be 0. */
-export type Outside = { readonly uid: number; readonly gid: number } | null;
+export type HostUser = { readonly uid: number; readonly gid: number } | null;
 
 /** What a project gets without an install: toolchains, `.git`, and a checkout's own packages. */
-export interface Hosted extends Prepared {
+export interface HostProvision extends PreparedNotes {
   readonly provision: Provision;
   /** The versions and origins of what is provided. Installs and builds are cached by them. */
   readonly identities: readonly string[];
@@ -139,7 +139,7 @@ export interface Conda {
   /** Never rejects. For an environment that is in the cache, it only reads that folder. */
   provide(
     request: CondaRequest,
-    project: Pick<Project, "id">,
+    project: Pick<SandboxProject, "id">,
     signal?: JobSignal,
   ): Promise<Result<CondaEnvironment, PrepareFailure>>;
 }
@@ -150,15 +150,15 @@ export interface Workbench {
    * @param into two existing folders that are the job's /w and HOME and keep what it writes, its
    * tree included. The provision's layers are then left out, unless it is `Kept`.
    */
-  run(job: SandboxJob, provision: Provision, into?: Layer | Kept): Promise<SandboxOutcome>;
+  run(job: SandboxJob, provision: Provision, into?: Layer | KeptFolders): Promise<SandboxOutcome>;
   /** Owns the files of every layer, and must be able to reach layers and mounts. */
-  readonly owner: Outside;
+  readonly owner: HostUser;
   /** A temporary folder that the owner can pass through; removed when the sandbox closes. */
   readonly folder: string;
 }
 
 /** The sandbox as the code that prepares projects sees it. */
 export interface Workshop extends Workbench {
-  host(project: Project, options?: HostingOptions): Promise<Hosted>;
+  host(project: SandboxProject, options?: HostingOptions): Promise<HostProvision>;
   readonly conda: Conda;
 }

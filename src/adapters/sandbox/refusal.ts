@@ -3,7 +3,7 @@
 import { accessSync, constants, realpathSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import type { Tools } from "./bubblewrap.ts";
+import type { IsolationTools } from "./bubblewrap.ts";
 
 export interface SandboxRefusal {
   /** One sentence: what is missing or what got out. */
@@ -20,7 +20,7 @@ const otherSystems: Readonly<Record<string, readonly [name: string, way: string]
   win32: ["Windows", "WSL 2 (`wsl --install`)"],
 };
 
-export function notLinux(platform: string, arch: string): SandboxRefusal {
+export function platformRefusal(platform: string, arch: string): SandboxRefusal {
   const [name, way] = otherSystems[platform] ?? [platform, "an x64 or arm64 Linux virtual machine"];
   return {
     because: `The sandbox needs Linux on x64 or arm64; this is ${name} on ${arch}.`,
@@ -31,7 +31,7 @@ export function notLinux(platform: string, arch: string): SandboxRefusal {
   };
 }
 
-export const missingTool = (tool: string): SandboxRefusal => ({
+export const missingToolRefusal = (tool: string): SandboxRefusal => ({
   because: `The program ${tool} is not installed, so nothing generated can be run safely.`,
   remedy:
     tool === "bwrap"
@@ -40,12 +40,12 @@ export const missingTool = (tool: string): SandboxRefusal => ({
   ...(tool === "bwrap" && { lacks: "bubblewrap" }),
 });
 
-export const noChildren: SandboxRefusal = {
+export const noChildrenRefusal: SandboxRefusal = {
   because: "This kernel does not list the children of a process, so memory cannot be limited.",
   remedy: "Use a kernel built with CONFIG_PROC_CHILDREN, as those of the large distributions are.",
 };
 
-export const noFolder = (why: string): SandboxRefusal => ({
+export const noFolderRefusal = (why: string): SandboxRefusal => ({
   because: `The sandbox's files could not be created: ${why}.`,
   remedy: "Check that the temporary folder exists and has space.",
 });
@@ -63,7 +63,7 @@ const allowNamespaces =
   "bwrap. See docs/deployment.md.";
 
 /** Bubblewrap ran but could not create the sandbox. */
-export function notStarted(because: string): SandboxRefusal {
+export function startRefusal(because: string): SandboxRefusal {
   if (namespaces.test(because)) {
     const remedy = because.includes("Can't mount proc") ? unmaskProc : allowNamespaces;
     return { because, remedy, lacks: "namespaces" };
@@ -76,7 +76,7 @@ export function notStarted(because: string): SandboxRefusal {
 }
 
 /** The probe inside reached what it must not reach, or did not run to its end. */
-export const notTight = (findings: readonly string[]): SandboxRefusal => ({
+export const selfTestRefusal = (findings: readonly string[]): SandboxRefusal => ({
   because: `The sandbox's self-test failed: ${findings.join("; ")}.`,
   remedy: "Let CI alone verify on this machine until bwrap, the kernel or Node is fixed.",
 });
@@ -87,7 +87,7 @@ export const notTight = (findings: readonly string[]): SandboxRefusal => ({
 export const systemFolders = ["/usr/bin", "/bin", "/usr/sbin", "/sbin", "/usr/local/bin"] as const;
 
 /** @returns the absolute paths of all four programs, or the name of the first that is missing. */
-export function findTools(folders: readonly string[]): Result<Tools, string> {
+export function findTools(folders: readonly string[]): Result<IsolationTools, string> {
   const find = (name: string): string | undefined =>
     folders.map((folder) => join(folder, name)).find(isExecutable);
   const [bwrap, prlimit, setpriv, timeout] = ["bwrap", "prlimit", "setpriv", "timeout"].map(find);
@@ -117,7 +117,7 @@ export function npmFolder(node: string, env: NodeJS.ProcessEnv): string | null {
   const places = [dirname(node), ...path].filter((folder) => folder.startsWith("/"));
   const launchers = [...(started ? [started] : []), ...places.map((f) => join(f, "npm"))];
   for (const launcher of launchers) {
-    const script = resolved(launcher);
+    const script = realPathOf(launcher);
     if (script === null || !script.endsWith("/npm/bin/npm-cli.js")) continue;
     return script.startsWith("/usr/") && isExecutable("/usr/bin/npm")
       ? null
@@ -127,7 +127,7 @@ export function npmFolder(node: string, env: NodeJS.ProcessEnv): string | null {
 }
 
 /** The real path; null if there is none. */
-export function resolved(path: string): string | null {
+export function realPathOf(path: string): string | null {
   try {
     return realpathSync(path);
   } catch {

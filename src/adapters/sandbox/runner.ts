@@ -3,13 +3,25 @@ import { mkdirSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
-import { Turns__turns } from "../../engine/limits/queues.ts";
-import type { Identities } from "./bubblewrap.ts";
+import { FairQueue } from "../../engine/limits/queues.ts";
+import type { HostIdentities } from "./bubblewrap.ts";
 import { changeOwner } from "./folders.ts";
-import { runInKept, runJob, unavailable, type Machine, type Placement } from "./job.ts";
-import { combined, withSnapshot, type Kept, type Provision, type Workshop } from "./provision.ts";
+import {
+  runInKept,
+  runJob,
+  unavailableOutcome,
+  type Placement,
+  type SandboxMachine,
+} from "./job.ts";
+import {
+  combineProvisions,
+  withSnapshot,
+  type KeptFolders,
+  type Provision,
+  type Workshop,
+} from "./provision.ts";
 import type { Stage } from "./stage.ts";
-import { aborted } from "./supervise.ts";
+import { abortedOutcome } from "./supervise.ts";
 import { openWorkspaces, type Workspaces } from "./workspaces/workspaces.ts";
 
 /** Replacing a folder needs extended attributes on tmpfs, which Linux has since 6.6. */
@@ -20,9 +32,9 @@ const overlayTest = {
 };
 
 export function openRunner(
-  machine: Machine,
+  machine: SandboxMachine,
   stage: Stage,
-  identities: Identities,
+  identities: HostIdentities,
   slots: ReturnType<typeof openSlots>,
 ): { readonly run: Workshop["run"]; readonly workspaces: Workspaces } {
   let overlays: Promise<boolean> | null = null;
@@ -30,12 +42,12 @@ export function openRunner(
   async function inSlot(
     job: SandboxJob,
     provision: Provision,
-    storage: Placement["storage"] | Kept,
+    storage: Placement["storage"] | KeptFolders,
   ): Promise<SandboxOutcome> {
     const slot = await slots.take(job.project?.id);
     let folder: string | null = null;
     try {
-      if (job.signal?.aborted) return aborted;
+      if (job.signal?.aborted) return abortedOutcome;
       folder = stage.newFolder();
       const usesLayer = storage !== "copy" || provision.layers.length > 0;
       // The socket of the registry proxy belongs to the owner too.
@@ -46,7 +58,7 @@ export function openRunner(
         : await runJob(machine, job, { ...placement, storage });
     } catch (error) {
       const why = error instanceof Error ? error.message : "unknown";
-      return unavailable(`The sandbox could not be prepared: ${why}.`);
+      return unavailableOutcome(`The sandbox could not be prepared: ${why}.`);
     } finally {
       if (folder !== null) await rm(folder, { recursive: true, force: true });
       slots.give(slot);
@@ -57,7 +69,7 @@ export function openRunner(
     const layer = { tree: stage.newFolder(), home: stage.newFolder() };
     mkdirSync(join(layer.tree, "a/b"), { recursive: true });
     for (const folder of [layer.tree, layer.home]) await changeOwner(folder, identities.owner);
-    const outcome = await inSlot(overlayTest, combined({ layers: [layer] }), "overlay");
+    const outcome = await inSlot(overlayTest, combineProvisions({ layers: [layer] }), "overlay");
     return outcome.kind === "finished" && outcome.code === 0;
   }
 
@@ -95,7 +107,7 @@ interface Slots {
 /** @param count at least 1. */
 export function openSlots(count: number): Slots {
   const free = Array.from({ length: count }, (_, i) => i).reverse();
-  const waiting = new Turns__turns<(slot: number) => void>();
+  const waiting = new FairQueue<(slot: number) => void>();
   return {
     take: (project) => {
       const slot = free.pop();

@@ -5,21 +5,21 @@ import { join } from "node:path";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Sandbox } from "../../core/verify/sandbox-port.ts";
-import { newIdentities, slotsMax, type Identities } from "./bubblewrap.ts";
-import { holdingMounts, openConda } from "./conda.ts";
+import { newIdentities, slotsMax, type HostIdentities } from "./bubblewrap.ts";
+import { openConda, withMountsHeld } from "./conda.ts";
 import { writeEtc } from "./environment.ts";
-import { openHost, type Local, type Workflow } from "./host/host.ts";
+import { openHost, type HostWorkflow, type LocalCheckout } from "./host/host.ts";
 import { readInstallSettings, type InstallSettings } from "./install/registries.ts";
-import { limitsOf, unavailable, type Limits, type Machine } from "./job.ts";
+import { limitsOf, unavailableOutcome, type JobLimits, type SandboxMachine } from "./job.ts";
 import { openProjects } from "./projects.ts";
 import type { Conda, Workshop } from "./provision.ts";
 import {
   findTools,
-  missingTool,
-  noChildren,
-  noFolder,
-  notLinux,
+  missingToolRefusal,
+  noChildrenRefusal,
+  noFolderRefusal,
   npmFolder,
+  platformRefusal,
   systemFolders,
   type SandboxRefusal,
 } from "./refusal.ts";
@@ -30,9 +30,9 @@ import { openSnapshots } from "./snapshots/snapshots.ts";
 import { openStage, type Stage } from "./stage.ts";
 import { canReadChildren } from "./supervise.ts";
 
-export interface SandboxOptions extends Partial<Limits> {
-  readonly local?: Local;
-  readonly workflow?: Workflow;
+export interface SandboxOptions extends Partial<JobLimits> {
+  readonly local?: LocalCheckout;
+  readonly workflow?: HostWorkflow;
   /** Says where toolchains are, and which limits jobs have; this process's by default. */
   readonly env?: NodeJS.ProcessEnv;
   /** Files that every job finds, unless its tree has one of that name. */
@@ -72,18 +72,18 @@ export async function openSandbox(
 ): Promise<Result<OpenSandbox, SandboxRefusal>> {
   const arch = archOf(process.arch);
   if (process.platform !== "linux" || arch === null) {
-    return no(notLinux(process.platform, process.arch));
+    return no(platformRefusal(process.platform, process.arch));
   }
   const tools = findTools(wanted.toolFolders ?? systemFolders);
-  if (!tools.ok) return no(missingTool(tools.error));
-  if (!canReadChildren()) return no(noChildren);
+  if (!tools.ok) return no(missingToolRefusal(tools.error));
+  if (!canReadChildren()) return no(noChildrenRefusal);
   const install = wanted.install ? ok(wanted.install) : readInstallSettings({}, null);
   if (!install.ok) {
     return no({ because: `${install.error.join(". ")}.`, remedy: "See docs/dependencies.md." });
   }
   const defaults = limitsOf(wanted.env ?? process.env);
   if (!defaults.ok) return defaults;
-  const limits: Limits = { ...defaults.value, ...wanted };
+  const limits: JobLimits = { ...defaults.value, ...wanted };
   const identities = newIdentities();
   const node = identities.owner === null ? tmpdir() : (wanted.node ?? process.execPath);
   const near = wanted.local?.installed.length ? wanted.local.path : node;
@@ -101,7 +101,7 @@ export async function openSandbox(
     return no(refusal);
   } catch (error) {
     await stage?.close();
-    return no(noFolder(error instanceof Error ? error.message : "unknown"));
+    return no(noFolderRefusal(error instanceof Error ? error.message : "unknown"));
   }
 }
 
@@ -122,9 +122,9 @@ async function stageAll(stage: Stage, wanted: SandboxOptions, arch: Arch) {
 }
 
 function assembleSandbox(
-  machine: Omit<Machine, "end">,
+  machine: Omit<SandboxMachine, "end">,
   stage: Stage,
-  identities: Identities,
+  identities: HostIdentities,
   wanted: SandboxOptions & { readonly install: InstallSettings; readonly arch: Arch },
 ): OpenSandbox {
   const count = Math.min(slotsMax, Math.max(1, Math.trunc(wanted.slots ?? availableParallelism())));
@@ -133,7 +133,7 @@ function assembleSandbox(
   const { owner } = identities;
   const runner = openRunner({ ...machine, end: end.signal }, stage, identities, slots);
   const { workspaces } = runner;
-  const bench = { run: holdingMounts(runner.run), owner, folder: stage.folder };
+  const bench = { run: withMountsHeld(runner.run), owner, folder: stage.folder };
   const conda = wanted.conda ?? openConda(bench, stage, wanted.install);
   const { node = process.execPath, env = process.env, local = null, workflow = null } = wanted;
   const host = openHost(
@@ -169,7 +169,7 @@ function assembleSandbox(
   }
 
   return {
-    run: (job) => tracked(() => work.run(job), unavailable),
+    run: (job) => tracked(() => work.run(job), unavailableOutcome),
     prepare: (project, signal) =>
       tracked(
         () => work.prepare(project, signal),

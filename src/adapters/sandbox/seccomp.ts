@@ -6,7 +6,7 @@ export const errno = { notPermitted: 1, noSuchCall: 38, noSuchFamily: 97 } as co
 const verdictOf = { kill: 0x80000000, allow: 0x7fff0000, refuse: 0x00050000 } as const;
 
 /** Refused with EPERM. Shared memory, queues and semaphores of SysV escape every memory limit. */
-export const denied: readonly SystemCall[] = [
+export const deniedCalls: readonly SystemCall[] = [
   "ptrace",
   "process_vm_readv",
   "process_vm_writev",
@@ -70,7 +70,7 @@ export const denied: readonly SystemCall[] = [
 ];
 
 /** Refused with ENOSYS, so that the C library falls back to what is allowed. */
-export const hidden: readonly SystemCall[] = ["clone3", "memfd_create", "memfd_secret"];
+export const hiddenCalls: readonly SystemCall[] = ["clone3", "memfd_create", "memfd_secret"];
 
 const auditArch: Readonly<Record<Arch, number>> = { x64: 0xc000003e, arm64: 0xc00000b7 };
 /** Numbers from here on are the x32 calls of an x64 kernel, which the list does not know. */
@@ -122,8 +122,8 @@ export function seccompProgram(arch: Arch, alsoHidden: readonly SystemCall[] = [
     const number = numberOf(call, arch);
     if (number !== null) program.push(equal(number, 0, then.length), ...then);
   };
-  for (const call of denied) when(call, [refusal(errno.notPermitted)]);
-  for (const call of [...hidden, ...alsoHidden]) when(call, [refusal(errno.noSuchCall)]);
+  for (const call of deniedCalls) when(call, [refusal(errno.notPermitted)]);
+  for (const call of [...hiddenCalls, ...alsoHidden]) when(call, [refusal(errno.noSuchCall)]);
   const eperm = refusal(errno.notPermitted);
   when("clone", [load(argumentAt(0)), anyBit(newNamespace, 0, 1), eperm, allowed]);
   const [first, second] = typingRequests;

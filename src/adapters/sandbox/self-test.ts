@@ -10,7 +10,7 @@ import { parsePath, type Entry, type Path, type Tree } from "../../core/tree.ts"
 import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { insideHome, insidePath } from "./bubblewrap.ts";
 import { plainEnvironment } from "./environment.ts";
-import { notStarted, notTight, type SandboxRefusal } from "./refusal.ts";
+import { selfTestRefusal, startRefusal, type SandboxRefusal } from "./refusal.ts";
 import { errno, numberOf, type Arch, type SystemCall } from "./seccomp.ts";
 
 const limitMs = 10_000;
@@ -72,9 +72,9 @@ export async function selfTest(
     const outcome = await sandbox.run({ tree: probeTree(arch, laid), command, limitMs });
     switch (outcome.kind) {
       case "unavailable":
-        return notStarted(outcome.because);
+        return startRefusal(outcome.because);
       case "limit":
-        return notTight([`the probe did not end within its ${outcome.which} limit`]);
+        return selfTestRefusal([`the probe did not end within its ${outcome.which} limit`]);
       case "finished":
         return judgeReport(outcome.output);
       default:
@@ -90,11 +90,11 @@ function judgeReport(output: string): SandboxRefusal | null {
   const parsed = report.safeParse(jsonIn(last));
   if (!parsed.success) {
     const text = output.trim().slice(-300) || "it printed nothing";
-    return notTight([`the probe did not finish: ${text}`]);
+    return selfTestRefusal([`the probe did not finish: ${text}`]);
   }
   const { tried, found } = parsed.data;
-  if (found.length > 0) return notTight(found);
-  return tried < triedMin ? notTight([`the probe made only ${tried} attempts`]) : null;
+  if (found.length > 0) return selfTestRefusal(found);
+  return tried < triedMin ? selfTestRefusal([`the probe made only ${tried} attempts`]) : null;
 }
 
 function jsonIn(text: string): unknown {

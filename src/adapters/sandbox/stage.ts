@@ -16,7 +16,7 @@ import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { z } from "zod";
-import { linkOrCopy, mirror, removeFolderNow } from "./folders.ts";
+import { linkOrCopy, mirrorFolder, removeFolderNow } from "./folders.ts";
 
 /** One sandbox's folder; everything in it is gone after close(). */
 export interface Stage {
@@ -57,7 +57,8 @@ export function openStage(gid: number | null, near: string): Stage {
       if (gid === null || real.startsWith("/usr/")) return real;
       const staged = newFolder();
       const without = (below: string): boolean => unneeded?.test(below) === true;
-      if (statSync(real).isDirectory()) return mirror(real, staged, { without }).then(() => staged);
+      if (statSync(real).isDirectory())
+        return mirrorFolder(real, staged, { without }).then(() => staged);
       linkOrCopy(real, join(staged, "file"));
       return join(staged, "file");
     },
@@ -70,16 +71,16 @@ const deviceOf = (path: string) => statSync(path, { throwIfNoEntry: false })?.de
 
 /** A temporary folder that everybody may pass through, if possible on the same file system. */
 function findTraversableFolder(near: string): string {
-  const open = [tmpdir(), "/var/tmp", "/tmp"].filter(isOpen);
+  const open = [tmpdir(), "/var/tmp", "/tmp"].filter(isTraversable);
   return open.find((folder) => deviceOf(folder) === deviceOf(near)) ?? open[0] ?? tmpdir();
 }
 
 /** Whether every folder on the way lets everybody pass. */
-export function isOpen(path: string): boolean {
+export function isTraversable(path: string): boolean {
   try {
     const real = realpathSync(path);
     const passable = (lstatSync(real).mode & 0o001) !== 0;
-    return passable && (real === "/" || isOpen(dirname(real)));
+    return passable && (real === "/" || isTraversable(dirname(real)));
   } catch {
     return false;
   }

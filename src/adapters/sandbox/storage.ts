@@ -1,8 +1,8 @@
 // How a job's /w and HOME come about: as copies, as overlays, or as folders of the host.
 import { lstatSync, symlinkSync, unlinkSync } from "node:fs";
 import { join } from "node:path";
-import { insideHome, insideTree, readOnly, tmpfs, type Storage } from "./bubblewrap.ts";
-import type { Kept, Layer, Mount, Provision } from "./provision.ts";
+import { insideHome, insideTree, readOnly, tmpfs, type JobStorage } from "./bubblewrap.ts";
+import type { KeptFolders, Layer, Mount, Provision } from "./provision.ts";
 
 /** MiB that each of the two folders may hold. */
 interface Space {
@@ -19,7 +19,7 @@ const bindOptions = ({ tree, home }: Layer): readonly string[] =>
   ].flat();
 
 /** Shows the layers inside, and copies them into /w and HOME before the command starts. */
-function copiedLayers(layers: readonly Layer[]): Storage {
+function copiedLayers(layers: readonly Layer[]): JobStorage {
   const inside = (part: keyof Layer) => layers.map((_, index) => `/opt/layers/${index}/${part}`);
   return {
     wrapper: [],
@@ -34,7 +34,7 @@ function copiedLayers(layers: readonly Layer[]): Storage {
 }
 
 /** Copies the layers into memory, and shows the tree at /src. Works wherever bubblewrap does. */
-export function copied(tree: string, layers: readonly Layer[], space: Space): Storage {
+export function copiedStorage(tree: string, layers: readonly Layer[], space: Space): JobStorage {
   const copying = copiedLayers(layers);
   const options = [
     ...readOnly(tree, "/src"),
@@ -48,7 +48,7 @@ export function copied(tree: string, layers: readonly Layer[], space: Space): St
 }
 
 /** Folders of the host, which keep what the job writes. Shows the tree at /src. */
-export const persistent = (tree: string, into: Layer): Storage => ({
+export const persistentStorage = (tree: string, into: Layer): JobStorage => ({
   wrapper: [],
   options: [...readOnly(tree, "/src"), ...bindOptions(into)],
   copies: [],
@@ -59,7 +59,7 @@ export const persistent = (tree: string, into: Layer): Storage => ({
  * needs version 0.11, and its size cannot be limited.
  * @param folder the job's own, which holds its tree as `tree`.
  */
-export function overlaid(folder: string, layers: readonly Layer[], space: Space): Storage {
+export function overlayStorage(folder: string, layers: readonly Layer[], space: Space): JobStorage {
   const mount = (part: keyof Layer, top: readonly string[]): string => {
     const lower = [...top, ...linkLayers(folder, layers, part)].join(":");
     return mountOverlay(
@@ -79,7 +79,11 @@ export function overlaid(folder: string, layers: readonly Layer[], space: Space)
  * Gives a command the folders of its workspace.
  * @param folder the job's own.
  */
-export function kept(folder: string, { top, layers: use }: Kept, provision: Provision): Storage {
+export function keptStorage(
+  folder: string,
+  { top, layers: use }: KeptFolders,
+  provision: Provision,
+): JobStorage {
   const { layers, mounts } = provision;
   for (const mount of mounts) unlinkMountPoint(top, mount);
   const temporary = ["--bind", join(top, "tmp"), "/tmp"];
@@ -138,7 +142,7 @@ function wrappedStorage(
   folder: string,
   options: readonly string[],
   steps: readonly string[],
-): Storage {
+): JobStorage {
   const merged = { tree: "/sys/tree/merged", home: "/sys/home/merged" };
   return {
     wrapper: [

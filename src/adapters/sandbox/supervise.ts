@@ -25,9 +25,12 @@ interface Launch {
 }
 
 /** The outcome of a job whose signal was aborted, whatever its exit code. */
-export const aborted: SandboxOutcome = { kind: "unavailable", because: "The job was aborted." };
+export const abortedOutcome: SandboxOutcome = {
+  kind: "unavailable",
+  because: "The job was aborted.",
+};
 
-export interface Ended {
+export interface ProcessEnd {
   /** Exit code of the program itself; null when a signal ended it or it never started. */
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
@@ -108,15 +111,15 @@ function watchChild(child: ChildProcess, launch: Launch) {
 }
 
 /** Never rejects: a program that cannot be started ends with a complaint. */
-export function supervise(launch: Launch): Promise<Ended> {
+export function supervise(launch: Launch): Promise<ProcessEnd> {
   const began = performance.now();
   const child = startChild(launch);
   if (typeof child === "string") {
     return Promise.resolve({ ...notStarted, complaint: child });
   }
   return new Promise((resolve) => {
-    let limit: Ended["limit"] = null;
-    const stop = (which: Exclude<Ended["limit"], null>): void => {
+    let limit: ProcessEnd["limit"] = null;
+    const stop = (which: Exclude<ProcessEnd["limit"], null>): void => {
       limit ??= which;
       killAll();
     };
@@ -176,7 +179,7 @@ export function supervise(launch: Launch): Promise<Ended> {
  * of a namespace ends only after all the others.
  * @returns whether it has ended.
  */
-export async function awaitNamespaceEnd({ status }: Ended): Promise<boolean> {
+export async function awaitNamespaceEnd({ status }: ProcessEnd): Promise<boolean> {
   const pid = childIn(status);
   const deadline = performance.now() + dyingMaxMs;
   if (pid === undefined) return true;
@@ -192,7 +195,7 @@ export async function awaitNamespaceEnd({ status }: Ended): Promise<boolean> {
   return true;
 }
 
-const notStarted: Ended = {
+const notStarted: ProcessEnd = {
   code: null,
   signal: null,
   limit: null,

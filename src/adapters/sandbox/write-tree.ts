@@ -2,7 +2,7 @@
 import { chmodSync, lutimesSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setImmediate as breathe } from "node:timers/promises";
-import { checkedOut } from "../../core/checkout/files.ts";
+import { checkOutFiles } from "../../core/checkout/files.ts";
 import { unreachable } from "../../core/kernel.ts";
 import type { Entry, Tree } from "../../core/tree.ts";
 
@@ -28,7 +28,7 @@ export async function writeTree(tree: Tree, folder: string): Promise<WriteFailur
   const links = new Map<string, Entry["content"]>();
   try {
     let written = 0;
-    for (const [path, { mode, content }] of checkedOut(tree)) {
+    for (const [path, { mode, content }] of checkOutFiles(tree)) {
       switch (mode) {
         case "100644":
         case "100755":
@@ -58,15 +58,19 @@ export async function writeTree(tree: Tree, folder: string): Promise<WriteFailur
 }
 
 /** The modification time of a tree's files when it was built, and the files that are newer. */
-export interface Ages {
+export interface FileAges {
   readonly atMs: number;
   readonly except: ReadonlySet<string>;
 }
 
 /** Lets build tools see which files of a written tree changed. No command may have been there. */
-export async function ageFiles(tree: Tree, folder: string, { atMs, except }: Ages): Promise<void> {
+export async function ageFiles(
+  tree: Tree,
+  folder: string,
+  { atMs, except }: FileAges,
+): Promise<void> {
   let aged = 0;
-  for (const [path, { mode }] of checkedOut(tree)) {
+  for (const [path, { mode }] of checkOutFiles(tree)) {
     if (mode === "160000" || except.has(path)) continue;
     lutimesSync(join(folder, path), atMs / 1000, atMs / 1000);
     aged += 1;

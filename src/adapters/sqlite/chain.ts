@@ -4,9 +4,9 @@ import type { DatabaseSync } from "node:sqlite";
 import type { Instant } from "../../core/kernel.ts";
 import type { RunId } from "../../core/run/names.ts";
 import {
-  chained,
   chainStart,
   lateNote,
+  recordHash,
   type ChainEnd,
   type StoredRecord,
   type StoredRun,
@@ -73,7 +73,7 @@ function readEnd(row: Record<string, unknown> | undefined): ChainEnd | null {
  * Chains the events that an older version wrote, and notes when. Hashes that exist are never
  * computed again. A run is chained in one transaction, so a crash leaves it whole or untouched.
  */
-export function chainOlder(db: DatabaseSync, at: Instant): void {
+export function chainOlderEvents(db: DatabaseSync, at: Instant): void {
   const chains = openChains(db);
   const older = db.prepare(
     "select id, number from run left join chain on chain.run = id " +
@@ -90,7 +90,7 @@ export function chainOlder(db: DatabaseSync, at: Instant): void {
     let last = start;
     for (const record of records.iterate(Number(row["number"]), start.version)) {
       const version = Number(record["version"]);
-      last = { version, hash: chained(last.hash, run, version, String(record["body"])) };
+      last = { version, hash: recordHash(last.hash, run, version, String(record["body"])) };
       links.push(last);
     }
     if (links.length === 0) continue;
@@ -119,7 +119,7 @@ function withHashes(
   let [digits, previous] = ["", chainStart];
   return records.map(({ version, body }) => {
     digits = links.get(version) ?? digits.slice(linkDigits);
-    previous = chained(previous, run, version, body);
+    previous = recordHash(previous, run, version, body);
     const kept = digits.slice(0, linkDigits);
     return { version, body, hash: kept === previous.slice(0, linkDigits) ? previous : kept };
   });

@@ -5,11 +5,11 @@ import { DatabaseSync } from "node:sqlite";
 import { OutsideError } from "../../engine/ports.ts";
 import {
   columns,
-  refusal,
+  moveRefusedError,
   tables,
   type Row,
-  type Source,
-  type Target,
+  type StoreSource,
+  type StoreTarget,
 } from "../../engine/stored-data.ts";
 import { insertRun, storedRunsOf } from "./chain.ts";
 import { openDays, type SqliteDays } from "./days.ts";
@@ -75,7 +75,11 @@ async function withFiles<T>(
 }
 
 /** Lets `work` copy a folder that `openFolder` has brought up to date, and marks it as moved. */
-export function leaveFolder<T>(folder: string, to: string, work: (source: Source) => Promise<T>) {
+export function leaveFolder<T>(
+  folder: string,
+  to: string,
+  work: (source: StoreSource) => Promise<T>,
+) {
   return withFiles(folder, async (open) => {
     const result = await work({
       ...storedRunsOf(open.journal, join(folder, files.journal)),
@@ -95,8 +99,9 @@ export function leaveFolder<T>(folder: string, to: string, work: (source: Source
 const parseRow = (row: Record<string, unknown>): Row => row as Row;
 
 /** Lets `work` fill a folder that is new, or whose data was moved away: that data is replaced. */
-export async function enterFolder<T>(folder: string, work: (target: Target) => Promise<T>) {
-  if (holdsData(folder)) throw refusal(`${folder} already has data of the app. Name a new folder`);
+export async function enterFolder<T>(folder: string, work: (target: StoreTarget) => Promise<T>) {
+  if (holdsData(folder))
+    throw moveRefusedError(`${folder} already has data of the app. Name a new folder`);
   const note = "a move into this folder did not finish. Run `quorum move` again\n";
   writeFileSync(noteOf(folder), note, { flush: true });
   for (const name of Object.values(files)) {

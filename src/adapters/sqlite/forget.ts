@@ -5,7 +5,7 @@ import { DatabaseSync } from "node:sqlite";
 import { setImmediate } from "node:timers/promises";
 import type { Instant } from "../../core/kernel.ts";
 import { parseRunId, type RunId } from "../../core/run/names.ts";
-import type { Eraser, Forgotten, Scope } from "../../engine/journal/archive.ts";
+import type { Eraser, EraseScope, ForgottenRun } from "../../engine/journal/archive.ts";
 import type { SqliteJournal } from "./journal.ts";
 import { openTakeovers } from "./repositories.ts";
 
@@ -57,7 +57,7 @@ export const eraserOf = (journal: Owner, folder: string): Eraser => ({
 });
 
 /** The run's row stays, so that its label, its webhook or an import does not start it again. */
-function eraseRun(db: DatabaseSync, run: RunId, at: Instant): Forgotten {
+function eraseRun(db: DatabaseSync, run: RunId, at: Instant): ForgottenRun {
   db.prepare(`delete ${ofRun}`).run(run);
   db.prepare("delete from conversation where run = ?").run(run);
   db.prepare("delete from link where run = ?").run(run);
@@ -66,9 +66,14 @@ function eraseRun(db: DatabaseSync, run: RunId, at: Instant): Forgotten {
   return { run, hash: String(end.get(at, run)?.["hash"] ?? "") };
 }
 
-const valuesOf = (scope: Scope) => [scope.installation ?? null, scope.repository ?? null];
+const valuesOf = (scope: EraseScope) => [scope.installation ?? null, scope.repository ?? null];
 
-function eraseDeliveries(db: DatabaseSync, scope: Scope, before: Instant | null, isDry: boolean) {
+function eraseDeliveries(
+  db: DatabaseSync,
+  scope: EraseScope,
+  before: Instant | null,
+  isDry: boolean,
+) {
   const where = `where case when json_valid(payload) then
     (?1 is null or payload ->> '$.installation.id' = ?1) and
     (?2 is null or payload ->> '$.repository.id' = ?2) and
@@ -80,7 +85,7 @@ function eraseDeliveries(db: DatabaseSync, scope: Scope, before: Instant | null,
 }
 
 /** Writes the journal and the inbox anew, without what was deleted. Needs room for a copy. */
-export function compact(journal: Owner, folder: string): void {
+export function compactFiles(journal: Owner, folder: string): void {
   journal.maintain((db) => db.exec("vacuum"));
   withFile(join(folder, "inbox.db"), (db) => db.exec("vacuum"));
 }

@@ -6,10 +6,10 @@ import type { Health } from "../../engine/dashboard-ports.ts";
 import {
   InboxQueue,
   parkedUntil,
-  type Figures,
   type Inbox,
-  type Incoming,
-  type Queued,
+  type InboxFigures,
+  type IncomingDelivery,
+  type QueuedDelivery,
 } from "../../engine/inbox.ts";
 import { redact } from "../../engine/secrets.ts";
 import { openDisk, type Disk } from "./disk.ts";
@@ -26,7 +26,7 @@ const schema = `
 /** 16 MB of log: a checkpoint holds the event loop up while it syncs, so there are few of them. */
 const checkpointPages = 4000;
 
-interface PendingDelivery extends Queued {
+interface PendingDelivery extends QueuedDelivery {
   readonly delivery: string;
   readonly tries: number;
 }
@@ -35,13 +35,13 @@ export interface SqliteInbox extends Inbox {
   holds(delivery: string): boolean;
   seen(semanticPrefix: string, since: Instant): boolean;
   prune(before: Instant): void;
-  figures(): Figures;
+  figures(): InboxFigures;
   /** Commits what is pending and closes the file. */
   close(): void;
 }
 
 interface WaitingPut {
-  readonly incoming: Incoming;
+  readonly incoming: IncomingDelivery;
   readonly resolve: (kept: "new" | "duplicate") => void;
   readonly reject: (error: unknown) => void;
 }
@@ -136,7 +136,7 @@ const againMs = 1000;
 function makeGroupCommit(
   db: DatabaseSync,
   disk: Disk,
-  keepOne: (one: Incoming) => PendingDelivery | null,
+  keepOne: (one: IncomingDelivery) => PendingDelivery | null,
   queue: InboxQueue<PendingDelivery>,
 ): GroupCommit {
   let waiting: WaitingPut[] = [];
@@ -230,7 +230,7 @@ function prepareStatements(db: DatabaseSync) {
 }
 
 /** @returns null for a duplicate. */
-function storeDelivery(statements: Statements, one: Incoming): PendingDelivery | null {
+function storeDelivery(statements: Statements, one: IncomingDelivery): PendingDelivery | null {
   const { delivery, semanticKey, event, payload, at } = one;
   const row =
     statements.insert.get(delivery, semanticKey, event, payload, at, at) ??

@@ -6,7 +6,7 @@ import type { Event } from "../../core/run/event.ts";
 import { issuePrefix, parseRunId, type RunId } from "../../core/run/names.ts";
 import { parseSnapshot, type RunSnapshot } from "../../core/run/snapshot.ts";
 import type { Archive } from "../../engine/journal/archive.ts";
-import { chained, chainStart } from "../../engine/journal/chain.ts";
+import { chainStart, recordHash } from "../../engine/journal/chain.ts";
 import {
   OutsideError,
   type ConversationStore,
@@ -15,7 +15,7 @@ import {
   type Version,
 } from "../../engine/ports.ts";
 import { redactedEvent } from "../../engine/secrets.ts";
-import { chainOlder, chainSchema, linksMax, openChains, type Link } from "./chain.ts";
+import { chainOlderEvents, chainSchema, linksMax, openChains, type Link } from "./chain.ts";
 import { openDisk } from "./disk.ts";
 import { archiveOf } from "./reader.ts";
 
@@ -155,7 +155,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     const body = JSON.stringify(events.map(redactedEvent));
     insert.run(now.number, version, body);
     now.version = version;
-    now.hash = chained(now.hash, run, version, body);
+    now.hash = recordHash(now.hash, run, version, body);
     if (now.links.push({ version, hash: now.hash }) === linksMax) writeHead(run, now);
     rows += 1;
     if (rows >= commitRows) {
@@ -297,7 +297,7 @@ export function lockJournal(file: string): DatabaseSync {
     );
     db.exec("begin immediate; commit");
     db.exec(schema + chainSchema + conversationSchema + snapshotSchema);
-    chainOlder(db, Date.now());
+    chainOlderEvents(db, Date.now());
     return db;
   } catch (error) {
     db?.close();

@@ -17,7 +17,7 @@ import { DatabaseSync } from "node:sqlite";
 import { setImmediate } from "node:timers/promises";
 import type { Event } from "../../core/run/event.ts";
 import { parseRunId } from "../../core/run/names.ts";
-import { parseRecord, type Archive, type Head } from "../../engine/journal/archive.ts";
+import { parseRecord, type Archive, type JournalHead } from "../../engine/journal/archive.ts";
 import type { StoredRuns } from "../../engine/journal/chain.ts";
 import { causeOf } from "../../engine/log.ts";
 import { OutsideError, type Journal } from "../../engine/ports.ts";
@@ -160,7 +160,7 @@ export function archiveOf(db: DatabaseSync): Archive {
   const rows = (sql: string, ...values: (string | number)[]) => db.prepare(sql).all(...values);
   return {
     async heads() {
-      const all: Head[] = [];
+      const all: JournalHead[] = [];
       for (let before = Number.MAX_SAFE_INTEGER; ; await setImmediate()) {
         const page = await reading(() => rows(selectHeads, before));
         for (const row of page) {

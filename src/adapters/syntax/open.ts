@@ -9,7 +9,13 @@ import { LRUCache } from "lru-cache";
 import { packageFile } from "../../core/package-files.ts";
 import type { Syntax } from "../../core/patch/edit.ts";
 import { languageOf, languages, type Language } from "../../languages/table.ts";
-import { openParser, readHere, safeCharsMax, type Read, type Reads } from "./parser.ts";
+import {
+  openParser,
+  readInThisThread,
+  safeCharsMax,
+  type SyntaxReading,
+  type SyntaxReadings,
+} from "./parser.ts";
 
 const textBytesMax = 512 * 1024;
 const recentMax = 64;
@@ -17,21 +23,21 @@ const recentMax = 64;
 /** Loads the grammars once; the port is synchronous and keeps the last 64 results. */
 export async function openSyntax(): Promise<Syntax> {
   for (const language of languages) await openParser(language);
-  const threads = new Threads();
+  const threads = new ParserThreads();
   let sound = true;
-  function read<How extends keyof Reads>(
+  function read<How extends keyof SyntaxReadings>(
     how: How,
     language: Language,
     text: string,
-  ): Reads[How] | null {
+  ): SyntaxReadings[How] | null {
     if (!sound || text.length > safeCharsMax) return threads.read(how, language, text);
-    const here = readHere(how, language, text);
+    const here = readInThisThread(how, language, text);
     ({ sound } = here);
     return here.read;
   }
-  function keepingRecent<How extends keyof Reads>(how: How) {
-    const recent = new LRUCache<string, Pick<Read<How>, "read">>({ max: recentMax });
-    return (language: Language, text: string): Reads[How] | null => {
+  function keepingRecent<How extends keyof SyntaxReadings>(how: How) {
+    const recent = new LRUCache<string, Pick<SyntaxReading<How>, "read">>({ max: recentMax });
+    return (language: Language, text: string): SyntaxReadings[How] | null => {
       if (isTooLarge(text)) return null;
       const key = `${language}\n${text}`;
       const entry = recent.get(key) ?? { read: read(how, language, text) };
@@ -66,7 +72,7 @@ const answerMsMax = 3000;
  */
 const youngMbMax = 24;
 
-export interface Asked<How extends keyof Reads = keyof Reads> {
+export interface ParseRequest<How extends keyof SyntaxReadings = keyof SyntaxReadings> {
   readonly how: How;
   readonly language: Language;
   readonly text: string;
@@ -78,11 +84,15 @@ export interface WorkerData {
 }
 
 /** Parses in a thread that is started when it is needed first; keeps no process alive. */
-export class Threads {
+export class ParserThreads {
   #thread: Thread | null = null;
 
   /** @returns null when there is no tree, or the thread did not answer in time. */
-  read<How extends keyof Reads>(how: How, language: Language, text: string): Reads[How] | null {
+  read<How extends keyof SyntaxReadings>(
+    how: How,
+    language: Language,
+    text: string,
+  ): SyntaxReadings[How] | null {
     this.#thread ??= new Thread();
     const answer = this.#thread.read({ how, language, text });
     if (!answer?.sound) {
@@ -118,12 +128,15 @@ class Thread {
   /**
    * Starts the thread with an empty text, so that a hostile first text cannot use the start's time.
    */
-  read<How extends keyof Reads>(asked: Asked<How>): Read<How> | null {
+  read<How extends keyof SyntaxReadings>(asked: ParseRequest<How>): SyntaxReading<How> | null {
     this.#started ||= this.#ask({ ...asked, text: "" }, startMsMax) !== null;
     return this.#started ? this.#ask(asked, answerMsMax) : null;
   }
 
-  #ask<How extends keyof Reads>(asked: Asked<How>, limitMs: number): Read<How> | null {
+  #ask<How extends keyof SyntaxReadings>(
+    asked: ParseRequest<How>,
+    limitMs: number,
+  ): SyntaxReading<How> | null {
     Atomics.store(this.#signal, 0, 0);
     this.#port.postMessage(asked, []);
     // A busy machine may starve the thread, so the wait goes on while the process makes progress
@@ -134,7 +147,9 @@ class Thread {
       if (nowMs > limitMs / 2 || nowMs < usedMs + limitMs / 100) return null;
       usedMs = nowMs;
     }
-    const received: { readonly message: Read<How> } | undefined = receiveMessageOnPort(this.#port);
+    const received: { readonly message: SyntaxReading<How> } | undefined = receiveMessageOnPort(
+      this.#port,
+    );
     return received?.message ?? null;
   }
 

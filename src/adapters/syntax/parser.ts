@@ -5,7 +5,7 @@ import { performance } from "node:perf_hooks";
 import { setFlagsFromString } from "node:v8";
 import { parseSync, type ParserOptions } from "oxc-parser";
 import { Language as Grammar, Parser, type Tree, type TreeCursor } from "web-tree-sitter";
-import type { Names, ParsedText, Skim } from "../../core/patch/edit.ts";
+import type { IndexedNames, ParsedText, Skim } from "../../core/patch/edit.ts";
 import { grammarErrors, type SyntaxNode } from "../../languages/syntax.ts";
 import { grammarOf, supportOf, type Language } from "../../languages/table.ts";
 import { symbolsIn, usesIn } from "./symbols.ts";
@@ -22,16 +22,16 @@ const doubtfulMs = 100;
 const probe = "a(b);";
 
 /** How a text can be read: with everything, with symbols and uses, or for its names alone. */
-export interface Reads {
+export interface SyntaxReadings {
   readonly parse: ParsedText;
   readonly skim: Skim;
-  readonly names: Names;
+  readonly names: IndexedNames;
 }
 
 /** What came of a text, and whether the next one can be parsed in this thread. */
-export interface Read<How extends keyof Reads> {
+export interface SyntaxReading<How extends keyof SyntaxReadings> {
   /** Null when the text is nested too deep or the time budget ran out. */
-  readonly read: Reads[How] | null;
+  readonly read: SyntaxReadings[How] | null;
   readonly sound: boolean;
 }
 
@@ -66,7 +66,7 @@ function parseProbe(parser: Parser): string {
   return shown;
 }
 
-const readers: { readonly [How in keyof Reads]: Reader<Reads[How]> } = {
+const readers: { readonly [How in keyof SyntaxReadings]: Reader<SyntaxReadings[How]> } = {
   parse: (language, text, root) => {
     const { oxc } = grammarOf(language);
     const errors = oxc
@@ -94,11 +94,11 @@ type Reader<Value> = (language: Language, text: string, root: SyntaxNode) => Val
  * overflows the stack that all parsers share: after a long text that was given up, or a trap, none
  * of them is sound.
  */
-export function readHere<How extends keyof Reads>(
+export function readInThisThread<How extends keyof SyntaxReadings>(
   how: How,
   language: Language,
   text: string,
-): Read<How> {
+): SyntaxReading<How> {
   const own = opened.get(language);
   if (!own) return { read: null, sound: true };
   try {

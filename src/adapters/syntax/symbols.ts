@@ -1,11 +1,11 @@
 // The symbols of a file, which a brief can name and a signature belongs to, and the names that the
 // file uses.
-import type { Use } from "../../core/patch/edit.ts";
+import type { NameUse } from "../../core/patch/edit.ts";
 import type { Navigation } from "../../languages/language.ts";
 import {
   isComment,
-  type Declared,
-  type Declaring,
+  type Declaration,
+  type DeclarationFinder,
   type SymbolSpan,
   type SyntaxNode,
 } from "../../languages/syntax.ts";
@@ -24,7 +24,7 @@ export function symbolsIn(
   const { declarations } = supportOf(language);
   const counts = new Map<string, number>();
   const symbols: SymbolSpan[] = [];
-  const add = (d: Declared, container: string, siblings: readonly SyntaxNode[]): void => {
+  const add = (d: Declaration, container: string, siblings: readonly SyntaxNode[]): void => {
     const name = `${container}${d.name}`;
     const ordinal = counts.get(name) ?? 0;
     counts.set(name, ordinal + 1);
@@ -41,8 +41,8 @@ export function symbolsIn(
 
 /** A declaration with its doc comment, decorators and closing semicolon. */
 function spanWith(
-  { decorator, endOf }: Declaring,
-  { first, last }: Declared,
+  { decorator, endOf }: DeclarationFinder,
+  { first, last }: Declaration,
   siblings: readonly SyntaxNode[],
   text: string,
 ): { readonly start: number; readonly end: number } {
@@ -82,10 +82,10 @@ const lastFields = ["property", "attribute", "field", "name", "function", "metho
 const mentions = /specifier|scoped|qualified|generic|template|argument|jsx|struct_expression/;
 
 /** In the order of the text; a name in a comment or string is none. */
-export function usesIn(language: Language, root: SyntaxNode, text: string): readonly Use[] {
+export function usesIn(language: Language, root: SyntaxNode, text: string): readonly NameUse[] {
   const { calls, identifiers = [] } = supportOf(language).navigation;
   const names = new Set(["identifier", ...identifiers]);
-  const uses: Use[] = [];
+  const uses: NameUse[] = [];
   const called = new Set<SyntaxNode>();
   const walk = (node: SyntaxNode, parent: SyntaxNode | null): void => {
     const callee = calleeOf(node, calls);
@@ -102,7 +102,7 @@ function kindOf(
   node: SyntaxNode,
   parent: SyntaxNode | null,
   names: ReadonlySet<string>,
-): Use["kind"] | null {
+): NameUse["kind"] | null {
   const type = node.type === "type_identifier";
   if (!type && !names.has(node.type)) return null;
   if (node.field === "alias") return null;

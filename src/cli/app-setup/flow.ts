@@ -5,19 +5,23 @@ import { hash, randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { text } from "node:stream/consumers";
 import { markup, type Html } from "../../adapters/dashboard/html.ts";
-import { convertCode, manifestForm, type CreatedApp } from "../../adapters/github/manifest.ts";
+import {
+  exchangeManifestCode,
+  manifestForm,
+  type CreatedApp,
+} from "../../adapters/github/manifest.ts";
 import { ok, type Result } from "../../core/kernel.ts";
 import { causeOf } from "../../engine/log.ts";
 import { openServer, type HttpServer } from "../../service/http-server.ts";
 import type { Environment } from "../../service/settings.ts";
 import {
-  firstFields,
   formPage,
+  initialFields,
   messagePage,
   readForm,
   summaryPage,
-  type Choices,
-  type Fields,
+  type SetupChoices,
+  type SetupFields,
 } from "./pages.ts";
 import { savedPath, writeSaved } from "./saved.ts";
 
@@ -37,7 +41,7 @@ type Answer = { readonly isLast?: true } & (
 );
 
 /** @param form the posted fields; null for GET. */
-type Flow = (url: URL, form: Fields | null) => Promise<Answer>;
+type Flow = (url: URL, form: SetupFields | null) => Promise<Answer>;
 
 const newToken = (): string => randomBytes(24).toString("hex");
 /** Secrets are compared by their hashes, so that the time taken reveals nothing. */
@@ -52,9 +56,9 @@ function makeFlow(parts: FlowParts): Flow {
   const { env, apiUrl } = parts;
   const home = `/form/${newToken()}`;
   const links = new Map<string, "new" | "used">();
-  const states = new Map<string, Choices>();
+  const states = new Map<string, SetupChoices>();
   const finish = makeFinish(parts);
-  let fields = firstFields(env);
+  let fields = initialFields(env);
 
   const offer = (): void => {
     const path = `/setup/${newToken()}`;
@@ -100,12 +104,14 @@ function makeFlow(parts: FlowParts): Flow {
 function makeFinish(parts: FlowParts) {
   const { apiUrl, data } = parts;
   /** GitHub shows the key only once, so it stays here until it is saved. */
-  const created = new Map<Choices, CreatedApp>();
+  const created = new Map<SetupChoices, CreatedApp>();
   let attempt: Promise<Answer> | null = null;
 
-  const finish = async (choices: Choices, code: string, home: string): Promise<Answer> => {
+  const finish = async (choices: SetupChoices, code: string, home: string): Promise<Answer> => {
     const known = created.get(choices);
-    const app: Result<CreatedApp, string> = known ? ok(known) : await convertCode(apiUrl, code);
+    const app: Result<CreatedApp, string> = known
+      ? ok(known)
+      : await exchangeManifestCode(apiUrl, code);
     if (!app.ok) {
       const next = markup`Reload this page to try again. If that fails, delete the app in GitHub's
 developer settings and <a href="${home}">start over</a>.`;
@@ -137,7 +143,7 @@ developer settings and <a href="${home}">start over</a>.`;
     return { ...refusal(500, title, ...mistakes, next), isLast: true };
   };
 
-  return async (choices: Choices, code: string, home: string): Promise<Answer> => {
+  return async (choices: SetupChoices, code: string, home: string): Promise<Answer> => {
     const answer = await (attempt ??= finish(choices, code, home));
     if (!answer.isLast) attempt = null;
     return answer;

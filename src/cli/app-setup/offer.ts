@@ -2,12 +2,12 @@
 import { accessSync, constants } from "node:fs";
 import { readServiceSettings } from "../../adapters/github/settings.ts";
 import { makeFolder } from "../../adapters/make-folder.ts";
-import { parseSettings } from "../../adapters/models/settings.ts";
+import { parseModelSettings } from "../../adapters/models/settings.ts";
 import { readInstallSettings } from "../../adapters/sandbox/install/registries.ts";
 import { openApp, type App } from "../../app.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { causeOf } from "../../engine/log.ts";
-import { cannotKeep, readProcess, type Environment } from "../../service/settings.ts";
+import { dataFolderFailureText, readProcess, type Environment } from "../../service/settings.ts";
 import { openSetup } from "./flow.ts";
 import { isSeenBySandbox, savedPath } from "./saved.ts";
 import { loadServiceEnvironment } from "./variables.ts";
@@ -18,7 +18,10 @@ type Started = Result<App, readonly string[]>;
 const openMs = 3_600_000;
 
 /** @returns the running app, or why there is none; null when `stopped` came first. */
-export async function setUp(env: Environment, stopped: Promise<void>): Promise<Started | null> {
+export async function offerAppSetup(
+  env: Environment,
+  stopped: Promise<void>,
+): Promise<Started | null> {
   const ready = checkSetupSettings(env);
   if (!ready.ok) return ready;
   const ended = Promise.withResolvers<Started | null>();
@@ -50,7 +53,10 @@ function checkSetupSettings(
   env: Environment,
 ): Result<{ apiUrl: string; data: string }, readonly string[]> {
   const [github, own] = [readServiceSettings(env), readProcess(env)];
-  const models = parseSettings({ ...env, OPENAI_API_KEY: env["OPENAI_API_KEY"]?.trim() || "-" });
+  const models = parseModelSettings({
+    ...env,
+    OPENAI_API_KEY: env["OPENAI_API_KEY"]?.trim() || "-",
+  });
   const install = readInstallSettings(env, own.ok ? own.value.data : "");
   const wrong = [github, models, own, install].flatMap((read) => (read.ok ? [] : read.error));
   if (!github.ok || !own.ok || wrong.length > 0) return no(wrong);
@@ -59,7 +65,7 @@ function checkSetupSettings(
     makeFolder(data, 0o700);
     accessSync(data, constants.W_OK);
   } catch (error) {
-    return no([cannotKeep(error, own.value)]);
+    return no([dataFolderFailureText(error, own.value)]);
   }
   return isSeenBySandbox(data)
     ? no([`sandbox jobs could read the app's key in ${data}: set QUORUM_DATA outside /usr`])

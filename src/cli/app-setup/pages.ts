@@ -6,19 +6,19 @@ import { callbackPath, dashboardPath } from "../../adapters/dashboard/http.ts";
 import { webhookPath } from "../../adapters/github/ingress.ts";
 import { permissions, type AppDraft } from "../../adapters/github/manifest.ts";
 import { isChannel } from "../../adapters/github/settings.ts";
-import { parseSettings } from "../../adapters/models/settings.ts";
+import { parseModelSettings } from "../../adapters/models/settings.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Environment } from "../../service/settings.ts";
-import type { Saved } from "./saved.ts";
+import type { SavedCredentials } from "./saved.ts";
 
 const modelFields = ["OPENAI_API_KEY", "OPENAI_BASE_URL", "QUORUM_MODEL"] as const;
 type Field =
   "name" | "organization" | "route" | "address" | "channel" | (typeof modelFields)[number];
-export type Fields = Readonly<Partial<Record<Field, string>>>;
+export type SetupFields = Readonly<Partial<Record<Field, string>>>;
 
-export interface Choices extends AppDraft {
-  readonly variables: Pick<Saved["app"], "WEBHOOK_PATH" | "WEBHOOK_PROXY_URL">;
-  readonly model: Saved["model"];
+export interface SetupChoices extends AppDraft {
+  readonly variables: Pick<SavedCredentials["app"], "WEBHOOK_PATH" | "WEBHOOK_PROXY_URL">;
+  readonly model: SavedCredentials["model"];
   readonly dashboardUrl?: string;
 }
 
@@ -26,7 +26,7 @@ export interface Choices extends AppDraft {
 const nameLengthMax = 34;
 
 /** App names are unique on all of GitHub, and smee opens a channel of any name at first use. */
-export const firstFields = (env: Environment): Fields => ({
+export const initialFields = (env: Environment): SetupFields => ({
   name: `quorum-${randomBytes(3).toString("hex")}`,
   organization: env["GH_ORG"] ?? "",
   channel: `https://smee.io/${randomBytes(16).toString("hex")}`,
@@ -34,10 +34,10 @@ export const firstFields = (env: Environment): Fields => ({
 
 /** The fields of the model server that the page asks for: none when the variables suffice. */
 const missingModelFields = (env: Environment): readonly Field[] =>
-  parseSettings(env).ok ? [] : modelFields.filter((name) => !env[name]?.trim());
+  parseModelSettings(env).ok ? [] : modelFields.filter((name) => !env[name]?.trim());
 
 /** @returns the choices, or a sentence for each field that is wrong. */
-export function readForm(fields: Fields, env: Environment): Result<Choices, Fields> {
+export function readForm(fields: SetupFields, env: Environment): Result<SetupChoices, SetupFields> {
   const { name = "", organization = "" } = fields;
   const mistakes: Partial<Record<Field, string>> = {};
   if (name === "" || name.length > nameLengthMax) {
@@ -49,7 +49,7 @@ export function readForm(fields: Fields, env: Environment): Result<Choices, Fiel
   const route = readRoute(fields, env);
   const given = missingModelFields(env).flatMap((one) => (fields[one] ? [[one, fields[one]]] : []));
   const entered: Environment = Object.fromEntries(given);
-  const models = parseSettings({ ...env, ...entered });
+  const models = parseModelSettings({ ...env, ...entered });
   for (const mistake of models.ok ? [] : models.error) {
     const field =
       missingModelFields(env).find((one) => mistake.startsWith(one)) ?? "OPENAI_API_KEY";
@@ -65,9 +65,12 @@ export function readForm(fields: Fields, env: Environment): Result<Choices, Fiel
 }
 
 function readRoute(
-  { route, address = "", channel = "" }: Fields,
+  { route, address = "", channel = "" }: SetupFields,
   env: Environment,
-): Result<Pick<Choices, "webhookUrl" | "variables" | "dashboardUrl" | "callbackUrl">, Fields> {
+): Result<
+  Pick<SetupChoices, "webhookUrl" | "variables" | "dashboardUrl" | "callbackUrl">,
+  SetupFields
+> {
   const relayed = env["WEBHOOK_PROXY_URL"]?.trim() || (route === "channel" ? channel : null);
   if (relayed !== null) {
     return isChannel(relayed)
@@ -102,7 +105,7 @@ const fieldTexts = {
   QUORUM_MODEL: ["Model (optional)", "Its name on that server."],
 } as const;
 
-export function formPage(env: Environment, fields: Fields, mistakes: Fields = {}): Html {
+export function formPage(env: Environment, fields: SetupFields, mistakes: SetupFields = {}): Html {
   const firstWrong = Object.keys(fieldTexts).find((name) => name in mistakes);
   const wrong = (name: Field) =>
     mistakes[name] && markup`<small class="wrong" role="alert">${mistakes[name]}</small>`;
@@ -148,7 +151,10 @@ interface Summary {
   readonly home: string;
 }
 
-export function summaryPage(choices: Choices, { action, manifest, path, home }: Summary): Html {
+export function summaryPage(
+  choices: SetupChoices,
+  { action, manifest, path, home }: Summary,
+): Html {
   const may = (level: string): string =>
     Object.keys(permissions)
       .filter((name) => permissions[name] === level)

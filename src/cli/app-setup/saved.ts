@@ -21,12 +21,12 @@ const shape = z.object({
   model: z.object({ OPENAI_API_KEY: text, OPENAI_BASE_URL: text, QUORUM_MODEL: text }).optional(),
 });
 
-export type Saved = z.output<typeof shape>;
+export type SavedCredentials = z.output<typeof shape>;
 
 export const savedPath = (data: string): string => resolve(data, "credentials.json");
 
 /** @returns null when there is no file. The error never quotes the file's content. */
-export function readSaved(data: string): Result<Saved | null, string> {
+export function readSaved(data: string): Result<SavedCredentials | null, string> {
   const path = savedPath(data);
   try {
     return ok(shape.parse(JSON.parse(readFileSync(path, "utf8"))));
@@ -42,7 +42,7 @@ export function readSaved(data: string): Result<Saved | null, string> {
 }
 
 /** The file appears whole or not at all, and only its owner can ever read it. Throws. */
-export function writeSaved(data: string, saved: Saved): void {
+export function writeSaved(data: string, saved: SavedCredentials): void {
   const draft = `${savedPath(data)}.${randomUUID()}`;
   const json = `${JSON.stringify(saved, null, 2)}\n`;
   // The data folder is inside the working folder by default, which may be a checkout.

@@ -7,7 +7,7 @@ import { no, ok, type Result } from "../../core/kernel.ts";
 import { dataFolder, type Environment } from "../../service/settings.ts";
 import { environment, withSecretFiles } from "../secrets.ts";
 import { Refusal } from "../verb.ts";
-import { isSeenBySandbox, readSaved, savedPath, type Saved } from "./saved.ts";
+import { isSeenBySandbox, readSaved, savedPath, type SavedCredentials } from "./saved.ts";
 
 interface ServiceEnvironment {
   readonly env: Environment;
@@ -101,7 +101,11 @@ function exposureWarnings(path: string): readonly string[] {
 }
 
 /** Saved credentials are never combined with another app or sent to another server. */
-function withSaved(stated: Environment, { app, model }: Saved, warnings: string[]): Environment {
+function withSaved(
+  stated: Environment,
+  { app, model }: SavedCredentials,
+  warnings: string[],
+): Environment {
   const set = Object.fromEntries(Object.entries(stated).filter(([, value]) => value?.trim()));
   const common = readCommonSettings(set);
   const isSameServer =

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { copyCommit, git as gitInCopy } from "../../adapters/git/git.ts";
 import { copyExternal, readTree } from "../../adapters/git/trees.ts";
 import type { Tree } from "../../core/tree.ts";
-import { listed } from "../../core/verify/verdict.ts";
-import { requireWithin, treeLimits } from "../../engine/tree/digest.ts";
+import { firstTestNamesText } from "../../core/verify/verdict.ts";
+import { requireWithinTreeLimits, treeLimits } from "../../engine/tree/digest.ts";
 import { Refusal } from "../verb.ts";
 import { git, uncommittedFiles, type Checkout } from "./checkout.ts";
 
@@ -65,7 +65,7 @@ export async function readSides(
     return found ? [] : path;
   });
   const sizes = paths.map((path) => ({ path, size: sizeOf(join(checkout.path, path)) }));
-  requireWithin(sizes, treeLimits);
+  requireWithinTreeLimits(sizes, treeLimits);
 
   const dir = mkdtempSync(join(tmpdir(), "quorum-copy-"));
   try {
@@ -86,7 +86,10 @@ export async function readSides(
     return {
       base: await readTree(dir, base, known),
       head: await readTree(dir, await gitInCopy(dir, ["write-tree"]), known),
-      notes: leftOut.size > 0 ? [`Left out until you \`git add\` it: ${listed([...leftOut])}`] : [],
+      notes:
+        leftOut.size > 0
+          ? [`Left out until you \`git add\` it: ${firstTestNamesText([...leftOut])}`]
+          : [],
     };
   } finally {
     rmSync(dir, { recursive: true, force: true });

@@ -153,7 +153,7 @@ function requireCopyable(folder: string): void {
 }
 
 /** A name that GitHub would take, for the copy: letters and digits of its folder's name. */
-export const nameOf = (repo: string): string =>
+export const copyNameOf = (repo: string): string =>
   basename(repo)
     .replace(/[^A-Za-z0-9._-]+/g, "-")
     .slice(0, 100)

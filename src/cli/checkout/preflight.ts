@@ -10,20 +10,20 @@ import type { Tree } from "../../core/tree.ts";
 import type {
   JobSignal,
   PrepareFailure,
-  Project,
   Sandbox,
   SandboxJob,
   SandboxOutcome,
+  SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
 import { findVerifiers } from "../../engine/verification/verifiers.ts";
 import { openCacheFile, openLocalSetups } from "../setup-agent.ts";
 import { Refusal } from "../verb.ts";
 import type { Checkout } from "./checkout.ts";
-import { readScoped, type Scope } from "./project.ts";
+import { readScoped, type ProjectScope } from "./project.ts";
 
 /** A sandbox whose work ends when `stop` is aborted, and then rejects with its reason. */
-export function stoppable(sandbox: Sandbox, stop: AbortSignal): Sandbox {
+export function stoppableSandbox(sandbox: Sandbox, stop: AbortSignal): Sandbox {
   return {
     ...sandbox,
     run: (job) => sandbox.run({ ...job, signal: stop }).finally(() => stop.throwIfAborted()),
@@ -45,7 +45,7 @@ export function stoppable(sandbox: Sandbox, stop: AbortSignal): Sandbox {
  */
 export async function preflight(
   checkout: Checkout,
-  { test, ...scope }: Scope & { readonly test: string | null },
+  { test, ...scope }: ProjectScope & { readonly test: string | null },
   sandbox: Sandbox,
   stop: AbortSignal,
   meanwhile: (base: Tree) => void,
@@ -63,7 +63,7 @@ export async function preflight(
   const result = await findVerifiers(
     project,
     settings,
-    stoppable(recording, stop),
+    stoppableSandbox(recording, stop),
     { trying: () => meanwhile(project.base.tree) },
     { known: openLocalSetups(checkout) },
   );
@@ -101,8 +101,8 @@ export async function preflight(
 function openReplay(sandbox: Sandbox, searching: Sandbox) {
   const outcomes = new Map<string, SandboxOutcome>();
   const failures = new Map<string, PrepareFailure>();
-  const keyOf = ({ recipe, folder }: Project): string => JSON.stringify([recipe, folder]);
-  const prepare = async (by: Sandbox, project: Project, signal?: JobSignal) =>
+  const keyOf = ({ recipe, folder }: SandboxProject): string => JSON.stringify([recipe, folder]);
+  const prepare = async (by: Sandbox, project: SandboxProject, signal?: JobSignal) =>
     (await by.prepare?.(project, signal)) ?? ok({ lines: [], warnings: [] });
   function take<T>(from: Map<string, T>, key: string): T | undefined {
     const known = from.get(key);

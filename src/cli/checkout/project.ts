@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createCopy } from "../../adapters/git/copy.ts";
 import { gitRepository } from "../../adapters/git/repository.ts";
-import { notLinux } from "../../adapters/sandbox/refusal.ts";
+import { platformRefusal } from "../../adapters/sandbox/refusal.ts";
 import { openSandbox, type OpenSandbox } from "../../adapters/sandbox/sandbox.ts";
 import { archOf } from "../../adapters/sandbox/seccomp.ts";
 import { chooseProject, projectNamed, settingsFor } from "../../core/config/base-and-project.ts";
@@ -14,11 +14,11 @@ import { guideNotes } from "../../core/context/guides.ts";
 import { sha } from "../../core/kernel.ts";
 import { projectRefusal } from "../../core/report/repository.ts";
 import type { Tree } from "../../core/tree.ts";
-import type { Project } from "../../core/verify/sandbox-port.ts";
+import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { baseProject } from "../../engine/verification/sandbox.ts";
 import { Refusal } from "../verb.ts";
-import { nameOf, settingsOf, type Checkout } from "./checkout.ts";
+import { copyNameOf, settingsOf, type Checkout } from "./checkout.ts";
 import type { Provisions } from "./provisions.ts";
 
 /** The repository of a local run. Existing `--keep` folders depend on these names. */
@@ -26,11 +26,11 @@ export const localRef = ({ path }: Checkout) => ({
   installation: 0,
   id: 1,
   owner: "maintainer",
-  name: nameOf(path),
+  name: copyNameOf(path),
 });
 
 /** Throws Refusal if the commit or its settings cannot be read. */
-export async function readProject(checkout: Checkout): Promise<Project> {
+export async function readProject(checkout: Checkout): Promise<SandboxProject> {
   const head = sha(checkout.head);
   const dir = mkdtempSync(join(tmpdir(), "quorum-copy-"));
   try {
@@ -47,13 +47,13 @@ export async function readProject(checkout: Checkout): Promise<Project> {
 }
 
 /** What may choose a project of a monorepo. `--project` overrides the issue. */
-export interface Scope {
+export interface ProjectScope {
   readonly project: string | null;
   readonly issue?: { readonly title: string; readonly body: string };
 }
 
 /** The chosen project, if any, and the settings for it. Throws Refusal. */
-export function scoped(given: Config, tree: Tree, { project: value, issue }: Scope) {
+export function chooseScope(given: Config, tree: Tree, { project: value, issue }: ProjectScope) {
   const chosen =
     value === null
       ? chooseProject(given, tree, issue ?? { title: "", body: "" })
@@ -66,9 +66,9 @@ export function scoped(given: Config, tree: Tree, { project: value, issue }: Sco
 /**
  * Reads the chosen project with its settings. Throws Refusal. @param test the value of `--test`.
  */
-export async function readScoped(checkout: Checkout, scope: Scope, test: string | null) {
+export async function readScoped(checkout: Checkout, scope: ProjectScope, test: string | null) {
   const whole = await readProject(checkout);
-  const { config, project } = scoped(settingsOf(checkout), whole.base.tree, scope);
+  const { config, project } = chooseScope(settingsOf(checkout), whole.base.tree, scope);
   return {
     project: { ...whole, ...(project && { folder: project.path }) },
     notes: [...misplacedNotes(whole.base.tree), ...guideNotes(whole.base.tree, config)],
@@ -77,9 +77,9 @@ export async function readScoped(checkout: Checkout, scope: Scope, test: string 
 }
 
 /** Comes before every other check: on another system, fixing anything else would not help. */
-export function needLinux(): void {
+export function requireLinux(): void {
   if (process.platform === "linux" && archOf(process.arch) !== null) return;
-  const { because, remedy } = notLinux(process.platform, process.arch);
+  const { because, remedy } = platformRefusal(process.platform, process.arch);
   throw new Refusal(`${because} ${remedy} Nothing was started.`);
 }
 

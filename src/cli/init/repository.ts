@@ -13,20 +13,21 @@ import type { Remote } from "./remote.ts";
 import {
   releaseTag,
   secretNames,
-  unpublished,
+  unpublishedAction,
   workflowPath,
   type ActionName,
   type WorkflowOptions,
 } from "./workflow.ts";
 
-export const refusal = (message: string): Refusal => new Refusal(`${message} Nothing was written.`);
+export const initRefusal = (message: string): Refusal =>
+  new Refusal(`${message} Nothing was written.`);
 
 /** The top of the working tree that contains `folder`. Throws Refusal. */
 export function topOf(folder: string): string {
-  if (!existsSync(folder)) throw refusal(`${folder} does not exist.`);
+  if (!existsSync(folder)) throw initRefusal(`${folder} does not exist.`);
   const top = git(folder, "rev-parse", "--show-toplevel");
   if (top.ok) return top.value.replace(/\n$/, "");
-  throw refusal(
+  throw initRefusal(
     `${folder} is not in a git working tree (${top.error}). ` +
       "Run the command in a clone of your repository, or name one with --repo PATH.",
   );
@@ -43,7 +44,7 @@ export function configIn(top: string): Config {
   const read = readSettings(new Map(files));
   if (read.ok) return read.value;
   const mistakes = read.error.mistakes.map((line) => `- ${line}\n`).join("");
-  throw refusal(`${read.error.path} cannot be used:\n${mistakes}Correct it.`);
+  throw initRefusal(`${read.error.path} cannot be used:\n${mistakes}Correct it.`);
 }
 
 /** Names of the CI systems other than GitHub Actions that the files and settings show. */
@@ -63,7 +64,7 @@ export function readWorkflow(top: string): string | null {
     if (stat === undefined) return null;
     const [kind, fits] =
       path === workflowPath ? ["file", stat.isFile()] : ["folder", stat.isDirectory()];
-    if (!fits) throw refusal(`${join(top, path)} is not a regular ${kind}. Move it away.`);
+    if (!fits) throw initRefusal(`${join(top, path)} is not a regular ${kind}. Move it away.`);
   }
   // Git may have converted the line endings.
   return readFileSync(join(top, workflowPath), "utf8").replaceAll("\r\n", "\n");
@@ -115,11 +116,11 @@ export function nextSteps(setup: WorkflowSetup): string {
 function setupNotes({ options, name, remote, otherCi }: WorkflowSetup): readonly string[] {
   const baseUrl = options.inputs["base-url"];
   return [
-    name.uses === unpublished &&
+    name.uses === unpublishedAction &&
       "The workflow cannot run yet: Quorum has no public repository, so `uses:` names none.\n" +
         "Publish a copy under your account (see Releasing in Quorum's CONTRIBUTING.md), and run\n" +
         "this command again with --action OWNER/quorum.",
-    name.uses !== unpublished &&
+    name.uses !== unpublishedAction &&
       !name.isReleased &&
       `The workflow uses ${name.uses}, from the origin of this copy of Quorum.\n` +
         `This copy has no tag ${releaseTag}. Fetch its tags, or make the release\n` +

@@ -1,15 +1,15 @@
 // The workflow file that runs Quorum as a GitHub Action, and the options that it is made from.
 import { existsSync, readFileSync } from "node:fs";
 import { z } from "zod";
-import { readLabels, variables as githubVariables } from "../../adapters/github/settings.ts";
+import { githubVariables, readLabels } from "../../adapters/github/settings.ts";
 import { checkLabel, defaultLabels, type Labels } from "../../adapters/github/webhook/payload.ts";
-import { parseSettings, variables as modelVariables } from "../../adapters/models/settings.ts";
+import { parseModelSettings, variables as modelVariables } from "../../adapters/models/settings.ts";
 import type { Config } from "../../core/config/config.ts";
 import { complaintsOn } from "../../core/config/variables.ts";
 import { packageFile } from "../../core/package-files.ts";
 import type { Environment } from "../../service/settings.ts";
 import { git } from "../checkout/checkout.ts";
-import { Misuse, textOf, type Values } from "../verb.ts";
+import { Misuse, textOf, type OptionValues } from "../verb.ts";
 import { githubSite, remoteOf } from "./remote.ts";
 
 export const workflowPath = ".github/workflows/quorum.yml";
@@ -182,7 +182,7 @@ const carriedVariables = Object.keys(modelVariables).filter(
 );
 
 /** Checks each value as the job will. Throws Misuse with one line for each mistake. */
-export function readOptions(values: Values, env: Environment, config: Config) {
+export function readOptions(values: OptionValues, env: Environment, config: Config) {
   const flagOf = (name: string) => textOf(values, flags.get(name) ?? "");
   const given: Record<string, string> = {
     // A run may only use models that the workflow names.
@@ -194,7 +194,7 @@ export function readOptions(values: Values, env: Environment, config: Config) {
   }
   const { mistakes, complain } = complaintsOn(githubVariables);
   const labels = readLabels(given, complain);
-  const models = parseSettings({ ...given, OPENAI_API_KEY: "from-the-repository-secret" });
+  const models = parseModelSettings({ ...given, OPENAI_API_KEY: "from-the-repository-secret" });
   const all = [
     ...Object.entries(given)
       .filter(([, text]) => !isWritable(text))
@@ -225,7 +225,7 @@ const manifest = JSON.parse(readFileSync(packageFile("package.json"), "utf8"));
 export const releaseTag = `v${z.object({ version: z.string() }).parse(manifest).version}`;
 
 /** Stands in until Quorum has a public repository. No account on GitHub can have this name. */
-export const unpublished = `<owner>/quorum@${releaseTag}`;
+export const unpublishedAction = `<owner>/quorum@${releaseTag}`;
 
 export interface ActionName {
   readonly uses: string;
@@ -248,7 +248,7 @@ export function nameAction(given: string | null, own: string): ActionName {
   }
   // An installed copy may lie inside somebody else's repository.
   const remote = existsSync(`${own}/.git`) ? remoteOf(own) : null;
-  if (remote?.site !== githubSite) return { uses: unpublished, isReleased: false };
+  if (remote?.site !== githubSite) return { uses: unpublishedAction, isReleased: false };
   const isReleased = git(own, "rev-parse", "--verify", `refs/tags/${releaseTag}`).ok;
   return { uses: `${remote.repository}@${releaseTag}`, isReleased };
 }

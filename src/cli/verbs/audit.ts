@@ -3,21 +3,21 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { makeFolder } from "../../adapters/make-folder.ts";
-import { auditFiles, type Step } from "../../core/report/audit.ts";
-import { capital } from "../../core/report/numbers.ts";
+import { auditFiles, type AuditStep } from "../../core/report/audit.ts";
+import { capitalize } from "../../core/report/numbers.ts";
 import { storedLine } from "../../core/report/terminal/replay.ts";
 import type { StoredRun } from "../../engine/journal/chain.ts";
 import {
   chainLines,
-  changedWords,
-  examine,
+  changedJournalText,
+  examineStoredRun,
   expectedHash,
   hashOption,
   hashProblem,
   journalOption,
   lastHashOf,
-  reading,
   runOption,
+  withStoredRuns,
 } from "../stored-runs.ts";
 import { Misuse, Refusal, textOf, type Verb } from "../verb.ts";
 
@@ -37,7 +37,7 @@ export const verb: Verb = {
     if (existsSync(out) && (!statSync(out).isDirectory() || readdirSync(out).length > 0)) {
       throw new Refusal(`${out} is not an empty folder. Nothing was written.`);
     }
-    const files = await reading(values, async (runs, name) => {
+    const files = await withStoredRuns(values, async (runs, name) => {
       const stored = await runs.stored(id);
       if (stored === null) throw new Refusal(`There is no run ${id} in ${name}.`);
       return evidenceFiles(stored, hash);
@@ -56,15 +56,15 @@ const sha256 = (text: string): string => createHash("sha256").update(text).diges
 const isoTime = (at: number): string => new Date(at).toISOString();
 
 function evidenceFiles(stored: StoredRun, hash: string | null): ReadonlyMap<string, string> {
-  const [id, steps]: [StoredRun["run"], Step[]] = [stored.run, []];
-  const { verdict, run, unreadable } = examine(stored, (event, after) => {
+  const [id, steps]: [StoredRun["run"], AuditStep[]] = [stored.run, []];
+  const { verdict, run, unreadable } = examineStoredRun(stored, (event, after) => {
     steps.push({ event, time: isoTime(event.at), line: storedLine(event, after) });
   });
   const refusal = (words: string) => new Refusal(`${words} Nothing was written.`);
-  if (verdict.kind === "changed") throw refusal(changedWords(id, verdict));
+  if (verdict.kind === "changed") throw refusal(changedJournalText(id, verdict));
   const problem = hashProblem(id, verdict, hash);
   if (problem !== null) throw refusal(problem);
-  if (unreadable !== null) throw new Refusal(`${capital(unreadable)}.`);
+  if (unreadable !== null) throw new Refusal(`${capitalize(unreadable)}.`);
   const details =
     verdict.kind === "forgotten"
       ? { events: verdict.version, forgottenAt: isoTime(verdict.at) }

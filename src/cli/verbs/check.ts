@@ -19,17 +19,17 @@ import { checkText } from "../../features/check/report.ts";
 import { hasSpentShare } from "../../features/setup-agent/engine/agent.ts";
 import { commitMessages, findMergeBase, readSides } from "../checkout/change.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
-import { stoppable } from "../checkout/preflight.ts";
-import { localRef, needLinux, openLocalSandbox, scoped } from "../checkout/project.ts";
+import { stoppableSandbox } from "../checkout/preflight.ts";
+import { chooseScope, localRef, openLocalSandbox, requireLinux } from "../checkout/project.ts";
 import { provisionsOf } from "../checkout/provisions.ts";
-import { Interrupted, interruptible } from "../interrupt.ts";
+import { Interrupted, runInterruptibly } from "../interrupt.ts";
 import { chooseModel, namesServer, type ChosenModel } from "../model.ts";
 import { environment } from "../secrets.ts";
-import { withDoctorsMeans } from "../setup-agent.ts";
+import { withSetupMeans } from "../setup-agent.ts";
 import { drawFor, paidCall, type Spent } from "../spending.ts";
 import { callersFolder } from "../terminal.ts";
-import { Misuse, numberOf, Refusal, textOf, type Values, type Verb } from "../verb.ts";
-import { needGit } from "../versions.ts";
+import { Misuse, numberOf, Refusal, textOf, type OptionValues, type Verb } from "../verb.ts";
+import { requireGit } from "../versions.ts";
 
 const exitCodes = { passed: 0, regression: 1, unjudged: 2 } as const;
 
@@ -62,7 +62,7 @@ export const verb: Verb = {
 
   async run(values, terminal) {
     const spent = { microUsd: 0, tokens: 0, calls: 0 };
-    const result = await interruptible((interrupt) => {
+    const result = await runInterruptibly((interrupt) => {
       interrupt.next("Your checkout is unchanged, and finished installs are kept.");
       return checkCheckout(values, spent, interrupt.signal);
     }).catch((error: unknown): CheckResult => {
@@ -85,7 +85,7 @@ const printStep = (step: string): void => console.error(flat(step));
 
 /** Throws Refusal. @param observed wraps the sandbox. */
 export async function checkCheckout(
-  values: Values,
+  values: OptionValues,
   spent: Spent,
   stop: AbortSignal,
   observed = (sandbox: Sandbox): Sandbox => sandbox,
@@ -94,8 +94,8 @@ export async function checkCheckout(
   if (model !== "none" && model !== "openai") {
     throw new Misuse(`--model is "none" or "openai", not "${model}".`);
   }
-  needLinux();
-  needGit();
+  requireLinux();
+  requireGit();
   const checkout = openCheckout(resolve(callersFolder(), textOf(values, "repo") ?? "."));
   const { notes, ...change } = await readChange(checkout, values);
   if (sortChanges(change).all.length === 0) {
@@ -109,12 +109,12 @@ export async function checkCheckout(
   try {
     // The first real call shows whether the model works, so no self-check is paid for.
     chosen = model === "none" ? null : await chooseModel({ model }, "", null, stop, true);
-    const sandbox = stoppable(observed(opened), stop);
+    const sandbox = stoppableSandbox(observed(opened), stop);
     const agent = chosen && openAgent(chosen, config, spent, stop);
     const means = { sandbox, syntax: await openSyntax(), agent, onStep: printStep };
     const onStep = (step: string) => printStep(`setup agent: ${step}`);
     const doctor = { checkout, config, sandbox, stop, onStep, onCost: onStep, total: spent };
-    const result = await withDoctorsMeans({ ...doctor, hasModel: chosen !== null }, (setup) =>
+    const result = await withSetupMeans({ ...doctor, hasModel: chosen !== null }, (setup) =>
       checkChange(change, { ...means, setup }),
     );
     return { ...result, notes: [...notes, ...result.notes] };
@@ -125,7 +125,7 @@ export async function checkCheckout(
 }
 
 /** The settings are those of the base, because the branch may be a stranger's. */
-async function readChange(checkout: Checkout, values: Values) {
+async function readChange(checkout: Checkout, values: OptionValues) {
   const { name, commit } = findMergeBase(checkout, textOf(values, "base"));
   const stated = settingsOf({ ...checkout, head: commit });
   const runUsd = numberOf(values, "budget", { min: 0.01, max: 10_000 }, stated.budget.runUsd);
@@ -133,7 +133,7 @@ async function readChange(checkout: Checkout, values: Values) {
   const { base: tree, head, notes } = await readSides(checkout, commit);
   const paths = changesBetween(tree, head).map(({ path }) => path);
   const named = textOf(values, "project") ?? projectHolding(stated, tree, paths)?.name ?? null;
-  const { config, project } = scoped(stated, tree, { project: named });
+  const { config, project } = chooseScope(stated, tree, { project: named });
   const test = textOf(values, "test");
   return {
     project: baseProject(localRef(checkout), { head: sha(commit), tree }, stated, project?.path),

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { machineClock } from "../../adapters/clock.ts";
 import { handlerOf } from "../../adapters/dashboard/http.ts";
 import { loopbackSite } from "../../adapters/dashboard/loopback-port.ts";
-import { guarded, makePages } from "../../adapters/dashboard/routes.ts";
+import { makePages, withErrorPage } from "../../adapters/dashboard/routes.ts";
 import { openReader } from "../../adapters/sqlite/reader.ts";
 import type { Archive } from "../../engine/journal/archive.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
@@ -43,7 +43,10 @@ export const verb: Verb = {
       const pages = makePages({ ...sources, commitLogs, stopped: stopped.signal });
       const say: Log["warn"] = (fields, text) =>
         console.error(`${text}: ${String(fields["because"])}`);
-      const site = guarded(loopbackSite(token, pages, machineClock.now), { warn: say, error: say });
+      const site = withErrorPage(loopbackSite(token, pages, machineClock.now), {
+        warn: say,
+        error: say,
+      });
       const server = await openServer(handlerOf(site), "127.0.0.1", port).catch(
         (error: unknown) => {
           throw new Refusal(

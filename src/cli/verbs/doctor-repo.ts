@@ -10,15 +10,15 @@ import { statedRecipe } from "../../core/recipe/workflows.ts";
 import { flat, visible } from "../../core/report/markdown.ts";
 import {
   commandRows,
+  doctorRowOf,
+  doctorRowText,
+  isRepeatedRow,
   limitRows,
   projectRows,
   redRows,
-  repeats,
-  rowOf,
-  rowText,
   staticRows,
   trialRow,
-  type Row,
+  type DoctorRow,
 } from "../../core/report/terminal/doctor.ts";
 import { decodeText } from "../../core/text/encoding.ts";
 import {
@@ -27,31 +27,37 @@ import {
   type TestSettings,
 } from "../../core/verify/candidates.ts";
 import { baselineOf, steadyBaseline } from "../../core/verify/cases.ts";
-import type { Prepared, Project, Sandbox } from "../../core/verify/sandbox-port.ts";
-import { namesWith, shown, trialOf, type Findings, type Trial } from "../../core/verify/trial.ts";
-import { listed } from "../../core/verify/verdict.ts";
-import type { AboutSetup, SetupMeans } from "../../engine/verification/find-tests.ts";
+import type { PreparedNotes, Sandbox, SandboxProject } from "../../core/verify/sandbox-port.ts";
+import {
+  namesWith,
+  shortCommandText,
+  trialOf,
+  type BaseTestFindings,
+  type Trial,
+} from "../../core/verify/trial.ts";
+import { firstTestNamesText } from "../../core/verify/verdict.ts";
+import type { SetupMeans, SetupNotes } from "../../engine/verification/find-tests.ts";
 import type { Inspection } from "../../engine/verification/inspect-base.ts";
 import { findVerifiers, type Verifiers } from "../../engine/verification/verifiers.ts";
 import { noCodeText } from "../../features/new-project/report.ts";
 import { setupSource } from "../../features/setup-agent/model.ts";
 import { subtree } from "../../languages/manifests.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
-import { stoppable } from "../checkout/preflight.ts";
-import { needLinux, openLocalSandbox, readScoped } from "../checkout/project.ts";
+import { stoppableSandbox } from "../checkout/preflight.ts";
+import { openLocalSandbox, readScoped, requireLinux } from "../checkout/project.ts";
 import { provisionsOf } from "../checkout/provisions.ts";
-import { interruptible } from "../interrupt.ts";
-import { withDoctorsMeans } from "../setup-agent.ts";
-import { Misuse, numberOf, Refusal, textOf, type Values } from "../verb.ts";
-import { needGit } from "../versions.ts";
+import { runInterruptibly } from "../interrupt.ts";
+import { withSetupMeans } from "../setup-agent.ts";
+import { Misuse, numberOf, Refusal, textOf, type OptionValues } from "../verb.ts";
+import { requireGit } from "../versions.ts";
 
 /** Since the process started. By then the command has ended, or says what it waits for. */
 const quickMs = 9000;
 
 /** @returns 0 if a run could verify changes, else 1. Throws Refusal. Only `--model` costs money. */
-export const doctorRepo = (repo: string, values: Values): Promise<number> =>
-  interruptible(async (interrupt) => {
-    needLinux();
+export const doctorRepo = (repo: string, values: OptionValues): Promise<number> =>
+  runInterruptibly(async (interrupt) => {
+    requireLinux();
     interrupt.next("The same command continues with the installs that finished.");
     const runs = numberOf(values, "runs", { min: 1, max: 100, whole: true }, 0);
     const model = textOf(values, "model");
@@ -60,7 +66,7 @@ export const doctorRepo = (repo: string, values: Values): Promise<number> =>
         `--model is "openai", not "${model}": no answer book can set a repository up.`,
       );
     }
-    needGit();
+    requireGit();
     const checkout = openCheckout(repo);
     const [test, name] = [textOf(values, "test"), textOf(values, "project")];
     const others = name === null ? Object.keys(settingsOf(checkout).projects ?? {}) : [];
@@ -87,14 +93,14 @@ export const doctorRepo = (repo: string, values: Values): Promise<number> =>
       const verdict = verdictOn(result);
       const ready = verdict.name === "ready";
       const json = { ready, verdict: verdict.text, rows: screen.rows, findings };
-      console.log(values["json"] ? JSON.stringify(json) : `\n${rowText(verdict)}`);
+      console.log(values["json"] ? JSON.stringify(json) : `\n${doctorRowText(verdict)}`);
       return ready ? 0 : 1;
     } finally {
       screen.close();
     }
   });
 
-function verdictOn(result: Verifiers): Row {
+function verdictOn(result: Verifiers): DoctorRow {
   switch (result.kind) {
     case "found": {
       const { test } = result.findings;
@@ -111,32 +117,32 @@ function verdictOn(result: Verifiers): Row {
 }
 
 function meansOf(test: TestCommand): string {
-  const command = `\`${shown(test)}\``;
+  const command = `\`${shortCommandText(test)}\``;
   if (test.isBuildOnly)
-    return `${shown(test) === "" ? "" : `${command}, `}the comparison and your review`;
+    return `${shortCommandText(test) === "" ? "" : `${command}, `}the comparison and your review`;
   if (test.part) return `the affected tests of ${command}`;
   return test.byExitCode ? `the exit code of ${command}` : command;
 }
 
 function openScreen(isJson: boolean) {
-  const rows: Row[] = [];
+  const rows: DoctorRow[] = [];
   let activity = "reading the repository";
   const remind = (): void => {
     console.error(
-      rowText({ name: "…", text: `still ${activity}; wait for the rest, or press Ctrl-C` }),
+      doctorRowText({ name: "…", text: `still ${activity}; wait for the rest, or press Ctrl-C` }),
     );
     timer = setTimeout(remind, 60_000);
   };
   let timer = setTimeout(remind, Math.max(0, quickMs - performance.now()));
-  const show = (...more: readonly Row[]): void => {
+  const show = (...more: readonly DoctorRow[]): void => {
     rows.push(...more);
-    if (!isJson) more.forEach((row) => console.log(rowText(row)));
+    if (!isJson) more.forEach((row) => console.log(doctorRowText(row)));
   };
   return {
     rows,
     show,
-    showNew: (...more: readonly Row[]) =>
-      show(...more.filter((row) => !rows.some((one) => repeats(row, one)))),
+    showNew: (...more: readonly DoctorRow[]) =>
+      show(...more.filter((row) => !rows.some((one) => isRepeatedRow(row, one)))),
     doing: (what: string) => void (activity = what),
     close: () => clearTimeout(timer),
   };
@@ -144,7 +150,7 @@ function openScreen(isJson: boolean) {
 
 interface Examination {
   readonly checkout: Checkout;
-  readonly project: Project;
+  readonly project: SandboxProject;
   readonly settings: Config & TestSettings;
   /** Whether a setup agent may be paid. */
   readonly hasModel: boolean;
@@ -153,7 +159,7 @@ interface Examination {
   readonly screen: ReturnType<typeof openScreen>;
 }
 
-const repositoryRow = ({ path, head, dirty }: Checkout): Row => ({
+const repositoryRow = ({ path, head, dirty }: Checkout): DoctorRow => ({
   name: "repository",
   text: `${path} at ${shortSha(head)}${dirty ? ", without its uncommitted changes" : ""}`,
 });
@@ -176,12 +182,12 @@ async function examineRepository(examination: Examination, stop: AbortSignal): P
   screen.doing("starting the sandbox");
   const sandbox = await openLocalSandbox(provisionsOf(checkout));
   try {
-    const box = stoppable(sandbox, stop);
+    const box = stoppableSandbox(sandbox, stop);
     const onStep = (step: string) =>
       screen.doing(`waiting for the setup agent, which ${flat(step, 100)}`);
     const onCost = (text: string) => screen.show({ name: "setup agent", text });
     const doctor = { ...examination, config: settings, sandbox: box, stop, onStep, onCost };
-    const result = await withDoctorsMeans(doctor, (means) => runTests(examination, box, means));
+    const result = await withSetupMeans(doctor, (means) => runTests(examination, box, means));
     if (result.shortfall !== undefined) screen.show(agentRow(result));
     return result;
   } finally {
@@ -189,15 +195,15 @@ async function examineRepository(examination: Examination, stop: AbortSignal): P
   }
 }
 
-function agentRow({ kind, shortfall = "" }: Verifiers & AboutSetup): Row {
+function agentRow({ kind, shortfall = "" }: Verifiers & SetupNotes): DoctorRow {
   const why = kind === "found" ? `${flat(shortfall, 300)}. ` : "";
   const offer =
     "A run, or this command with `--model openai`, lets a setup agent look for a recipe";
   return { name: "setup agent", text: `${why}${offer}. That is paid for once.` };
 }
 
-const preparedRows = ({ lines, warnings }: Prepared): readonly Row[] => [
-  ...lines.map(rowOf),
+const preparedRows = ({ lines, warnings }: PreparedNotes): readonly DoctorRow[] => [
+  ...lines.map(doctorRowOf),
   ...warnings.map((text) => ({ name: "note", text })),
 ];
 
@@ -214,7 +220,7 @@ async function runTests(examination: Examination, sandbox: Sandbox, means: Setup
       screen.doing("waiting for the model");
     },
     proving(lines) {
-      screen.show(...lines.map(rowOf));
+      screen.show(...lines.map(doctorRowOf));
       screen.doing(installing);
     },
     prepared: (prepared) => screen.showNew(...preparedRows({ ...prepared, warnings: [] })),
@@ -222,7 +228,7 @@ async function runTests(examination: Examination, sandbox: Sandbox, means: Setup
       // The first command was shown before the install; each later result needs its own.
       const show = listedTrials.length === 0 || test.part ? screen.showNew : screen.show;
       if (isSearching()) show(...commandRows(test));
-      screen.doing(`running ${test.part ? "a sample of " : ""}${shown(test)}`);
+      screen.doing(`running ${test.part ? "a sample of " : ""}${shortCommandText(test)}`);
     },
     tried(trial) {
       screen.doing("checking the formatter and linter");
@@ -232,7 +238,7 @@ async function runTests(examination: Examination, sandbox: Sandbox, means: Setup
     },
   };
   const result = await findVerifiers(project, settings, sandbox, progress, means);
-  if (result.kind === "proofs") screen.showNew(...result.lines.map(rowOf));
+  if (result.kind === "proofs") screen.showNew(...result.lines.map(doctorRowOf));
   if (result.kind !== "found") return result;
   const { findings, trial } = result;
   if (!listedTrials.includes(trial)) {
@@ -245,7 +251,7 @@ async function runTests(examination: Examination, sandbox: Sandbox, means: Setup
   screen.show(...(await redAndFlakyRows(result, sandbox, examination.runs)));
   const warnings = findings.warnings.filter((text) => !problems.some((one) => text.endsWith(one)));
   screen.showNew(
-    ...recipeLines(findings.recipe).map(rowOf),
+    ...recipeLines(findings.recipe).map(doctorRowOf),
     ...preparedRows({ ...findings, warnings }),
     ...limitRows(subtree(project.base.tree, project.folder ?? ""), findings),
   );
@@ -256,7 +262,7 @@ async function redAndFlakyRows(
   { job, trial }: Extract<Inspection, { kind: "found" }>,
   sandbox: Sandbox,
   runs: number,
-): Promise<readonly Row[]> {
+): Promise<readonly DoctorRow[]> {
   const hasTime = (): boolean => performance.now() + 1.5 * trial.outcome.ms < quickMs;
   let baseline = baselineOf(trial.report);
   const rows = (text: string) => [
@@ -272,7 +278,7 @@ async function redAndFlakyRows(
     baseline = steadyBaseline(baseline, report);
   }
   if (done === 1) return rows("not checked; --runs 3 repeats the tests");
-  return rows(`${listed(baseline.flaky) || "none"} in ${done} runs`);
+  return rows(`${firstTestNamesText(baseline.flaky) || "none"} in ${done} runs`);
 }
 
 /** The work tree's settings file, or the name of a new one. Links are never written through. */
@@ -295,9 +301,9 @@ function settingsFileOf(checkout: Checkout): { name: string; text: string | null
 
 function writeSettings(
   checkout: Checkout,
-  findings: Findings,
+  findings: BaseTestFindings,
   candidates: readonly TestCommand[],
-): Row {
+): DoctorRow {
   const { name, text } = settingsFileOf(checkout);
   const pinsCommands = !staysDetected(findings.test, candidates);
   const needsCommands = [findings.test, findings.test.build].some(

@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { machineClock } from "../../adapters/clock.ts";
 import { readDashboard } from "../../adapters/dashboard/settings.ts";
-import { readRegistration, someOf } from "../../adapters/github/api/app.ts";
-import { readSettings, variables as appVariables } from "../../adapters/github/settings.ts";
+import { firstNamesText, readRegistration } from "../../adapters/github/api/app.ts";
+import { githubVariables, readGithubSettings } from "../../adapters/github/settings.ts";
 import { openModel } from "../../adapters/models/model.ts";
 import { selfCheck } from "../../adapters/models/self-check.ts";
-import { parseSettings, type ModelSettings } from "../../adapters/models/settings.ts";
+import { parseModelSettings, type ModelSettings } from "../../adapters/models/settings.ts";
 import { routesToChannel } from "../../adapters/sandbox/conda.ts";
 import { readInstallSettings } from "../../adapters/sandbox/install/registries.ts";
 import { openSandbox } from "../../adapters/sandbox/sandbox.ts";
@@ -15,19 +15,19 @@ import { dollars } from "../../core/report/numbers.ts";
 import {
   isPurpose,
   readinessLines,
-  verdicts,
-  type Finding,
-  type Purpose,
+  readinessOf,
+  type DoctorFinding,
+  type DoctorPurpose,
 } from "../../core/report/terminal/doctor.ts";
 import { causeOf } from "../../engine/log.ts";
-import { readProcess, withoutSandbox, type Environment } from "../../service/settings.ts";
+import { noSandboxText, readProcess, type Environment } from "../../service/settings.ts";
 import { loadServiceEnvironment } from "../app-setup/variables.ts";
 import { namesServer } from "../model.ts";
 import { environment } from "../secrets.ts";
 import { openAccount } from "../spending.ts";
 import { helpAsInvoked } from "../terminal.ts";
-import { Misuse, textOf, type Values, type Verb } from "../verb.ts";
-import { versions } from "../versions.ts";
+import { Misuse, textOf, type OptionValues, type Verb } from "../verb.ts";
+import { checkVersions } from "../versions.ts";
 import { doctorRepo } from "./doctor-repo.ts";
 
 export const verb: Verb = {
@@ -77,28 +77,28 @@ export const verb: Verb = {
     const env = wanted.includes("start") ? loadServiceEnvironment().env : environment();
     const isolation = await checkSandbox();
     const findings = [
-      ...versions(),
+      ...checkVersions(),
       isolation,
       checkCondaForge(env),
       ...(await checkModels(env)),
       await checkApp(env, wanted.includes("start")),
       await checkProcess(env, isolation.state === "good"),
     ];
-    const said = verdicts(findings);
+    const said = readinessOf(findings);
     if (values["json"]) console.log(JSON.stringify({ findings, verdicts: said }));
     else for (const line of readinessLines(findings)) console.log(helpAsInvoked(line));
     return said.every(({ purpose, ready }) => ready || !wanted.includes(purpose)) ? 0 : 1;
   },
 };
 
-function purposesOf(values: Values): readonly Purpose[] {
+function purposesOf(values: OptionValues): readonly DoctorPurpose[] {
   const text = textOf(values, "for");
   if (text === null) return ["demo", "run"];
   if (isPurpose(text)) return [text];
   throw new Misuse(`--for is "demo", "run" or "start", not "${text}".`);
 }
 
-async function checkSandbox(): Promise<Finding> {
+async function checkSandbox(): Promise<DoctorFinding> {
   const opened = await openSandbox({});
   if (!opened.ok)
     return { name: "sandbox", state: "bad", lines: [opened.error.because, opened.error.remedy] };
@@ -111,7 +111,7 @@ async function checkSandbox(): Promise<Finding> {
 }
 
 /** Where the toolchains and servers that this machine lacks would come from. Downloads nothing. */
-function checkCondaForge(env: Environment): Finding {
+function checkCondaForge(env: Environment): DoctorFinding {
   const name = "conda-forge";
   const settings = readInstallSettings(env, null);
   if (!settings.ok) return { name, state: "bad", lines: settings.error };
@@ -125,8 +125,8 @@ function checkCondaForge(env: Environment): Finding {
 }
 
 /** The account of each day's money, then the model that is asked for one small edit from it. */
-async function checkModels(env: Environment): Promise<readonly Finding[]> {
-  const settings = parseSettings(env);
+async function checkModels(env: Environment): Promise<readonly DoctorFinding[]> {
+  const settings = parseModelSettings(env);
   if (!settings.ok) {
     const state = namesServer(env) ? "bad" : "unset";
     const hint = "only `--model openai` and `npm start` need it";
@@ -181,8 +181,8 @@ async function shutdownWarnings(
 }
 
 /** Complete settings are tried: GitHub is asked who the app is and where it is installed. */
-async function checkApp(env: Environment, hasReadFiles: boolean): Promise<Finding> {
-  const settings = readSettings(env, (path) => readFileSync(path, "utf8"));
+async function checkApp(env: Environment, hasReadFiles: boolean): Promise<DoctorFinding> {
+  const settings = readGithubSettings(env, (path) => readFileSync(path, "utf8"));
   if (settings.ok) {
     const { appId, apiUrl } = settings.value;
     const read = await readRegistration(settings.value, machineClock);
@@ -190,19 +190,19 @@ async function checkApp(env: Environment, hasReadFiles: boolean): Promise<Findin
     const { name, owner, installedOn, warnings } = read.value;
     const lines = [
       `app ${appId} at ${apiUrl} is ${name}`,
-      `owned by ${owner}; installed on ${someOf(installedOn) || "no account"}`,
+      `owned by ${owner}; installed on ${firstNamesText(installedOn) || "no account"}`,
       ...warnings.map((warning) => `warning: ${warning}`),
     ];
     return { name: "GitHub App", state: "good", lines };
   }
-  const begun = Object.keys(appVariables).some((name) => env[name]?.trim());
+  const begun = Object.keys(githubVariables).some((name) => env[name]?.trim());
   const lines = [...settings.error, "only `npm start` needs them"];
   if (!hasReadFiles) lines.push("`--for start` also reads .env and what the setup page saved");
   return { name: "GitHub App", state: begun ? "bad" : "unset", lines };
 }
 
 /** @param hasSandbox whether a sandbox opens; without one the operator must let CI alone verify. */
-async function checkProcess(env: Environment, hasSandbox: boolean): Promise<Finding> {
+async function checkProcess(env: Environment, hasSandbox: boolean): Promise<DoctorFinding> {
   const settings = readProcess(env);
   if (!settings.ok) return { name: "process", state: "bad", lines: settings.error };
   const dashboard = readDashboard(env);
@@ -212,7 +212,7 @@ async function checkProcess(env: Environment, hasSandbox: boolean): Promise<Find
   if (!place.ok) return { name: "process", state: "bad", lines: [place.error] };
   const data = place.value;
   const lines = [`\`npm start\` listens on ${host}, port ${port}, and keeps its data in ${data}`];
-  if (!hasSandbox) lines.push(`no sandbox: ${withoutSandbox(settings.value)}`);
+  if (!hasSandbox) lines.push(`no sandbox: ${noSandboxText(settings.value)}`);
   const works = hasSandbox || settings.value.pushUnverified;
   return { name: "process", state: works ? "good" : "unset", lines };
 }

@@ -1,24 +1,24 @@
 // `forget`: deletes whole runs by installation, repository and age, and leaves their last hashes.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { compact, eraserOf } from "../../adapters/sqlite/forget.ts";
+import { compactFiles, eraserOf } from "../../adapters/sqlite/forget.ts";
 import { openJournal } from "../../adapters/sqlite/journal.ts";
 import { many } from "../../core/report/numbers.ts";
 import {
   dayMs,
-  familiesIn,
   hasEndedBefore,
   isInScope,
+  openFamilies,
   type Eraser,
-  type Scope,
+  type EraseScope,
 } from "../../engine/journal/archive.ts";
 import { causeOf } from "../../engine/log.ts";
-import { holdsAny, spoolFiles } from "../../service/spool.ts";
+import { hasContent, spoolFiles } from "../../service/spool.ts";
 import { appSettings, connectTo } from "../stored-runs.ts";
-import { Misuse, Refusal, textOf, type Values, type Verb } from "../verb.ts";
+import { Misuse, Refusal, textOf, type OptionValues, type Verb } from "../verb.ts";
 
 interface ForgetRequest {
-  readonly scope: Scope;
+  readonly scope: EraseScope;
   readonly days: number | undefined;
   readonly isDry: boolean;
 }
@@ -55,7 +55,7 @@ export const verb: Verb = {
   },
 };
 
-function requestOf(values: Values): ForgetRequest {
+function requestOf(values: OptionValues): ForgetRequest {
   const number = (name: string, meaning: string): number | undefined => {
     const text = textOf(values, name);
     if (text === null) return undefined;
@@ -84,7 +84,7 @@ async function forgetInFolder(data: string, request: ForgetRequest): Promise<voi
   if (!["journal.db", "inbox.db"].every((name) => existsSync(join(data, name)))) {
     throw new Refusal(`${data} holds no data of the app. Set QUORUM_DATA to its folder.`);
   }
-  if (spoolFiles(data).some(holdsAny)) {
+  if (spoolFiles(data).some(hasContent)) {
     throw new Refusal(
       "The app runs, or was killed before it had stored its last webhooks. " +
         "Stop it, or start it with QUORUM_PAUSED=all and stop it again.",
@@ -94,7 +94,7 @@ async function forgetInFolder(data: string, request: ForgetRequest): Promise<voi
   try {
     await forgetRuns(eraserOf(journal, data), request, data);
     try {
-      if (!request.isDry) compact(journal, data);
+      if (!request.isDry) compactFiles(journal, data);
     } catch (error) {
       throw new Refusal(
         `The files could not be rewritten (${causeOf(error)}), so they keep their size and may ` +
@@ -109,7 +109,7 @@ async function forgetInFolder(data: string, request: ForgetRequest): Promise<voi
 async function forgetRuns(eraser: Eraser, { scope, days, isDry }: ForgetRequest, store: string) {
   const now = Date.now();
   const before = days === undefined ? null : Math.max(0, now - days * dayMs);
-  const families = (await familiesIn(eraser)())
+  const families = (await openFamilies(eraser)())
     .filter((family) => isInScope(family, scope))
     .filter((family) => before === null || hasEndedBefore(family, before));
   const runs = families.flat();

@@ -6,10 +6,10 @@ import { visible } from "../../core/report/markdown.ts";
 import { remoteOf } from "../init/remote.ts";
 import {
   configIn,
+  initRefusal,
   nextSteps,
   otherCiIn,
   readWorkflow,
-  refusal,
   topOf,
   writeWorkflow,
 } from "../init/repository.ts";
@@ -17,7 +17,7 @@ import {
   nameAction,
   readOptions,
   renderWorkflow,
-  unpublished,
+  unpublishedAction,
   workflowPath,
 } from "../init/workflow.ts";
 import { callersFolder } from "../terminal.ts";
@@ -49,7 +49,7 @@ export const verb: Verb = {
     const repo = textOf(values, "repo");
     const top = topOf(resolve(callersFolder(), repo ?? "."));
     if (repo === null && top === own) {
-      throw refusal("This is Quorum's own checkout. Name your repository with --repo PATH.");
+      throw initRefusal("This is Quorum's own checkout. Name your repository with --repo PATH.");
     }
     const config = configIn(top);
     const otherCi = otherCiIn(top, config);
@@ -65,9 +65,9 @@ export const verb: Verb = {
       readWorkflow(top),
       renderWorkflow(options),
     ];
-    const isUntouched = before?.replace(unpublished, name.uses) === wanted;
+    const isUntouched = before?.replace(unpublishedAction, name.uses) === wanted;
     if (before !== null && !isUntouched && !values["force"]) {
-      throw refusal(`${path} exists with other content. To replace it, add --force.`);
+      throw initRefusal(`${path} exists with other content. To replace it, add --force.`);
     }
     if (before !== wanted) writeWorkflow(top, wanted);
     const done = before === wanted ? `${path} is up to date.` : `Wrote ${path}.`;

@@ -5,7 +5,7 @@ import { openDatabase, type Database } from "../../adapters/postgres/database.ts
 import { enterDatabase, leaveDatabase } from "../../adapters/postgres/move.ts";
 import { enterFolder, holdsData, leaveFolder, openFolder } from "../../adapters/sqlite/folder.ts";
 import { many } from "../../core/report/numbers.ts";
-import { copyAll, type Copied } from "../../engine/stored-data.ts";
+import { copyAll, type CopyCounts } from "../../engine/stored-data.ts";
 import { dataFolder, isDatabaseUrl } from "../../service/settings.ts";
 import { emptySpool, spoolFiles } from "../../service/spool.ts";
 import { loadServiceEnvironment } from "../app-setup/variables.ts";
@@ -84,5 +84,5 @@ async function moveToFolder(db: Database, folder: string): Promise<string> {
   );
 }
 
-const copiedText = ({ run, inbox, day }: Copied): string =>
+const copiedText = ({ run, inbox, day }: CopyCounts): string =>
   `${many(run, "run")}, ${many(inbox, "webhook")} and ${many(day, "daily total")}`;

@@ -1,20 +1,20 @@
 // `replay`: prints the events and the status of each run, and checks its hash chain.
 import { statusLine } from "../../core/report/headline.ts";
 import { flat } from "../../core/report/markdown.ts";
-import { capital } from "../../core/report/numbers.ts";
+import { capitalize } from "../../core/report/numbers.ts";
 import { storedLine } from "../../core/report/terminal/replay.ts";
 import { parseRunId } from "../../core/run/names.ts";
 import type { StoredRun } from "../../engine/journal/chain.ts";
 import {
   chainLines,
-  changedWords,
-  examine,
+  changedJournalText,
+  examineStoredRun,
   expectedHash,
   hashOption,
   hashProblem,
   journalOption,
-  reading,
   runOption,
+  withStoredRuns,
 } from "../stored-runs.ts";
 import { Misuse, Refusal, type Verb } from "../verb.ts";
 
@@ -31,7 +31,7 @@ export const verb: Verb = {
   async run(values) {
     const [wanted, hash] = [runOption(values), expectedHash(values)];
     if (hash !== null && wanted === null) throw new Misuse("--hash needs --run ID.");
-    return await reading(values, async (runs, name) => {
+    return await withStoredRuns(values, async (runs, name) => {
       const ids = wanted === null ? await runs.ids() : [wanted];
       if (ids.length === 0) throw new Refusal(`There is no run in ${name}.`);
       const problems: string[] = [];
@@ -53,14 +53,14 @@ export const verb: Verb = {
 
 /** @returns what is wrong with the run, or null. */
 function replayRun(stored: StoredRun, hash: string | null, isQuiet: boolean): string | null {
-  const { verdict, run, unreadable } = examine(stored, (event, after) => {
+  const { verdict, run, unreadable } = examineStoredRun(stored, (event, after) => {
     const line = isQuiet ? null : storedLine(event, after);
     if (line !== null) console.log(`${new Date(event.at).toISOString()} ${line}`);
   });
-  if (verdict.kind === "changed") return changedWords(stored.run, verdict);
+  if (verdict.kind === "changed") return changedJournalText(stored.run, verdict);
   for (const line of chainLines(stored.run, verdict)) console.log(line);
   // Scripts read the status from the last line.
   if (run !== null && unreadable === null && !isQuiet) console.log(statusLine(run));
   const problem = hashProblem(stored.run, verdict, hash);
-  return problem ?? (unreadable === null ? null : `${capital(unreadable)}.`);
+  return problem ?? (unreadable === null ? null : `${capitalize(unreadable)}.`);
 }

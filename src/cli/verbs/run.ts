@@ -7,38 +7,38 @@ import { machineClock } from "../../adapters/clock.ts";
 import { namesIn, parseBudget } from "../../core/command/command.ts";
 import { shortSha } from "../../core/kernel.ts";
 import { visible } from "../../core/report/markdown.ts";
-import { diffHint, ending } from "../../core/report/terminal/ending.ts";
+import { diffHint, endingText } from "../../core/report/terminal/ending.ts";
 import type { BudgetAmount } from "../../core/run/spend.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
 import { preflight } from "../checkout/preflight.ts";
-import { needLinux, openLocalSandbox } from "../checkout/project.ts";
+import { openLocalSandbox, requireLinux } from "../checkout/project.ts";
 import { provisionsOf, type Provisions } from "../checkout/provisions.ts";
-import { interruptible } from "../interrupt.ts";
+import { runInterruptibly } from "../interrupt.ts";
 import { issueOf, localSources, type splitIssue } from "../issue-file.ts";
 import { readAhead } from "../local-engine.ts";
 import {
   gitHost,
   graceMs,
-  within,
+  waitAtMost,
   workLocally,
   writeResults,
   type LocalWork,
 } from "../local-run.ts";
-import { chooseModel, requireFit, type ChosenModel } from "../model.ts";
+import { chooseModel, requireCapableModels, type ChosenModel } from "../model.ts";
 import { openProgress, openTiming, testCommands } from "../progress.ts";
 import { approveOnTerminal, askOnTerminal, confirmOnTerminal } from "../questions.ts";
 import {
   readInputs,
   requireSameInputs,
   writeInputs,
-  type Inputs,
   type PackageChoices,
+  type RunInputs,
 } from "../resume.ts";
 import { openLocalSetups } from "../setup-agent.ts";
 import { openCostHistory } from "../spending.ts";
 import { asInvoked } from "../terminal.ts";
-import { Misuse, textOf, type Values, type Verb } from "../verb.ts";
-import { needGit } from "../versions.ts";
+import { Misuse, textOf, type OptionValues, type Verb } from "../verb.ts";
+import { requireGit } from "../versions.ts";
 
 const say = (line: string): void => console.log(visible(line));
 
@@ -99,9 +99,9 @@ export const verb: Verb = {
     timing: { type: "boolean", help: "at the end, show where the time went" },
   },
   run: (values, terminal) =>
-    interruptible(async (interrupt) => {
-      needLinux();
-      needGit();
+    runInterruptibly(async (interrupt) => {
+      requireLinux();
+      requireGit();
       const checkout = openCheckout(repoOf(values));
       const issue = issueOf(values);
       const config = settingsOf(checkout);
@@ -149,7 +149,7 @@ export const verb: Verb = {
         );
         try {
           interrupt.signal.throwIfAborted();
-          requireFit(chosen, config);
+          requireCapableModels(chosen, config);
           if (ready.hasShownFindings === undefined) printInputs(checkout, provisions);
           say(`answers come from ${chosen.summary}`);
           const folder = prepareFolder(options, chosen.models);
@@ -169,7 +169,7 @@ export const verb: Verb = {
         }
       } finally {
         ended.abort();
-        await within(graceMs, sandbox.close());
+        await waitAtMost(graceMs, sandbox.close());
       }
     }),
 };
@@ -178,8 +178,8 @@ interface RunOptions {
   /** What `--keep` names. */
   readonly keep: string | null;
   /** As the folder says where it holds a run, and as the new one is to be otherwise. */
-  readonly inputs: Omit<Inputs, "models">;
-  readonly saved: Inputs | null;
+  readonly inputs: Omit<RunInputs, "models">;
+  readonly saved: RunInputs | null;
   /** What `--choose` says. */
   readonly choice: string | null;
   readonly packages: PackageChoices;
@@ -188,7 +188,7 @@ interface RunOptions {
 
 /** Throws Refusal when the folder holds another run, or something else. */
 function optionsOf(
-  values: Values,
+  values: OptionValues,
   now: {
     readonly checkout: Checkout;
     readonly issue: ReturnType<typeof splitIssue>;
@@ -223,7 +223,7 @@ function optionsOf(
   return { keep, inputs, saved, choice, packages, budget: amountOf(values) };
 }
 
-function amountOf(values: Values): BudgetAmount | null {
+function amountOf(values: OptionValues): BudgetAmount | null {
   const text = textOf(values, "budget");
   if (text === null) return null;
   const parsed = parseBudget(text);
@@ -288,7 +288,7 @@ async function workOnIssue({ checkout, issueFile, folder, options, chosen, ...re
   const kept = options.keep !== null;
   writeResults(run, folder);
   const place = { repo: checkout.path, git: host.dir, journal, seed, folder, kept, question };
-  console.log(`\n${asInvoked(ending(run, { ...place, reviews }))}`);
+  console.log(`\n${asInvoked(endingText(run, { ...place, reviews }))}`);
   return run;
 }
 
@@ -303,7 +303,7 @@ function printInputs(checkout: Checkout, given: Provisions): void {
   console.log(visible(lines.join("\n")));
 }
 
-function repoOf(values: Values): string {
+function repoOf(values: OptionValues): string {
   const repo = textOf(values, "repo");
   if (repo === null) throw new Misuse("Which repository? Give --repo PATH.");
   return repo;

@@ -2,9 +2,9 @@
 import { openApp } from "../../app.ts";
 import { keepHeapSmall } from "../../service/heap.ts";
 import { dataFolder } from "../../service/settings.ts";
-import { setUp } from "../app-setup/offer.ts";
+import { offerAppSetup } from "../app-setup/offer.ts";
 import { loadServiceEnvironment } from "../app-setup/variables.ts";
-import { deadline, onSignals } from "../interrupt.ts";
+import { onSignals, shutdownDeadline } from "../interrupt.ts";
 import { Refusal, type Verb } from "../verb.ts";
 
 const hint =
@@ -40,7 +40,7 @@ export const verb: Verb = {
     // Before the sandbox is tried, which takes seconds: a signal in between is not lost.
     const stopListening = onSignals(["SIGTERM", "SIGINT"], () => told.resolve(), isLogged);
     try {
-      const app = offersSetup ? await setUp(env, told.promise) : await openApp(env);
+      const app = offersSetup ? await offerAppSetup(env, told.promise) : await openApp(env);
       if (app === null) return 0;
       if (!app.ok) {
         const lines = app.error.map((line) => `- ${line}`).join("\n");
@@ -50,7 +50,7 @@ export const verb: Verb = {
       }
       await told.promise;
       // A delivery that still waits for GitHub by then stays in the inbox for the next start.
-      await Promise.race([app.value.stop(), deadline()]);
+      await Promise.race([app.value.stop(), shutdownDeadline()]);
       // Nor may a request that was given up keep the process alive.
       setTimeout(() => process.exit(0), 100).unref();
       return 0;

@@ -2,7 +2,7 @@
 // reason why no work starts.
 import type { Contract } from "../../features/contracts/model/contract.ts";
 import type { DesignNote } from "../../features/modules/model/interface.ts";
-import type { Unassigned } from "../../features/specification/model/section.ts";
+import type { UnassignedSections } from "../../features/specification/model/section.ts";
 import type { Package } from "../../languages/packages.ts";
 import type { ProjectName } from "../../languages/tooling.ts";
 
@@ -15,7 +15,7 @@ export type Brief =
       /** See `Plan.entry`. */
       readonly entry?: readonly string[];
       readonly design?: readonly DesignNote[];
-      readonly unassigned?: readonly Unassigned[];
+      readonly unassigned?: readonly UnassignedSections[];
     }
   | NoChange
   | {
@@ -195,11 +195,11 @@ export const exemptFiles = (files: number, documents: number): number =>
   documents === files ? 0 : Math.min(docFilesMax, documents);
 
 /** Whether a path is one of these files, or is in one of these folders. */
-export const owns = (owned: readonly string[], path: string): boolean =>
+export const ownsPath = (owned: readonly string[], path: string): boolean =>
   owned.some((one) => path === one || path.startsWith(`${one}/`));
 
 /** The highest number among ids such as `u3` or `R7`; 0 where there is none. */
-export const lastNumber = (list: readonly { readonly id: string }[]): number =>
+export const highestIdNumber = (list: readonly { readonly id: string }[]): number =>
   list.reduce((last, { id }) => Math.max(last, Number(id.slice(1))), 0);
 
 /** The empty lists of a unit that Quorum plans itself. */

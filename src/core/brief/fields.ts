@@ -6,7 +6,7 @@ export interface Field {
 }
 
 /** The text without a code fence or backticks around all of it. */
-export function unfenced(text: string): string {
+export function stripFence(text: string): string {
   const trimmed = text.trim();
   const inner = /^(`{3,})[^\n`]*\n([^]*)\n\1$/u.exec(trimmed)?.[2];
   return inner ?? /^`([^`]*)`$/u.exec(trimmed)?.[1] ?? trimmed;
@@ -21,7 +21,7 @@ export function readFields(text: string, keys: readonly string[], last = ""): re
   const fields: { key: string; lines: string[] }[] = [];
   let fenced = false;
   let margin = 0;
-  for (const line of unfenced(text).split(/\r?\n/u)) {
+  for (const line of stripFence(text).split(/\r?\n/u)) {
     const open = fields.at(-1);
     // In code, an indented `name:` is a property.
     const bare = open && /[{(,:]\s*$/u.test(open.lines.at(-1) ?? "") ? line : line.trimStart();
@@ -43,4 +43,4 @@ export function readFields(text: string, keys: readonly string[], last = ""): re
 const isClosed = (lines: readonly string[]): boolean => lines.some((one) => one.includes("```"));
 
 /** A value's first line, without backticks around it. */
-export const firstLine = (value: string): string => unfenced(value.split("\n", 1)[0] ?? "");
+export const firstLine = (value: string): string => stripFence(value.split("\n", 1)[0] ?? "");

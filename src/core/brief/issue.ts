@@ -2,8 +2,8 @@
 // an issue, and nothing is left out without a note.
 import { contractText } from "../../features/contracts/model/text.ts";
 import { designText } from "../../features/modules/model/interface.ts";
-import { packageText } from "../../languages/packages.ts";
-import { around } from "../text/clip.ts";
+import { formatPackage } from "../../languages/packages.ts";
+import { clipAroundDifferences } from "../text/clip.ts";
 import { sanitizePlain, visibleBlocks, type Block } from "../text/sanitize.ts";
 import { openPrompts } from "../text/templates.ts";
 import {
@@ -193,7 +193,7 @@ export function requirementsText(requirements: readonly Requirement[]): string {
     const how = read ? " (checked by reading, needs no test)" : "";
     const head = `${id} ${kind}${how}: ${says}${measure ? ` (${measureLine(measure)})` : ""}`;
     if (!example) return head + contractLines(requirement);
-    const today = around(example.today, [example.expected], 200);
+    const today = clipAroundDifferences(example.today, [example.expected], 200);
     const then = kind === "must" && example.expected ? `; afterwards ${example.expected}` : "";
     return `${head}\n  ${example.call} gives today ${today}${then}${contractLines(requirement)}`;
   });
@@ -210,7 +210,7 @@ function contractLines({ contract, contractNote = "" }: Requirement): string {
 export function unitText(unit: Unit): string {
   const { title, does, outdated, packages = [], generate, mechanical } = unit;
   const tests = outdated.map((name) => prompts("outdatedTest", { name }));
-  const added = packages.map((one) => prompts("newPackage", { name: packageText(one) }));
+  const added = packages.map((one) => prompts("newPackage", { name: formatPackage(one) }));
   const kinds = [
     unit.onlyTests && prompts("onlyTests"),
     generate && prompts("generator", { command: generate }),

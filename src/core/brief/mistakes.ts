@@ -8,7 +8,7 @@ import { designMistakes } from "../../features/modules/model/interface.ts";
 import {
   isSpecRequirement,
   sectionMistakes,
-  type Scope,
+  type SpecScope,
 } from "../../features/specification/model/brief.ts";
 import type { Package } from "../../languages/packages.ts";
 import { parseStoredPath } from "../tree.ts";
@@ -25,13 +25,13 @@ import {
 import { isQuoted } from "./issue.ts";
 
 /** What a brief has to keep to. */
-export interface Bounds {
+export interface BriefBounds {
   /** The issue as the agents see it. */
   readonly issue: string;
   /** Requirements that are settled; empty where the brief states its own. */
   readonly given: readonly Requirement[];
   /** Absent without a specification. */
-  readonly spec?: Scope;
+  readonly spec?: SpecScope;
   readonly unitsMax: number;
   /** The language in which texts for people are written. */
   readonly language?: string | undefined;
@@ -60,7 +60,7 @@ export interface Bounds {
 }
 
 /** One sentence for each mistake; none for a brief that can be put to ballots. */
-export function briefMistakes(brief: Brief, bounds: Bounds): readonly string[] {
+export function briefMistakes(brief: Brief, bounds: BriefBounds): readonly string[] {
   const { given, issue, unitsMax } = bounds;
   if (brief.kind === "question") return [];
   if (brief.kind !== "change") {
@@ -91,7 +91,11 @@ export function briefMistakes(brief: Brief, bounds: Bounds): readonly string[] {
 /** People must be able to read the whole command in the plan. */
 const commandCharsMax = 300;
 
-function unitMistakes(unit: Unit, earlier: readonly Unit[], bounds: Bounds): readonly string[] {
+function unitMistakes(
+  unit: Unit,
+  earlier: readonly Unit[],
+  bounds: BriefBounds,
+): readonly string[] {
   const { parts, mayWrite, isTest, isDocumentation = () => false } = bounds;
   const filesMax = filesMaxOf(unit, bounds.filesMax);
   const paths = codePathsOf(unit).filter((path) => !isTest(path));
@@ -132,7 +136,7 @@ function unitMistakes(unit: Unit, earlier: readonly Unit[], bounds: Bounds): rea
 
 const packagesMax = 10;
 
-function packageMistakes(unit: Unit, { packages }: Bounds): readonly string[] {
+function packageMistakes(unit: Unit, { packages }: BriefBounds): readonly string[] {
   if (!unit.packages) return [];
   if (!packages) return ["no package can be added in this run; do without, or ask a question"];
   if (isChild(unit)) return ["a part cannot add packages; add them in a unit before it"];

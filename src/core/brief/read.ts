@@ -11,24 +11,24 @@ import {
 import {
   unassignedIn,
   withSections,
-  type Scope,
+  type SpecScope,
 } from "../../features/specification/model/brief.ts";
 import { refsIn } from "../../features/specification/model/outline.ts";
 import { parsePackage, type Package } from "../../languages/packages.ts";
 import { no, ok, type Result } from "../kernel.ts";
-import { clipped } from "../text/clip.ts";
+import { clipText } from "../text/clip.ts";
 import {
   comparisons,
   isChild,
-  owns,
+  ownsPath,
   pathsOf,
   type Brief,
   type Measure,
   type Requirement,
   type Unit,
 } from "./brief.ts";
-import { firstLine, readFields, unfenced, type Field } from "./fields.ts";
-import { claimOf, overlap } from "./unit-graph.ts";
+import { firstLine, readFields, stripFence, type Field } from "./fields.ts";
+import { claimOf, pathsOverlap } from "./unit-graph.ts";
 
 const keys = [
   ["kind", "reply", "question", "option", "setup", "package"],
@@ -44,7 +44,7 @@ const keys = [
 export function readBrief(
   text: string,
   given: readonly Requirement[],
-  scope?: Scope,
+  scope?: SpecScope,
 ): Result<Brief, string> {
   const brief = briefIn(text, given);
   return brief.ok ? ok(withSections(brief.value, given, scope)) : brief;
@@ -52,26 +52,26 @@ export function readBrief(
 
 /** The shell command with which a brief shows that the issue holds; empty where there is none. */
 export const commandIn = (text: string): string =>
-  unfenced(valueOf(readFields(text, keys, "reply"), "command")).replaceAll("\0", "");
+  stripFence(valueOf(readFields(text, keys, "reply"), "command")).replaceAll("\0", "");
 
 function briefIn(text: string, given: readonly Requirement[]): Result<Brief, string> {
   const fields = withProseRestored(readFields(text, keys, "reply"));
   const kind = firstLine(valueOf(fields, "kind")).toLowerCase();
   if (kind === "answer" || kind === "holds") {
-    const reply = clipped(valueOf(fields, "reply"), 8000);
+    const reply = clipText(valueOf(fields, "reply"), 8000);
     return reply === "" ? no("The line `reply:` is missing.") : ok({ kind, reply });
   }
   if (kind === "question") {
-    const options = valuesOf(fields, "option").map((one) => clipped(one, 500));
+    const options = valuesOf(fields, "option").map((one) => clipText(one, 500));
     const question = {
-      text: clipped(valueOf(fields, "question"), 1000),
+      text: clipText(valueOf(fields, "question"), 1000),
       options: options.slice(0, 8),
     };
     return question.text === "" ? no("The line `question:` is missing.") : ok({ kind, question });
   }
   const groups = groupsOf(fields, ["unit", "part"]);
   if (groups.length === 0) return no("There is no line `unit:`, and no other `kind:`.");
-  const setup = valuesOf(fields, "setup").map(unfenced).join("\n");
+  const setup = valuesOf(fields, "setup").map(stripFence).join("\n");
   const unassigned = unassignedIn(valuesOf(fields, "unassigned"));
   const entry = pathsIn(valuesOf(fields, "public"));
   const design = readDesign(valuesOf(fields, "design").filter(isSomething));
@@ -122,19 +122,19 @@ const isSomething = (value: string): boolean =>
 /** The entries of a value that is a bulleted list; otherwise its first line. */
 const entriesOf = (value: string): readonly string[] =>
   /^[-*] /u.test(value)
-    ? (value.match(/(?<=^ *[-*] ).*/gmu) ?? []).map(unfenced)
+    ? (value.match(/(?<=^ *[-*] ).*/gmu) ?? []).map(stripFence)
     : [firstLine(value)];
 
 function requirementOf(fields: readonly Field[], id: string, setup: string): Requirement {
   const kind = fields.some(({ key }) => key === "must") ? "must" : "stays";
-  const call = unfenced(valueOf(fields, "call"));
+  const call = stripFence(valueOf(fields, "call"));
   const expected = kind === "must" ? firstLine(valueOf(fields, "gives")) : "";
   const contract = readContract(valueOf(fields, "contract"));
   return {
     id,
     kind,
-    says: clipped(valueOf(fields, kind), 1000),
-    quote: clipped(valueOf(fields, "quote"), 500),
+    says: clipText(valueOf(fields, kind), 1000),
+    quote: clipText(valueOf(fields, "quote"), 500),
     example: isSomething(call) ? { setup, call, expected, today: "" } : null,
     read: kind === "must" && /^read\b/iu.test(valueOf(fields, "check")),
     measure: measureOf(firstLine(valueOf(fields, "measure"))),
@@ -149,7 +149,7 @@ export function contractMistakes(text: string): readonly string[] {
     groupsOf(unit, ["must", "stays"]),
   );
   return groups.flatMap((group) => {
-    const says = clipped(valueOf(group, "must") || valueOf(group, "stays"), 200);
+    const says = clipText(valueOf(group, "must") || valueOf(group, "stays"), 200);
     const [first, second] = valuesOf(group, "contract").filter(isSomething);
     if (second) return [`"${says}" may have one contract. Write another must or stays for more.`];
     const read = first === undefined ? null : readContract(first);
@@ -172,7 +172,7 @@ function filesOf(fields: readonly Field[], listed: readonly string[]) {
   const revises = pathsIn(valuesOf(fields, "revises"));
   const named = new Set([...modules.map(({ path }) => path), ...revises]);
   return {
-    files: [...refs, ...[...named].filter((path) => !owns(paths, path))],
+    files: [...refs, ...[...named].filter((path) => !ownsPath(paths, path))],
     ...(modules.length > 0 && { interface: interfaceText(modules) }),
     ...(revises.length > 0 && { revises }),
   };
@@ -180,7 +180,7 @@ function filesOf(fields: readonly Field[], listed: readonly string[]) {
 
 function commandWorkOf(fields: readonly Field[]): Pick<Unit, "generate" | "mechanical"> {
   const commands = valuesOf(fields, "generate")
-    .map((value) => firstLine(unfenced(value)).replace(/\p{Cc}/gu, " "))
+    .map((value) => firstLine(stripFence(value)).replace(/\p{Cc}/gu, " "))
     .filter(isSomething);
   const mechanical = Number(/\d{1,3}/u.exec(firstLine(valueOf(fields, "mechanical")))?.[0] ?? 0);
   return {
@@ -213,7 +213,7 @@ function unitOf(
         line
           .replace(/ \([^()]*\)(?=,|$)/gu, "")
           .split(",")
-          .map(unfenced),
+          .map(stripFence),
       )
       .filter(isSomething);
   const sections = refsIn(
@@ -221,13 +221,13 @@ function unitOf(
       .map((one) => one.split("\n\n", 1)[0])
       .join(),
   );
-  const facts = clipped(valuesOf(fields, "facts").join("\n"), 2000);
+  const facts = clipText(valuesOf(fields, "facts").join("\n"), 2000);
   const part = valueOf(fields, "part");
   const claims = (key: string) => (part === "" ? list(key) : list(key).map(claimOf));
   const unit: Unit = {
     id: `u${earlier.length + 1}`,
-    title: clipped(firstLine(part || valueOf(fields, "unit")), 120),
-    does: clipped(valueOf(fields, "does"), 6000),
+    title: clipText(firstLine(part || valueOf(fields, "unit")), 120),
+    does: clipText(valueOf(fields, "does"), 6000),
     requirements: requirements.map(({ id }) => id),
     needs: (lines("after").join().match(/\d+/gu) ?? []).map((number) => `u${number}`),
     ...(sections.length > 0 && { sections }),
@@ -241,7 +241,7 @@ function unitOf(
     ...(part === "" ? {} : { child: true }),
   };
   const paths = pathsOf(unit);
-  const sharing = earlier.filter((other) => overlap(pathsOf(other), paths));
+  const sharing = earlier.filter((other) => pathsOverlap(pathsOf(other), paths));
   const follows = sharing.map(({ id }) => id).filter((id) => !unit.needs.includes(id));
   const needs = [...new Set(unit.needs), ...follows];
   return { ...unit, needs, ...(follows.length > 0 && { follows }) };

@@ -1,9 +1,9 @@
 // How the units of a plan relate: who needs whom, which files they share, which requirements they
 // serve, and how one is replaced by several.
 import {
+  highestIdNumber,
   isChild,
-  lastNumber,
-  owns,
+  ownsPath,
   pathsOf,
   type Plan,
   type Requirement,
@@ -15,7 +15,7 @@ import {
  * @returns null when the needs run in a circle.
  */
 export function ancestorsOf(plan: Plan): readonly ReadonlySet<number>[] | null {
-  const order = orderOf(plan);
+  const order = dependencyOrderOf(plan);
   if (order === null) return null;
   const indexOf = new Map(plan.units.map((u, i) => [u.id, i]));
   const all: Set<number>[] = plan.units.map(() => new Set());
@@ -31,7 +31,7 @@ export function ancestorsOf(plan: Plan): readonly ReadonlySet<number>[] | null {
 }
 
 /** Indices of units so that each follows its dependencies; null if they form a cycle. */
-export function orderOf(plan: Plan): readonly number[] | null {
+export function dependencyOrderOf(plan: Plan): readonly number[] | null {
   const dependents = dependentsOf(plan);
   const missing = plan.units.map((u) => u.needs.length);
   const ready = missing.flatMap((count, i) => (count === 0 ? [i] : []));
@@ -63,15 +63,15 @@ export function dependentsOf(plan: Plan): readonly (readonly number[])[] {
 
 // The files and folders that a unit or a part names as its own.
 
-export const overlap = (a: readonly string[], b: readonly string[]): boolean =>
-  a.some((path) => owns(b, path)) || b.some((path) => owns(a, path));
+export const pathsOverlap = (a: readonly string[], b: readonly string[]): boolean =>
+  a.some((path) => ownsPath(b, path)) || b.some((path) => ownsPath(a, path));
 
 /** A part that says where both its code and its tests go can work beside other parts. */
 export const isDeclared = (unit: Unit): boolean =>
   isChild(unit) && unit.files.length > 0 && unit.tests.length > 0;
 
 export const areIndependent = (a: Unit, b: Unit): boolean =>
-  isDeclared(a) && isDeclared(b) && !overlap(pathsOf(a), pathsOf(b));
+  isDeclared(a) && isDeclared(b) && !pathsOverlap(pathsOf(a), pathsOf(b));
 
 /** `src/a/` and `src/a/**` name the folder `src/a`. */
 export const claimOf = (ref: string): string => ref.replace(/\/\*{0,2}$/u, "");
@@ -80,9 +80,9 @@ export const claimOf = (ref: string): string => ref.replace(/\/\*{0,2}$/u, "");
  * The indices of the units that serve each requirement with a measure or a reading by a person. The
  * last of those units answers for the requirement.
  */
-export type Serving = ReadonlyMap<string, readonly number[]>;
+export type UnitsByRequirement = ReadonlyMap<string, readonly number[]>;
 
-export function servingOf(plan: Plan, requirements: readonly Requirement[]): Serving {
+export function servingOf(plan: Plan, requirements: readonly Requirement[]): UnitsByRequirement {
   const asking = requirements.filter((r) => r.measure !== null || r.read);
   return new Map(
     asking.map(({ id }) => {
@@ -100,7 +100,7 @@ export function servingOf(plan: Plan, requirements: readonly Requirement[]): Ser
 export function splitInPlace(plan: Plan, i: number, inner: readonly Unit[]): Plan {
   const old = plan.units[i];
   if (!old) return plan;
-  const last = lastNumber(plan.units);
+  const last = highestIdNumber(plan.units);
   const ids = new Map(inner.map(({ id }, j) => [id, j === 0 ? old.id : `u${last + j}`]));
   const [first = old, ...more] = inner.map((unit): Unit => {
     const needs = unit.needs.flatMap((id) => ids.get(id) ?? []);

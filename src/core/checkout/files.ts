@@ -11,7 +11,7 @@ type Files = ReadonlyMap<string, Entry>;
 const hopsMax = 40;
 
 /** Converts files one at a time. Links that lead outside are left out. */
-export function* checkedOut(tree: Tree): Generator<readonly [string, Entry]> {
+export function* checkOutFiles(tree: Tree): Generator<readonly [string, Entry]> {
   const all = withSubmodules(tree);
   for (const [path, entry] of filesOf(tree, "")) {
     if (entry.mode !== "120000" || !leadsOutside(all, path)) yield [path, entry];
@@ -90,7 +90,7 @@ function convertForCheckout(stored: Content, attributes: Attributes): Content {
 }
 
 /** Undoes `convertForCheckout`, as `git add` does. */
-export function unconverted(checkedOut: Uint8Array, attributes: Attributes): Uint8Array {
+export function convertForCommit(checkedOut: Uint8Array, attributes: Attributes): Uint8Array {
   let bytes = checkedOut;
   const [encoding, order] = utf16.exec(String(attributes.get("working-tree-encoding"))) ?? [];
   const isBigEndian = order?.toUpperCase() === "BE" || (bytes[0] === 0xfe && bytes[1] === 0xff);

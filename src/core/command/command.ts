@@ -2,14 +2,14 @@
 // arguments that comments and the command line share.
 import { tokensMax, usdMax } from "../config/config.ts";
 import { no, ok, type Result } from "../kernel.ts";
-import type { CommandEvent, Sent } from "../run/event.ts";
+import type { CommandEvent, CommandOrigin } from "../run/event.ts";
 import type { BudgetAmount } from "../run/spend.ts";
 
 /** What somebody may do in a repository, ascending. */
-export type Level = "none" | "read" | "triage" | "write" | "admin";
+export type AccessLevel = "none" | "read" | "triage" | "write" | "admin";
 
 /** What a command does, once its sender is authorized. */
-export type Effect =
+export type CommandEffect =
   | { readonly kind: "tell"; readonly event: CommandEvent }
   /** `isConfirmed`: also if the issue has an open pull request. */
   | { readonly kind: "start"; readonly mode: "plan" | "auto"; readonly isConfirmed?: true }
@@ -22,7 +22,7 @@ export type Effect =
   | { readonly kind: "help"; readonly verb: string | null };
 
 /** The arguments are invalid; `problem` says what is wrong with them. */
-export interface Misused {
+export interface CommandMisuse {
   readonly kind: "misused";
   readonly problem: string;
   /** What to do, where the sender probably wants something that the command is not for. */
@@ -33,13 +33,13 @@ export interface Command {
   readonly verb: string;
   /** How it is written, arguments included: `reject [reason]`. */
   readonly usage: string;
-  readonly needs: Level;
+  readonly needs: AccessLevel;
   /** One sentence for `/quorum help` and the manual. */
   readonly help: string;
   /** Its arguments go on to the next command or the end of the comment, uncut. */
   readonly multiline?: true;
   /** @param args the text after the verb, trimmed; at most 500 characters unless multiline. */
-  effect(args: string, sent: Sent): Effect | Misused;
+  effect(args: string, sent: CommandOrigin): CommandEffect | CommandMisuse;
 }
 
 /** An answer goes into every later prompt; a longer one is refused, never cut. */

@@ -1,10 +1,10 @@
 // Reads the commands out of a comment. Each is a whole line in its author's own words, and a guess
 // at what was meant is only ever a hint. Also tells which comments ask for nothing.
-import { isTypo, nearest } from "../text/nearest.ts";
+import { isTypo, nearestWord } from "../text/nearest.ts";
 import type { Command } from "./command.ts";
 import { commandOf, commands } from "./table.ts";
 
-export type Parsed =
+export type ParsedCommand =
   | { readonly kind: "unknown"; readonly word: string; readonly near: string | null }
   | { readonly kind: "unclear"; readonly command: Command; readonly problem: string }
   | { readonly kind: "command"; readonly command: Command; readonly args: string };
@@ -18,14 +18,14 @@ const commandsMax = 10;
  * @param comment as the webhook carried it, of any length.
  * @param app the name of the app, whose mention also counts.
  */
-export function parseCommands(comment: string, app = "quorum"): readonly Parsed[] {
-  const found: { readonly parsed: Parsed; readonly below: string[] }[] = [];
+export function parseCommands(comment: string, app = "quorum"): readonly ParsedCommand[] {
+  const found: { readonly parsed: ParsedCommand; readonly below: string[] }[] = [];
   for (const { text, isOwn } of linesOf(comment)) {
     const parsed = isOwn && /^ *[/\\@]/.test(text) ? parseLine(text.trim(), app) : null;
     if (parsed === null) found.at(-1)?.below.push(text);
     else if (found.push({ parsed, below: [] }) > commandsMax) break;
   }
-  return found.map(({ parsed, below }, nth): Parsed => {
+  return found.map(({ parsed, below }, nth): ParsedCommand => {
     if (parsed.kind !== "command") return parsed;
     const { command } = parsed;
     const problem = `a comment may have at most ${commandsMax} commands`;
@@ -37,8 +37,10 @@ export function parseCommands(comment: string, app = "quorum"): readonly Parsed[
 }
 
 /** The first command of a comment; `none` if it is addressed to somebody else. */
-export const parseCommand = (comment: string, app?: string): Parsed | { readonly kind: "none" } =>
-  parseCommands(comment, app)[0] ?? { kind: "none" };
+export const parseCommand = (
+  comment: string,
+  app?: string,
+): ParsedCommand | { readonly kind: "none" } => parseCommands(comment, app)[0] ?? { kind: "none" };
 
 export const startsRunIn = (comment: string, app?: string): boolean =>
   parseCommands(comment, app).some(
@@ -52,7 +54,7 @@ export const hasOrders = (text: string, app?: string): boolean =>
 /** A stand-in sender, with which a command's effect can be worked out without carrying it out. */
 const nobody = { at: 0, by: { id: 0, login: "" } };
 
-function parseLine(line: string, app: string): Parsed | null {
+function parseLine(line: string, app: string): ParsedCommand | null {
   const [word, rest] = firstWord(line);
   const call = word.toLowerCase().replace(/[,:]$/, "");
   const isMention = ["quorum", app.toLowerCase()].some((name) =>
@@ -64,7 +66,7 @@ function parseLine(line: string, app: string): Parsed | null {
   const command = commandOf(verb);
   if (command !== null) return withArguments(command, { written, args, isMention });
   if (!isMention)
-    return { kind: "unknown", word: written.slice(0, 40), near: nearest(verb, verbs) };
+    return { kind: "unknown", word: written.slice(0, 40), near: nearestWord(verb, verbs) };
   // People also mention the app just to talk, so only a near miss of a verb gets a hint.
   const near = isShort(args) ? verbs.find((one) => verb.length > 3 && isTypo(verb, one)) : null;
   return near ? { kind: "unknown", word: written, near } : null;
@@ -89,7 +91,7 @@ interface WrittenCommand {
 function withArguments(
   command: Command,
   { written, args, isMention }: WrittenCommand,
-): Parsed | null {
+): ParsedCommand | null {
   const given = command.multiline ? args : args.replace(/\p{Cc}/gu, " ").slice(0, argsMax);
   const bare = withoutCourtesy(given);
   const fits = (one: string): boolean => command.effect(one, nobody).kind !== "misused";
@@ -114,7 +116,7 @@ function withArguments(
 }
 
 /** Such as `/qourum stop`, `/quorum-stop` and `/ quorum stop`, but no path. */
-function parseMistypedCall(line: string): Parsed | null {
+function parseMistypedCall(line: string): ParsedCommand | null {
   const start = line.slice(0, 60).toLowerCase();
   const [, word = "", name = "quorum", verb = ""] =
     /^([/\\] ?([a-z]{5,7}))[ \t]+([a-z]+)(?![^ \t.!])/.exec(start) ?? [];

@@ -1,16 +1,16 @@
 // Replies to commands. They quote at most one sanitized word of the comment.
-import type { Command, Level } from "./command.ts";
+import type { AccessLevel, Command } from "./command.ts";
 import { commandOf, commands } from "./table.ts";
 
 /** A word made harmless inside backticks: no mention, no markup, at most 40 characters. */
-export const quoted = (word: string): string =>
+export const quoteWord = (word: string): string =>
   `\`${word.replace(/[^A-Za-z0-9_.:/-]/g, "?").slice(0, 40)}\``;
 
 /** @param verb the command to explain; null or an unknown one lists them all. */
 export function helpReply(verb: string | null): string {
   const one = verb === null ? null : commandOf(verb);
   if (one !== null) return `${helpLine(one)}\n\nIt needs at least ${one.needs} access.`;
-  const lead = verb === null ? "" : `There is no command ${quoted(verb)}. `;
+  const lead = verb === null ? "" : `There is no command ${quoteWord(verb)}. `;
   return [
     `${lead}Write each command on a line of its own, on the issue or on a pull request of its run:`,
     "",
@@ -18,8 +18,8 @@ export function helpReply(verb: string | null): string {
   ].join("\n");
 }
 
-export const pingReply = (login: string, level: Level): string =>
-  `Quorum is running and receives comments here. ${quoted(login)} has ${level} access, which ` +
+export const pingReply = (login: string, level: AccessLevel): string =>
+  `Quorum is running and receives comments here. ${quoteWord(login)} has ${level} access, which ` +
   (level === "triage" ? "allows no command that changes a run." : "allows every command.");
 
 export const skippedReply = ({ verb }: Command): string =>
@@ -27,7 +27,7 @@ export const skippedReply = ({ verb }: Command): string =>
 
 export function unknownReply(word: string, near: string | null): string {
   const hint = near === null ? "" : ` Did you mean \`/quorum ${near}\`?`;
-  return `There is no command ${quoted(word)}, so nothing was done.${hint} See \`/quorum help\`.`;
+  return `There is no command ${quoteWord(word)}, so nothing was done.${hint} See \`/quorum help\`.`;
 }
 
 export function misusedReply(command: Command, problem: string, instead?: string): string {

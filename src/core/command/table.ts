@@ -1,5 +1,5 @@
 // Every command. Parsing, permissions, `/quorum help` and the documentation use this table.
-import { asClause, writtenContract } from "../../features/contracts/run/edits.ts";
+import { contractMistakeClause, readWrittenContract } from "../../features/contracts/run/edits.ts";
 import type { PlanEdit } from "../../features/plan-edits/model.ts";
 import { prose } from "../report/markdown.ts";
 import type { CommandEvent } from "../run/event.ts";
@@ -8,15 +8,15 @@ import {
   namesIn,
   parseBudget,
   type Command,
-  type Effect,
-  type Misused,
+  type CommandEffect,
+  type CommandMisuse,
 } from "./command.ts";
 
-const tell = (event: CommandEvent): Effect => ({ kind: "tell", event });
+const tell = (event: CommandEvent): CommandEffect => ({ kind: "tell", event });
 
-const misused = (problem: string): Misused => ({ kind: "misused", problem });
+const misused = (problem: string): CommandMisuse => ({ kind: "misused", problem });
 
-const noArguments = (args: string, effect: Effect): Effect | Misused =>
+const noArguments = (args: string, effect: CommandEffect): CommandEffect | CommandMisuse =>
   args === "" ? effect : misused("it takes no arguments");
 
 // The commands that edit a plan.
@@ -34,7 +34,7 @@ function idsIn(text: string, max = Infinity): { units: readonly string[]; rest: 
   return { units, rest: rest.replace(/^[`*]*[\s.,:;!]*/u, "") };
 }
 
-const notForPulls: Misused = {
+const notForPulls: CommandMisuse = {
   kind: "misused",
   problem: "it only joins units of a plan, as in `merge u1 u2`",
   instead:
@@ -114,10 +114,14 @@ const contractCommand: Command = {
     }
     // Words around a code block are for people.
     const [, block] = text.split(/^ {0,3}```[\w ]*$/mu);
-    const read = writtenContract(block?.replace(/^\n/u, "") ?? text);
+    const read = readWrittenContract(block?.replace(/^\n/u, "") ?? text);
     return read.ok
       ? tell({ ...edit, contract: read.value })
-      : { kind: "misused", problem: prose(asClause(read.error), 600), instead: contractExample };
+      : {
+          kind: "misused",
+          problem: prose(contractMistakeClause(read.error), 600),
+          instead: contractExample,
+        };
   },
 };
 

@@ -1,11 +1,11 @@
 // Finds which changed lines ran. A marker before each changed statement creates a file when it
 // first runs, which works under any test runner or build, and in child processes.
-import type { Compared, ProbeJob } from "../../languages/scripts.ts";
+import type { ComparedChange, ProbeJob } from "../../languages/scripts.ts";
 import {
   isComment,
-  matches,
+  matchesSelector,
   type Marking,
-  type Place,
+  type NodePlace,
   type SyntaxTree,
   type Wrapping,
 } from "../../languages/syntax.ts";
@@ -17,12 +17,13 @@ import { lineRanges } from "./difference.ts";
 type Lines = ReadonlyMap<Path, readonly number[]>;
 
 /** The changed lines of one file that nothing ran. */
-export interface Unreached {
+export interface UnreachedLines {
   readonly path: Path;
   readonly lines: readonly number[];
 }
 
-export const unreachedText = ({ path, lines }: Unreached): string => `${path}:${lineRanges(lines)}`;
+export const unreachedText = ({ path, lines }: UnreachedLines): string =>
+  `${path}:${lineRanges(lines)}`;
 
 interface MarkedLines {
   /** The head with markers. Every line keeps its number. */
@@ -37,13 +38,13 @@ interface MarkedLines {
    */
   read(output: string, statements?: "every" | "some"): Lines;
   /** The lines that `read` leaves out. */
-  unreached(output: string): readonly Unreached[];
+  unreached(output: string): readonly UnreachedLines[];
 }
 
 const filePrefix = "/tmp/.quorum-ran-";
 const ranMark = "@@quorum-ran ";
 
-export function markLines(change: Compared, syntax: Syntax): MarkedLines {
+export function markLines(change: ComparedChange, syntax: Syntax): MarkedLines {
   const { head } = change;
   const marked: Change[] = [];
   const files = new Map<Path, ReadonlyMap<number, readonly Site[]>>();
@@ -104,7 +105,7 @@ export function markLines(change: Compared, syntax: Syntax): MarkedLines {
 
 /** Where a marker may stand. */
 interface Site extends Wrapping {
-  readonly place: Place;
+  readonly place: NodePlace;
 }
 
 /** Code that runs together, and the site that shows it. A header gets its site from its body. */
@@ -124,11 +125,18 @@ function findSites({ root, text }: SyntaxTree, { roles }: Marking, changed: read
 
   const top: Region = { site: null };
 
-  function walk(place: Place, outer: Region, headers: readonly Region[], near: typeof lines): void {
+  function walk(
+    place: NodePlace,
+    outer: Region,
+    headers: readonly Region[],
+    near: typeof lines,
+  ): void {
     const { node } = place;
     const touched = near.filter(({ start, end }) => start < node.end && node.start < end);
     if (touched.length === 0 && headers.every(({ site }) => site)) return;
-    const role = node.named ? roles.find(([selector]) => matches(place, selector))?.[1] : undefined;
+    const role = node.named
+      ? roles.find(([selector]) => matchesSelector(place, selector))?.[1]
+      : undefined;
     if (role === "ignored" || node.type === "ERROR") return;
     const site = typeof role === "object" ? { ...role, place } : null;
     const region = role === undefined || role === "token" ? outer : { site };

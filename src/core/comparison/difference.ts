@@ -3,15 +3,21 @@
 import { z } from "zod";
 import {
   rowsMax,
-  timedOut,
+  timedOutText,
   variedMark,
-  type Compared,
+  type ComparedChange,
   type Harness,
 } from "../../languages/scripts.ts";
 import { hasNoCallers } from "../context/places.ts";
 import { compareLines, linesOf } from "../patch/diff.ts";
 import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
-import { notReached, steadyPart, withoutIds, works, type Row } from "./script-output.ts";
+import {
+  isWorkingResult,
+  notReached,
+  steadyPart,
+  withoutIds,
+  type ScriptRow,
+} from "./script-output.ts";
 
 /** A script that prints labelled results, and what runs it. */
 export interface Probe {
@@ -42,7 +48,10 @@ export const slowMsMin = 200;
 /** No call is stopped as hanging sooner than this. A stopped one may have no recorded time. */
 const hangMsMin = 1000;
 
-export function steadyRows(first: readonly Row[], second: readonly Row[]): readonly SteadyRow[] {
+export function steadyRows(
+  first: readonly ScriptRow[],
+  second: readonly ScriptRow[],
+): readonly SteadyRow[] {
   const again = new Map(second.map((row) => [row.input, row]));
   return first.flatMap(({ input, result, ms = 0 }) => {
     const other = again.get(input);
@@ -51,7 +60,7 @@ export function steadyRows(first: readonly Row[], second: readonly Row[]): reado
   });
 }
 
-type TwoRuns = readonly [readonly Row[], readonly Row[]];
+type TwoRuns = readonly [readonly ScriptRow[], readonly ScriptRow[]];
 
 /** Of the rows that the change keeps the script from reaching, only the first counts. */
 export function findDifferences(probe: Probe, base: TwoRuns, head: TwoRuns): readonly Difference[] {
@@ -67,12 +76,14 @@ export function findDifferences(probe: Probe, base: TwoRuns, head: TwoRuns): rea
       // A call may crash in one run and hang in the next.
       const both = head.flat().flatMap(({ input, result }) => (input === label ? result : []));
       const [after = ""] = both;
-      return works(before) && !both.some(works) ? [{ probe, label, before, after }] : [];
+      return isWorkingResult(before) && !both.some(isWorkingResult)
+        ? [{ probe, label, before, after }]
+        : [];
     }
     const slowMs = Math.max(slowMsMin, 10 * Math.max(...row.times));
     // A call that nearly used up its time before has not begun to hang.
     const isNearLimit = 3 * Math.max(...row.times) > Math.max(hangMsMin, ...other.times);
-    if (other.result === timedOut && isNearLimit) return [];
+    if (other.result === timedOutText && isNearLimit) return [];
     if (other.result !== before) return [{ probe, label, before, after: other.result }];
     const after = "the same, but it takes over ten times as long";
     return Math.min(...other.times) > slowMs ? [{ probe, label, before, after, slowMs }] : [];
@@ -80,7 +91,10 @@ export function findDifferences(probe: Probe, base: TwoRuns, head: TwoRuns): rea
 }
 
 /** Whether rows show the call as it was before the change. */
-export const isRestored = (rows: readonly Row[], { label, before, slowMs }: Difference): boolean =>
+export const isRestored = (
+  rows: readonly ScriptRow[],
+  { label, before, slowMs }: Difference,
+): boolean =>
   rows.some(
     ({ input, result, ms = 0 }) =>
       input === label && [result, withoutIds(result)].includes(before) && ms < (slowMs ?? Infinity),
@@ -125,7 +139,7 @@ function linesToRun(hunk: Hunk, head: Tree): readonly number[] {
 }
 
 /** @param paths changed source files. */
-export function compareTrees(base: Tree, head: Tree, paths: readonly Path[]): Compared {
+export function compareTrees(base: Tree, head: Tree, paths: readonly Path[]): ComparedChange {
   const lines = paths
     .filter((path) => !hasNoCallers(path))
     .map(

@@ -1,9 +1,9 @@
 // What a script showed, read from the marked lines of its output.
 import { z } from "zod";
-import { crashed, mark, rowsMax, timedOut } from "../../languages/scripts.ts";
+import { crashedText, rowMark, rowsMax, timedOutText } from "../../languages/scripts.ts";
 import { digest } from "../kernel.ts";
 
-export interface Row {
+export interface ScriptRow {
   readonly input: string;
   /** As it was written, where `input` is shortened or put on one line. */
   readonly call?: string;
@@ -15,14 +15,18 @@ export interface Row {
 const inputLengthMax = 300;
 const resultLengthMax = 2000;
 const noiseLengthMax = 1200;
-const marked = new RegExp(`^${mark}(input|ms|result|end) (".*")$`, "su");
+const marked = new RegExp(`^${rowMark}(input|ms|result|end) (".*")$`, "su");
 
 /**
  * Reads the output of a harness's job, even one that the sandbox stopped.
  * @returns at most 60 rows with unique inputs (a repeat ends in ` #2`), whether the script ran to
  * its end, and the last 1,200 characters of other output.
  */
-export function readRows(output: string): { rows: readonly Row[]; ended: boolean; noise: string } {
+export function readRows(output: string): {
+  rows: readonly ScriptRow[];
+  ended: boolean;
+  noise: string;
+} {
   const results = new Map<string, string>();
   const times = new Map<string, { ms: number }>();
   const calls = new Map<string, { call: string }>();
@@ -37,10 +41,10 @@ export function readRows(output: string): { rows: readonly Row[]; ended: boolean
     } else if (kind === "end") {
       ended = true;
     } else if (kind === "input") {
-      if (open !== null) results.set(open, crashed);
+      if (open !== null) results.set(open, crashedText);
       open =
         results.size < rowsMax ? uniqueInput(text.trim().replace(/\n\s*/gu, " "), results) : null;
-      if (open !== null) results.set(open, timedOut);
+      if (open !== null) results.set(open, timedOutText);
       if (open?.startsWith(text.trim()) === false) calls.set(open, { call: text.trim() });
     } else if (kind === "ms") {
       if (open !== null && Number(text) >= 0) times.set(open, { ms: Number(text) });
@@ -60,7 +64,7 @@ export function readRows(output: string): { rows: readonly Row[]; ended: boolean
 }
 
 const isUseful = (line: string): boolean =>
-  line.trim() !== "" && !line.startsWith(mark) && !/^\s+at .*(?:node:|\.quorum-)/u.test(line);
+  line.trim() !== "" && !line.startsWith(rowMark) && !/^\s+at .*(?:node:|\.quorum-)/u.test(line);
 
 function parseString(json: string): string | null {
   try {
@@ -104,7 +108,7 @@ export const withoutIds = (text: string): string => text.replace(/0x[\da-f]{4,}|
 const unseen = /(?![ \t\n])[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]/gu;
 
 /** Writes each character that cannot be seen as its escape. Spaces, tabs and line feeds stay. */
-export const escaped = (text: string): string =>
+export const escapeInvisible = (text: string): string =>
   text.replace(unseen, (char) => {
     const hex = (char.codePointAt(0) ?? 0).toString(16).padStart(4, "0");
     return hex.length > 4 ? `\\u{${hex}}` : `\\u${hex}`;
@@ -114,9 +118,10 @@ export const notReached = "(the script did not get this far)";
 export const unsteady = "(differs from run to run)";
 
 /** Matches the result of calling code that does not exist yet. */
-export const absent = /find module|module named|is not a function|^does not compile|^\(the script/u;
+export const absentCodeResult =
+  /find module|module named|is not a function|^does not compile|^\(the script/u;
 
 /** Whether a result is a value, so that callers may rely on it. */
-export const works = (result: string): boolean =>
+export const isWorkingResult = (result: string): boolean =>
   !/^(?:throws|panics|does not compile)/u.test(result) &&
-  ![unsteady, notReached, timedOut, crashed].includes(result);
+  ![unsteady, notReached, timedOutText, crashedText].includes(result);

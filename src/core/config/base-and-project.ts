@@ -8,7 +8,7 @@ import { sanitize, visibleBlocks } from "../text/sanitize.ts";
 import type { Tree } from "../tree.ts";
 import type { Config } from "./config.ts";
 
-export interface Choice {
+export interface IssueChoice {
   /** As it was written: not yet a branch or a project. */
   readonly value: string;
   readonly by: "line" | "label" | "option";
@@ -20,7 +20,7 @@ export interface Choice {
 type Filter = (value: string) => boolean;
 
 export interface BaseChoice {
-  readonly by: Choice["by"] | "settings" | "default";
+  readonly by: IssueChoice["by"] | "settings" | "default";
   /** GitHub closes an issue only for a merge into the default branch. */
   readonly isDefault: boolean;
   /** The run was to start by itself, but nobody with write access is known to have chosen. */
@@ -40,28 +40,29 @@ const keys = {
   project: { short: "project", long: "project[ -]name" },
 } as const;
 
-export type Subject = keyof typeof keys;
+export type ChoiceSubject = keyof typeof keys;
 
 /** What issue forms put into a field that was left empty. */
 const nothing = /^(?:no response|none|n\/a|-*)$/iu;
 
 /** Null if the issue chooses nothing. `error` holds two choices that contradict each other. */
 export function choiceIn(
-  subject: Subject,
+  subject: ChoiceSubject,
   { body, labels = [] }: ChoosingIssue,
   chooses: Filter = () => true,
-): Result<Choice | null, readonly [Choice, Choice]> {
-  const labelled = labels.flatMap((label): Choice[] => {
+): Result<IssueChoice | null, readonly [IssueChoice, IssueChoice]> {
+  const labelled = labels.flatMap((label): IssueChoice[] => {
     const value = new RegExp(`^${subject}\\s*:\\s*(\\S.*)$`, "iu").exec(label.trim())?.[1];
     return value === undefined ? [] : [{ value, by: "label", label }];
   });
   const written = valuesIn(subject, body)
     .filter(({ value, isClear }) => isClear || chooses(value))
-    .map(({ value }): Choice => ({ value, by: "line" }));
+    .map(({ value }): IssueChoice => ({ value, by: "line" }));
   const [first, ...rest] = [...written, ...labelled];
   if (first === undefined) return ok(null);
   // Branches differ by letter case; the names of projects do not.
-  const key = ({ value }: Choice): string => (subject === "base" ? value : value.toLowerCase());
+  const key = ({ value }: IssueChoice): string =>
+    subject === "base" ? value : value.toLowerCase();
   const other = rest.find((one) => key(one) !== key(first));
   return other ? no([first, other]) : ok(first);
 }
@@ -76,7 +77,7 @@ interface WrittenValue {
   readonly isClear: boolean;
 }
 
-function valuesIn(subject: Subject, body: string): readonly WrittenValue[] {
+function valuesIn(subject: ChoiceSubject, body: string): readonly WrittenValue[] {
   const { short, long } = keys[subject];
   const pattern = new RegExp(
     String.raw`^(#{1,6} |[-*+] )?[*_]{0,3}(?:(${long})|${short})[*_]{0,3} ?(:?)[*_]{0,3}(.*)$`,
@@ -116,7 +117,7 @@ function valueOf(text: string, isLong: boolean): readonly WrittenValue[] {
 }
 
 /** Whether a name is this branch's, or may be a mistake for it. */
-export function resembles(name: string, branch: string): boolean {
+export function resemblesBranch(name: string, branch: string): boolean {
   const [one, other] = [name.toLowerCase(), branch.toLowerCase()];
   const isPart = other.startsWith(one) || other.endsWith(`/${one}`);
   return (
@@ -132,14 +133,14 @@ type ProjectSettings = NonNullable<Config["projects"]>[string];
 
 export interface ChosenProject extends ProjectSettings {
   readonly name: string;
-  readonly by: Choice["by"] | "paths";
+  readonly by: IssueChoice["by"] | "paths";
 }
 
 type Issue = ChoosingIssue & { readonly title: string };
 
 export type ProjectRefusal =
-  | { readonly kind: "contradiction"; readonly choices: readonly [Choice, Choice] }
-  | { readonly kind: "unknown"; readonly choice: Choice; readonly known: readonly string[] }
+  | { readonly kind: "contradiction"; readonly choices: readonly [IssueChoice, IssueChoice] }
+  | { readonly kind: "unknown"; readonly choice: IssueChoice; readonly known: readonly string[] }
   | { readonly kind: "no folder"; readonly project: ChosenProject };
 
 /** Null for the whole repository. Without `projects`, lines and labels mean something else. */
@@ -159,7 +160,7 @@ export function chooseProject(
 export function projectNamed(
   { projects = {} }: Config,
   tree: Tree,
-  choice: Choice,
+  choice: IssueChoice,
 ): Result<ChosenProject, ProjectRefusal> {
   const wanted = choice.value.toLowerCase();
   const found = Object.entries(projects).find(([name]) => name.toLowerCase() === wanted);

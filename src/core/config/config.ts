@@ -1,6 +1,6 @@
 // A repository's settings, `.github/quorum.yml` on the base branch: small, strict, with limits.
 import { z } from "zod";
-import { provers } from "../../features/proofs/settings.ts";
+import { proversSchema } from "../../features/proofs/settings.ts";
 import type { Brand } from "../kernel.ts";
 import { commandShape as command, recipeShape } from "../recipe/recipe.ts";
 import { severities, type Switch, type Switches } from "../red-flags/flag.ts";
@@ -56,7 +56,7 @@ const switches = z.strictObject(
 );
 
 /** One sentence for each switch that would make a flag weaker than it may be. */
-export function tooLenient(of: Switches): readonly string[] {
+export function leniencyMistakes(of: Switches): readonly string[] {
   return Object.entries(of).flatMap(([id, to]) => {
     const flag = redFlags.find((one) => one.id === id);
     if (to === undefined || flag === undefined) return [];
@@ -244,7 +244,7 @@ const preset = z
   .regex(/^(?:\.github|\w[\w-]{0,63})$/, "must be `.github` or the name of a preset")
   .optional();
 
-export const schema = z.strictObject({
+export const configSchema = z.strictObject({
   version: z.literal(1).default(1),
   /** The base branch of issues that choose none; absent = the default branch. */
   base: branch.optional(),
@@ -266,7 +266,7 @@ export const schema = z.strictObject({
    * ever run in their place.
    */
   measures: measures.default({}),
-  provers: provers.optional(),
+  provers: proversSchema.optional(),
   /**
    * `label`: the label decides (`quorum` waits, `quorum:auto` goes); `always`: every plan
    * waits.
@@ -322,10 +322,10 @@ export const schema = z.strictObject({
   redFlags: switches.prefault({}),
 });
 
-export type Config = Readonly<z.output<typeof schema>>;
+export type Config = Readonly<z.output<typeof configSchema>>;
 
 /** The settings of a repository that has no file. */
-export const defaultConfig: Config = schema.parse({});
+export const defaultConfig: Config = configSchema.parse({});
 
 /** The most changed lines that a brief plans for one unit. */
 export const unitLinesMax = ({ limits }: Config): number => limits.patchLinesMax ?? 800;

@@ -3,8 +3,8 @@
 import { no, ok, type Result } from "../kernel.ts";
 import { decodeText, encodingOf } from "../text/encoding.ts";
 import type { Entry } from "../tree.ts";
-import { defaultConfig, schema, type Config } from "./config.ts";
-import { aloneConfig, configBytesMax, parseLayer, type Layer } from "./parse.ts";
+import { configSchema, defaultConfig, type Config } from "./config.ts";
+import { configBytesMax, configOfSingleLayer, parseLayer, type Layer } from "./parse.ts";
 
 export const settingsPaths = [".github/quorum.yml", ".github/quorum.yaml"] as const;
 
@@ -23,7 +23,7 @@ export function readSettings(tree: ReadonlyMap<string, Entry>): Result<Config, I
   const file = readLayer(tree, settingsPaths);
   if (!file.ok) return file;
   if (file.value === null) return ok(defaultConfig);
-  const config = aloneConfig(file.value.layer);
+  const config = configOfSingleLayer(file.value.layer);
   return config.ok ? config : no({ path: file.value.path, mistakes: config.error });
 }
 
@@ -45,7 +45,7 @@ export function readLayer(
   return ok({ path, layer: read.value });
 }
 
-const meaningOf = (layer: Layer): string => JSON.stringify(aloneConfig(layer));
+const meaningOf = (layer: Layer): string => JSON.stringify(configOfSingleLayer(layer));
 
 function parseFile({ mode, content }: Entry): Result<Layer, readonly string[]> {
   if (mode === "120000") return no(["it is a symbolic link; commit the file itself"]);
@@ -91,7 +91,7 @@ const isRead = (path: string): boolean => settingsPaths.some((one) => one === pa
 export const mayBeMisplaced = (path: string): boolean =>
   settingsStem(path) === "quorum" && !isRead(path);
 
-const setsKey = new RegExp(`^(?:${Object.keys(schema.shape).join("|")}) *:`, "mu");
+const setsKey = new RegExp(`^(?:${Object.keys(configSchema.shape).join("|")}) *:`, "mu");
 
 /** Outside `.github`, the name may be that of a workflow or of another product's file. */
 function holdsSettings({ content }: Entry): boolean {

@@ -11,8 +11,8 @@ import {
 } from "yaml";
 import { z } from "zod";
 import { no, ok, type Result } from "../kernel.ts";
-import { nearest } from "../text/nearest.ts";
-import { retiredKeys, schema, tooLenient, type Config } from "./config.ts";
+import { nearestWord } from "../text/nearest.ts";
+import { configSchema, leniencyMistakes, retiredKeys, type Config } from "./config.ts";
 
 /** A larger file is refused unread. */
 export const configBytesMax = 65_536;
@@ -32,11 +32,11 @@ type Mapping = Readonly<Record<string, unknown>>;
  */
 export function parseConfig(text: string): Result<Config, readonly string[]> {
   const layer = parseLayer(text);
-  return layer.ok ? aloneConfig(layer.value) : layer;
+  return layer.ok ? configOfSingleLayer(layer.value) : layer;
 }
 
 /** The settings of a file whose `extends` cannot be read. The key stays, to tell people so. */
-export function aloneConfig(layer: Layer): Result<Config, readonly string[]> {
+export function configOfSingleLayer(layer: Layer): Result<Config, readonly string[]> {
   const config = configOf([layer]);
   return config.ok && layer.extends ? ok({ ...config.value, extends: layer.extends }) : config;
 }
@@ -55,9 +55,9 @@ export function parseLayer(text: string): Result<Layer, readonly string[]> {
   } catch {
     return no(["YAML anchors and aliases are not allowed"]);
   }
-  convertScalars(document, schema.safeParse(value ?? {}).error?.issues ?? []);
+  convertScalars(document, configSchema.safeParse(value ?? {}).error?.issues ?? []);
   const given: Mapping = document.toJS() ?? {};
-  const read = schema.safeParse(given);
+  const read = configSchema.safeParse(given);
   if (!read.success) {
     const mistakes = inFileOrder(read.error.issues.flatMap(explainIssue), document);
     return no(mistakes.map((one) => one.words));
@@ -68,7 +68,7 @@ export function parseLayer(text: string): Result<Layer, readonly string[]> {
 
 /** @param layers each overrides the next: mappings key by key, lists and other values whole. */
 export function configOf(layers: readonly Layer[]): Result<Config, readonly string[]> {
-  const read = schema.safeParse(layers.map(({ values }) => values).reduce(mergeMappings));
+  const read = configSchema.safeParse(layers.map(({ values }) => values).reduce(mergeMappings));
   if (!read.success) return no(read.error.issues.flatMap(explainIssue).map((one) => one.words));
   if (read.data.vote.lead < read.data.vote.unanimous) {
     return no([`vote.lead (${read.data.vote.lead}) must not be smaller than vote.unanimous`]);
@@ -79,7 +79,7 @@ export function configOf(layers: readonly Layer[]): Result<Config, readonly stri
       "vote.votesMax must be at least vote.lead, and vote.samplesMax at least vote.votesMax",
     ]);
   }
-  const lenient = tooLenient(read.data.redFlags);
+  const lenient = leniencyMistakes(read.data.redFlags);
   return lenient.length > 0 ? no(lenient) : ok(read.data);
 }
 
@@ -113,7 +113,7 @@ function explainIssue(issue: z.core.$ZodIssue): { readonly at: Keys; readonly wo
   if (issue.code === "unrecognized_keys") {
     const known = keysAt(at);
     return issue.keys.map((key) => {
-      const near = nearest(key, known);
+      const near = nearestWord(key, known);
       const full = where ? `${where}.${key}` : key;
       const hint = near ? `did you mean "${near}"?` : `known: ${known.join(", ")}`;
       return { at: [...at, key], words: `unknown key "${full}"; ${hint}` };
@@ -215,7 +215,7 @@ export type JsonSchema = z.core.JSONSchema.JSONSchema;
 
 /** What a settings file may contain, retired keys included. */
 export const jsonSchema = (): JsonSchema =>
-  z.toJSONSchema(schema, { io: "input", target: "draft-7" });
+  z.toJSONSchema(configSchema, { io: "input", target: "draft-7" });
 
 /** The keys of the mapping at this path that have an effect; none where it is no fixed mapping. */
 export function keysAt(path: readonly (string | number)[], root = jsonSchema()): string[] {

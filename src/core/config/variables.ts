@@ -9,7 +9,7 @@ export type Complain<Table extends Variables> = (
 ) => void;
 
 /** One sentence about a variable that is missing or wrong. */
-export const complaint = <Table extends Variables>(
+export const variableComplaint = <Table extends Variables>(
   table: Table,
   name: keyof Table & string,
   because: string,
@@ -22,7 +22,7 @@ export function complaintsOn<Table extends Variables>(
   const mistakes: string[] = [];
   return {
     mistakes,
-    complain: (name, because) => void mistakes.push(complaint(table, name, because)),
+    complain: (name, because) => void mistakes.push(variableComplaint(table, name, because)),
   };
 }
 

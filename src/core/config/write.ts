@@ -1,12 +1,12 @@
 // The settings file as `doctor --write` leaves it: with the commands and the recipe that worked.
 import { isScalar, parseDocument, YAMLMap, type Document } from "yaml";
-import type { Found, TestScript } from "../../languages/tooling.ts";
+import type { FoundCommand, TestScript } from "../../languages/tooling.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import { parseLayer } from "./parse.ts";
 
-type Command = Found & {
-  readonly build: Found | null;
+type Command = FoundCommand & {
+  readonly build: FoundCommand | null;
   readonly script?: TestScript;
   readonly isBuildOnly?: true;
   readonly isSlow?: true;

@@ -7,19 +7,19 @@ import { definitionsOf } from "./definitions.ts";
 import {
   contains,
   fileAt,
-  folded,
+  foldDocComment,
   importsOf,
   lastPart,
   leavesOf,
   nearestFirst,
   textIn,
   type Definition,
-  type File,
-  type Part,
-  type Place,
-  type Range,
-  type Seen,
+  type LineRange,
+  type NamedRange,
+  type SkimmedFile,
+  type SourceFile,
   type Sources,
+  type SymbolInFile,
 } from "./file.ts";
 import {
   addRelevant,
@@ -29,22 +29,26 @@ import {
   rangesOf,
   similarPaths,
   testsIn,
-  type Ref,
+  type CodeRef,
 } from "./parts.ts";
 import { isAuxiliary, isDocument } from "./places.ts";
-import { cutLine, fitting, oneLine, openView, sharesOf, type View } from "./view.ts";
+import { cutLine, oneLine, openView, sharesOf, takeFitting, type ExcerptView } from "./view.ts";
 
 /** The path of `path`, `path#symbol` or `path 10-80`; null when it is not a valid one. */
 export const refPath = (ref: string): Path | null => parseRef(ref)?.path ?? null;
 
 interface Target {
-  readonly file: File;
+  readonly file: SourceFile;
   /** Empty where only new symbols are named. */
-  readonly ranges: readonly Range[];
+  readonly ranges: readonly LineRange[];
 }
 
 /** Groups references by file, and notes those that don't exist. */
-function targetsOf(refs: readonly string[], sources: Sources, view: View): readonly Target[] {
+function targetsOf(
+  refs: readonly string[],
+  sources: Sources,
+  view: ExcerptView,
+): readonly Target[] {
   const parsed = refs.flatMap((ref) => parseRef(ref, sources.tree) ?? []);
   return [...new Set(parsed.map(({ path }) => path))].flatMap((path) => {
     const file = fileAt(path, sources);
@@ -52,7 +56,7 @@ function targetsOf(refs: readonly string[], sources: Sources, view: View): reado
       view.note(`${path} ${absenceText(path, sources)}`);
       return [];
     }
-    const resolve = (ref: Ref): readonly Range[] => {
+    const resolve = (ref: CodeRef): readonly LineRange[] => {
       const found = rangesOf(file, ref);
       if (found.length > 0) return found;
       view.note(`${path} has ${ref.range ? `only ${file.to} lines` : `no ${ref.symbol} yet`}.`);
@@ -79,7 +83,7 @@ const sideDocumentCharsMax = 2500;
  * The referenced code verbatim with its imports, then what it calls, in at most `charsMax`.
  * @param words decide which parts are shown of what doesn't fit.
  */
-export function excerpts(
+export function codeExcerpts(
   refs: readonly string[],
   sources: Sources,
   words: string,
@@ -93,7 +97,7 @@ export function excerpts(
     .flatMap(({ file, ranges }) =>
       (ranges.length > 0 ? ranges : [file]).map((range) => {
         const symbol = file.symbols.find((one) => one === range);
-        const parts = symbol ? folded(file, symbol, docCharsMax) : [range];
+        const parts = symbol ? foldDocComment(file, symbol, docCharsMax) : [range];
         const size = parts.reduce((sum, part) => sum + textIn(file, part).length, 0);
         const isAside = hasCode && range === file && isDocument(file.path);
         const usual = ranges.length > 0 ? charsMax : surroundingsCharsMax;
@@ -120,14 +124,14 @@ export function excerpts(
   return view.text();
 }
 
-function addImports(view: View, file: File, costMax: number): void {
+function addImports(view: ExcerptView, file: SourceFile, costMax: number): void {
   const imports = importsOf(file);
   if (view.add(file, imports, costMax)) return;
   view.addStart(file, { from: imports[0]?.from ?? 1, to: imports.at(-1)?.to ?? 0 }, costMax);
 }
 
-export interface Located {
-  readonly file: File;
+export interface LocatedSymbol {
+  readonly file: SourceFile;
   readonly symbol: Definition;
 }
 
@@ -135,13 +139,13 @@ const namesMax = 40;
 
 /** Adds the functions, types and constants that symbols use: short ones whole, else signatures. */
 export function addCalled(
-  view: View,
-  callers: readonly Located[],
+  view: ExcerptView,
+  callers: readonly LocatedSymbol[],
   sources: Sources,
   costMax: number,
 ): void {
   const floor = view.room() - costMax;
-  const files = new Map<Path, File | null>(callers.map(({ file }) => [file.path, file]));
+  const files = new Map<Path, SourceFile | null>(callers.map(({ file }) => [file.path, file]));
   const uses = callers.flatMap(({ file: { seen, symbols }, symbol: { span } }) => {
     if (seen === null) return [];
     const own = new Set(symbols.map(({ name }) => name));
@@ -179,7 +183,11 @@ export function addCalled(
 }
 
 /** Without types, `list.pop()` or `str(x)` must not be taken for some class's method. */
-function isMeant({ seen, symbol }: Place, from: Seen, receiver: string | undefined): boolean {
+function isMeant(
+  { seen, symbol }: SymbolInFile,
+  from: SkimmedFile,
+  receiver: string | undefined,
+): boolean {
   if (seen.path !== from.path && isAuxiliary(seen.path)) return false;
   const [owner = "", member] = symbol.name.split(".");
   if (member === undefined || /[A-Z_]/.test(member)) return true;
@@ -187,14 +195,14 @@ function isMeant({ seen, symbol }: Place, from: Seen, receiver: string | undefin
   return seen.path === from.path || ["this", "self", owner].includes(receiver.replace(/\W+/, ""));
 }
 
-function signatureOf({ seen }: File, { span }: Definition): string {
+function signatureOf({ seen }: SourceFile, { span }: Definition): string {
   return seen ? [declarationLine(seen, span), docLine(seen, span)].filter(Boolean).join(" — ") : "";
 }
 
 const valueCharsMax = 100;
 
 /** The signature of a symbol on one line; a short variable with its value. */
-function declarationLine(seen: Seen, symbol: SymbolSpan): string {
+function declarationLine(seen: SkimmedFile, symbol: SymbolSpan): string {
   const text = seen.text.slice(symbol.start, symbol.end);
   const value = text.slice(Math.max(0, text.indexOf(symbol.signature)));
   const short = symbol.kind === "variable" && value.length <= valueCharsMax;
@@ -202,7 +210,7 @@ function declarationLine(seen: Seen, symbol: SymbolSpan): string {
 }
 
 /** What a doc comment or docstring says first, without its marks; "" when there is none. */
-export function docLine(seen: Seen, symbol: SymbolSpan): string {
+export function docLine(seen: SkimmedFile, symbol: SymbolSpan): string {
   const text = seen.text.slice(symbol.start, symbol.end);
   const at = Math.max(0, text.indexOf(symbol.signature));
   const above = text.slice(0, at).split("\n");
@@ -216,7 +224,11 @@ export function docLine(seen: Seen, symbol: SymbolSpan): string {
 const docstring = /^\s*[rRuU]?(?:"""|'''|")\s*([^\n"]*)/;
 
 /** Declarations with the first line of their doc comments, without bodies, within `charsMax`. */
-export function signatures(refs: readonly string[], sources: Sources, charsMax: number): string {
+export function signaturesText(
+  refs: readonly string[],
+  sources: Sources,
+  charsMax: number,
+): string {
   const view = openView(charsMax);
   const lists = targetsOf(refs, sources, view).flatMap(({ file, ranges }) => {
     const rows = file.symbols
@@ -228,7 +240,7 @@ export function signatures(refs: readonly string[], sources: Sources, charsMax: 
   const needs = lists.map(({ rows, more }) => [...rows, more, ""].join("  ").length);
   const shares = sharesOf(needs, view.room());
   for (const [i, { rows, more }] of lists.entries()) {
-    const kept = fitting(rows, (shares[i] ?? 0) - more.length - 1);
+    const kept = takeFitting(rows, (shares[i] ?? 0) - more.length - 1);
     view.note((kept.length < rows.length ? [...kept, more] : rows).join("\n"));
   }
   return view.text();
@@ -271,7 +283,7 @@ export function testExcerpts(
   return view.text();
 }
 
-function neighbourOf(path: Path, sources: Sources): File | null {
+function neighbourOf(path: Path, sources: Sources): SourceFile | null {
   const named = namedLikeTests(sources.tree);
   const testsBelow = (folder: string): readonly Path[] =>
     named.filter((one) => one.startsWith(folder) && sources.isTest(one));
@@ -302,7 +314,11 @@ interface Topic {
 }
 
 /** Outdated tests, then those named after a subject, or else those most about the words. */
-function testsAbout(file: File, tests: readonly Part[], { words, subjects, outdated }: Topic) {
+function testsAbout(
+  file: SourceFile,
+  tests: readonly NamedRange[],
+  { words, subjects, outdated }: Topic,
+) {
   const bare = (name: string) => name.toLowerCase().replace(/^test|[\W_]/gu, "");
   const titles = outdated.map((one) => bare(one.split(/::| > /u).at(-1) ?? "")).filter(Boolean);
   const old = tests.filter(({ name }) => titles.some((title) => bare(name).endsWith(title)));
@@ -316,7 +332,7 @@ function testsAbout(file: File, tests: readonly Part[], { words, subjects, outda
 }
 
 /** The line that opens a test's body: the last one at its indentation that opens a block. */
-function bodyStart(file: File, test: Range): number {
+function bodyStart(file: SourceFile, test: LineRange): number {
   const lines = textIn(file, test).split("\n");
   const indent = lines[0]?.search(/\S/u);
   const at = lines.findLastIndex((line) => line.search(/\S/u) === indent && /[:{]$/u.test(line));
@@ -324,7 +340,12 @@ function bodyStart(file: File, test: Range): number {
 }
 
 /** Returns the tests worth showing, which may fit into room that other files leave. */
-function addTests(view: View, { file, ranges }: Target, topic: Topic, costMax: number): Range[] {
+function addTests(
+  view: ExcerptView,
+  { file, ranges }: Target,
+  topic: Topic,
+  costMax: number,
+): LineRange[] {
   if (view.add(file, [file], Math.min(3000, costMax))) return [];
   const floor = view.room() - costMax;
   const left = (): number => view.room() - floor;
@@ -337,7 +358,7 @@ function addTests(view: View, { file, ranges }: Target, topic: Topic, costMax: n
     return [];
   }
   const groups = all.filter((one, i) => (all[i + 1]?.from ?? Infinity) <= one.to);
-  const groupsOf = (test: Range) => groups.filter((group) => contains(group, test));
+  const groupsOf = (test: LineRange) => groups.filter((group) => contains(group, test));
   const titled = tests.map((test) => ({
     ...test,
     name: [...groupsOf(test), test].map(({ name }) => name.replaceAll(".", " ")).join(" "),

@@ -1,34 +1,34 @@
 // A text file as numbered lines, with the ranges of its symbols, imports and doc comments; and
 // which files are likely to import each other.
 import type { SymbolSpan } from "../../languages/syntax.ts";
-import { languageOf, supportAt, supported } from "../../languages/table.ts";
+import { languageOf, supportAt, supportedLanguages } from "../../languages/table.ts";
 import type { Skim, Syntax } from "../patch/edit.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
-import type { Index } from "./index.ts";
+import type { RepositoryIndex } from "./index.ts";
 
 /** A tree, and the means to read its code. */
 export interface Sources {
   readonly tree: Tree;
   readonly syntax: Syntax;
   /** Of the same tree. */
-  readonly index: Index;
+  readonly index: RepositoryIndex;
   isTest(path: Path): boolean;
 }
 
-export interface Seen {
+export interface SkimmedFile {
   readonly path: Path;
   readonly text: string;
   readonly skim: Skim;
 }
 
 /** A symbol in its file. */
-export interface Place {
-  readonly seen: Seen;
+export interface SymbolInFile {
+  readonly seen: SkimmedFile;
   readonly symbol: SymbolSpan;
 }
 
 /** A file that a grammar reads; null for every other. */
-export function seenAt(path: Path, { tree, syntax }: Sources): Seen | null {
+export function skimFileAt(path: Path, { tree, syntax }: Sources): SkimmedFile | null {
   const language = languageOf(path);
   const text = textAt(tree, path);
   const skim = language === null || text === null ? null : syntax.skim(language, text);
@@ -39,35 +39,35 @@ export function seenAt(path: Path, { tree, syntax }: Sources): Seen | null {
 export const lastPart = (name: string): string => name.slice(name.lastIndexOf(".") + 1);
 
 /** Lines from 1, both ends included; empty where `to` is less than `from`. */
-export interface Range {
+export interface LineRange {
   readonly from: number;
   readonly to: number;
 }
 
-export interface Part extends Range {
+export interface NamedRange extends LineRange {
   readonly name: string;
 }
 
-export interface Definition extends Part {
+export interface Definition extends NamedRange {
   readonly span: SymbolSpan;
   /** The line of the declaration itself, below comments and decorators. */
   readonly declared: number;
 }
 
-export interface File extends Range {
+export interface SourceFile extends LineRange {
   readonly path: Path;
   readonly lines: readonly string[];
   readonly symbols: readonly Definition[];
   /** Null where no grammar reads the file. */
-  readonly seen: Seen | null;
+  readonly seen: SkimmedFile | null;
 }
 
 /** The file at a path; null when it is missing or not text. */
-export function fileAt(path: Path, sources: Sources): File | null {
+export function fileAt(path: Path, sources: Sources): SourceFile | null {
   const text = textAt(sources.tree, path);
   if (text === null) return null;
   const lines = text.replace(/\n$/, "").split("\n");
-  const seen = seenAt(path, sources);
+  const seen = skimFileAt(path, sources);
   const lineAt = lineFinder(lines);
   const symbols = (seen?.skim.symbols ?? []).map((span) => {
     const own = text.slice(span.start, span.end).trimEnd();
@@ -93,16 +93,19 @@ function lineFinder(lines: readonly string[]): (offset: number) => number {
 }
 
 /** The exact text of a range. */
-export const textIn = (file: File, { from, to }: Range): string =>
+export const textIn = (file: SourceFile, { from, to }: LineRange): string =>
   file.lines.slice(from - 1, to).join("\n");
 
 /** Whether the first range covers the second. */
-export const contains = (outer: Range, inner: Range): boolean =>
+export const contains = (outer: LineRange, inner: LineRange): boolean =>
   outer.from <= inner.from && inner.to <= outer.to;
 
 /** What remains of a range without others, which must be in ascending order. */
-export function without(range: Range, others: readonly Range[]): readonly Range[] {
-  const left: Range[] = [];
+export function subtractRanges(
+  range: LineRange,
+  others: readonly LineRange[],
+): readonly LineRange[] {
+  const left: LineRange[] = [];
   let { from } = range;
   for (const other of others) {
     left.push({ from, to: Math.min(range.to, other.from - 1) });
@@ -112,21 +115,21 @@ export function without(range: Range, others: readonly Range[]): readonly Range[
 }
 
 /** The symbols of that name, overloads included; else those with the same last part. */
-export function symbolsNamed(file: File, name: string): readonly Definition[] {
+export function symbolsNamed(file: SourceFile, name: string): readonly Definition[] {
   const exact = file.symbols.filter((one) => one.name === name);
   const bare = (text: string): string => lastPart(text).replace(/^#/, "");
   return exact.length > 0 ? exact : file.symbols.filter((one) => bare(one.name) === bare(name));
 }
 
 /** Symbols that hold no others: a class is represented by its members. */
-export const leavesOf = ({ symbols }: File): readonly Definition[] =>
+export const leavesOf = ({ symbols }: SourceFile): readonly Definition[] =>
   symbols.filter((one, i) => {
     const next = symbols[i + 1];
     return next === undefined || !contains(one, next);
   });
 
 /** The block that a line opens, by indentation, with its closing brackets. */
-export function blockAt({ lines }: File, from: number): Range {
+export function blockAt({ lines }: SourceFile, from: number): LineRange {
   const own = (lines[from - 1] ?? "").search(/\S/);
   let to = from;
   for (let at = from; at < lines.length; at += 1) {
@@ -140,12 +143,12 @@ export function blockAt({ lines }: File, from: number): Range {
 }
 
 /** The import statements above the first function or class. */
-export function importsOf(file: File): readonly Range[] {
+export function importsOf(file: SourceFile): readonly LineRange[] {
   const navigation = file.seen && supportAt(file.path)?.navigation;
   if (!navigation) return [];
   const { importLine, importCall } = navigation;
   const first = file.symbols.find(({ span }) => span.kind === "function" || span.kind === "class");
-  const found: Range[] = [];
+  const found: LineRange[] = [];
   const last = Math.min(200, (first?.from ?? file.to + 1) - 1);
   for (let at = 1; at <= last; at += 1) {
     if (!/^[a-z#]/.test(file.lines[at - 1] ?? "")) continue;
@@ -159,7 +162,7 @@ export function importsOf(file: File): readonly Range[] {
 }
 
 /** The comment above a declaration, or its docstring; empty where it has neither. */
-function docOf(file: File, symbol: Definition): Range {
+function docOf(file: SourceFile, symbol: Definition): LineRange {
   const body = symbol.declared + symbol.span.signature.trimEnd().split("\n").length;
   const lines = file.lines.slice(body - 1, symbol.to);
   const quote = /^\s*[rRuU]?("""|''')/.exec(lines[0] ?? "")?.[1];
@@ -173,22 +176,28 @@ function docOf(file: File, symbol: Definition): Range {
 }
 
 /** A symbol without the middle of a doc comment that is longer than `docCharsMax`. */
-export function folded(file: File, symbol: Definition, docCharsMax: number): readonly Range[] {
+export function foldDocComment(
+  file: SourceFile,
+  symbol: Definition,
+  docCharsMax: number,
+): readonly LineRange[] {
   const doc = docOf(file, symbol);
   const long = doc.to - doc.from > 5 && textIn(file, doc).length > docCharsMax;
-  return long ? without(symbol, [{ from: doc.from + 2, to: doc.to - 1 }]) : [symbol];
+  return long ? subtractRanges(symbol, [{ from: doc.from + 2, to: doc.to - 1 }]) : [symbol];
 }
 
 /** No more than this is taken for the start of a file that has no functions and no types. */
 const headCharsMax = 20_000;
 
 /** The text before the first function or type: comments, imports, constants. */
-function headOf({ text, skim }: Seen): string {
+function headOf({ text, skim }: SkimmedFile): string {
   const first = skim.symbols.find(({ kind }) => kind !== "variable");
   return text.slice(0, Math.min(first?.start ?? text.length, headCharsMax));
 }
 
-const entryFiles = new Set(supported.flatMap(({ navigation }) => navigation.entryFiles ?? []));
+const entryFiles = new Set(
+  supportedLanguages.flatMap(({ navigation }) => navigation.entryFiles ?? []),
+);
 
 /** The word by which other files import a file; of `table/index.ts` it is `table`. */
 export function stemOf(path: string): string {
@@ -203,7 +212,7 @@ const isInPackage = (path: Path): boolean => supportAt(path)?.navigation.folderI
  * How likely code at `from` means a file: 2 = it imports it, 1 = they share a folder, or 0. The
  * start of `from` is read once, for however many files are asked about.
  */
-export function knowing(from: Seen): (path: Path) => 0 | 1 | 2 {
+export function rateImports(from: SkimmedFile): (path: Path) => 0 | 1 | 2 {
   const mentioned = wordsAt(headOf(from));
   const own = folderOf(from.path);
   return (path) => {
@@ -215,7 +224,7 @@ export function knowing(from: Seen): (path: Path) => 0 | 1 | 2 {
 }
 
 /** Whether code at `from` may name a symbol of another file. */
-export const visible = (from: Seen, { seen, symbol }: Place): boolean =>
+export const isVisibleFrom = (from: SkimmedFile, { seen, symbol }: SymbolInFile): boolean =>
   symbol.exported || (isInPackage(seen.path) && folderOf(from.path) === folderOf(seen.path));
 
 /** Whether a text holds a word that no letter, digit, `_`, `$` or `-` stands beside. */

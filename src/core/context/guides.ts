@@ -1,6 +1,6 @@
 // What a repository tells those who work on it: AGENTS.md, CLAUDE.md and CONTRIBUTING.md.
 // Source: https://agents.md. A file applies to its folder and all below it, and the nearest wins.
-import { readText, upFrom } from "../../languages/manifests.ts";
+import { foldersUpFrom, readText } from "../../languages/manifests.ts";
 import { resolveLinks } from "../checkout/files.ts";
 import { blocksOf, sanitize } from "../text/sanitize.ts";
 import { selectPaths, type Tree } from "../tree.ts";
@@ -44,7 +44,7 @@ export function guidesText(tree: Tree, paths: readonly string[], charsMax: numbe
         shown.set(one.guide.path, one);
     }
   }
-  const depthOf = ({ folder }: Guide): number => upFrom(folder).length;
+  const depthOf = ({ folder }: Guide): number => foldersUpFrom(folder).length;
   const parts = [...shown.values()]
     .toSorted((a, b) => depthOf(b.guide) - depthOf(a.guide))
     .map(({ guide: { path, folder, text }, chars }) => {
@@ -52,7 +52,7 @@ export function guidesText(tree: Tree, paths: readonly string[], charsMax: numbe
       const rest = chars < text.length ? `\n[the rest is in ${path}]` : "";
       return `--- ${path}, for ${scope}\n${text.slice(0, chars).toWellFormed()}${rest}`;
     });
-  const applied = new Set(["", ...paths.flatMap(upFrom)]);
+  const applied = new Set(["", ...paths.flatMap(foldersUpFrom)]);
   const others = [...files].flatMap(([folder, names]) => (applied.has(folder) ? [] : names));
   const elsewhere = `--- for other folders, to read before you change files there: `;
   return [
@@ -115,7 +115,8 @@ function findGuides(tree: Tree) {
       chain.push({ path: found.path, folder, text: found.text });
       if (depth < importDepthMax) found.imports.forEach((one) => add(one, folder, depth + 1));
     };
-    for (const folder of upFrom(target)) files.get(folder)?.forEach((one) => add(one, folder, 0));
+    for (const folder of foldersUpFrom(target))
+      files.get(folder)?.forEach((one) => add(one, folder, 0));
     return chain;
   }
   return { files, chainOf };
@@ -126,7 +127,7 @@ const guideName = /(?:^|\/)(?:agents\.md|contributing(?:\.md)?)$/iu;
 const isGuide = (path: string): boolean =>
   guideName.test(path) || /(?:^|\/)CLAUDE\.md$/u.test(path);
 const guidesIn = selectPaths(isGuide);
-const folderOf = (path: string): string => upFrom(path)[1] ?? "";
+const folderOf = (path: string): string => foldersUpFrom(path)[1] ?? "";
 const nameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1).toLowerCase();
 /** Where GitHub, and Claude Code for its own file, look besides the top. */
 const sideFolders = /^(?:\.github|docs|\.claude)$/iu;

@@ -1,7 +1,7 @@
 // An index of a repository at one commit: which files mention, define or use a name, and which are
 // likeliest to match a query.
 import { memoizeByText } from "../kernel.ts";
-import type { Names } from "../patch/edit.ts";
+import type { IndexedNames } from "../patch/edit.ts";
 import type { Path } from "../tree.ts";
 
 /**
@@ -9,7 +9,7 @@ import type { Path } from "../tree.ts";
  * words that share a hash are taken for one word: about ten pairs in 300,000 words. A name that is
  * found by its hash is looked at in its file before anything is shown.
  */
-export interface Facts {
+export interface TextFacts {
   /** Distinct words. */
   readonly words: Uint32Array;
   /** How often each of them occurs, 65,535 at most. */
@@ -29,14 +29,18 @@ const minifiedCharsMin = 5000;
 const minifiedLineChars = 400;
 
 /** What is kept of a text; `names` is null where no grammar knows it. Its cost is linear. */
-export function factsOf(text: string, names: Names | null, imports: readonly string[] = []): Facts {
+export function factsOf(
+  text: string,
+  names: IndexedNames | null,
+  imports: readonly string[] = [],
+): TextFacts {
   const { defined = [], used = [] } = names ?? {};
   const hashes = { defines: hashesOf(defined), uses: hashesOf(used), imports: hashesOf(imports) };
   return { ...wordsOf(text), ...hashes };
 }
 
 /** The words of a text alone: what is kept of a path, and what is asked for. */
-export function wordsOf(text: string): Facts {
+export function wordsOf(text: string): TextFacts {
   const read = text.slice(0, readCharsMax);
   const hashes: number[] = [];
   eachWord(read, (start, end) => hashes.push(wordHash(read, start, end)));
@@ -80,7 +84,7 @@ export function positionOf(value: number, ascending: Uint32Array): number {
 }
 
 /** About how much memory facts take. */
-export const bytesOf = (facts: Facts): number =>
+export const bytesOf = (facts: TextFacts): number =>
   facts.words.length * 6 +
   (facts.defines.length + facts.uses.length + facts.imports.length) * 4 +
   300;
@@ -173,13 +177,13 @@ export function nameHash(name: string): number {
 
 interface IndexedFile<P extends string = Path> {
   readonly path: P;
-  readonly facts: Facts;
+  readonly facts: TextFacts;
   /** The words of the path. */
-  readonly named: Facts;
+  readonly named: TextFacts;
 }
 
 /** In the order of the tree. Facts are shared between commits; a new commit costs only a list. */
-export interface Index<P extends string = Path> {
+export interface RepositoryIndex<P extends string = Path> {
   readonly files: readonly IndexedFile<P>[];
   /** How many of them are known by their path alone, since all together were too much to read. */
   readonly unread: number;
@@ -188,21 +192,21 @@ export interface Index<P extends string = Path> {
 const wordsOfPath = memoizeByText(wordsOf);
 
 export const indexOf = <P extends string>(
-  files: Iterable<readonly [P, Facts]>,
+  files: Iterable<readonly [P, TextFacts]>,
   unread = 0,
-): Index<P> => ({
+): RepositoryIndex<P> => ({
   files: Array.from(files, ([path, facts]) => ({ path, facts, named: wordsOfPath(path) })),
   unread,
 });
 
 /** Files that may define a name; equal hashes are possible, so look before believing. */
-export function defining(index: Index, name: string): readonly Path[] {
+export function filesDefining(index: RepositoryIndex, name: string): readonly Path[] {
   const hash = nameHash(name);
   return index.files.flatMap((f) => (positionOf(hash, f.facts.defines) < 0 ? [] : [f.path]));
 }
 
 /** Files that may use a name in code, calls and types among it. */
-export function using(index: Index, name: string): readonly Path[] {
+export function filesUsing(index: RepositoryIndex, name: string): readonly Path[] {
   const hash = nameHash(name);
   return index.files.flatMap((f) => (positionOf(hash, f.facts.uses) < 0 ? [] : [f.path]));
 }
@@ -229,7 +233,10 @@ interface RankedFile<P> {
  * query × log(words of a file) once a question, and nothing when a commit changes.
  * @param query any text; its 400 most frequent words count.
  */
-export function rank<P extends string>(index: Index<P>, query: string): readonly RankedFile<P>[] {
+export function rankFiles<P extends string>(
+  index: RepositoryIndex<P>,
+  query: string,
+): readonly RankedFile<P>[] {
   const asked = queryWordsOf(query);
   const content = scoreFiles(
     index.files.map((f) => f.facts),
@@ -261,7 +268,7 @@ function queryWordsOf(query: string): readonly QueryWord[] {
     .slice(0, askedMax);
 }
 
-function scoreFiles(files: readonly Facts[], asked: readonly QueryWord[]): Float64Array {
+function scoreFiles(files: readonly TextFacts[], asked: readonly QueryWord[]): Float64Array {
   const sums = new Float64Array(files.length);
   const mean = files.reduce((sum, f) => sum + f.length, 0) / Math.max(1, files.length);
   const times = new Uint16Array(files.length);

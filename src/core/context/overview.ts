@@ -1,23 +1,30 @@
 // What the author of a brief sees first: a map, the code that an issue concerns, and its tests.
 import { isInFolder } from "../../languages/manifests.ts";
-import { supported } from "../../languages/table.ts";
+import { supportedLanguages } from "../../languages/table.ts";
 import type { Path } from "../tree.ts";
-import { addCalled, type Located } from "./excerpts.ts";
+import { addCalled, type LocatedSymbol } from "./excerpts.ts";
 import {
   fileAt,
-  folded,
+  foldDocComment,
   lastPart,
   leavesOf,
   stemOf,
   textIn,
-  type File,
+  type SourceFile,
   type Sources,
 } from "./file.ts";
-import { defining, rank, using } from "./index.ts";
-import { addRelevant, byRelevance, keywords, outlineOf, relevance, testsIn } from "./parts.ts";
+import { filesDefining, filesUsing, rankFiles } from "./index.ts";
+import {
+  addRelevant,
+  byRelevance,
+  outlineOf,
+  scoreRelevance,
+  testsIn,
+  withoutFillerWords,
+} from "./parts.ts";
 import { isAuxiliary } from "./places.ts";
 import { entriesOf, pathsUnder, tierOf } from "./requests.ts";
-import { fitting, openView, type View } from "./view.ts";
+import { openView, takeFitting, type ExcerptView } from "./view.ts";
 
 const filesMax = 10;
 const symbolsMax = 8;
@@ -36,17 +43,17 @@ const outsideWeight = 0.1;
  * @param onlyNamed shows no code but that of symbols which the issue names; outlines remain.
  * @returns at most `charsMax` of text, and up to 10 source files, the likeliest first.
  */
-export function overview(
+export function repositoryOverview(
   sources: Sources,
   words: string,
   charsMax: number,
   { folder = "", onlyNamed = false } = {},
 ): { readonly text: string; readonly paths: readonly string[] } {
-  const query = keywords(`${words.split("\n", 1).join("")}\n${words}`);
+  const query = withoutFillerWords(`${words.split("\n", 1).join("")}\n${words}`);
   const weight = (path: string) =>
     isInFolder(folder, path) || words.includes(path) ? 1 : outsideWeight;
   const scores = new Map(
-    rank(sources.index, query).map(({ path, score }) => [path, score * weight(path)]),
+    rankFiles(sources.index, query).map(({ path, score }) => [path, score * weight(path)]),
   );
   const names = namesIn(words, sources);
   const files = likelyFiles(sources, words, { scores, names, weight });
@@ -74,7 +81,8 @@ export function overview(
     addRelevant(view, file, file, query, view.room() / 4);
   }
   if (onlyNamed) {
-    const isNamed = ({ symbol }: Located) => (names.get(lastPart(symbol.name)) ?? 0) >= namedMin;
+    const isNamed = ({ symbol }: LocatedSymbol) =>
+      (names.get(lastPart(symbol.name)) ?? 0) >= namedMin;
     addBodies(view, symbols.filter(isNamed), query);
   } else {
     addCalled(view, addBodies(view, symbols, query), sources, charsMax * 0.12);
@@ -100,14 +108,14 @@ function namesIn(words: string, sources: Sources): Scores {
   const best = [...names].sort((a, b) => b[1] - a[1]).slice(0, 200);
   return new Map(
     best.flatMap(([name, weight]) => {
-      const { length } = defining(sources.index, name).filter((p) => tierOf(p, sources) === 0);
+      const { length } = filesDefining(sources.index, name).filter((p) => tierOf(p, sources) === 0);
       return length > 0 ? [[name, weight / Math.sqrt(length)] as const] : [];
     }),
   );
 }
 
 interface ScoredFile {
-  readonly file: File;
+  readonly file: SourceFile;
   readonly score: number;
 }
 
@@ -129,11 +137,11 @@ function likelyFiles(sources: Sources, words: string, clues: Clues): ScoredFile[
   const top = paths.reduce((most, path) => Math.max(most, scores.get(path) ?? 0), 1e-9);
   const defines = new Map<Path, number>();
   for (const [name, weight] of names) {
-    for (const path of defining(sources.index, name)) {
+    for (const path of filesDefining(sources.index, name)) {
       defines.set(path, Math.max(weight, defines.get(path) ?? 0));
     }
   }
-  const titled = relevance(
+  const titled = scoreRelevance(
     paths.map((text) => ({ name: "", text })),
     words.split("\n", 1).join(""),
   );
@@ -152,14 +160,18 @@ function likelyFiles(sources: Sources, words: string, clues: Clues): ScoredFile[
     });
 }
 
-function likelySymbols(files: readonly ScoredFile[], query: string, names: Scores): Located[] {
+function likelySymbols(
+  files: readonly ScoredFile[],
+  query: string,
+  names: Scores,
+): LocatedSymbol[] {
   const all = files.flatMap(({ file, score }) =>
     leavesOf(file).map((symbol) => {
       const text = textIn(file, symbol);
       return { file, symbol, name: symbol.name, text, weight: score };
     }),
   );
-  const scores = relevance(all, query);
+  const scores = scoreRelevance(all, query);
   const ranked = all
     .map(({ file, symbol, weight }, i) => {
       const own = (scores[i] ?? 0) + 0.6 * (names.get(lastPart(symbol.name)) ?? 0);
@@ -171,17 +183,22 @@ function likelySymbols(files: readonly ScoredFile[], query: string, names: Score
 }
 
 /** Returns those that are shown whole; only the first two are worth showing in part. */
-function addBodies(view: View, symbols: readonly Located[], query: string): readonly Located[] {
+function addBodies(
+  view: ExcerptView,
+  symbols: readonly LocatedSymbol[],
+  query: string,
+): readonly LocatedSymbol[] {
   return symbols.filter(({ file, symbol }, i) => {
     const share = i < 2 ? view.room() * (i < symbols.length - 1 ? 0.65 : 1) : minorCharsMax;
-    if (view.add(file, folded(file, symbol, i < 2 ? 1000 : 300), share, symbol)) return true;
+    if (view.add(file, foldDocComment(file, symbol, i < 2 ? 1000 : 300), share, symbol))
+      return true;
     if (i < 2) addRelevant(view, file, symbol, query, share * 0.6);
     return false;
   });
 }
 
 /** Files other than source and tests that the issue names, such as the README. */
-function namedDocuments(sources: Sources, words: string): readonly File[] {
+function namedDocuments(sources: Sources, words: string): readonly SourceFile[] {
   const said = new Set(words.toLowerCase().match(/[\w./-]{0,200}\w/g));
   const isNamed = (path: string): boolean =>
     (path.includes(".") && said.has(path)) || (path.startsWith("readme.") && said.has("readme"));
@@ -191,12 +208,16 @@ function namedDocuments(sources: Sources, words: string): readonly File[] {
     .flatMap((path) => fileAt(path, sources) ?? []);
 }
 
-function likelyTests(sources: Sources, scores: Scores, symbols: readonly Located[]): File[] {
+function likelyTests(
+  sources: Sources,
+  scores: Scores,
+  symbols: readonly LocatedSymbol[],
+): SourceFile[] {
   const tests = [...sources.tree.keys()].filter((path) => tierOf(path, sources) === 1);
   const top = tests.reduce((most, path) => Math.max(most, scores.get(path) ?? 0), 1e-9);
   const subjects = symbols.slice(0, 3).map(({ file, symbol }) => ({
     stem: stemOf(file.path),
-    users: new Set(using(sources.index, lastPart(symbol.name))),
+    users: new Set(filesUsing(sources.index, lastPart(symbol.name))),
   }));
   const ranked = tests
     .map((path) => {
@@ -213,11 +234,11 @@ function likelyTests(sources: Sources, scores: Scores, symbols: readonly Located
     .flatMap(({ path }) => fileAt(path, sources) ?? []);
 }
 
-function testNames(file: File, query: string, charsMax: number): string {
+function testNames(file: SourceFile, query: string, charsMax: number): string {
   const readable = testsIn(file).filter(({ from, to }) => to - from < 300);
   const tests = byRelevance(file, readable, query, 0.4).slice(0, 5);
   const names = tests.map(({ name, from, to }) => `${name} ${from}-${to}`);
-  const kept = fitting(names, charsMax - file.path.length - 25).join("; ");
+  const kept = takeFitting(names, charsMax - file.path.length - 25).join("; ");
   return `Tests in ${file.path} (${file.to} lines)${kept && `: ${kept}`}`;
 }
 
@@ -225,7 +246,7 @@ const notableFiles = [
   "readme.",
   "change",
   "history",
-  ...supported.flatMap(({ navigation }) => navigation.projectFile ?? []),
+  ...supportedLanguages.flatMap(({ navigation }) => navigation.projectFile ?? []),
 ];
 const isNotable = (path: Path): boolean =>
   path.includes("/") || notableFiles.some((start) => path.toLowerCase().startsWith(start));
@@ -239,9 +260,9 @@ function mapOf(sources: Sources, likely: readonly Path[], charsMax: number): str
       return tier < 3 && !/(?:^|\/)(?:\.|bench)/i.test(path) && (tier === 0 || isNotable(path));
     });
     const entries = entriesOf(paths, folder);
-    const kept = fitting(entries, charsMax / folders.size - folder.length - 30);
+    const kept = takeFitting(entries, charsMax / folders.size - folder.length - 30);
     const more = kept.length < entries.length ? [`${entries.length - kept.length} more`] : [];
     return `${folder || "."}/ includes: ${[...kept, ...more].join(", ")}`;
   });
-  return fitting(rows, charsMax).join("\n");
+  return takeFitting(rows, charsMax).join("\n");
 }

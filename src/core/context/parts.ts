@@ -5,23 +5,23 @@ import { findPath, resolvePath, type Path, type Tree } from "../tree.ts";
 import {
   blockAt,
   contains,
-  folded,
+  foldDocComment,
   lastPart,
   leavesOf,
   symbolsNamed,
   textIn,
-  type File,
-  type Part,
-  type Range,
+  type LineRange,
+  type NamedRange,
+  type SourceFile,
 } from "./file.ts";
-import { rank, wordsOf } from "./index.ts";
-import { fitting, type View } from "./view.ts";
+import { rankFiles, wordsOf } from "./index.ts";
+import { takeFitting, type ExcerptView } from "./view.ts";
 
 const testCall =
   /^\s*(?:(?:\w{1,5}\.)?(?:test|describe)|it|suite|context)(?:\.\w+)*(?:[(`]| ["'A-Z])/;
 
 /** Tests and groups of tests in file order, decorators included. */
-export function testsIn(file: File): readonly Part[] {
+export function testsIn(file: SourceFile): readonly NamedRange[] {
   const { testAnnotation, hasTestCalls } = supportAt(file.path)?.navigation ?? {};
   const declared = file.symbols.filter(
     (one) =>
@@ -41,7 +41,7 @@ export function testsIn(file: File): readonly Part[] {
 }
 
 /** Symbols and tests of code, or sections of Markdown, in file order. */
-function partsOf(file: File): readonly Part[] {
+function partsOf(file: SourceFile): readonly NamedRange[] {
   if (!/\.mdx?$/i.test(file.path)) {
     return [...new Set([...file.symbols, ...testsIn(file)])].sort((a, b) => a.from - b.from);
   }
@@ -63,11 +63,11 @@ const filler = new Set(
 );
 
 /** A text without the English words that are rare in code and yet say nothing. */
-export const keywords = (words: string): string =>
+export const withoutFillerWords = (words: string): string =>
   words.replace(/\w+/g, (word) => (filler.has(word.toLowerCase()) ? "" : word));
 
 /** BM25 of each item's text and name for `words`, from 0 to 1 for the best. */
-export function relevance(
+export function scoreRelevance(
   items: readonly { readonly name: string; readonly text: string }[],
   words: string,
 ): readonly number[] {
@@ -76,20 +76,20 @@ export function relevance(
     facts: wordsOf(text),
     named: wordsOf(name),
   }));
-  const ranked = rank({ files, unread: 0 }, keywords(words));
+  const ranked = rankFiles({ files, unread: 0 }, withoutFillerWords(words));
   const scores = new Map(ranked.map(({ path, score }) => [path, score / (ranked[0]?.score ?? 1)]));
   return files.map(({ path }) => scores.get(path) ?? 0);
 }
 
 /** The parts that score at least `scoreMin` of the best, the most relevant first. */
 export function byRelevance(
-  file: File,
-  parts: readonly Part[],
+  file: SourceFile,
+  parts: readonly NamedRange[],
   words: string,
   scoreMin = 0,
-): readonly Part[] {
+): readonly NamedRange[] {
   const texts = parts.map((part) => ({ name: lastPart(part.name), text: textIn(file, part) }));
-  const scores = relevance(texts, words);
+  const scores = scoreRelevance(texts, words);
   return parts
     .map((part, i) => ({ part, score: scores[i] ?? 0 }))
     .filter(({ score }) => score >= scoreMin)
@@ -99,18 +99,18 @@ export function byRelevance(
 
 /** Names with line ranges; where not all fit, those relevant to `words`, or else the largest. */
 export function outlineOf(
-  file: File,
+  file: SourceFile,
   words: string,
   charsMax: number,
-  range: Range = file,
+  range: LineRange = file,
 ): string {
   const parts = partsOf(file).filter((one) => contains(range, one));
-  const entry = ({ name, from, to }: Part): string =>
+  const entry = ({ name, from, to }: NamedRange): string =>
     `${name.replace(/^\w+(?=\.\S+$)/, "")} ${from}${to > from ? `-${to}` : ""}`;
   const heading = `Outline of ${file.path} (${file.to} lines): `;
   const largest = parts.toSorted((a, b) => b.to - b.from - (a.to - a.from));
   const best = words === "" ? largest : byRelevance(file, largest, words);
-  const count = fitting(best.map(entry), charsMax - heading.length - 20).length;
+  const count = takeFitting(best.map(entry), charsMax - heading.length - 20).length;
   if (count === 0) return "";
   const kept = best.slice(0, count).sort((a, b) => a.from - b.from);
   const more = count < parts.length ? `, and ${parts.length - count} more` : "";
@@ -125,15 +125,15 @@ const triedMax = 30;
  * head and the symbols or lines in it that are most relevant to `words`.
  */
 export function addRelevant(
-  view: View,
-  file: File,
-  range: Range,
+  view: ExcerptView,
+  file: SourceFile,
+  range: LineRange,
   words: string,
   costMax: number,
 ): void {
   if (view.add(file, [range], costMax)) return;
   const symbol = file.symbols.find((one) => one.from === range.from && one.to === range.to);
-  const code = symbol ? folded(file, symbol, 300) : [range];
+  const code = symbol ? foldDocComment(file, symbol, 300) : [range];
   if (view.add(file, code, costMax, range)) return;
   const floor = view.room() - costMax;
   const left = (): number => view.room() - floor;
@@ -149,7 +149,7 @@ export function addRelevant(
   if (head) view.addStart(file, head, left() / 2);
   const best = byRelevance(file, inner, words, 0.3).slice(0, triedMax);
   for (const [i, part] of best.entries()) {
-    const own = inner.flatMap((one) => (one === part ? folded(file, one, 600) : []));
+    const own = inner.flatMap((one) => (one === part ? foldDocComment(file, one, 600) : []));
     if (!view.add(file, own, left()) && i === 0) addRelevant(view, file, part, words, left() / 2);
   }
   if (best.length > 0) return;
@@ -159,16 +159,16 @@ export function addRelevant(
 }
 
 /** A reference to code as models write it: `path`, `path#symbol` or `path 10-80`. */
-export interface Ref {
+export interface CodeRef {
   readonly path: Path;
   readonly symbol: string | null;
-  readonly range: Range | null;
+  readonly range: LineRange | null;
 }
 
 const lineRange = /(?: lines? |[ :#])L?(\d{1,9})(?: ?([-–:]) ?L?(\d{1,9})?(?:end)?)?$/;
 
 /** Also reads `path:10-80`, `path#L10-L80` and `path::symbol`; null without a valid path. */
-export function parseRef(written: string, tree: Tree = new Map()): Ref | null {
+export function parseRef(written: string, tree: Tree = new Map()): CodeRef | null {
   // The name of an existing file may contain what is otherwise syntax.
   const bare = written.replace(lineRange, "");
   const literal = [written, bare, bare.replace(/#[^#]*$/, "")].find((one) => findPath(tree, one));
@@ -186,7 +186,7 @@ export function parseRef(written: string, tree: Tree = new Map()): Ref | null {
 }
 
 /** The lines that a reference means; none where the file has no such symbol or lines. */
-export function rangesOf(file: File, { symbol, range }: Ref): readonly Range[] {
+export function rangesOf(file: SourceFile, { symbol, range }: CodeRef): readonly LineRange[] {
   if (range) return range.from > file.to ? [] : [{ ...range, to: Math.min(range.to, file.to) }];
   if (symbol === null) return [file];
   const symbols = symbolsNamed(file, symbol);
@@ -199,7 +199,7 @@ const declaring =
   /\b(?:def|function|func?|fn|class|const|let|var) ([\w$]+)|^[\w\s.]*?\b(\w+) ?[=:] /;
 
 /** Finds what no grammar lists: nested functions, assigned properties, other languages. */
-function declarationsOf(file: File, name: string): readonly Range[] {
+function declarationsOf(file: SourceFile, name: string): readonly LineRange[] {
   const at = file.lines.findIndex(
     (line) => line.includes(name) && declaring.exec(line.slice(0, 200))?.includes(name),
   );

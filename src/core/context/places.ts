@@ -1,9 +1,9 @@
 // Tells a repository's own source from vendored, generated and auxiliary files.
-import { supported } from "../../languages/table.ts";
+import { supportedLanguages } from "../../languages/table.ts";
 import { memoizeByText } from "../kernel.ts";
 
 const vendored = new Set(["node_modules", "vendor", "third_party", "dist", "build", "out"]);
-const locks = new Set(supported.flatMap(({ navigation }) => navigation.lockfiles ?? []));
+const locks = new Set(supportedLanguages.flatMap(({ navigation }) => navigation.lockfiles ?? []));
 
 /** True for what was copied, generated or built: it is known by its path alone. */
 export const isVendored = memoizeByText((path): boolean => {

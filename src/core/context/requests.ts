@@ -6,18 +6,18 @@ import { textAt, type Path, type Tree } from "../tree.ts";
 import {
   contains,
   fileAt,
-  folded,
+  foldDocComment,
   lastPart,
   symbolsNamed,
   textIn,
-  type File,
-  type Range,
+  type LineRange,
+  type SourceFile,
   type Sources,
 } from "./file.ts";
-import { defining } from "./index.ts";
+import { filesDefining } from "./index.ts";
 import { outlineOf, parseRef, rangesOf, similarPaths } from "./parts.ts";
 import { isAuxiliary, isVendored } from "./places.ts";
-import { cutLine, fitting, headingOf, openView, sharesOf, shortened } from "./view.ts";
+import { cutLine, headingOf, openView, sharesOf, shortenLine, takeFitting } from "./view.ts";
 
 const prompts = openPrompts("src/core/context/requests.yaml");
 
@@ -76,12 +76,12 @@ function answerRequest(request: string, sources: Sources): Rendering {
   if (verb === "LIST") return answerList(argument, sources);
   if (verb === "FIND") return answerFind(argument, sources);
   if (verb === "SYMBOL") return answerSymbol(argument.replace(/\(\)$/, ""), sources);
-  return () => `Not a request: ${shortened(request)}`;
+  return () => `Not a request: ${shortenLine(request)}`;
 }
 
 function answerMissing(name: string, { tree }: Sources): Rendering {
   const nearest = similarPaths(name, tree.keys()).slice(0, 3).join(", ");
-  return () => `${shortened(name)} does not exist.${nearest && ` Nearest: ${nearest}`}`;
+  return () => `${shortenLine(name)} does not exist.${nearest && ` Nearest: ${nearest}`}`;
 }
 
 function answerRead(argument: string, sources: Sources): Rendering {
@@ -109,7 +109,7 @@ function answerRead(argument: string, sources: Sources): Rendering {
 
 /** @param exact lines were asked for by number: nothing is folded or replaced by an outline. */
 function showRanges(
-  places: readonly { readonly file: File; readonly range: Range }[],
+  places: readonly { readonly file: SourceFile; readonly range: LineRange }[],
   charsMax: number,
   exact: boolean,
 ): string {
@@ -128,7 +128,7 @@ function showRanges(
     }
     const floor = view.room() - share;
     view.add(file, [], share, range);
-    for (const part of own ? folded(file, own, 300) : [range]) {
+    for (const part of own ? foldDocComment(file, own, 300) : [range]) {
       view.addStart(file, part, view.room() - floor);
     }
   }
@@ -139,8 +139,8 @@ function answerSymbol(name: string, sources: Sources): Rendering {
   if (/\/|\.\w+#/.test(name)) return answerRead(name, sources);
   const dotted = name.replace(/::|\b#/g, ".");
   const word = lastPart(dotted);
-  const owners = new Set(defining(sources.index, dotted.split(".").at(-2) ?? word));
-  const all = sourceFirst(defining(sources.index, word), sources)
+  const owners = new Set(filesDefining(sources.index, dotted.split(".").at(-2) ?? word));
+  const all = sourceFirst(filesDefining(sources.index, word), sources)
     .toSorted((a, b) => Number(owners.has(b)) - Number(owners.has(a)))
     .slice(0, 4)
     .flatMap((path) => fileAt(path, sources) ?? [])
@@ -164,7 +164,7 @@ function answerSymbol(name: string, sources: Sources): Rendering {
 function scopeOf(
   text: string,
   { tree }: Sources,
-): { readonly name: string; readonly range: Range } {
+): { readonly name: string; readonly range: LineRange } {
   const root = /^\.?\/?(?= |$)/;
   const ref = parseRef(text.replace(root, "root"), tree);
   const name = root.test(text) ? "" : (ref?.path ?? text.replace(/\/$/, ""));
@@ -201,7 +201,7 @@ function answerList(argument: string, sources: Sources): Rendering {
   const entries = entriesOf(paths, name).slice(range.from - 1, range.to);
   const heading = `LIST ${name || "."}/`;
   return (charsMax) => {
-    const kept = fitting(entries, charsMax - 2 * heading.length - 30);
+    const kept = takeFitting(entries, charsMax - 2 * heading.length - 30);
     const rest = `${range.from + kept.length}-${range.from + entries.length - 1}`;
     const more = kept.length < entries.length ? [`[not shown: ${heading} ${rest}]`] : [];
     return [heading, ...kept, ...more].join("\n");
@@ -267,14 +267,14 @@ function showMatches(sought: string, all: readonly Matches[], charsMax: number):
   if (whole.length === all.length && whole.join("\n").length <= charsMax) return whole.join("\n");
   const room = charsMax * 0.8;
   const starts = whole.map((text) => text.slice(0, fileCharsMin));
-  const count = Math.max(1, fitting(starts, room).length);
+  const count = Math.max(1, takeFitting(starts, room).length);
   const needs = whole.slice(0, count).map((text) => text.length);
   const shares = sharesOf(needs, room - count);
   const shown = all.slice(0, count).map((one, i) => showFile(sought, one, shares[i] ?? 0));
   const [next, ...rest] = all.slice(count).map(({ path }) => path);
   if (next === undefined) return shown.join("\n");
   const text = `${shown.join("\n")}\n[${rest.length + 1} more files: FIND ${sought} IN ${next}]`;
-  const others = fitting(rest.slice(0, 10), charsMax - text.length - 10);
+  const others = takeFitting(rest.slice(0, 10), charsMax - text.length - 10);
   return others.length > 0 ? `${text} Then: ${others.join(", ")}` : text;
 }
 
@@ -284,7 +284,7 @@ function showFile(sought: string, { path, lines }: Matches, charsMax: number): s
     .map(({ at, text }) => `${at}: ${clipAroundMatch(text.trim(), sought)}`);
   const whole = [path, ...rows].join("\n");
   if (rows.length === lines.length && whole.length <= charsMax) return whole;
-  const kept = fitting(rows, charsMax - 2 * path.length - sought.length - 40);
+  const kept = takeFitting(rows, charsMax - 2 * path.length - sought.length - 40);
   const rest = `${path} ${lines[kept.length]?.at}-${lines.at(-1)?.at}`;
   const more = `[${lines.length - kept.length} more: FIND ${sought} IN ${rest}]`;
   return [path, ...kept, more].join("\n");

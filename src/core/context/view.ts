@@ -1,7 +1,7 @@
 // Parts of texts that are too long to be shown whole: verbatim, in order, none twice, and never
 // above a size limit. What is left out is always said.
 import type { Path } from "../tree.ts";
-import { textIn, without, type File, type Range } from "./file.ts";
+import { subtractRanges, textIn, type LineRange, type SourceFile } from "./file.ts";
 import { eachWord, wordHash } from "./index.ts";
 
 /** The size that the material of a first prompt is measured by, whichever model is asked. */
@@ -9,25 +9,25 @@ export const openingTokens = (limits: { readonly contextTokensMax?: number | und
   limits.contextTokensMax ?? 24_000;
 
 /** Lines chosen from files, and notes below them. */
-export interface View {
+export interface ExcerptView {
   /** Characters that are left. */
   room(): number;
-  has(file: File, range: Range): boolean;
+  has(file: SourceFile, range: LineRange): boolean;
   /**
    * Adds all ranges, or none if they cost more than `costMax` or the room that is left.
    * @param of what they are taken from: its missing lines are named.
    */
-  add(file: File, ranges: readonly Range[], costMax?: number, of?: Range): boolean;
+  add(file: SourceFile, ranges: readonly LineRange[], costMax?: number, of?: LineRange): boolean;
   /** Adds as many of the first lines as fit; false if none does. */
-  addStart(file: File, range: Range, costMax?: number): boolean;
+  addStart(file: SourceFile, range: LineRange, costMax?: number): boolean;
   /** Adds text below all files if it fits. */
   note(text: string): boolean;
   text(): string;
 }
 
 interface ChosenLines {
-  readonly shown: readonly Range[];
-  readonly wanted: readonly Range[];
+  readonly shown: readonly LineRange[];
+  readonly wanted: readonly LineRange[];
   readonly text: string;
 }
 
@@ -35,18 +35,18 @@ interface ChosenLines {
  * An empty view whose text never exceeds `charsMax`.
  * @param request stands before missing lines, for an agent that reads on with look-ups.
  */
-export function openView(charsMax: number, request = ""): View {
+export function openView(charsMax: number, request = ""): ExcerptView {
   const files = new Map<Path, ChosenLines>();
   const notes = new Set<string>();
   let room = charsMax;
-  const priced = (file: File, ranges: readonly Range[], of: Range | undefined) => {
+  const priced = (file: SourceFile, ranges: readonly LineRange[], of: LineRange | undefined) => {
     const before = files.get(file.path) ?? { shown: [], wanted: [], text: "" };
     const shown = mergeRanges(file, [...before.shown, ...ranges]);
     const wanted = of ? mergeRanges(file, [...before.wanted, of]) : before.wanted;
     const text = renderFile(file, shown, wanted, request);
     return { shown, wanted, text, cost: text.length - before.text.length };
   };
-  const add: View["add"] = (file, ranges, costMax = room, of) => {
+  const add: ExcerptView["add"] = (file, ranges, costMax = room, of) => {
     const next = priced(file, ranges, of);
     if (next.cost > Math.min(room, costMax)) return false;
     files.set(file.path, next);
@@ -56,7 +56,7 @@ export function openView(charsMax: number, request = ""): View {
   return {
     add,
     room: () => room,
-    has: (file, range) => without(range, files.get(file.path)?.shown ?? []).length === 0,
+    has: (file, range) => subtractRanges(range, files.get(file.path)?.shown ?? []).length === 0,
     addStart(file, range, costMax = room) {
       if (add(file, [range], costMax)) return true;
       const { from } = range;
@@ -82,8 +82,8 @@ export function openView(charsMax: number, request = ""): View {
 }
 
 /** A gap that is shorter than a heading is shown rather than skipped. */
-function mergeRanges(file: File, ranges: readonly Range[]): readonly Range[] {
-  const all: Range[] = [];
+function mergeRanges(file: SourceFile, ranges: readonly LineRange[]): readonly LineRange[] {
+  const all: LineRange[] = [];
   for (const range of ranges.filter((r) => r.from <= r.to).sort((a, b) => a.from - b.from)) {
     const last = all.at(-1);
     const gap = { from: (last?.to ?? 0) + 1, to: range.from - 1 };
@@ -95,13 +95,13 @@ function mergeRanges(file: File, ranges: readonly Range[]): readonly Range[] {
 }
 
 /** The line above a file's text. */
-export const headingOf = (file: File, { from, to }: Range): string =>
+export const headingOf = (file: SourceFile, { from, to }: LineRange): string =>
   `--- ${file.path} ${from}-${to}${to === file.to ? " (to the end)" : ""}`;
 
 function renderFile(
-  file: File,
-  shown: readonly Range[],
-  wanted: readonly Range[],
+  file: SourceFile,
+  shown: readonly LineRange[],
+  wanted: readonly LineRange[],
   request: string,
 ) {
   const texts = shown.map((range) => {
@@ -110,7 +110,7 @@ function renderFile(
     return { from: range.from, text: `${headingOf(file, range)}\n${body}\n` };
   });
   const gaps = wanted
-    .flatMap((range) => without(range, shown))
+    .flatMap((range) => subtractRanges(range, shown))
     .map(({ from, to }) => ({ from, text: `[not shown: ${request}${file.path} ${from}-${to}]\n` }));
   const ordered = [...texts, ...gaps].sort((a, b) => a.from - b.from);
   return ordered.map((one) => one.text).join("");
@@ -124,7 +124,7 @@ export function cutLine(line: string, charsMax: number): string {
 }
 
 /** The first items that fit into `charsMax`, with two characters for each separator. */
-export function fitting(items: readonly string[], charsMax: number): readonly string[] {
+export function takeFitting(items: readonly string[], charsMax: number): readonly string[] {
   let room = charsMax;
   return items.filter((item) => (room -= item.length + 2) >= 0);
 }
@@ -143,11 +143,11 @@ export function sharesOf(needs: readonly number[], total: number): readonly numb
 const lineCharsMax = 200;
 
 /** A line as it is shown: its end is cut off when it is longer than 200 characters. */
-export const shortened = (line: string): string =>
+export const shortenLine = (line: string): string =>
   line.length > lineCharsMax ? `${line.slice(0, lineCharsMax)} […]` : line;
 
 /** One line of at most 200 characters, white space as single spaces. */
-export const oneLine = (text: string): string => shortened(text.replace(/\s+/g, " ").trim());
+export const oneLine = (text: string): string => shortenLine(text.replace(/\s+/g, " ").trim());
 
 const headLines = 12;
 const tailLines = 4;
@@ -162,8 +162,8 @@ const quotedCharsMax = 1000;
  * words of the task as fit, those with the most words first. Lines stand as they are, so that they
  * can be quoted; a gap says how many are missing.
  */
-export function focused(text: string, task: string, charsMax: number): readonly string[] {
-  const lines = text.split("\n").map((l) => (l.length > quotedCharsMax ? shortened(l) : l));
+export function focusOnTask(text: string, task: string, charsMax: number): readonly string[] {
+  const lines = text.split("\n").map((l) => (l.length > quotedCharsMax ? shortenLine(l) : l));
   const sought = wordsIn(task);
   const wanted = lines
     .map((line, at) => ({ at, hits: hitsIn(line, sought) }))

@@ -1,16 +1,17 @@
 // The election of a brief: proposals, then approval ballots. Equally good briefs never tie.
 import type { Brief } from "../brief/brief.ts";
 import {
-  blocked,
-  open,
+  awaitTasks,
+  blockElection,
   type AnswerOf,
-  type Blocked,
+  type BlockedElection,
   type Election,
-  type Open,
+  type OpenElection,
 } from "./election.ts";
-import { collect, majorityOf, panelOf, poll } from "./samples.ts";
+import { collectAnswers, majorityOf, panelOf, pollPanel } from "./samples.ts";
 
-type BriefOutcome = Open | Blocked | { readonly kind: "elected"; readonly brief: Brief };
+type BriefOutcome =
+  OpenElection | BlockedElection | { readonly kind: "elected"; readonly brief: Brief };
 
 const rounds = 2;
 
@@ -27,11 +28,18 @@ export function decideBrief(
   const majority = majorityOf(panel);
   let faults: readonly string[] = [];
   for (let round = 0; round < rounds; round += 1) {
-    const proposed = collect(election, "brief", { role: "brief", faults }, round, vote.proposals);
-    if (proposed.tasks.length > 0) return open(proposed.tasks);
+    const proposed = collectAnswers(
+      election,
+      "brief",
+      { role: "brief", faults },
+      round,
+      vote.proposals,
+    );
+    if (proposed.tasks.length > 0) return awaitTasks(proposed.tasks);
     const briefs = proposed.answers.map(({ brief }) => brief);
-    if (briefs.length === 0) return blocked(`no agent wrote a usable brief: ${proposed.cause}`);
-    const ballots = poll(election, { role: "approval", briefs }, round, {
+    if (briefs.length === 0)
+      return blockElection(`no agent wrote a usable brief: ${proposed.cause}`);
+    const ballots = pollPanel(election, { role: "approval", briefs }, round, {
       // An issue that was misread once is not left to one ballot.
       ballots: round === 0 ? vote.ballots : panel,
       suffices: (ballot) => ballot.briefs.some(({ approved }) => approved),
@@ -41,9 +49,9 @@ export function decideBrief(
       },
     });
     const { needed } = ballots;
-    if (ballots.tasks.length > 0) return open(ballots.tasks);
+    if (ballots.tasks.length > 0) return awaitTasks(ballots.tasks);
     if (ballots.answers.length < needed) {
-      return blocked(`too few usable ballots on the briefs: ${ballots.cause}`);
+      return blockElection(`too few usable ballots on the briefs: ${ballots.cause}`);
     }
     const [winner] = scoreBriefs(briefs, ballots.answers)
       .filter(({ approvals }) => approvals >= needed)
@@ -53,7 +61,7 @@ export function decideBrief(
   }
   const fault = faults[0] ?? "the ballots named no fault";
   const text = `What should hold after the change? The last brief was refused because: ${fault}`;
-  return blocked("no brief was approved in two rounds", null, { text, options: [] });
+  return blockElection("no brief was approved in two rounds", null, { text, options: [] });
 }
 
 function faultsNamed(ballots: readonly AnswerOf<"approval">[]): readonly string[] {

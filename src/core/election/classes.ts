@@ -1,13 +1,13 @@
 // Versions as votes: which of them behave alike, which are out, and which is the best of a class.
-import { lint, type Patch, type ResultFinding, type Solution } from "./election.ts";
-import { isRefused, type Ruled, type Ruling } from "./rulings.ts";
+import { lintWarning, type Patch, type ResultFinding, type Solution } from "./election.ts";
+import { isRefused, type RuledFinding, type Ruling } from "./rulings.ts";
 
 export interface Candidate {
   readonly patch: Solution;
   /** Samples that wrote this text. */
   readonly authors: number;
-  readonly findings: readonly Ruled[];
-  readonly refused: readonly Ruled[];
+  readonly findings: readonly RuledFinding[];
+  readonly refused: readonly RuledFinding[];
   /**
    * Null where it is out. A version that is refused only for single results yields to every one
    * that is not, and still confirms the rest of their behaviour.
@@ -20,21 +20,21 @@ export interface Candidate {
  * issue. Misses in agents' scripts count as edge cases and are forgiven, as long as the version
  * gives twice as many results that the issue asks for.
  */
-export function disqualifying(own: readonly Ruled[]): readonly Ruled[] {
-  const times = (verdict: Ruled["verdict"]) =>
+export function disqualifyingFindings(own: readonly RuledFinding[]): readonly RuledFinding[] {
+  const times = (verdict: RuledFinding["verdict"]) =>
     resultsIn(own).filter((one) => one.verdict === verdict).length;
-  const isEdge = (one: Ruled): boolean =>
+  const isEdge = (one: RuledFinding): boolean =>
     one.kind === "result" && one.script > 0 && times("asked") >= 2 * times("misses");
   return own.filter((one) =>
     one.kind === "case" ? isRefused(one) : one.verdict === "misses" && !isEdge(one),
   );
 }
 
-const findingsOn = (key: string, all: readonly Ruled[]): readonly Ruled[] =>
+const findingsOn = (key: string, all: readonly RuledFinding[]): readonly RuledFinding[] =>
   all.filter(({ versions }) => versions.includes(key));
 
 /** The findings that are results of scripts. */
-export const resultsIn = (findings: readonly Ruled[]): readonly (ResultFinding & Ruling)[] =>
+export const resultsIn = (findings: readonly RuledFinding[]): readonly (ResultFinding & Ruling)[] =>
   findings.filter((one) => one.kind === "result");
 
 /**
@@ -42,10 +42,12 @@ export const resultsIn = (findings: readonly Ruled[]): readonly (ResultFinding &
  * does not divide if the ballots call its results equally good, or if one of them prevails.
  */
 export function dividingRows(
-  findings: readonly Ruled[],
+  findings: readonly RuledFinding[],
 ): readonly (readonly (ResultFinding & Ruling)[])[] {
   const keys = new Set(findings.flatMap(({ versions }) => versions));
-  const out = [...keys].filter((key) => disqualifying(findingsOn(key, findings)).length > 0);
+  const out = [...keys].filter(
+    (key) => disqualifyingFindings(findingsOn(key, findings)).length > 0,
+  );
   const accepted = resultsIn(findings).filter(
     (one) => !isRefused(one) && one.versions.some((key) => !out.includes(key)),
   );
@@ -58,15 +60,15 @@ export function dividingRows(
  * Marks the results that prevail. They do only if the ballots ask for just one result in every
  * dividing row, and one version gives all of those: half a solution must not win without a vote.
  */
-export function settledByBallot(findings: readonly Ruled[]): readonly Ruled[] {
+export function markPrevailingResults(findings: readonly RuledFinding[]): readonly RuledFinding[] {
   const preferred = dividingRows(findings).map((row) =>
     row.filter((one) => one.verdict !== "fine"),
   );
-  const all: readonly Ruled[] = preferred.flat();
+  const all: readonly RuledFinding[] = preferred.flat();
   const isClear = all.length === preferred.length && all.every((one) => one.objections === 0);
   const isComplete = (key: string): boolean =>
     all.every(({ versions }) => versions.includes(key)) &&
-    disqualifying(findingsOn(key, findings)).length === 0;
+    disqualifyingFindings(findingsOn(key, findings)).length === 0;
   if (!isClear || !all[0]?.versions.some(isComplete)) return findings;
   return findings.map((one) => (all.includes(one) ? { ...one, prevails: true } : one));
 }
@@ -74,10 +76,10 @@ export function settledByBallot(findings: readonly Ruled[]): readonly Ruled[] {
 /** @param patches one for each sample, in their order. @returns one candidate for each text. */
 export function candidatesOf(
   patches: readonly Patch[],
-  ruled: readonly Ruled[],
+  ruled: readonly RuledFinding[],
 ): readonly Candidate[] {
   const dividing = dividingRows(ruled).flat();
-  return distinct(patches).map((patch) => {
+  return distinctPatches(patches).map((patch) => {
     const findings = findingsOn(patch.key, ruled);
     const column = dividing.filter((one) => findings.includes(one)).map(({ id }) => id);
     // Different proofs of the same theorems behave alike.
@@ -87,13 +89,13 @@ export function candidatesOf(
       authors: patches.filter(({ key }) => key === patch.key).length,
       findings,
       refused: findings.filter(isRefused),
-      class: disqualifying(findings).length > 0 ? null : `[${column.join()}]`,
+      class: disqualifyingFindings(findings).length > 0 ? null : `[${column.join()}]`,
     };
   });
 }
 
 /** Of patches with one key, the first. */
-export const distinct = <P extends Patch>(patches: readonly P[]): readonly P[] =>
+export const distinctPatches = <P extends Patch>(patches: readonly P[]): readonly P[] =>
   patches.filter(({ key }, i) => patches.findIndex((one) => one.key === key) === i);
 
 /**
@@ -130,7 +132,7 @@ export function bestOf(candidates: readonly Candidate[]): Candidate | undefined 
     one.patch.docs?.lacks.length ?? 0,
     one.findings.some(({ kind, unread }) => kind === "version" && unread) ? 1 : 0,
     usual.filter((path) => !changes(one, path)).length,
-    one.patch.warned.includes(lint) ? 1 : 0,
+    one.patch.warned.includes(lintWarning) ? 1 : 0,
     one.patch.docs?.unrun ?? 0,
     -sum(resultsIn(one.findings).map((result) => authors((c) => c.findings.includes(result)))),
     -one.authors,

@@ -2,56 +2,63 @@
 // batch is examined, the best version is repaired once, and classes of behaviour are counted.
 import { contractQuestion } from "../../features/contracts/model/breaches.ts";
 import { flaggedField } from "../red-flags/flag.ts";
-import { bestOf, candidatesOf, disqualifying, dividingRows, type Candidate } from "./classes.ts";
 import {
-  blocked,
+  bestOf,
+  candidatesOf,
+  disqualifyingFindings,
+  dividingRows,
+  type Candidate,
+} from "./classes.ts";
+import {
+  awaitTasks,
+  blockElection,
   observationOf,
-  open,
   sampleAt,
-  today,
-  type Blocked,
+  todayKey,
+  type BlockedElection,
+  type DrawnSample,
   type Election,
   type Observation,
-  type Open,
+  type OpenElection,
   type Patch,
-  type Sampled,
   type Solution,
   type Task,
 } from "./election.ts";
 import {
   departuresOf,
-  examine,
+  emptyExamination,
+  examineSolutions,
   suitesOf,
-  unexamined,
-  type Examined,
+  type Examination,
   type Panels,
 } from "./examine.ts";
 import { findingLine, questionOn, resultsOn } from "./question.ts";
-import { isRefused, type Ruled } from "./rulings.ts";
-import { failuresMax, wrongEnvironment } from "./samples.ts";
+import { isRefused, type RuledFinding } from "./rulings.ts";
+import { blockIfEnvironmentBlamed, failuresMax } from "./samples.ts";
 import {
-  cast,
+  castVote,
   emptyTally,
-  failedCheck,
-  standing,
-  type Ballot,
+  failedCheckFlag,
+  standingOfTally,
   type ClassId,
   type Standing,
   type StopRule,
+  type TallyVote,
 } from "./stop-rule.ts";
-import { behaviourOf, regression, suiteFor, type Won } from "./winner.ts";
+import { behaviourOf, regressionFlag, suiteFor, type Winner } from "./winner.ts";
 
-export interface Rules extends Panels {
+export interface ElectionRules extends Panels {
   readonly rule: StopRule;
   /** The stratum of a sample, and what its vote weighs. */
-  originOf(sample: Sampled): { readonly stratum: number; readonly weight: number };
+  originOf(sample: DrawnSample): { readonly stratum: number; readonly weight: number };
 }
 
-export type Decided = Open | Blocked | { readonly kind: "elected"; readonly won: Won };
+export type ElectionOutcome =
+  OpenElection | BlockedElection | { readonly kind: "elected"; readonly won: Winner };
 
 /** A sample of code and the version that it stands for; none where it is spoiled. */
 interface Vote {
-  readonly sample: Sampled;
+  readonly sample: DrawnSample;
   readonly candidate: Candidate | undefined;
 }
 
@@ -67,7 +74,7 @@ interface Repair {
 export interface Recount {
   readonly candidates: readonly Candidate[];
   readonly votes: readonly Vote[];
-  readonly ruled: Examined["ruled"];
+  readonly ruled: Examination["ruled"];
 }
 
 /**
@@ -76,22 +83,22 @@ export interface Recount {
  */
 export function decideUnit(
   election: Election,
-  rules: Rules,
+  rules: ElectionRules,
   watch?: (count: Recount) => void,
-): Decided {
-  const samples: Sampled[] = [];
-  let examined = unexamined;
+): ElectionOutcome {
+  const samples: DrawnSample[] = [];
+  let examined = emptyExamination;
   let repair: Repair | null = null;
   for (;;) {
     const patches = samples.flatMap(({ answer }): Solution[] =>
       answer.kind === "code" ? [answer] : [],
     );
     if (repair?.patch) patches.push(repair.patch);
-    const hopeless = wrongEnvironment(samples);
+    const hopeless = blockIfEnvironmentBlamed(samples);
     if (hopeless) return hopeless;
     const objection = sharedObjection(samples);
-    if (objection !== null) return blocked(objection, patches[0]?.diff);
-    const next = examine(election, patches, examined, rules);
+    if (objection !== null) return blockElection(objection, patches[0]?.diff);
+    const next = examineSolutions(election, patches, examined, rules);
     if (next.kind !== "examined") return next;
     examined = next;
     const { ruled, scripts } = examined;
@@ -104,13 +111,13 @@ export function decideUnit(
       const { patch: version, refused } = best;
       const task: Task = { role: "repair", round: 0, n: 0, version, refused, scripts };
       const answer = sampleAt(election, task)?.answer;
-      if (!answer) return open([task]);
+      if (!answer) return awaitTasks([task]);
       repair = { of: version.key, patch: answer.kind === "code" ? answer : null };
       continue;
     }
     const viable = best?.class == null ? undefined : best;
     const divided = viable?.findings.find(({ verdict }) => verdict === "open");
-    const ask = (cause: string, one: Ruled) =>
+    const ask = (cause: string, one: RuledFinding) =>
       askAboutFinding(cause, one, candidates, { best, scripts: allScripts(scripts, rules) });
     if (divided) return ask("the ballots are divided", divided);
     if (viable && now.kind === "elected") {
@@ -131,17 +138,17 @@ export function decideUnit(
       return { ...seat, refused, scripts, ...(rules.withTests && { withTests: true }) };
     });
     const missing = batch.filter((task) => !sampleAt(election, task));
-    if (missing.length > 0) return open([...missing, ...suitesOf(election, rules).tasks]);
+    if (missing.length > 0) return awaitTasks([...missing, ...suitesOf(election, rules).tasks]);
     samples.push(...batch.flatMap((task) => sampleAt(election, task) ?? []));
   }
 }
 
 /** What the ballots of an election refused, a line each. */
-export function faultsIn(election: Election, rules: Rules): readonly string[] {
+export function faultsIn(election: Election, rules: ElectionRules): readonly string[] {
   const hasRefusal = election.samples.some(
     ({ answer }) => answer.kind === "review" && answer.marks.some(isRefused),
   );
-  let last: Examined["ruled"] = [];
+  let last: Examination["ruled"] = [];
   if (hasRefusal) decideUnit(election, rules, ({ ruled }) => (last = ruled));
   return last.filter(isRefused).map(findingLine);
 }
@@ -149,23 +156,23 @@ export function faultsIn(election: Election, rules: Rules): readonly string[] {
 /** The election waits for a person's answer about a finding. */
 function askAboutFinding(
   cause: string,
-  finding: Ruled,
+  finding: RuledFinding,
   candidates: readonly Candidate[],
   { best, scripts }: { readonly best: Candidate | undefined; readonly scripts: readonly string[] },
-): Blocked {
-  const asked = blocked(cause, best?.patch.diff, questionOn(finding, candidates, scripts));
+): BlockedElection {
+  const asked = blockElection(cause, best?.patch.diff, questionOn(finding, candidates, scripts));
   if (finding.kind !== "result") return asked;
   return { ...asked, among: { row: finding.row, results: resultsOn(finding, candidates).results } };
 }
 
 /** The scripts by their numbers in findings: the first is the set-up of the brief's examples. */
-const allScripts = (written: readonly string[], { examples }: Rules): readonly string[] => [
+const allScripts = (written: readonly string[], { examples }: ElectionRules): readonly string[] => [
   examples?.[0]?.setup ?? "",
   ...written,
 ];
 
 /** What authors say against the brief, once two of them do. */
-function sharedObjection(samples: readonly Sampled[]): string | null {
+function sharedObjection(samples: readonly DrawnSample[]): string | null {
   const causes = samples.flatMap(({ answer }) =>
     answer.kind === "spoiled" && answer.objects ? [answer.cause] : [],
   );
@@ -174,7 +181,7 @@ function sharedObjection(samples: readonly Sampled[]): string | null {
 
 /** A repair is no independent answer: it takes the place of one author whose version is out. */
 function votesOf(
-  samples: readonly Sampled[],
+  samples: readonly DrawnSample[],
   candidates: readonly Candidate[],
   repair: Repair | null,
 ): readonly Vote[] {
@@ -189,17 +196,17 @@ function votesOf(
   return votes.map((vote) => (vote === out ? { ...vote, candidate: repaired } : vote));
 }
 
-function tallyVotes(votes: readonly Vote[], { rule, originOf }: Rules): Standing {
+function tallyVotes(votes: readonly Vote[], { rule, originOf }: ElectionRules): Standing {
   const tally = votes.reduce((sum, { sample, candidate }) => {
     const { stratum, weight } = originOf(sample);
-    const flag = sample.answer.kind === "spoiled" ? sample.answer.flag : failedCheck;
-    const ballot: Ballot =
+    const flag = sample.answer.kind === "spoiled" ? sample.answer.flag : failedCheckFlag;
+    const ballot: TallyVote =
       candidate?.class == null
         ? { kind: "spoiled", flags: [flag] }
         : { kind: "valid", class: candidate.class as ClassId };
-    return cast(sum, sample.n, stratum, ballot, weight);
+    return castVote(sum, sample.n, stratum, ballot, weight);
   }, emptyTally);
-  return standing(tally, rule);
+  return standingOfTally(tally, rule);
 }
 
 /**
@@ -208,7 +215,7 @@ function tallyVotes(votes: readonly Vote[], { rule, originOf }: Rules): Standing
 function commonCause(votes: readonly Vote[]): { readonly cause: string; readonly times: number } {
   const causes = votes.flatMap(({ sample: { answer }, candidate }) => {
     if (answer.kind === "spoiled") return [{ key: answer.cause, cause: answer.cause }];
-    const missed = disqualifying(candidate?.findings ?? []);
+    const missed = disqualifyingFindings(candidate?.findings ?? []);
     return missed.map((one) => {
       const key = one.kind === "result" ? one.row : one.kind === "case" ? one.suite + one.name : "";
       return { key, cause: findingLine(one) };
@@ -222,28 +229,29 @@ function commonCause(votes: readonly Vote[]): { readonly cause: string; readonly
 function blockUndecided(
   votes: readonly Vote[],
   candidates: readonly Candidate[],
-  { ruled }: Examined,
-  ask: (cause: string, finding: Ruled) => Blocked,
-): Blocked {
+  { ruled }: Examination,
+  ask: (cause: string, finding: RuledFinding) => BlockedElection,
+): BlockedElection {
   const drafts = votes.map(({ sample: { answer } }) => ("draft" in answer ? answer.draft : null));
   const best = bestOf(candidates);
   const draft = best?.patch.diff ?? drafts.find((one) => one !== null);
   const dividing = dividingRows(ruled)[0]?.[0];
   if (dividing) return { ...ask("the agents are divided", dividing), draft: draft ?? null };
   const { cause, times } = commonCause(votes);
-  if (times === 0) return blocked("the limits under `vote` leave too few votes to decide", draft);
+  if (times === 0)
+    return blockElection("the limits under `vote` leave too few votes to decide", draft);
   const left = best?.refused.map(findingLine) ?? [];
   const rest = left[0] && !left.includes(cause) ? `; in the best draft, ${left[0]}` : "";
   const answers = votes.map(({ sample }) => sample.answer);
   const asked = best?.class == null ? contractQuestion(answers, cause, best !== undefined) : null;
-  return blocked(
+  return blockElection(
     `${times} of ${votes.length} answers failed because ${cause}${rest}`,
     draft,
     asked,
   );
 }
 
-interface FinalCount extends Pick<Won, "votes" | "runnerUp"> {
+interface FinalCount extends Pick<Winner, "votes" | "runnerUp"> {
   readonly cast: readonly Vote[];
   readonly candidates: readonly Candidate[];
 }
@@ -252,9 +260,9 @@ function electCandidate(
   election: Election,
   winner: Candidate,
   count: FinalCount,
-  examined: Examined,
-  rules: Rules,
-): Decided {
+  examined: Examination,
+  rules: ElectionRules,
+): ElectionOutcome {
   const { observes, examples = [] } = rules;
   const suite = suiteFor(election, winner, examined);
   if (suite !== null && suite.kind !== "tests") return suite;
@@ -269,9 +277,9 @@ function electCandidate(
   const isChecked = winner.patch.typesOnly ?? winner.patch.proves !== undefined;
   const tested = isChecked || (suite !== null && (suite.red || !observes));
   const departures = departuresOf(winner.findings, examples);
-  const unrepaired = winner.refused.length > 0 ? [regression] : [];
+  const unrepaired = winner.refused.length > 0 ? [regressionFlag] : [];
   const unreached = observationOf(election, key)?.unreached;
-  const won: Won = {
+  const won: Winner = {
     ...behaviour,
     departs: departures.length > 0,
     ...(departures.length > 0 && { departures }),
@@ -309,9 +317,9 @@ function electCandidate(
 // most of its time deciding elections again.
 
 /** A part of what each election waits for. */
-const awaited = new WeakMap<Election, Open>();
+const awaited = new WeakMap<Election, OpenElection>();
 
-export const noteAwaited = (election: Election, result: Open): void =>
+export const noteAwaited = (election: Election, result: OpenElection): void =>
   void awaited.set(election, result);
 
 /**
@@ -321,21 +329,21 @@ export const noteAwaited = (election: Election, result: Open): void =>
  */
 export function isMidBatch(
   before: Election,
-  entry: Sampled | Observation,
+  entry: DrawnSample | Observation,
   after: Election,
 ): boolean {
-  const { tasks, observing } = awaited.get(before) ?? open([]);
+  const { tasks, observing } = awaited.get(before) ?? awaitTasks([]);
   if ("role" in entry) {
     const isPeer = (one: (typeof tasks)[number]) =>
       one.role === entry.role && one.round === entry.round;
     const rest = tasks.filter((one) => !isPeer(one) || one.n !== entry.n);
     if (entry.answer.kind === "spoiled" || rest.length === tasks.length) return false;
     if (!rest.some(isPeer)) return false;
-    noteAwaited(after, open(rest));
+    noteAwaited(after, awaitTasks(rest));
     return true;
   }
-  const rest = observing.filter(({ version }) => (version?.key ?? today) !== entry.of);
+  const rest = observing.filter(({ version }) => (version?.key ?? todayKey) !== entry.of);
   if (rest.length === 0 || rest.length === observing.length) return false;
-  noteAwaited(after, open([], rest));
+  noteAwaited(after, awaitTasks([], rest));
   return true;
 }

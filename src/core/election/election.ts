@@ -1,8 +1,8 @@
 // The record of one election (samples and observations), the tasks that it can wait for, and the
 // findings that ballots judge. Its outcome is a pure function of the record, whatever the order of
 // arrival.
-import type { Reading } from "../../features/measurements/model.ts";
-import type { Readings } from "../../features/specification/model/section.ts";
+import type { MeasureReading } from "../../features/measurements/model.ts";
+import type { SectionReadings } from "../../features/specification/model/section.ts";
 import type { Brief, Question } from "../brief/brief.ts";
 import { notReached, unsteady } from "../comparison/script-output.ts";
 import { digest } from "../kernel.ts";
@@ -64,7 +64,7 @@ export interface Patch {
   /** The lines that raised them. Absent without any, and in older journals. */
   readonly flagged?: readonly FlaggedLine[];
   /** Absent in tests, and where the run asks for no documentation. */
-  readonly docs?: Docs;
+  readonly docs?: DocsStatus;
 }
 
 /** One author's tests. */
@@ -86,7 +86,7 @@ export interface Solution extends Patch {
 export type DocPart = "changelog" | "comments" | "readme";
 
 /** How code is documented. */
-export interface Docs {
+export interface DocsStatus {
   /** It adds to the public interface. */
   readonly adds: boolean;
   readonly brought: readonly DocPart[];
@@ -113,7 +113,7 @@ export interface Mark {
 }
 
 export type Answer =
-  | { readonly kind: "reading"; readonly sections: Readings }
+  | { readonly kind: "reading"; readonly sections: SectionReadings }
   | { readonly kind: "brief"; readonly brief: Brief }
   | {
       readonly kind: "approval";
@@ -131,10 +131,10 @@ export type Answer =
   | Suite
   | { readonly kind: "script"; readonly text: string }
   | { readonly kind: "review"; readonly marks: readonly Mark[] }
-  | Spoiled;
+  | SpoiledAnswer;
 
 /** A sample that does not count. */
-export interface Spoiled {
+export interface SpoiledAnswer {
   readonly kind: "spoiled";
   /** The id of a red flag, or `check` where the answer failed its try. */
   readonly flag: string;
@@ -175,7 +175,7 @@ export interface Seat {
   readonly n: number;
 }
 
-export interface Sampled extends Seat {
+export interface DrawnSample extends Seat {
   /** Index, among the run's models, of the one that answered. */
   readonly model: number;
   readonly answer: Answer;
@@ -199,7 +199,7 @@ export interface SuiteRun {
 }
 
 /** The name under which the unchanged code is observed. */
-export const today = "today";
+export const todayKey = "today";
 
 /** What all scripts and all authors' tests showed of one version. */
 export interface Observation {
@@ -214,7 +214,7 @@ export interface Observation {
 
 /** What the run branch shows when the whole program is verified, besides test results. */
 export interface Survey {
-  readonly readings: readonly Reading[];
+  readonly readings: readonly MeasureReading[];
   /** What is wrong with the README's examples. */
   readonly readme: readonly string[];
   readonly leftovers: readonly Leftover[];
@@ -227,7 +227,7 @@ export interface Leftover {
 }
 
 export interface Election {
-  readonly samples: readonly Sampled[];
+  readonly samples: readonly DrawnSample[];
   readonly observations: readonly Observation[];
   /** Results that a person chose, by their row. No ballot can overrule them. */
   readonly chosen?: Readonly<Record<string, string>>;
@@ -236,13 +236,16 @@ export interface Election {
 export const emptyElection: Election = { samples: [], observations: [] };
 
 /** What was written and run, without the ballots and all that followed from them. */
-export const unjudged = (election: Election): Election => ({
+export const withoutBallots = (election: Election): Election => ({
   ...election,
   samples: election.samples.filter(({ role }) => ["code", "tests", "script"].includes(role)),
 });
 
 /** The sample of a seat, once it has arrived. */
-export const sampleAt = ({ samples }: Election, { role, round, n }: Seat): Sampled | undefined =>
+export const sampleAt = (
+  { samples }: Election,
+  { role, round, n }: Seat,
+): DrawnSample | undefined =>
   samples.find((one) => one.role === role && one.round === round && one.n === n);
 
 /** The observation of a version by its key, or of `today`, once it has arrived. */
@@ -257,7 +260,10 @@ export const hasRun = ({ suites }: Observation, key: string): boolean =>
  * Records a sample or an observation; what is there already changes nothing. Another observation of
  * a version adds the suites that came with later solutions.
  */
-export function recorded(election: Election, entry: Sampled | Observation): Election {
+export function recordElectionEntry(
+  election: Election,
+  entry: DrawnSample | Observation,
+): Election {
   const { samples, observations } = election;
   if ("role" in entry) {
     return sampleAt(election, entry) ? election : { ...election, samples: [...samples, entry] };
@@ -271,7 +277,7 @@ export function recorded(election: Election, entry: Sampled | Observation): Elec
 }
 
 /** The warning on a patch that the linter has new complaints about. */
-export const lint = "lint";
+export const lintWarning = "lint";
 
 // What an open election waits for. A task carries all that its agent needs from the election.
 
@@ -285,7 +291,7 @@ export interface Lessons {
 }
 
 /** What an agent is asked to do in one role. */
-export type Assignment =
+export type RoleTask =
   /** `ids`: sections of the specification. */
   | { readonly role: "reading"; readonly ids: readonly string[] }
   /** `faults`: what the ballots of the round before found. */
@@ -319,11 +325,11 @@ export type Assignment =
     };
 
 /** One sample that is to be drawn. */
-export type Task = Assignment & Seat;
+export type Task = RoleTask & Seat;
 export type TaskOf<R extends Task["role"]> = Extract<Task, { readonly role: R }>;
 
 /** Scripts and tests that are to be run on one version; null is today's code. */
-export interface Observing {
+export interface ObservationTask {
   readonly version: Patch | null;
   /** Those of agents; the script of the brief's examples runs before them. */
   readonly scripts: readonly string[];
@@ -332,20 +338,20 @@ export interface Observing {
   readonly isKnown?: true;
 }
 
-export interface Open {
+export interface OpenElection {
   readonly kind: "open";
   readonly tasks: readonly Task[];
-  readonly observing: readonly Observing[];
+  readonly observing: readonly ObservationTask[];
 }
 
 /** The call that a question is about, and the result behind each of its options. */
-export interface Among {
+export interface QuestionRow {
   readonly row: string;
   readonly results: readonly string[];
 }
 
 /** An election that ended without a winner. */
-export interface Blocked {
+export interface BlockedElection {
   readonly kind: "blocked";
   /** One sentence without a full stop; may quote models and tests. */
   readonly cause: string;
@@ -353,24 +359,27 @@ export interface Blocked {
   readonly question: Question | null;
   /** The diff of the best answer. */
   readonly draft: string | null;
-  readonly among?: Among;
+  readonly among?: QuestionRow;
   /** Neither another answer nor a new brief can help. */
   readonly blamesEnvironment?: true;
 }
 
 /** An election that waits for these samples and observations. */
-export const open = (tasks: readonly Task[], observing: readonly Observing[] = []): Open => ({
+export const awaitTasks = (
+  tasks: readonly Task[],
+  observing: readonly ObservationTask[] = [],
+): OpenElection => ({
   kind: "open",
   tasks,
   observing,
 });
 
 /** An election that ends for this cause. */
-export const blocked = (
+export const blockElection = (
   cause: string,
   draft: string | null = null,
   question: Question | null = null,
-): Blocked => ({ kind: "blocked", cause, question, draft });
+): BlockedElection => ({ kind: "blocked", cause, question, draft });
 
 // What ballots judge: each version's results beside today's, failing cases, and whole versions.
 
@@ -428,7 +437,7 @@ export function findingsOf(
   read: boolean,
   later: readonly string[] = [],
 ): readonly Finding[] {
-  const base = observationOf(election, today);
+  const base = observationOf(election, todayKey);
   if (!base) return computeFindings(election, versions, read, later, digestOf);
   const memo = memos.get(base) ?? { ids: new Map<string, string>(), found: [] };
   memos.set(base, memo);
@@ -486,7 +495,7 @@ function resultsOf(election: Election, versions: readonly Patch[], idOf: IdOf): 
   const placeOf = ({ script, input }: Cell): string => `${script} ${input}`;
   const cellsOf = (key: string): ReadonlyMap<string, Cell> =>
     new Map(observationOf(election, key)?.cells.map((cell) => [placeOf(cell), cell]));
-  const before = cellsOf(today);
+  const before = cellsOf(todayKey);
   const columns = versions.map(({ key }) => ({ key, cells: cellsOf(key) }));
   const places = new Map([...before, ...columns.flatMap(({ cells }) => [...cells])]);
   return [...places].flatMap(([place, { script, input }]) => {

@@ -3,25 +3,25 @@
 import type { Example } from "../brief/brief.ts";
 import { isQuoted, issueText } from "../brief/issue.ts";
 import { unsteady } from "../comparison/script-output.ts";
-import { distinct, settledByBallot } from "./classes.ts";
+import { distinctPatches, markPrevailingResults } from "./classes.ts";
 import {
-  blocked,
+  awaitTasks,
+  blockElection,
   findingsOf,
   hasRun,
   observationOf,
-  open,
-  today,
-  type Blocked,
+  todayKey,
+  type BlockedElection,
   type Election,
   type Finding,
-  type Observing,
-  type Open,
+  type ObservationTask,
+  type OpenElection,
   type Patch,
   type Solution,
   type Suite,
 } from "./election.ts";
-import { isRefused, review, type Ruled, type Ruling } from "./rulings.ts";
-import { collect, panelOf, type Collected } from "./samples.ts";
+import { isRefused, judgeFindings, type RuledFinding, type Ruling } from "./rulings.ts";
+import { collectAnswers, panelOf, type CollectedAnswers } from "./samples.ts";
 
 export interface Panels {
   /** Agents who write only tests; 0 where the unit has none, or its solutions bring them. */
@@ -44,17 +44,17 @@ export interface Panels {
   readonly examples?: readonly Example[];
 }
 
-export interface Examined {
+export interface Examination {
   readonly kind: "examined";
   readonly suites: readonly Suite[];
   readonly scripts: readonly string[];
-  readonly ruled: readonly Ruled[];
+  readonly ruled: readonly RuledFinding[];
   readonly rulings: ReadonlyMap<string, Ruling>;
   /** Rounds of ballots so far. */
   readonly rounds: number;
 }
 
-export const unexamined: Examined = {
+export const emptyExamination: Examination = {
   kind: "examined",
   suites: [],
   scripts: [],
@@ -67,29 +67,32 @@ export const unexamined: Examined = {
 const unopposed: Ruling = { verdict: "fine", objections: 0, why: "", unread: true };
 
 /** The samples of the unit's test authors. */
-export const suitesOf = (election: Election, { testAuthors }: Panels): Collected<"tests"> =>
-  collect(election, "tests", { role: "tests" }, 0, testAuthors);
+export const suitesOf = (election: Election, { testAuthors }: Panels): CollectedAnswers<"tests"> =>
+  collectAnswers(election, "tests", { role: "tests" }, 0, testAuthors);
 
 /** The suites that solutions brought. While they bring none, one agent is asked for tests alone. */
 function broughtSuites(
   election: Election,
   solutions: readonly Solution[],
-  before: Examined,
-): Collected<"tests"> {
-  const answers = distinct([...before.suites, ...solutions.flatMap(({ suite }) => suite ?? [])]);
+  before: Examination,
+): CollectedAnswers<"tests"> {
+  const answers = distinctPatches([
+    ...before.suites,
+    ...solutions.flatMap(({ suite }) => suite ?? []),
+  ]);
   if (answers.length > 0) return { answers, tasks: [], cause: "" };
-  return collect(election, "tests", { role: "tests" }, 0, 1);
+  return collectAnswers(election, "tests", { role: "tests" }, 0, 1);
 }
 
 /** What is left to run: everything on a new version, and later solutions' suites on a known one. */
 function pendingObservations(
   election: Election,
   versions: readonly Patch[],
-  { scripts, suites }: Pick<Examined, "scripts" | "suites">,
+  { scripts, suites }: Pick<Examination, "scripts" | "suites">,
   { withTests }: Panels,
-): readonly Observing[] {
-  return [null, ...versions].flatMap((version): Observing[] => {
-    const known = observationOf(election, version?.key ?? today);
+): readonly ObservationTask[] {
+  return [null, ...versions].flatMap((version): ObservationTask[] => {
+    const known = observationOf(election, version?.key ?? todayKey);
     if (!known) return [{ version, scripts, suites: version ? suites : [] }];
     const left = version && withTests ? suites.filter(({ key }) => !hasRun(known, key)) : [];
     return left.length > 0 ? [{ version, scripts: [], suites: left, isKnown: true }] : [];
@@ -105,7 +108,7 @@ const laterSuites = ({ samples }: Election, known: readonly Suite[]): readonly s
 /** Whether a case fails, versions differ from each other or the brief, or a ballot has objected. */
 function isContested(
   all: readonly Finding[],
-  before: Examined,
+  before: Examination,
   { examples = [] }: Panels,
 ): boolean {
   const rows = all.flatMap((one) => (one.kind === "result" ? [one.row] : []));
@@ -118,30 +121,30 @@ function isContested(
 }
 
 /** @param solutions those that were examined `before`, and new ones. */
-export function examine(
+export function examineSolutions(
   election: Election,
   solutions: readonly Solution[],
-  before: Examined,
+  before: Examination,
   panels: Panels,
-): Open | Blocked | Examined {
+): OpenElection | BlockedElection | Examination {
   if (solutions.length === 0) return before;
-  const versions = distinct(solutions);
+  const versions = distinctPatches(solutions);
   const tests = panels.withTests
     ? broughtSuites(election, solutions, before)
     : suitesOf(election, panels);
   const scripting = { role: "script", versions, isAlone: panels.scripts === 1 } as const;
-  const written = collect(election, "script", scripting, 0, panels.scripts);
+  const written = collectAnswers(election, "script", scripting, 0, panels.scripts);
   const tasks = [...tests.tasks, ...written.tasks];
-  if (tasks.length > 0) return open(tasks);
+  if (tasks.length > 0) return awaitTasks(tasks);
   const suites = tests.answers;
   if (suites.length === 0 && (panels.testAuthors > 0 || panels.withTests)) {
-    return blocked(`no agent wrote usable tests: ${tests.cause}`, versions[0]?.diff);
+    return blockElection(`no agent wrote usable tests: ${tests.cause}`, versions[0]?.diff);
   }
   const scripts = written.answers.map(({ text }) => text);
   const observing = panels.observes
     ? pendingObservations(election, versions, { scripts, suites }, panels)
     : [];
-  if (observing.length > 0) return open([], observing);
+  if (observing.length > 0) return awaitTasks([], observing);
 
   const all = findingsOf(election, versions, panels.read, laterSuites(election, suites));
   const fresh = all.filter(({ id }) => !before.rulings.has(id));
@@ -159,7 +162,7 @@ export function examine(
     const task = { role: "review", versions: shown, suites, scripts, findings } as const;
     const panel = isContested(all, before, panels) ? panelOf(panels.ballots) : panels.ballots;
     const refusals = [...new Set(before.ruled.filter(isRefused).map(({ why }) => why))];
-    const result = review(election, { ...task, refusals }, rounds, panel);
+    const result = judgeFindings(election, { ...task, refusals }, rounds, panel);
     if (result.kind !== "ruled") return result;
     [rulings, rounds] = [new Map([...rulings, ...result.rulings]), rounds + 1];
   }
@@ -168,7 +171,7 @@ export function examine(
     ...(chosenRulingOf(one, election) ?? rulings.get(one.id) ?? unopposed),
   }));
   const compared = panels.isNew ? judged.map((one) => equateAcceptedRivals(one, judged)) : judged;
-  const ruled = panels.settlesByBallot ? settledByBallot(compared) : compared;
+  const ruled = panels.settlesByBallot ? markPrevailingResults(compared) : compared;
   return { kind: "examined", suites, scripts, ruled, rulings, rounds };
 }
 
@@ -189,7 +192,7 @@ function versionsToRead(versions: readonly Patch[], findings: readonly Finding[]
 }
 
 /** New code differs in what nothing prescribes: results that are both accepted are equally good. */
-function equateAcceptedRivals(one: Ruled, all: readonly Ruled[]): Ruled {
+function equateAcceptedRivals(one: RuledFinding, all: readonly RuledFinding[]): RuledFinding {
   if (one.kind !== "result" || one.verdict !== "asked") return one;
   const row = all.filter((other) => other.kind === "result" && other.row === one.row);
   const accepted = row.filter(({ verdict }) => verdict === "asked" || verdict === "fine");

@@ -14,7 +14,7 @@ interface Component {
 export type Mixture = readonly Component[];
 
 /** All steps alike. */
-export const alike = (p: number): Mixture => [{ weight: 1, p }];
+export const uniformMixture = (p: number): Mixture => [{ weight: 1, p }];
 
 export interface StepOdds {
   /** Chance that the right class is elected. */
@@ -103,7 +103,7 @@ function walk(start: number, lead: number, lnRatio: number, drift: number) {
 // What a model's votes are worth: its share of right ones in labelled history, and their weight.
 
 /** A model's votes on steps whose right answer is known by now. */
-export interface Labelled {
+export interface LabelledVotes {
   /** Whole numbers, at least 0. */
   readonly right: number;
   readonly wrong: number;
@@ -119,7 +119,7 @@ const prior = [
  * Chance that the model's next vote is right: the mean of the posterior, .84 before any vote.
  * @returns above 0, below 1.
  */
-export function rightShare({ right, wrong }: Labelled): number {
+export function rightShare({ right, wrong }: LabelledVotes): number {
   assert(right >= 0 && wrong >= 0, `${right} right and ${wrong} wrong votes`);
   const parts = prior.map((p) => ({
     ln:
@@ -157,7 +157,7 @@ const evidenceMin = 20;
  * dropped the best one stays. Weighted sums are then the test of the likelihood ratio.
  * @returns one entry for each model, in their order; at least one is no null.
  */
-export function weightsOf(models: readonly Labelled[]): readonly (number | null)[] {
+export function weightsOf(models: readonly LabelledVotes[]): readonly (number | null)[] {
   const shares = models.map(rightShare);
   const best = Math.max(...shares);
   const top = -logRatio(best);

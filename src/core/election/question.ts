@@ -2,17 +2,17 @@
 import type { Question } from "../brief/brief.ts";
 import { setupFor } from "../comparison/pasteable-calls.ts";
 import { notReached, unsteady } from "../comparison/script-output.ts";
-import { around, clipped } from "../text/clip.ts";
+import { clipAroundDifferences, clipText } from "../text/clip.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
 import type { ResultFinding } from "./election.ts";
-import { isRefused, type Ruled } from "./rulings.ts";
+import { isRefused, type RuledFinding } from "./rulings.ts";
 
 /** A finding in one line, such as "`f(0)` gives 1: the issue asks for an error". */
-export function findingLine(finding: Ruled): string {
-  const why = finding.why === "" ? "" : `: ${clipped(finding.why, 300)}`;
+export function findingLine(finding: RuledFinding): string {
+  const why = finding.why === "" ? "" : `: ${clipText(finding.why, 300)}`;
   switch (finding.kind) {
     case "result":
-      return `\`${finding.input}\` gives \`${around(finding.result, [finding.today], 160)}\`${why}`;
+      return `\`${finding.input}\` gives \`${clipAroundDifferences(finding.result, [finding.today], 160)}\`${why}`;
     case "case":
       return `the new test "${finding.name}" fails${why}`;
     case "version":
@@ -39,16 +39,16 @@ export function resultsOn(finding: ResultFinding, candidates: readonly Candidate
  * @param scripts by the numbers in findings.
  */
 export function questionOn(
-  finding: Ruled,
+  finding: RuledFinding,
   candidates: readonly Candidate[],
   scripts: readonly string[],
 ): Question {
-  const why = finding.why === "" ? "" : ` One ballot says: ${clipped(finding.why, 300)}`;
+  const why = finding.why === "" ? "" : ` One ballot says: ${clipText(finding.why, 300)}`;
   if (finding.kind === "version") {
     return { text: `What should be different in the draft?${why}`, options: [] };
   }
   if (finding.kind === "case") {
-    const error = clipped(finding.error.replace(/\s+/gu, " "), 200);
+    const error = clipText(finding.error.replace(/\s+/gu, " "), 200);
     const text = `Is the test "${finding.name}" right? The code fails it with: ${error}.${why}`;
     return { text, options: ["The test is right", "The code is right"] };
   }
@@ -56,7 +56,7 @@ export function questionOn(
   const options = results.map((result) => {
     const votes = `${given.filter((one) => one === result).length} of ${given.length} agents`;
     const note = result === finding.today ? `as today; ${votes}` : votes;
-    return `${around(result, results, 200)} (${note})`;
+    return `${clipAroundDifferences(result, results, 200)} (${note})`;
   });
   const setup = setupFor(finding.input, scripts[finding.script] ?? "");
   return {

@@ -1,16 +1,16 @@
 // What the ballots of a panel come to, finding by finding.
 import {
-  blocked,
-  open,
+  awaitTasks,
+  blockElection,
   type AnswerOf,
-  type Assignment,
-  type Blocked,
+  type BlockedElection,
   type Election,
   type Finding,
   type Mark,
-  type Open,
+  type OpenElection,
+  type RoleTask,
 } from "./election.ts";
-import { majorityOf, panelOf, poll } from "./samples.ts";
+import { majorityOf, panelOf, pollPanel } from "./samples.ts";
 
 export interface Ruling {
   /** What most of the panel says; `open` where neither acceptance nor refusal has a majority. */
@@ -26,7 +26,7 @@ export interface Ruling {
   readonly prevails?: true;
 }
 
-export type Ruled = Finding & Ruling;
+export type RuledFinding = Finding & Ruling;
 
 /** Whether a maintainer would refuse it. */
 export const isRefused = ({ verdict }: Pick<Mark, "verdict">): boolean =>
@@ -38,15 +38,18 @@ const isObjection = (mark: Mark): boolean => isRefused(mark) || mark.verdict ===
  * One round of ballots. @returns the rulings by the ids of the findings, once they stand.
  * @param panel null where a first ballot that objects to nothing decides alone.
  */
-export function review(
+export function judgeFindings(
   election: Election,
-  task: Extract<Assignment, { readonly role: "review" }>,
+  task: Extract<RoleTask, { readonly role: "review" }>,
   round: number,
   panel: number | null,
-): Open | Blocked | { readonly kind: "ruled"; readonly rulings: ReadonlyMap<string, Ruling> } {
+):
+  | OpenElection
+  | BlockedElection
+  | { readonly kind: "ruled"; readonly rulings: ReadonlyMap<string, Ruling> } {
   const { findings, versions } = task;
   const majority = majorityOf(panelOf(panel));
-  const ballots = poll(election, task, round, {
+  const ballots = pollPanel(election, task, round, {
     ballots: panel,
     suffices: (ballot) => !findings.some((one) => marksOn(one, [ballot]).some(isObjection)),
     settles: (cast) =>
@@ -60,9 +63,12 @@ export function review(
       }),
   });
   const { needed } = ballots;
-  if (ballots.tasks.length > 0) return open(ballots.tasks);
+  if (ballots.tasks.length > 0) return awaitTasks(ballots.tasks);
   if (ballots.answers.length < needed) {
-    return blocked(`too few usable ballots on the results: ${ballots.cause}`, versions[0]?.diff);
+    return blockElection(
+      `too few usable ballots on the results: ${ballots.cause}`,
+      versions[0]?.diff,
+    );
   }
   const ruled = (one: Finding) =>
     [one.id, rulingOf(marksOn(one, ballots.answers), needed)] as const;

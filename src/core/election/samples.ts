@@ -1,22 +1,22 @@
 // Drawing samples in number order until enough of them count, polling a panel, and giving up when
 // failures repeat or agents blame the test environment.
 import {
-  blocked,
+  blockElection,
   sampleAt,
   type Answer,
   type AnswerOf,
-  type Assignment,
-  type Blocked,
+  type BlockedElection,
+  type DrawnSample,
   type Election,
-  type Sampled,
-  type Spoiled,
+  type RoleTask,
+  type SpoiledAnswer,
   type Task,
 } from "./election.ts";
 
 /** Samples that fail before no more are drawn for the same question. */
 export const failuresMax = 3;
 
-export interface Collected<K extends Answer["kind"]> {
+export interface CollectedAnswers<K extends Answer["kind"]> {
   readonly answers: readonly AnswerOf<K>[];
   /** What is still to arrive; while there is any, `answers` decides nothing. */
   readonly tasks: readonly Task[];
@@ -28,13 +28,13 @@ const isKind = <K extends Answer["kind"]>(answer: Answer, kind: K): answer is An
   answer.kind === kind;
 
 /** The first `wanted` answers of a kind; fewer once three samples are spoiled. */
-export function collect<K extends Answer["kind"]>(
+export function collectAnswers<K extends Answer["kind"]>(
   election: Election,
   kind: K,
-  roleTask: Assignment,
+  roleTask: RoleTask,
   round: number,
   wanted: number,
-): Collected<K> {
+): CollectedAnswers<K> {
   const answers: AnswerOf<K>[] = [];
   const tasks: Task[] = [];
   let cause = "";
@@ -49,7 +49,7 @@ export function collect<K extends Answer["kind"]>(
   return { answers, tasks, cause };
 }
 
-const isSpoiled = (answer: Answer): answer is Spoiled => answer.kind === "spoiled";
+const isSpoiled = (answer: Answer): answer is SpoiledAnswer => answer.kind === "spoiled";
 
 /** More than half of a panel. */
 export const majorityOf = (panel: number): number => Math.floor(panel / 2) + 1;
@@ -69,13 +69,14 @@ interface Polling<K extends "approval" | "review"> {
  * Ballots of a panel: the first alone where it may decide, then a majority, then one more at a time
  * until they settle it. `needed` of them have to agree.
  */
-export function poll<K extends "approval" | "review">(
+export function pollPanel<K extends "approval" | "review">(
   election: Election,
-  roleTask: Assignment & { readonly role: K },
+  roleTask: RoleTask & { readonly role: K },
   round: number,
   polling: Polling<K>,
-): Collected<K> & { readonly needed: number } {
-  const first = (wanted: number) => collect<K>(election, roleTask.role, roleTask, round, wanted);
+): CollectedAnswers<K> & { readonly needed: number } {
+  const first = (wanted: number) =>
+    collectAnswers<K>(election, roleTask.role, roleTask, round, wanted);
   if (polling.ballots === null) {
     const got = first(1);
     if (got.answers.every((one) => polling.suffices(one))) return { ...got, needed: 1 };
@@ -100,12 +101,12 @@ export const environmentCause = (words: readonly string[]): string =>
  * another has shown that the tests can pass.
  * @param samples of code, in whole batches, because an author who gives up answers first.
  */
-export function wrongEnvironment(samples: readonly Sampled[]): Blocked | null {
+export function blockIfEnvironmentBlamed(samples: readonly DrawnSample[]): BlockedElection | null {
   if (samples.some(({ answer }) => answer.kind === "code")) return null;
   const words = samples.flatMap(({ answer }) =>
     answer.kind === "spoiled" && answer.blamesEnvironment ? answer.cause : [],
   );
   if (words.length < 2) return null;
   const cause = environmentCause([...new Set(words)].sort().slice(0, 2));
-  return { ...blocked(cause), blamesEnvironment: true };
+  return { ...blockElection(cause), blamesEnvironment: true };
 }

@@ -7,7 +7,7 @@ import { assert, type Brand } from "../kernel.ts";
 /** Names an equivalence class of answers, or the proposal that a ballot chose. */
 export type ClassId = Brand<string, "ClassId">;
 
-export type Ballot =
+export type TallyVote =
   | { readonly kind: "valid"; readonly class: ClassId }
   /** `flags`: ids of the red flags raised, at least one. */
   | {
@@ -57,7 +57,7 @@ interface Struck {
 export const emptyTally: Tally = { counts: [], valid: 0, spoiled: 0, struck: 0, failed: [] };
 
 /** The flag of a vote whose class failed its check. */
-export const failedCheck = "check";
+export const failedCheckFlag = "check";
 
 /**
  * Casts one vote. The caller casts each sample number once: a tally does not remember numbers.
@@ -66,16 +66,16 @@ export const failedCheck = "check";
  * @param weight above 0 and at most 1, a multiple of 1/1024: ln(p/q) of the model that was asked,
  * relative to that of the best one. The lead in weight is then the log-likelihood ratio.
  */
-export function cast(
+export function castVote(
   tally: Tally,
   n: number,
   stratum: number,
-  vote: Ballot,
+  vote: TallyVote,
   weight: number = 1,
 ): Tally {
   const { counts, valid, spoiled, struck, failed } = tally;
   if (vote.kind === "spoiled") {
-    if (!vote.flags.includes(failedCheck)) return { ...tally, spoiled: spoiled + 1 };
+    if (!vote.flags.includes(failedCheckFlag)) return { ...tally, spoiled: spoiled + 1 };
     const known = vote.class === undefined ? failed : withFailed(failed, vote.class, 1);
     return { ...tally, spoiled: spoiled + 1, struck: struck + 1, failed: known };
   }
@@ -172,7 +172,7 @@ export type Standing =
  * in flight when the election ends. No vote weighs more than 1, so that the bound holds for
  * weighted votes too; it is the exact distance where every vote weighs 1.
  */
-export function standing(tally: Tally, rule: StopRule): Standing {
+export function standingOfTally(tally: Tally, rule: StopRule): Standing {
   const { counts, valid, spoiled } = tally;
   const [top, second] = topTwo(counts);
   const dissent = (rule.failuresDissent ?? false) && tally.struck > 0;

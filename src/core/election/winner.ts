@@ -5,22 +5,22 @@ import { notReached, unsteady } from "../comparison/script-output.ts";
 import type { Edit } from "../patch/edit.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
 import {
-  blocked,
-  lint,
+  awaitTasks,
+  blockElection,
+  lintWarning,
   observationOf,
-  open,
   type AnswerOf,
-  type Blocked,
-  type Docs,
+  type BlockedElection,
+  type DocsStatus,
   type Election,
-  type Open,
+  type OpenElection,
   type Patch,
   type ResultFinding,
 } from "./election.ts";
-import type { Departure, Examined } from "./examine.ts";
+import type { Departure, Examination } from "./examine.ts";
 import { findingLine } from "./question.ts";
-import { isRefused, type Ruled } from "./rulings.ts";
-import { collect } from "./samples.ts";
+import { isRefused, type RuledFinding } from "./rulings.ts";
+import { collectAnswers } from "./samples.ts";
 
 /** An input whose result the winner changes. */
 export interface ChangedRow {
@@ -57,7 +57,7 @@ export interface Behaviour {
   readonly open?: readonly OpenResult[];
 }
 
-export interface Won extends Behaviour, Pick<Patch, "summary" | "choices" | "stated"> {
+export interface Winner extends Behaviour, Pick<Patch, "summary" | "choices" | "stated"> {
   readonly key: string;
   readonly code: readonly Edit[];
   readonly diff: string;
@@ -93,11 +93,11 @@ export interface Won extends Behaviour, Pick<Patch, "summary" | "choices" | "sta
   readonly flags: readonly string[];
   readonly warned: readonly string[];
   readonly flagged?: NonNullable<Patch["flagged"]>;
-  readonly docs?: Docs;
+  readonly docs?: DocsStatus;
 }
 
 /** The flag of a winner with a refused result that could not be repaired. */
-export const regression = "regression";
+export const regressionFlag = "regression";
 
 /**
  * What a version changes for callers.
@@ -106,12 +106,12 @@ export const regression = "regression";
  */
 export function behaviourOf(
   { findings }: Candidate,
-  ruled: readonly Ruled[],
+  ruled: readonly RuledFinding[],
   scripts: readonly string[],
 ): Behaviour {
   const results = resultsIn(findings);
   const changed = results.filter(({ result, today }) => result !== today);
-  const shown = new Set<Ruled>(changed);
+  const shown = new Set<RuledFinding>(changed);
   const caught = ruled.filter((one) => isRefused(one) && !findings.includes(one));
   const reasons = Map.groupBy(caught, (one) => one.why || one.id);
   const callOf = ({ input, script }: ResultFinding) => {
@@ -143,7 +143,7 @@ function isOtherChoice({ result }: ResultFinding, own: ResultFinding): boolean {
   return ![unsteady, notReached].includes(result) && gist(result) !== gist(own.result);
 }
 
-function kindOf(one: Ruled): ChangedRow["kind"] {
+function kindOf(one: RuledFinding): ChangedRow["kind"] {
   if (isRefused(one)) return "refused";
   if (one.objections > 0) return "doubted";
   return one.verdict === "asked" ? "asked" : "also";
@@ -159,8 +159,8 @@ const keptMax = 6;
 export function suiteFor(
   election: Election,
   winner: Candidate,
-  { suites, ruled, scripts }: Examined,
-): Open | Blocked | AnswerOf<"tests"> | null {
+  { suites, ruled, scripts }: Examination,
+): OpenElection | BlockedElection | AnswerOf<"tests"> | null {
   const runs = observationOf(election, winner.patch.key)?.suites ?? [];
   // Tests that were written with the code fit it best, so they win where they are as good.
   const own = winner.patch.suite?.key;
@@ -175,7 +175,8 @@ export function suiteFor(
         Number(b.suite.red) - Number(a.suite.red) ||
         a.wrong.length - b.wrong.length ||
         a.suite.flags.length - b.suite.flags.length ||
-        Number(a.suite.warned.includes(lint)) - Number(b.suite.warned.includes(lint)) ||
+        Number(a.suite.warned.includes(lintWarning)) -
+          Number(b.suite.warned.includes(lintWarning)) ||
         Number(b.suite.key === own) - Number(a.suite.key === own) ||
         b.passed.length - a.passed.length,
     );
@@ -192,8 +193,10 @@ export function suiteFor(
     .map(({ input, result }) => ({ input, result }));
   if (wrong.length === 0 && keep.length === 0) return suite;
   const task = { role: "amend", suite, winner: winner.patch, wrong, keep, scripts } as const;
-  const corrected = collect(election, "tests", task, 0, 1);
-  if (corrected.tasks.length > 0) return open(corrected.tasks);
+  const corrected = collectAnswers(election, "tests", task, 0, 1);
+  if (corrected.tasks.length > 0) return awaitTasks(corrected.tasks);
   const cause = `wrong test cases could not be taken out: ${corrected.cause}`;
-  return corrected.answers[0] ?? (wrong.length === 0 ? suite : blocked(cause, winner.patch.diff));
+  return (
+    corrected.answers[0] ?? (wrong.length === 0 ? suite : blockElection(cause, winner.patch.diff))
+  );
 }

@@ -46,7 +46,7 @@ export const noRules: BranchRules = {
 };
 
 /** The strictest of all layers. Source: GitHub docs, "About rulesets", rule layering. */
-export function layered(layers: readonly Partial<BranchRules>[]): BranchRules {
+export function strictestRules(layers: readonly Partial<BranchRules>[]): BranchRules {
   const all = layers.map((layer) => ({ ...noRules, ...layer }));
   const any = (key: keyof BranchRules): boolean => all.some((one) => one[key] === true);
   const names = (key: "checks" | "deployments") => [...new Set(all.flatMap((one) => one[key]))];

@@ -22,22 +22,22 @@ export interface Check {
 export type Checks = readonly Check[];
 
 /** Whether a commit will get more checks: a job behind `needs:` has none until it starts. */
-export interface Upcoming {
+export interface UpcomingChecks {
   /** Describes unfinished workflow runs and check suites, and workflows that failed to start. */
   readonly running: readonly string[];
   /** False without a workflow run of the pull request: an empty `running` proves little. */
   readonly certain: boolean;
   /** Absent when there are none. */
-  readonly unapproved?: readonly Unapproved[];
+  readonly unapproved?: readonly UnapprovedRun[];
 }
 
 /** A workflow run that waits for "Approve workflows to run": it has neither passed nor failed. */
-export interface Unapproved {
+export interface UnapprovedRun {
   readonly name: string;
   readonly url: string | null;
 }
 
-export const nothingUpcoming: Upcoming = { running: [], certain: true };
+export const nothingUpcoming: UpcomingChecks = { running: [], certain: true };
 
 /** Demands on CI, frozen with the run. Empty = every check that is there, at least one. */
 interface RequiredCheck {
@@ -133,9 +133,9 @@ export interface CiReading {
   /** CI systems that did not report in time, and that the run waits for no more. */
   readonly silent?: readonly string[];
   /** Set while it is pending until a person approves these workflow runs. */
-  readonly unapproved?: readonly Unapproved[];
+  readonly unapproved?: readonly UnapprovedRun[];
   /** Set while it is pending because checks failed for a cause other than the change. */
-  readonly excused?: Excuse;
+  readonly excused?: CiExcuse;
   /** These checks failed, and their workflow runs are to be run again. */
   readonly rerun?: {
     readonly checks: readonly string[];
@@ -143,7 +143,7 @@ export interface CiReading {
   };
 }
 
-export interface Excuse {
+export interface CiExcuse {
   /** `base`: they fail on the base branch too. `interrupted`: only another run of them can tell. */
   readonly kind: "base" | "interrupted";
   /** Identifies the failures, so that their logs are read once. */
@@ -163,7 +163,7 @@ export interface WorkflowAttempt {
  * @param passed the checks in words; other words restart the wait.
  * @param last the previous reading of the same commit.
  */
-export function confirm(
+export function confirmGreen(
   passed: string,
   last: CiReading | null,
   now: Instant,
@@ -254,7 +254,7 @@ export function otherSystems(recent: Checks, paths: readonly string[]): readonly
 }
 
 /** Those of the expected systems that have posted nothing. */
-export function unheard(expected: readonly string[], checks: Checks): readonly string[] {
+export function unheardSystems(expected: readonly string[], checks: Checks): readonly string[] {
   const heard = othersAmong(checks);
   return expected.filter((name) => !heard.includes(name));
 }

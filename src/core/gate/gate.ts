@@ -1,6 +1,6 @@
 // The merge gate: decides whether a head may be merged. Nothing else creates a Pass.
 import { shortSha, type Brand, type Sha } from "../kernel.ts";
-import type { Unapproved } from "./checks.ts";
+import type { UnapprovedRun } from "./checks.ts";
 
 /** Everything that the decision rests on, for one unit. */
 export interface GateInput {
@@ -28,7 +28,7 @@ export interface GateInput {
     readonly head: Sha;
     readonly ci: "green" | "red" | "pending";
     readonly because: string;
-    readonly unapproved?: readonly Unapproved[];
+    readonly unapproved?: readonly UnapprovedRun[];
     readonly changesRequestedBy: readonly string[];
     readonly approvedBy: readonly string[];
   } | null;
@@ -62,12 +62,12 @@ export type Pass = Brand<
   "Pass"
 >;
 
-export type Verdict =
-  | { readonly kind: "open"; readonly pass: Pass; readonly conditions: readonly Condition[] }
+export type GateVerdict =
+  | { readonly kind: "open"; readonly pass: Pass; readonly conditions: readonly GateCondition[] }
   | {
       readonly kind: "waiting" | "shut";
       readonly because: string;
-      readonly conditions: readonly Condition[];
+      readonly conditions: readonly GateCondition[];
     };
 
 interface Standing {
@@ -77,11 +77,11 @@ interface Standing {
 }
 
 /** One line of the gate's report. */
-export type Condition = Standing &
+export type GateCondition = Standing &
   (
     | { readonly kind: "current" | "verified" | "proofs" | "approval" | "acceptance" | "evidence" }
     /** The workflow runs that a person is asked to approve. */
-    | { readonly kind: "ci"; readonly unapproved?: readonly Unapproved[] }
+    | { readonly kind: "ci"; readonly unapproved?: readonly UnapprovedRun[] }
     /** Whether every number was measured, so that only a person can let a missed one pass. */
     | { readonly kind: "measures"; readonly known: boolean }
     /** Logins whose latest review requests changes; empty also before the first poll. */
@@ -89,7 +89,7 @@ export type Condition = Standing &
   );
 
 /** What each condition demands, in words for people. */
-export const conditionNames: Readonly<Record<Condition["kind"], string>> = {
+export const conditionNames: Readonly<Record<GateCondition["kind"], string>> = {
   current: "built on the target's head",
   verified: "verified in the sandbox",
   proofs: "the prover's report",
@@ -102,7 +102,7 @@ export const conditionNames: Readonly<Record<Condition["kind"], string>> = {
 };
 
 /** True when only a person can make the condition hold. */
-export function needsPerson(condition: Condition): boolean {
+export function needsPerson(condition: GateCondition): boolean {
   if (condition.state !== "waits") return false;
   if (condition.kind === "reviews") return condition.requestedBy.length > 0;
   if (condition.kind === "ci") return condition.unapproved !== undefined;
@@ -111,7 +111,7 @@ export function needsPerson(condition: Condition): boolean {
 }
 
 /** Every condition must hold on the exact head; one that fails shuts the gate for this head. */
-export function gate(input: GateInput): Verdict {
+export function evaluateGate(input: GateInput): GateVerdict {
   const conditions = conditionsOf(input);
   const failing = conditions.find((c) => c.state === "fails");
   if (failing) return { kind: "shut", because: reasonOf(failing), conditions };
@@ -125,10 +125,10 @@ export function gate(input: GateInput): Verdict {
   return { kind: "open", pass, conditions };
 }
 
-const reasonOf = (c: Condition): string => `${conditionNames[c.kind]}: ${c.detail}`;
+const reasonOf = (c: GateCondition): string => `${conditionNames[c.kind]}: ${c.detail}`;
 
-function conditionsOf(input: GateInput): Condition[] {
-  const list: Condition[] = [
+function conditionsOf(input: GateInput): GateCondition[] {
+  const list: GateCondition[] = [
     currentCondition(input),
     input.sandboxed && !input.proofs?.replaceTests ? verifiedCondition(input) : null,
     input.proofs ? proofsCondition(input, input.proofs.tools) : null,
@@ -145,7 +145,7 @@ function conditionsOf(input: GateInput): Condition[] {
   return list;
 }
 
-function currentCondition(input: GateInput): Condition {
+function currentCondition(input: GateInput): GateCondition {
   const kind = "current";
   if (input.head === null) return { kind, state: "waits", detail: "not pushed yet" };
   return input.builtOnto === input.targetHead
@@ -153,7 +153,7 @@ function currentCondition(input: GateInput): Condition {
     : { kind, state: "waits", detail: "the target has moved; the unit is rebuilt there" };
 }
 
-function verifiedCondition(input: GateInput): Condition {
+function verifiedCondition(input: GateInput): GateCondition {
   const kind = "verified";
   const evidence = input.checks ?? "named tests";
   return input.verifiedOnto !== null && input.verifiedOnto === input.builtOnto
@@ -165,7 +165,7 @@ function verifiedCondition(input: GateInput): Condition {
     : { kind, state: "waits", detail: "not yet on this tree" };
 }
 
-function proofsCondition(input: GateInput, tools: readonly string[]): Condition {
+function proofsCondition(input: GateInput, tools: readonly string[]): GateCondition {
   const kind = "proofs";
   if (!input.sandboxed) return { kind, state: "fails", detail: "no sandbox runs the prover" };
   return tools.length > 0 && verifiedCondition(input).state === "holds"
@@ -173,7 +173,7 @@ function proofsCondition(input: GateInput, tools: readonly string[]): Condition 
     : { kind, state: "waits", detail: "none yet on this tree" };
 }
 
-function ciCondition(input: GateInput): Condition {
+function ciCondition(input: GateInput): GateCondition {
   const kind = "ci";
   const { status } = input;
   if (status?.head !== input.head) return { kind, state: "waits", detail: "not checked yet" };
@@ -184,7 +184,7 @@ function ciCondition(input: GateInput): Condition {
   return { kind, state: "waits", detail: status.because, ...(unapproved && { unapproved }) };
 }
 
-function reviewsCondition(input: GateInput): Condition {
+function reviewsCondition(input: GateInput): GateCondition {
   const kind = "reviews";
   const { status } = input;
   if (status?.head !== input.head)
@@ -198,7 +198,7 @@ function reviewsCondition(input: GateInput): Condition {
     : { kind, state: "waits", detail: `requested by ${requestedBy.join(", ")}`, requestedBy };
 }
 
-function approvalCondition(input: GateInput): Condition {
+function approvalCondition(input: GateInput): GateCondition {
   const kind = "approval";
   const { approvalsMin = 0 } = input;
   const why = [...input.flags, ...(approvalsMin > 0 ? ["merge.approvals"] : [])].join(", ");
@@ -214,7 +214,7 @@ const approversOfHead = ({ status, head }: GateInput): readonly string[] =>
   status?.head === head ? (status?.approvedBy ?? []) : [];
 
 /** A missed threshold holds the unit until a person approves it. */
-function measuresCondition(input: GateInput): Condition {
+function measuresCondition(input: GateInput): GateCondition {
   const kind = "measures";
   const list = input.measures;
   const describe = (some: GateInput["measures"]): string =>
@@ -234,7 +234,7 @@ function measuresCondition(input: GateInput): Condition {
     : { kind, known: true, state: "waits", detail: `a threshold is missed: ${describe(missed)}` };
 }
 
-function acceptanceCondition(input: GateInput): Condition {
+function acceptanceCondition(input: GateInput): GateCondition {
   const kind = "acceptance";
   const lines = input.toAccept.join("; ");
   const approved = approversOfHead(input);

@@ -47,7 +47,7 @@ function editFile(path: Path, old: Entry | undefined, now: Entry): readonly Edit
   if (typeof old.content !== "string") return whole;
   if (Math.max(old.content.length, content.length) > hunkedCharsMax) return whole;
   const tree = new Map([[path, old]]);
-  const hunks = [...rewrite(tree, path, content), ...(old.mode === mode ? [] : [setMode])];
+  const hunks = [...editsForText(tree, path, content), ...(old.mode === mode ? [] : [setMode])];
   // Hunks keep a file's line endings and byte order mark, so they cannot state a change of those.
   const applied = applyEdits(tree, hunks);
   return applied.ok && isSameEntry(applied.value[0]?.entry ?? undefined, now) ? hunks : whole;
@@ -87,7 +87,7 @@ function shareInCommon(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
 }
 
 /** The edits that give a text file the wanted lines. It keeps its line endings and BOM. */
-export function rewrite(tree: Tree, path: Path, wanted: string): readonly Edit[] {
+export function editsForText(tree: Tree, path: Path, wanted: string): readonly Edit[] {
   const [from, to] = [plainText(textAt(tree, path) ?? ""), plainText(wanted)];
   const lines = [...linesOf(from)];
   const edits: Edit[] = [];

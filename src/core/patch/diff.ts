@@ -3,7 +3,7 @@
 import { isSameEntry, type Change, type Entry, type Tree } from "../tree.ts";
 
 /** A line that is kept, removed or added. */
-export interface Row {
+export interface DiffRow {
   readonly sign: " " | "-" | "+";
   readonly text: string;
 }
@@ -24,7 +24,7 @@ export function endingOf(text: string): "\n" | "\r\n" {
  * All lines of both lists with the fewest removed and added (Myers 1986, "An O(ND) difference
  * algorithm"). Beyond 2,000 of those, all between the first and last difference count as replaced.
  */
-export function compareLines(old: readonly string[], now: readonly string[]): readonly Row[] {
+export function compareLines(old: readonly string[], now: readonly string[]): readonly DiffRow[] {
   const most = Math.min(old.length, now.length);
   let [head, tail] = [0, 0];
   while (head < most && old[head] === now[head]) head += 1;
@@ -37,17 +37,17 @@ export function compareLines(old: readonly string[], now: readonly string[]): re
   ];
 }
 
-const withSign = (sign: Row["sign"], lines: readonly string[]): readonly Row[] =>
+const withSign = (sign: DiffRow["sign"], lines: readonly string[]): readonly DiffRow[] =>
   lines.map((text) => ({ sign, text }));
 
 /** A path through the edit graph that has used up `x` old lines, last row first. */
-interface Trail extends Row {
+interface Trail extends DiffRow {
   readonly x: number;
   readonly before: Trail | null;
 }
 
 /** The `diff` package breaks ties differently, which would change the diffs in prompts. */
-function findShortestEdit(a: readonly string[], b: readonly string[]): readonly Row[] | null {
+function findShortestEdit(a: readonly string[], b: readonly string[]): readonly DiffRow[] | null {
   if (a.length === 0 || b.length === 0) return null;
   const furthest = new Map<number, Trail>([[0, { sign: " ", text: "", x: 0, before: null }]]);
   for (let distance = 1; distance <= distanceMax; distance += 1) {
@@ -68,8 +68,8 @@ function findShortestEdit(a: readonly string[], b: readonly string[]): readonly 
   return null;
 }
 
-function unwindTrail(last: Trail): readonly Row[] {
-  const found: Row[] = [];
+function unwindTrail(last: Trail): readonly DiffRow[] {
+  const found: DiffRow[] = [];
   for (let at = last; at.before; at = at.before) found.push({ sign: at.sign, text: at.text });
   return found.reverse();
 }
@@ -92,7 +92,7 @@ export function changedLines(tree: Tree, changes: readonly Change[]): number {
     .length;
 }
 
-function rowsOf(tree: Tree, { path, entry }: Change): readonly Row[] | null {
+function rowsOf(tree: Tree, { path, entry }: Change): readonly DiffRow[] | null {
   const [old, now] = [tree.get(path)?.content ?? "", entry?.content ?? ""];
   if (typeof old !== "string" || typeof now !== "string") return null;
   if (old.includes("\0") || now.includes("\0")) return null;
@@ -124,7 +124,7 @@ function modeLines(old: Entry | undefined, now: Entry | null): readonly string[]
   return old ? [`old mode ${old.mode}`, `new mode ${now.mode}`] : [`new file mode ${now.mode}`];
 }
 
-function hunkLines(rows: readonly Row[]): readonly string[] {
+function hunkLines(rows: readonly DiffRow[]): readonly string[] {
   const spans: { start: number; end: number }[] = [];
   for (const [n, { sign }] of rows.entries()) {
     if (sign === " ") continue;
@@ -134,15 +134,16 @@ function hunkLines(rows: readonly Row[]): readonly string[] {
   }
   return spans.flatMap(({ start, end }) => {
     const own = rows.slice(start, end);
-    const range = (without: Row["sign"]): string => {
-      const count = (some: readonly Row[]) => some.filter(({ sign }) => sign !== without).length;
+    const range = (without: DiffRow["sign"]): string => {
+      const count = (some: readonly DiffRow[]) =>
+        some.filter(({ sign }) => sign !== without).length;
       return `${count(rows.slice(0, start)) + Math.min(1, count(own))},${count(own)}`;
     };
     return [`@@ -${range("+")} +${range("-")} @@`, ...own.map(rowText)];
   });
 }
 
-function rowText({ sign, text }: Row, n: number, hunk: readonly Row[]): string {
+function rowText({ sign, text }: DiffRow, n: number, hunk: readonly DiffRow[]): string {
   const line = text.replace(/\r?\n$/, "");
   const note = line === text && sign !== " " ? "\n\\ No newline at end of file" : "";
   if (line.length <= lineCharsMax) return sign + line + note;
@@ -164,10 +165,10 @@ function rowText({ sign, text }: Row, n: number, hunk: readonly Row[]): string {
 }
 
 /** The line that replaces row `n` or is replaced by it, by position; "" when there is none. */
-function counterpartOf(n: number, hunk: readonly Row[]): string {
+function counterpartOf(n: number, hunk: readonly DiffRow[]): string {
   const start = hunk.findLastIndex(({ sign }, at) => at < n && sign === " ") + 1;
   const end = hunk.findIndex(({ sign }, at) => at > n && sign === " ");
-  const same = ({ sign }: Row): boolean => sign === hunk[n]?.sign;
+  const same = ({ sign }: DiffRow): boolean => sign === hunk[n]?.sign;
   const others = hunk.slice(start, end < 0 ? undefined : end).filter((row) => !same(row));
   return others[hunk.slice(start, n).filter(same).length]?.text ?? "";
 }

@@ -57,7 +57,11 @@ export const withEnding = (text: string, ending: "\n" | "\r\n"): string =>
   ending === "\n" ? text : text.replace(/\r?\n/g, ending);
 
 /** The text with every splice made; they must not overlap, those at one place keep their order. */
-export function spliced(text: string, splices: readonly Splice[], ending: "\n" | "\r\n"): string {
+export function applySplices(
+  text: string,
+  splices: readonly Splice[],
+  ending: "\n" | "\r\n",
+): string {
   let out = "";
   let at = 0;
   for (const splice of splices.toSorted((a, b) => a.start - b.start)) {
@@ -72,7 +76,7 @@ export interface ParsedText extends SyntaxTree {
 }
 
 /** A name where a text uses it. */
-export interface Use {
+export interface NameUse {
   readonly name: string;
   /** Called or made with `new`, named as a type, or any other identifier. */
   readonly kind: "call" | "type" | "name";
@@ -82,11 +86,11 @@ export interface Use {
 /** The symbols and uses of a text, without its tree or errors. */
 export interface Skim {
   readonly symbols: readonly SymbolSpan[];
-  readonly uses: readonly Use[];
+  readonly uses: readonly NameUse[];
 }
 
 /** What an index needs of a text: each name once. */
-export interface Names {
+export interface IndexedNames {
   /** `f`, and both parts of `Class.member`. */
   readonly defined: readonly string[];
   readonly used: readonly string[];
@@ -104,7 +108,7 @@ export interface Syntax {
   /** Within the same limits as parse(), at a third of its cost and memory. */
   skim(language: Language, text: string): Skim | null;
   /** As skim(), and nothing is kept: for reading a whole repository. */
-  names(language: Language, text: string): Names | null;
+  names(language: Language, text: string): IndexedNames | null;
 }
 
 /** The text at a path, parsed; null when no grammar fits, it is no text, or it cannot be parsed. */

@@ -1,15 +1,15 @@
 // The ballot on what versions do: it judges numbered results, failing cases and whole versions.
-import { reviewForm } from "../../features/modules/prompts.ts";
+import { newCodeBallotForm } from "../../features/modules/prompts.ts";
 import { letterOf } from "../brief/brief.ts";
 import { readFields } from "../brief/fields.ts";
 import { callKey } from "../comparison/pasteable-calls.ts";
-import { absent, escaped, works } from "../comparison/script-output.ts";
+import { absentCodeResult, escapeInvisible, isWorkingResult } from "../comparison/script-output.ts";
 import { verdicts, type Finding, type Mark, type TaskOf } from "../election/election.ts";
 import { no, ok, type Result } from "../kernel.ts";
-import { around, clipped } from "../text/clip.ts";
+import { clipAroundDifferences, clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
 import { scriptsText } from "./code.ts";
-import type { Asked, Section } from "./question.ts";
+import type { AgentQuestion, Section } from "./question.ts";
 
 const prompts = openPrompts("src/core/prompts/ballot.yaml");
 
@@ -20,7 +20,7 @@ const twinKey = (one: Finding): string =>
     : one.id;
 
 /** The findings in the order in which they are numbered from 1: required first, no call twice. */
-export function numbered(findings: readonly Finding[]): readonly Finding[] {
+export function numberFindings(findings: readonly Finding[]): readonly Finding[] {
   const sorted = findings.toSorted((a, b) => Number(b.required) - Number(a.required));
   return [...Map.groupBy(sorted, twinKey).values()].flatMap((twins) => twins.slice(0, 1));
 }
@@ -39,13 +39,15 @@ export function markRepeats(marks: readonly Mark[], all: readonly Finding[]): re
  * @param given with its findings in numbered order.
  * @param isNew whether all of the code is new, so that its absence today says nothing.
  */
-export function askReview(
+export function askResultBallot(
   sections: readonly Section[],
   given: TaskOf<"review">,
   isNew = false,
-): Asked {
+): AgentQuestion {
   const findings = given.findings.map((one) =>
-    isNew && one.kind === "result" && absent.test(one.today) ? { ...one, today: "" } : one,
+    isNew && one.kind === "result" && absentCodeResult.test(one.today)
+      ? { ...one, today: "" }
+      : one,
   );
   const ballot = { ...given, findings };
   const failing = ballot.suites.filter(({ key }) =>
@@ -58,14 +60,14 @@ export function askReview(
     return [...rows.values()]
       .map((row) =>
         groupByCall(row)
-          .map((call) => escaped(rowText(call, ballot)))
+          .map((call) => escapeInvisible(rowText(call, ballot)))
           .join("\n(a different call, in a later script) "),
       )
       .join("\n");
   };
   return {
     task: prompts("task"),
-    form: isNew ? reviewForm : prompts("form"),
+    form: isNew ? newCodeBallotForm : prompts("form"),
     sections: [
       ...sections,
       ["refused earlier, whatever the unit says", ballot.refusals?.join("\n") ?? ""],
@@ -111,14 +113,16 @@ function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review
     if (one.kind === "version") return `${number} version ${who} as a whole${question}`;
     const where = who || "an earlier version, so judge only whether the test is right";
     if (one.kind === "case") {
-      const error = clipped(one.error, 4 * chars);
+      const error = clipText(one.error, 4 * chars);
       return `${number} the test "${one.name}" fails on ${where}:\n${error}`;
     }
     if (!one.required || (row.length === 1 && one.result === one.today))
-      return `${number} ${one.input} still gives ${around(one.result, [`${one.result}.`], 200)}`;
-    const today = one.today && `  today: ${around(one.today, results, Math.min(240, chars))}\n`;
+      return `${number} ${one.input} still gives ${clipAroundDifferences(one.result, [`${one.result}.`], 200)}`;
+    const today =
+      one.today && `  today: ${clipAroundDifferences(one.today, results, Math.min(240, chars))}\n`;
     const head = i === 0 ? `${one.input}\n${today}` : "";
-    const result = one.result === one.today ? "as today" : around(one.result, results, chars);
+    const result =
+      one.result === one.today ? "as today" : clipAroundDifferences(one.result, results, chars);
     return `${head}  ${number} ${who}: ${result}`;
   });
   return lines.join("\n");
@@ -135,11 +139,13 @@ function markOf(finding: Finding, verdict: Mark["verdict"], why: string): Mark {
   // must not count as disagreeing.
   if (finding.result === finding.today)
     return verdict === "asked" ? { ...mark, verdict: "fine" } : mark;
-  return verdict === "fine" && works(finding.today) ? { ...mark, isSideEffect: true } : mark;
+  return verdict === "fine" && isWorkingResult(finding.today)
+    ? { ...mark, isSideEffect: true }
+    : mark;
 }
 
 /** The marks of a ballot. Fails where a required finding has none, or a number does not exist. */
-export function readReview(
+export function readResultBallot(
   text: string,
   findings: readonly Finding[],
 ): Result<readonly Mark[], string> {
@@ -154,7 +160,7 @@ export function readReview(
       if (list === "" && verdict !== "asked" && verdict !== "fine" && !nothing.test(line)) {
         return no(`The line \`${verdict}:\` has to begin with the numbers of findings.`);
       }
-      const why = clipped(line.slice(list.length).replace(/^(?:[–—:. ]|-(?!\d))+/u, ""), 400);
+      const why = clipText(line.slice(list.length).replace(/^(?:[–—:. ]|-(?!\d))+/u, ""), 400);
       for (const [, from, to = from] of list.matchAll(/(\d+)\]?(?:[-–]\[?(\d+))?/gu)) {
         if (Number(from) < 1 || Number(to) > findings.length) {
           return no(

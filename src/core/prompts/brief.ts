@@ -7,12 +7,12 @@ import { packageForm } from "../../languages/packages.ts";
 import { letterOf, type Brief } from "../brief/brief.ts";
 import { firstLine, readFields } from "../brief/fields.ts";
 import { briefText } from "../brief/issue.ts";
-import type { Bounds } from "../brief/mistakes.ts";
+import type { BriefBounds } from "../brief/mistakes.ts";
 import type { AnswerOf } from "../election/election.ts";
 import { no, ok, type Result } from "../kernel.ts";
-import { clipped } from "../text/clip.ts";
+import { clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
-import type { Asked, Section } from "./question.ts";
+import type { AgentQuestion, Section } from "./question.ts";
 
 const prompts = openPrompts("src/core/prompts/brief.yaml");
 
@@ -25,7 +25,7 @@ function packagesRule(manifests: readonly string[], parts: boolean): string {
 }
 
 /** How the work is to be divided into units. */
-function unitsRule(bounds: Bounds): string {
+function unitsRule(bounds: BriefBounds): string {
   const { unitsMax, linesMax, filesMax, modules, splits } = bounds;
   if (unitsMax === 1) return prompts("oneUnit");
   if (modules) return modulesRule(bounds, modules);
@@ -35,9 +35,9 @@ function unitsRule(bounds: Bounds): string {
 /** @param setup an example of an import; null where no example can be run. */
 export function askBrief(
   sections: readonly Section[],
-  bounds: Bounds,
+  bounds: BriefBounds,
   setup: string | null,
-): Asked {
+): AgentQuestion {
   const { given, unitsMax, parts, metrics, packages } = bounds;
   const settled = given.length > 0;
   const stated =
@@ -82,7 +82,10 @@ const isOneAnswer = (briefs: readonly Brief[]): boolean =>
   briefs.length === 1 && briefs[0]?.kind === "answer";
 
 /** @param briefs in the order in which they are shown. */
-export const askApproval = (sections: readonly Section[], briefs: readonly Brief[]): Asked => ({
+export const askApproval = (
+  sections: readonly Section[],
+  briefs: readonly Brief[],
+): AgentQuestion => ({
   task: isOneAnswer(briefs)
     ? prompts("replyTask")
     : [
@@ -123,7 +126,7 @@ export function readApproval(
       return {
         approved: named.includes(letter),
         covered: values("demand").filter((one) => covers.test(one.split("=>").at(-1) ?? "")).length,
-        fault: clipped(faults.map((one) => one.replace(about, "")).join(" "), 800),
+        fault: clipText(faults.map((one) => one.replace(about, "")).join(" "), 800),
       };
     }),
   );

@@ -1,10 +1,10 @@
 // The questions for a unit's code and its tests, and for the repair or correction of either.
-import { escaped } from "../comparison/script-output.ts";
+import { escapeInvisible } from "../comparison/script-output.ts";
 import type { Lessons, Refusal, TaskOf } from "../election/election.ts";
 import { editForm } from "../patch/format.ts";
-import { around, clipped } from "../text/clip.ts";
+import { clipAroundDifferences, clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
-import type { Asked, Section } from "./question.ts";
+import type { AgentQuestion, Section } from "./question.ts";
 
 const prompts = openPrompts("src/core/prompts/code.yaml");
 
@@ -25,7 +25,7 @@ export function askCode(
   filesMax: number,
   duties: TestDuties | null = null,
   refactors = false,
-): Asked {
+): AgentQuestion {
   const repairs = task.role === "repair";
   const files = `Change at most ${filesMax} files`;
   const tests =
@@ -47,7 +47,10 @@ export function askCode(
 }
 
 /** The question for a unit whose work is tests of code that stays as it is. */
-export function askOnlyTests(sections: readonly Section[], task: TaskOf<"code" | "repair">): Asked {
+export function askOnlyTests(
+  sections: readonly Section[],
+  task: TaskOf<"code" | "repair">,
+): AgentQuestion {
   const repairs = task.role === "repair";
   const work = repairs ? prompts("repairOnlyTests") : prompts("writeOnlyTests");
   return {
@@ -68,7 +71,7 @@ export function askTests(
   sections: readonly Section[],
   task: TaskOf<"tests" | "amend">,
   duties: TestDuties | null = null,
-): Asked {
+): AgentQuestion {
   const style = `${testStyle(duties)} Edit test files only.`;
   if (task.role === "tests") {
     const write = duties ? [prompts("writeTestsWithSpec"), duties.rule] : [prompts("writeTests")];
@@ -88,7 +91,7 @@ export function askTests(
       ["rejected", refusedText(wrong)],
       [
         "calls to keep",
-        keep.map(({ input, result }) => escaped(`${input} gives ${result}`)).join("\n"),
+        keep.map(({ input, result }) => escapeInvisible(`${input} gives ${result}`)).join("\n"),
       ],
       ["scripts that made these calls", keep.length > 0 ? scriptsText(scripts) : ""],
     ],
@@ -104,14 +107,14 @@ export const refusedText = (refused: readonly Refusal[]): string =>
     .map((one) => {
       const why = one.why === "" ? "" : `\n  reason: ${one.why}`;
       if (one.kind === "version") return `- the change as a whole${why}`;
-      if (one.kind === "case") return `- test ${one.name}\n${clipped(one.error, 700)}${why}`;
+      if (one.kind === "case") return `- test ${one.name}\n${clipText(one.error, 700)}${why}`;
       const [before, after] = [
-        around(one.today, [one.result], 300),
-        around(one.result, [one.today], 300),
+        clipAroundDifferences(one.today, [one.result], 300),
+        clipAroundDifferences(one.result, [one.today], 300),
       ];
       return `- ${one.input}\n  before: ${before}\n  refused: ${after}${why}`;
     })
-    .map(escaped)
+    .map(escapeInvisible)
     .join("\n");
 
 const scriptsBehind = ({ refused, scripts }: Lessons): string =>
@@ -123,6 +126,6 @@ const selfLabelled = /^(?:await )?show\((?:\(\) =>|lambda:).*\);?$\n?/gmu;
 
 /** Scripts without the one-line calls that label themselves: what is needed to read inputs. */
 export function scriptsText(scripts: readonly string[]): string {
-  const rests = new Set(scripts.map((one) => clipped(one.replace(selfLabelled, "").trim(), 5000)));
+  const rests = new Set(scripts.map((one) => clipText(one.replace(selfLabelled, "").trim(), 5000)));
   return [...rests].filter((one) => one !== "").join("\n--- another script, for later calls ---\n");
 }

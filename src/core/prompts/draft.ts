@@ -12,7 +12,7 @@ const createSameFile = (a: Edit, b: Edit): boolean =>
  * @param forbidden why the agent may not write a path; null where it may.
  * @returns edits that apply to the tree in order, and why each of the others does not.
  */
-export function redrafted(
+export function extendEdits(
   tree: Tree,
   earlier: readonly Edit[],
   fresh: readonly Edit[],
@@ -52,12 +52,12 @@ function isTakenBack(tree: Tree, edits: readonly Edit[], edit: Edit): boolean {
 }
 
 /** Like `extendEdits`, but a reply that fits only the original files starts over. */
-export const redraftedOrAnew: typeof redrafted = (tree, earlier, fresh, forbidden) => {
-  const onTop = redrafted(tree, earlier, fresh, forbidden);
+export const extendOrRestartEdits: typeof extendEdits = (tree, earlier, fresh, forbidden) => {
+  const onTop = extendEdits(tree, earlier, fresh, forbidden);
   if (onTop.errors.length === 0 || earlier.length === 0 || fresh.length < earlier.length) {
     return onTop;
   }
-  const anew = redrafted(tree, [], fresh, forbidden);
+  const anew = extendEdits(tree, [], fresh, forbidden);
   return anew.errors.length === 0 ? anew : onTop;
 };
 

@@ -8,7 +8,7 @@ export const setupTask = { role: "setup", round: 0, n: 0 } as const;
 type CheckTask<Role> = { readonly role: Role; readonly round: 0; readonly n: number };
 
 /** What a prompt is about. An answer book looks its answers up by it; no model server gets it. */
-export interface About {
+export interface PromptSubject {
   /** Briefs, versions and findings stand in the order in which the prompt shows them. */
   readonly task: Task | typeof setupTask | CheckTask<"probe"> | CheckTask<"triage">;
   /** Null for the brief of a run. */
@@ -54,7 +54,7 @@ export interface Turn {
 }
 
 export interface Prompt {
-  readonly about: About;
+  readonly about: PromptSubject;
   readonly system: string;
   readonly user: string;
   /** Shown before `user`. A model that takes no images is told that they were left out. */

@@ -13,7 +13,7 @@ const prompts = openPrompts("src/core/prompts/question.yaml");
 /** Quoted material under a name of Quorum's own; one with empty text is left out. */
 export type Section = readonly [name: string, text: string];
 
-export interface Asked {
+export interface AgentQuestion {
   readonly task: string;
   /** The part of the task that differs between the agents of one question. */
   readonly angle?: string;
@@ -30,13 +30,13 @@ const habits = [
   "Check your answer against a concrete input.",
 ] as const;
 
-export const variants = habits.length;
+export const variantCount = habits.length;
 
 /**
  * Untrusted text between tags that it cannot close, and otherwise as it is: agents copy from it.
  * @param nonce unknown to issue and repository.
  */
-export const quoted = ([name, text]: Section, nonce: string): string =>
+export const quoteSection = ([name, text]: Section, nonce: string): string =>
   `<${name} ${nonce}>\n${text.replaceAll(nonce, "…")}\n</${nonce}>`;
 
 const nonceAlphabet = "abcdefghijklmnopqrstuvwxyz0123456789";
@@ -62,7 +62,7 @@ const judgedSection = /^(?:version .*|new tests|findings|unchanged)$/u;
 const isKept = (name: string): boolean => essentialSection.test(name) || judgedSection.test(name);
 
 /** The question with its longest other sections cut, visibly, to fit so many characters. */
-export function within(asked: Asked, charsMax: number): Asked {
+export function fitQuestion(asked: AgentQuestion, charsMax: number): AgentQuestion {
   const { task, form, sections } = asked;
   const needs = sections.map(([name, text]) => (isKept(name) ? 0 : text.length));
   const fixed = sections.filter(([name]) => isKept(name)).join("") + task + form;
@@ -75,7 +75,7 @@ export function within(asked: Asked, charsMax: number): Asked {
   return { ...asked, sections: cut };
 }
 
-export interface Terms {
+export interface OpeningTerms {
   readonly nonce: string;
   /** Null for an agent that is the only one for its question. */
   readonly variant: number | null;
@@ -89,7 +89,10 @@ export interface Terms {
  * The first two messages of a conversation. What differs between the agents of one question comes
  * last, so that a server can reuse all before it.
  */
-export function opening(asked: Asked, { nonce, variant, replies, tools }: Terms) {
+export function openingMessages(
+  asked: AgentQuestion,
+  { nonce, variant, replies, tools }: OpeningTerms,
+) {
   const { task, angle, sections, form } = asked;
   const means = tools.length > 0 ? toolsText(tools) : prompts("lookUps", { requestForm });
   const limit = replies === null ? "" : `You have up to ${replies} replies. `;
@@ -101,9 +104,9 @@ export function opening(asked: Asked, { nonce, variant, replies, tools }: Terms)
     prompts("howToAnswer", { how, form }),
   ];
   const shown = sections.filter(([, text]) => text.trim() !== "");
-  const habit = variant === null ? undefined : habits[variant % variants];
+  const habit = variant === null ? undefined : habits[variant % variantCount];
   const own = [angle ?? [], habit ?? []].flat().join(" ");
-  const user = [...shown.map((one) => quoted(one, nonce)), own].join("\n");
+  const user = [...shown.map((one) => quoteSection(one, nonce)), own].join("\n");
   return {
     system: system.join("\n\n"),
     user,

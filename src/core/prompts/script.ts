@@ -3,7 +3,7 @@ import { scriptAngles, scriptTask } from "../../features/modules/prompts.ts";
 import { letterOf } from "../brief/brief.ts";
 import type { TaskOf } from "../election/election.ts";
 import { openPrompts } from "../text/templates.ts";
-import type { Asked, Section } from "./question.ts";
+import type { AgentQuestion, Section } from "./question.ts";
 
 const prompts = openPrompts("src/core/prompts/script.yaml");
 
@@ -34,7 +34,7 @@ export const askScript = (
   { n, versions, isAlone = false }: TaskOf<"script">,
   instructions: string,
   isNew = false,
-): Asked => ({
+): AgentQuestion => ({
   task: [
     isNew ? scriptTask : prompts("task"),
     ...(versions.length > 1 ? [prompts("differences")] : []),

@@ -2,8 +2,8 @@
 // an answer, or as requests.
 import { z } from "zod";
 import { readRequests } from "../context/requests.ts";
-import type { Spoiled } from "../election/election.ts";
-import { clipped } from "../text/clip.ts";
+import type { SpoiledAnswer } from "../election/election.ts";
+import { clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
 import type { Prompt, Sample, ToolCall } from "./prompt.ts";
 
@@ -19,7 +19,7 @@ const tools = {
 
 export type ToolName = keyof typeof tools;
 
-export const toolsOffered = (names: readonly ToolName[]): NonNullable<Prompt["tools"]> =>
+export const describeTools = (names: readonly ToolName[]): NonNullable<Prompt["tools"]> =>
   names.map((name) => {
     const { parameter, description } = tools[name];
     const properties = { [parameter]: { type: "string" } };
@@ -39,8 +39,8 @@ export function toolsText(names: readonly ToolName[]): string {
 }
 
 /** One use of a tool. */
-export type Use =
-  | Handed
+export type ToolUse =
+  | HandedAnswer
   | { readonly kind: "shell"; readonly command: string }
   | { readonly kind: "edit" | "try"; readonly text: string }
   | { readonly kind: "requests"; readonly lines: readonly string[] }
@@ -48,10 +48,10 @@ export type Use =
 
 /** The uses in their order; with tool calls, one for each call. Never throws. */
 export function readUses(
-  sample: Answered,
+  sample: AnsweredSample,
   offered: readonly ToolName[],
   outputTokensMax: number,
-): readonly Use[] | Spoiled {
+): readonly ToolUse[] | SpoiledAnswer {
   if (sample.kind === "answered" && sample.calls?.length) {
     return sample.calls.map((call) => readCall(call, offered));
   }
@@ -61,7 +61,7 @@ export function readUses(
   return uses.length > 0 ? uses : [reply];
 }
 
-function readCall({ name, arguments: json }: ToolCall, offered: readonly ToolName[]): Use {
+function readCall({ name, arguments: json }: ToolCall, offered: readonly ToolName[]): ToolUse {
   const tool = offered.find((one) => one === name);
   if (!tool) return { kind: "invalid", problem: `The tools are: ${offered.join(", ")}.` };
   const { parameter } = tools[tool];
@@ -78,7 +78,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-function useOf(tool: ToolName, text: string): Use {
+function useOf(tool: ToolName, text: string): ToolUse {
   switch (tool) {
     case "shell":
       return text.trim() === "" || text.includes("\0")
@@ -96,7 +96,7 @@ function useOf(tool: ToolName, text: string): Use {
 }
 
 /** Tools that are named on lines of their own, outside fences and edits. Empty if there is none. */
-function readWritten(reply: string, offered: readonly ToolName[]): readonly Use[] {
+function readWritten(reply: string, offered: readonly ToolName[]): readonly ToolUse[] {
   const parts: { readonly tool: ToolName; readonly lines: string[] }[] = [];
   const preamble: string[] = [];
   let closer: RegExp | null = null;
@@ -127,40 +127,42 @@ function closerOf(line: string): RegExp | null {
 }
 
 /** The result of a model call that did not fail. A failed call is made again and never read. */
-export type Answered = Exclude<Sample, { readonly kind: "faltered" }>;
+export type AnsweredSample = Exclude<Sample, { readonly kind: "faltered" }>;
 
-export interface Handed {
+export interface HandedAnswer {
   readonly kind: "answer";
   readonly body: string;
   /** `as it is`: the earlier answer stands. `anew`: earlier edits are thrown away. */
   readonly mode: "as it is" | "anew" | null;
 }
 
-type Reply = Handed | { readonly kind: "requests"; readonly lines: readonly string[] } | Spoiled;
+type Reply =
+  HandedAnswer | { readonly kind: "requests"; readonly lines: readonly string[] } | SpoiledAnswer;
 
 /** A sample that does not count, because of a red flag or a failed `check`. */
-export const spoiled = (flag: string, cause: string): Spoiled => ({
+export const spoilSample = (flag: string, cause: string): SpoiledAnswer => ({
   kind: "spoiled",
   flag,
-  cause: clipped(cause.replace(/\s+/gu, " ").trim().replace(/\.$/u, ""), 400),
+  cause: clipText(cause.replace(/\s+/gu, " ").trim().replace(/\.$/u, ""), 400),
 });
 
-export const thinkingUsedUp = (tokens: number): string =>
+export const thinkingUsedUpText = (tokens: number): string =>
   `thinking used up the output limit of ${tokens} tokens`;
 
 /** A reply without requests and without the line `ANSWER` is read as an answer whole. */
-export function readReply(sample: Answered, outputTokensMax: number): Reply {
-  if (sample.kind === "refused") return spoiled("refusal", `the model refused: ${sample.text}`);
-  if (sample.finish === "filter") return spoiled("filter", "the provider withheld the reply");
+export function readReply(sample: AnsweredSample, outputTokensMax: number): Reply {
+  if (sample.kind === "refused") return spoilSample("refusal", `the model refused: ${sample.text}`);
+  if (sample.finish === "filter") return spoilSample("filter", "the provider withheld the reply");
   if (sample.thinkingCutAt !== undefined) {
     const advice = "raise limits.outputTokensMax or choose a model that thinks less";
-    return spoiled("truncation", `${thinkingUsedUp(sample.thinkingCutAt)}; ${advice}`);
+    return spoilSample("truncation", `${thinkingUsedUpText(sample.thinkingCutAt)}; ${advice}`);
   }
   const limit = `the limit of ${outputTokensMax} tokens (limits.outputTokensMax)`;
-  if (sample.finish === "length") return spoiled("truncation", `the reply was cut off at ${limit}`);
+  if (sample.finish === "length")
+    return spoilSample("truncation", `the reply was cut off at ${limit}`);
   const text = sample.text.replaceAll("\r\n", "\n");
-  if (text.trim() === "") return spoiled("empty", "the reply was empty");
-  if (text.length > outputTokensMax * 8) return spoiled("length", `the reply exceeds ${limit}`);
+  if (text.trim() === "") return spoilSample("empty", "the reply was empty");
+  if (text.length > outputTokensMax * 8) return spoilSample("length", `the reply exceeds ${limit}`);
   const lines = answerHead.test(text) || /^@@ /mu.test(text) ? [] : readRequests(text);
   return lines.length > 0 ? { kind: "requests", lines } : readAnswer(text);
 }
@@ -168,7 +170,7 @@ export function readReply(sample: Answered, outputTokensMax: number): Reply {
 const answerHead = /^[#*` ]{0,8}ANSWER\b[:*`, ]*(as it is|anew)?[.*`]*/mu;
 
 /** What follows the line `ANSWER`, or else all of the text. */
-function readAnswer(text: string): Handed {
+function readAnswer(text: string): HandedAnswer {
   const head = answerHead.exec(text);
   if (!head) return { kind: "answer", body: text, mode: null };
   const mode = head[1] === "as it is" || head[1] === "anew" ? head[1] : null;

@@ -1,7 +1,7 @@
 // What agents are told where a repository's tests are missing, nameless or long.
 import { openPrompts } from "../text/templates.ts";
 import type { TestCommand } from "../verify/candidates.ts";
-import { shown } from "../verify/trial.ts";
+import { shortCommandText } from "../verify/trial.ts";
 import type { Section } from "./question.ts";
 
 const prompts = openPrompts("src/core/prompts/weak-evidence.yaml");
@@ -17,7 +17,7 @@ export const checksSection = (test: TestCommand | undefined, shellMs: number): S
 
 function evidenceNote(test: TestCommand): readonly string[] {
   if (!test.isBuildOnly) return test.byExitCode ? [prompts("exitCodeOnly")] : [];
-  const command = shown(test);
+  const command = shortCommandText(test);
   return [prompts("noTests", { runsChecks: command === "" ? "" : `runs \`${command}\`, ` })];
 }
 

@@ -4,7 +4,7 @@ import { truthy } from "@actions/expressions/result";
 import { field } from "../../languages/manifests.ts";
 
 /** What is known, by the names that expressions use. Secrets are never among it. */
-export interface Contexts {
+export interface ExpressionContexts {
   readonly matrix?: object;
   readonly env?: Readonly<Record<string, string>>;
   readonly job?: { readonly services: object };
@@ -16,7 +16,7 @@ const valueCharsMax = 1024;
 const expressionsMax = 50;
 
 /** Null if the expression needs anything else, such as a secret or the result of a step. */
-function evaluate(expression: string, contexts: Contexts): data.ExpressionData | null {
+function evaluate(expression: string, contexts: ExpressionContexts): data.ExpressionData | null {
   // Nested calls of these multiply the size of a text.
   const growing = expression.match(/\b(?:format|join|tojson)\s*\(/giu) ?? [];
   if (expression.length > expressionCharsMax || growing.length > 1) return null;
@@ -36,7 +36,7 @@ function evaluate(expression: string, contexts: Contexts): data.ExpressionData |
 }
 
 /** A scalar as text. Expressions that cannot be decided stay as they are. */
-export function fillIn(value: unknown, contexts: Contexts): string {
+export function fillExpressions(value: unknown, contexts: ExpressionContexts): string {
   const isScalar = typeof value === "string" || typeof value === "number" || value === !!value;
   let left = expressionsMax;
   const filled = (whole: string, expression: string): string => {
@@ -50,7 +50,10 @@ export function fillIn(value: unknown, contexts: Contexts): string {
 export const isDecided = (text: string): boolean => !text.includes("${{");
 
 /** Whether a step or job with this `if` runs while all goes well; null if that is not known. */
-export function holds(condition: unknown, contexts: Contexts): boolean | null {
+export function evaluateCondition(
+  condition: unknown,
+  contexts: ExpressionContexts,
+): boolean | null {
   if (typeof condition !== "string") return condition !== false;
   const expression = condition
     .replace(/^\s*\$\{\{|\}\}\s*$/gu, "")

@@ -10,9 +10,14 @@ import {
   readYaml,
   stringsOf,
 } from "../../languages/manifests.ts";
-import { supported } from "../../languages/table.ts";
+import { supportedLanguages } from "../../languages/table.ts";
 import type { Tree } from "../tree.ts";
-import { fillIn, holds, isDecided, type Contexts } from "./expressions.ts";
+import {
+  evaluateCondition,
+  fillExpressions,
+  isDecided,
+  type ExpressionContexts,
+} from "./expressions.ts";
 import { setups } from "./recipe.ts";
 import {
   actionService,
@@ -25,7 +30,7 @@ import {
 
 type Variables = Readonly<Record<string, string>>;
 
-export interface Step {
+export interface WorkflowStep {
   /** One command, without the variables in front of it. */
   readonly program: string;
   readonly purpose: Purpose;
@@ -36,12 +41,12 @@ export interface Step {
   readonly isPlain: boolean;
 }
 
-export interface Job {
+export interface WorkflowJob {
   /** By main program, as the workflow writes them; empty where it names none. */
   readonly versions: Variables;
   readonly services: readonly StatedService[];
   /** In their order, up to the last test. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly WorkflowStep[];
 }
 
 const fileCharsMax = 100_000;
@@ -62,12 +67,12 @@ interface Definition {
 }
 
 /** @param matrix undefined if another job computes it. */
-export function readJob(tree: Tree, definition: Definition, matrix?: object): Job {
+export function readJob(tree: Tree, definition: Definition, matrix?: object): WorkflowJob {
   const { workflow, job } = definition;
   const given = { ...(matrix && { matrix }), env: {} };
   const top = withVariables(given, field(workflow, "env"));
   const container = field(job, "container");
-  const image = fillIn(field(container, "image") ?? container, top);
+  const image = fillExpressions(field(container, "image") ?? container, top);
   const containers = entriesOf(field(job, "services"))
     .slice(0, servicesMax)
     .flatMap(([label, one]) => containerService(label, one, image !== "", top) ?? []);
@@ -78,16 +83,18 @@ export function readJob(tree: Tree, definition: Definition, matrix?: object): Jo
     .map((one) => field(one, "defaults", "run", "working-directory"))
     .find((one) => one !== undefined);
   const versions = imageVersions(image);
-  const steps: Step[] = [];
+  const steps: WorkflowStep[] = [];
   for (const step of definition.steps) {
     const own = withVariables(contexts, field(step, "env"));
-    if (holds(field(step, "if"), own) === false) continue;
-    const [action = "", ref = ""] = fillIn(field(step, "uses"), own).toLowerCase().split("@");
+    if (evaluateCondition(field(step, "if"), own) === false) continue;
+    const [action = "", ref = ""] = fillExpressions(field(step, "uses"), own)
+      .toLowerCase()
+      .split("@");
     // Such a job tests what another one packaged, with settings that fail on the sources.
     if (action === "actions/download-artifact") break;
     Object.assign(versions, actionVersions(tree, action, ref, field(step, "with"), own));
-    const script = fillIn(field(step, "run"), own);
-    const folder = fillIn(field(step, "working-directory") ?? usualFolder, own);
+    const script = fillExpressions(field(step, "run"), own);
+    const folder = fillExpressions(field(step, "working-directory") ?? usualFolder, own);
     const commands = readScript(tree, script, folder, own.env);
     const started = commands.map(({ program }) => runnerService(program));
     services.push(
@@ -112,8 +119,10 @@ export function readJob(tree: Tree, definition: Definition, matrix?: object): Jo
 }
 
 /** A variable whose value is not known hides an outer one of its name. */
-function withVariables<Known extends Contexts>(contexts: Known, table: unknown) {
-  const own = entriesOf(table).map(([name, value]) => [name, fillIn(value, contexts)] as const);
+function withVariables<Known extends ExpressionContexts>(contexts: Known, table: unknown) {
+  const own = entriesOf(table).map(
+    ([name, value]) => [name, fillExpressions(value, contexts)] as const,
+  );
   const all = Object.entries({ ...contexts.env, ...Object.fromEntries(own) }).slice(-variablesMax);
   return { ...contexts, env: Object.fromEntries(all.filter(([, value]) => isDecided(value))) };
 }
@@ -148,15 +157,15 @@ function actionVersions(
   action: string,
   ref: string,
   inputs: unknown,
-  contexts: Contexts,
+  contexts: ExpressionContexts,
 ): Variables {
   const { program, input = "" } = setups.find(({ actions }) => actions.test(action)) ?? {};
   if (program === undefined) return {};
-  const file = fillIn(field(inputs, `${input}-file`), contexts);
+  const file = fillExpressions(field(inputs, `${input}-file`), contexts);
   // A file with more than a version is a manifest, which detection reads.
   const inFile = /^\s*(\S+)\s*$/u.exec(readText(tree, pathFrom("", file)) ?? "")?.[1];
   const inRef = action.endsWith("/rust-toolchain") && /^1\.\d+/u.test(ref) ? ref : undefined;
-  const version = fillIn(field(inputs, input), contexts) || (inFile ?? inRef ?? "");
+  const version = fillExpressions(field(inputs, input), contexts) || (inFile ?? inRef ?? "");
   // These actions also serve repositories that take the version from elsewhere.
   return version === "" && /uv$|pdm$|gradle/u.test(action) ? {} : { [program]: version };
 }
@@ -183,10 +192,15 @@ function variablesForLaterSteps(script: string): Variables {
 const isBranching = (script: string): boolean =>
   /^[ \t]*(?:if|for|while|until|case) |<</mu.test(script);
 
-function readScript(tree: Tree, script: string, start: string, outer: Variables): readonly Step[] {
+function readScript(
+  tree: Tree,
+  script: string,
+  start: string,
+  outer: Variables,
+): readonly WorkflowStep[] {
   const enter = (from: string, to: string) =>
     pathFrom(from && `${from}/`, to.replace(/^\$\{\{ *github\.workspace *\}\}/u, "."));
-  const steps: Step[] = [];
+  const steps: WorkflowStep[] = [];
   const isStraight = !isBranching(script);
   let [folder, env] = [enter("", start), outer];
   for (const command of commandsIn(script).slice(0, stepsMax)) {
@@ -285,7 +299,9 @@ function scriptOf(program: string, folder: string, tree: Tree): string | null {
 }
 
 const runnersIn = (text: string): readonly LanguageSupport[] =>
-  supported.filter(({ testing }) => testing.inWorkflows.commands.some((one) => one.test(text)));
+  supportedLanguages.filter(({ testing }) =>
+    testing.inWorkflows.commands.some((one) => one.test(text)),
+  );
 
 /** Whether a command calls a runner or a package's script, which detection knows how to call. */
 export const callsRunner = (program: string): boolean => runnersIn(program).length > 0;

@@ -1,7 +1,7 @@
 // What a repository's jobs need besides what its manifests say: toolchains, servers and variables.
 import { z } from "zod";
-import { supported } from "../../languages/table.ts";
-import { clipped } from "../text/clip.ts";
+import { supportedLanguages } from "../../languages/table.ts";
+import { clipText } from "../text/clip.ts";
 import { parsePath } from "../tree.ts";
 
 /** Each field adds to what is detected from the manifests, or replaces it. */
@@ -80,7 +80,7 @@ export function recipeLines(recipe: Recipe | undefined): readonly string[] {
     packages.length > 0 && `packages ${namesText(packages)}`,
     services.map(serviceText).join(", "),
     Object.keys(env).length > 0 && `variables ${namesText(Object.keys(env))}`,
-    install && `install with ${clipped(install.download.replace(/\s+/gu, " "), 80)}`,
+    install && `install with ${clipText(install.download.replace(/\s+/gu, " "), 80)}`,
   ].filter(Boolean);
   return parts.length > 0 ? [`recipe: ${parts.join("; ")} (from ${source})`] : [];
 }
@@ -117,7 +117,7 @@ export function recipeForAgents(recipe: Recipe | undefined): string {
 export type RecipeFields = Omit<Recipe, "source" | "lacks">;
 
 /** The toolchains that a recipe can name. */
-export const setups = supported.flatMap(({ testing }) => testing.inWorkflows.setups);
+export const setups = supportedLanguages.flatMap(({ testing }) => testing.inWorkflows.setups);
 
 /** Variables that decide which programs and libraries a job loads. The sandbox sets them itself. */
 export const reservedVariable =

@@ -1,6 +1,6 @@
 // The servers that a workflow's job starts: as service containers, by an action, or on the runner.
 import { entriesOf, field } from "../../languages/manifests.ts";
-import { fillIn, isDecided, type Contexts } from "./expressions.ts";
+import { fillExpressions, isDecided, type ExpressionContexts } from "./expressions.ts";
 import { portOf, serviceShape, usualPorts, type Service } from "./recipe.ts";
 
 export interface StatedService {
@@ -47,9 +47,9 @@ export function containerService(
   label: string,
   definition: unknown,
   isInContainer: boolean,
-  contexts: Contexts,
+  contexts: ExpressionContexts,
 ): StatedService | null {
-  const image = fillIn(field(definition, "image") ?? definition, contexts);
+  const image = fillExpressions(field(definition, "image") ?? definition, contexts);
   // An empty image is how a matrix turns a service off.
   if (image === "") return null;
   const [product = "", tag] = (image.split("@")[0]?.split("/").at(-1) ?? "").split(":");
@@ -58,7 +58,7 @@ export function containerService(
   const env = variablesOf(definition, contexts);
   const inside = Number(textNamed(env, /^(?:PGPORT|MYSQL_TCP_PORT)$/u) ?? usualPorts[kind]);
   const mapped = entriesOf(field(definition, "ports"))
-    .map(([, port]) => /(\d+):(\d+)(?:\/tcp)?$/u.exec(fillIn(port, contexts)))
+    .map(([, port]) => /(\d+):(\d+)(?:\/tcp)?$/u.exec(fillExpressions(port, contexts)))
     .find((match) => Number(match?.[2]) === inside);
   const port = isInContainer || !mapped ? inside : Number(mapped[1]);
   // Bitnami's images take a password from a variable; the official ones of Redis ignore it.
@@ -79,12 +79,12 @@ export function containerService(
 
 type Texts = readonly (readonly [name: string, text: string])[];
 
-const textsOf = (table: unknown, contexts: Contexts): Texts =>
-  entriesOf(table).map(([name, value]) => [name, fillIn(value, contexts)]);
+const textsOf = (table: unknown, contexts: ExpressionContexts): Texts =>
+  entriesOf(table).map(([name, value]) => [name, fillExpressions(value, contexts)]);
 
 /** A container's variables, from `env` and from Docker's options. */
-function variablesOf(definition: unknown, contexts: Contexts): Texts {
-  const options = fillIn(field(definition, "options"), contexts).matchAll(
+function variablesOf(definition: unknown, contexts: ExpressionContexts): Texts {
+  const options = fillExpressions(field(definition, "options"), contexts).matchAll(
     /(?<!\S)(?:-e |--env[ =])["']?(\w+)=["']?([^\s"']*)/gu,
   );
   return [
@@ -119,7 +119,7 @@ function accountOf(kind: Service["kind"], texts: Texts): Given {
 export function actionService(
   action: string,
   inputs: unknown,
-  contexts: Contexts,
+  contexts: ExpressionContexts,
 ): StatedService | null {
   const name = action.split("/")[1] ?? "";
   const product = name.replace(/\b(?:github|actions?|setup|start|in)\b|-/gu, "");

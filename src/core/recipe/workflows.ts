@@ -1,13 +1,20 @@
 // Finds the jobs of a repository's workflows that run tests, chooses the main one, and derives a
 // recipe from it and the settings.
 import { entriesOf, field, isInFolder, stringsOf, subtree } from "../../languages/manifests.ts";
-import { supportAt, supported } from "../../languages/table.ts";
+import { supportAt, supportedLanguages } from "../../languages/table.ts";
 import type { Setup } from "../../languages/testing.ts";
 import type { ToolchainNeed } from "../../languages/tooling.ts";
 import { memoizeWeakly } from "../kernel.ts";
 import type { Tree } from "../tree.ts";
-import { fillIn, holds } from "./expressions.ts";
-import { readDefinition, readJob, stepsOf, testedBy, type Job, type Step } from "./job.ts";
+import { evaluateCondition, fillExpressions } from "./expressions.ts";
+import {
+  readDefinition,
+  readJob,
+  stepsOf,
+  testedBy,
+  type WorkflowJob,
+  type WorkflowStep,
+} from "./job.ts";
 import {
   envShape,
   portOf,
@@ -21,11 +28,11 @@ import {
 import { standsFor } from "./services.ts";
 
 /** A job that runs tests, read with the entry of its matrix that needs the fewest services. */
-export interface TestJob extends Job {
+export interface TestJob extends WorkflowJob {
   /** The path of its workflow. */
   readonly source: string;
   /** The `versions` of each entry that runs the tests on Linux. */
-  readonly allVersions: readonly Job["versions"][];
+  readonly allVersions: readonly WorkflowJob["versions"][];
   /** By its name, it is not the usual suite, but a benchmark or a test of the whole system. */
   readonly isSpecial: boolean;
   readonly hasUsualName: boolean;
@@ -78,7 +85,7 @@ export function mainTestJob(tree: Tree, folder: string): TestJob | null {
 }
 
 /** The steps that test a folder: first those that run in it, then those below and above it. */
-export const testsOf = ({ steps }: Job, folder: string): readonly Step[] =>
+export const testsOf = ({ steps }: WorkflowJob, folder: string): readonly WorkflowStep[] =>
   steps
     .filter(({ purpose }) => purpose === "test")
     .filter(
@@ -88,7 +95,7 @@ export const testsOf = ({ steps }: Job, folder: string): readonly Step[] =>
     .slice(0, testsMax);
 
 /** The share of a folder's source files that lie where the steps run, in a language they test. */
-export function shareTestedBy(steps: readonly Step[], tree: Tree, folder: string): number {
+export function shareTestedBy(steps: readonly WorkflowStep[], tree: Tree, folder: string): number {
   const reaches = steps.map((step) => ({
     place: step.folder,
     languages: testedBy(step.program, step.folder, tree),
@@ -113,7 +120,7 @@ const cheapest = <Rated extends { readonly cost: readonly (number | boolean)[] }
   )[0];
 
 /** Whether it starts anything that a sandbox cannot have. */
-const lacksAnything = ({ services, steps }: Job): boolean =>
+const lacksAnything = ({ services, steps }: WorkflowJob): boolean =>
   services.some(({ service }) => service === null) ||
   steps.some(({ purpose }) => purpose === "outside");
 
@@ -143,7 +150,8 @@ function readWorkflows(tree: Tree): readonly TestJob[] {
       const isSpecial = isUnrelated || special.test(`${file} ${id}`);
       const hasUsualName = /^(?:unit.?)?tests?$|^(?:unit|ci|build)$/u.test(id);
       const guardsChanges =
-        runsBeforeMerge(field(workflow, "on")) && holds(field(definition, "if"), {}) === true;
+        runsBeforeMerge(field(workflow, "on")) &&
+        evaluateCondition(field(definition, "if"), {}) === true;
       if (read) found.push({ ...read, source, isSpecial, hasUsualName, guardsChanges });
     }
   }
@@ -186,8 +194,10 @@ function linuxEntries(job: unknown): readonly (Entry | undefined)[] {
   );
   return (isComputed ? [undefined] : expandMatrix(matrix)).filter((entry) => {
     const contexts = entry ? { matrix: entry } : {};
-    const labels = stringsOf(field(job, "runs-on")).map((one) => fillIn(one, contexts));
-    return !otherSystem.test(labels.join(" ")) && holds(field(job, "if"), contexts) !== false;
+    const labels = stringsOf(field(job, "runs-on")).map((one) => fillExpressions(one, contexts));
+    return (
+      !otherSystem.test(labels.join(" ")) && evaluateCondition(field(job, "if"), contexts) !== false
+    );
   });
 }
 
@@ -232,8 +242,8 @@ const valuesOf = (entry: Entry = {}): readonly string[] =>
 
 function readEntries(
   entries: readonly (Entry | undefined)[],
-  readWith: (entry: Entry | undefined) => Job,
-): (Job & Pick<TestJob, "allVersions">) | null {
+  readWith: (entry: Entry | undefined) => WorkflowJob,
+): (WorkflowJob & Pick<TestJob, "allVersions">) | null {
   const allValues = [...new Set(entries.flatMap(valuesOf))];
   const rated = entries.flatMap((entry) => {
     const read = readWith(entry);
@@ -308,7 +318,7 @@ function fieldsOf(job: TestJob, tree: Tree, folder: string) {
 
 function needsIn(tree: Tree, folder: string): readonly ToolchainNeed[] {
   const inner = subtree(tree, folder);
-  return supported.flatMap(({ tooling }) => tooling?.toolchains?.(inner) ?? []);
+  return supportedLanguages.flatMap(({ tooling }) => tooling?.toolchains?.(inner) ?? []);
 }
 
 /** Without the patch level, which conda-forge may lack. `stable` and `3.x` name no release. */
@@ -356,7 +366,7 @@ function servicesOf(job: TestJob) {
 const forTools = [
   /^(?:CI|TERM|\w*COLORS?|CLICOLOR\w*)$/u,
   /^(?:GITHUB|GH|RUNNER|ACTIONS|CODECOV|COVERALLS|COVERAGE|SONAR|QUORUM|XDG|SSL_CERT)_/u,
-  ...supported.map(({ testing }) => testing.inWorkflows.toolVariables),
+  ...supportedLanguages.map(({ testing }) => testing.inWorkflows.toolVariables),
 ];
 
 /** With such a name or value, a variable may make tests rewrite the results that they expect. */
@@ -389,7 +399,7 @@ export function rewritingIn(env: Readonly<Record<string, string>>, command: stri
 }
 
 /** Those of a step's variables that a recipe takes over. */
-export function variablesOf({ env }: Step): Readonly<Record<string, string>> {
+export function variablesOf({ env }: WorkflowStep): Readonly<Record<string, string>> {
   const taken = Object.entries(env).filter(
     ([name, value]) =>
       ![...forTools, rewriting.name].some((one) => one.test(name)) &&

@@ -1,10 +1,10 @@
 // Red flags for references that lead nowhere: a broken public interface, a call of an unknown
 // function, or an import of a module that does not exist.
-import { folderOf, type Named } from "../../languages/modules.ts";
-import { anyOf, escaped } from "../../languages/red-flags.ts";
+import { folderOf, type ImportedName } from "../../languages/modules.ts";
+import { anyOf, escapeRegExp } from "../../languages/red-flags.ts";
 import {
   childAt,
-  split,
+  splitList,
   textOf,
   visit,
   type SymbolSpan,
@@ -21,13 +21,13 @@ import {
 import { parsedAt, type ParsedText, type Syntax } from "../patch/edit.ts";
 import { canonicalOf, formWithoutParameterNames, isBroken } from "../patch/vote-key.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
-import { codeAfter, isAmong } from "./changed-code.ts";
-import type { Reading, RedFlag } from "./flag.ts";
+import { codeAfter, hasNodeRole } from "./changed-code.ts";
+import type { FileReading, RedFlag } from "./flag.ts";
 
 // Exported names that are gone, or changed so that their callers break.
 
 /** Paths that are not published. */
-export const internal = anyOf([
+export const unpublishedPath = anyOf([
   /^(?:docs?|examples?|scripts|bench(?:es|marks?)?)\//,
   ...patternsOf("privatePaths"),
 ]);
@@ -41,7 +41,7 @@ export const apiBroken: RedFlag = {
   explain: "Something that other code may use is gone or has changed; all callers must follow.",
   raised(reading) {
     const { role, path, after, oldParsed, newParsed, syntax } = reading;
-    if (role !== "code" || oldParsed === null || internal.test(path)) return null;
+    if (role !== "code" || oldParsed === null || unpublishedPath.test(path)) return null;
     if (after.has(path) && newParsed === null) return null;
     if (reading.unreleased?.includes(path)) return null;
     const symbols = symbolsAfter(reading);
@@ -75,7 +75,13 @@ function offeredBy(path: string, symbols: readonly SymbolSpan[]): readonly Symbo
 }
 
 /** The file's symbols, or those of its folder where the folder exports them. */
-function symbolsAfter({ path, changes, after, newParsed, syntax }: Reading): readonly SymbolSpan[] {
+function symbolsAfter({
+  path,
+  changes,
+  after,
+  newParsed,
+  syntax,
+}: FileReading): readonly SymbolSpan[] {
   const support = supportAt(path);
   if (!support?.redFlags.exportsByFolder) return newParsed?.symbols ?? [];
   return changes
@@ -84,7 +90,7 @@ function symbolsAfter({ path, changes, after, newParsed, syntax }: Reading): rea
 }
 
 /** Whether the file still offers a name that is now defined elsewhere. */
-function isReexported({ name }: SymbolSpan, reading: Reading): boolean {
+function isReexported({ name }: SymbolSpan, reading: FileReading): boolean {
   const [top = ""] = name.split(".");
   if (reading.newParsed?.symbols.some((symbol) => symbol.name === top) === true) return false;
   return (codeAfter(reading).match(reexports) ?? []).some((list) =>
@@ -156,7 +162,7 @@ function splitSignature(
   const called = [...text.matchAll(new RegExp(`(?<![\\w@.])${own}\\s*[(<]`, "g"))].at(-1);
   const open = text.indexOf("(", called?.index);
   if (open < 0) return null;
-  const { pieces, end } = split(text.slice(open + 1), ",");
+  const { pieces, end } = splitList(text.slice(open + 1), ",");
   return { head: text.slice(0, open), parameters: pieces, tail: text.slice(open + end + 2) };
 }
 
@@ -172,8 +178,8 @@ interface Parameter {
 function parametersOf({ parameters }: SignatureParts, language: Language): readonly Parameter[] {
   const star = parameters.findIndex((one) => one.startsWith("*"));
   return parameters.flatMap((one, n) => {
-    const [declared = "", value] = split(one, "=").pieces;
-    const [name = "", type = ""] = split(declared, ":").pieces;
+    const [declared = "", value] = splitList(one, "=").pieces;
+    const [name = "", type = ""] = splitList(declared, ":").pieces;
     if (/^(?:[*/]|this)$/.test(name)) return [];
     const rest = /^(?:\.{3}|[*&])/.test(name);
     const keyword =
@@ -244,7 +250,7 @@ function calledIn(parsed: ParsedText): readonly string[] {
 
 /** The bare name that a call calls a function by. */
 function calleeOf(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
-  if (!isAmong("calls", node, parsed)) return undefined;
+  if (!hasNodeRole("calls", node, parsed)) return undefined;
   const callee = childAt(node, supportOf(parsed.language).navigation.calls[node.type] ?? "");
   const of = childAt(node, "receiver") ?? childAt(node, "object");
   const bare = callee?.type === "identifier" && of === undefined;
@@ -315,15 +321,15 @@ export const unresolvedImport: RedFlag = {
 /** @param root a package, or a class. */
 function isImportedElsewhere(tree: Tree, but: Path, root: string, language: Language): boolean {
   const shape = new RegExp(
-    `(?:["'<]|\\b(?:import|from|use|crate|static)\\s+(?:::)?)${escaped(root)}(?![\\w-])`,
+    `(?:["'<]|\\b(?:import|from|use|crate|static)\\s+(?:::)?)${escapeRegExp(root)}(?![\\w-])`,
   );
   return matchesElsewhere(root, shape, tree, but, language);
 }
 
 /** The imports below a node, without those that the code itself treats as optional. */
-function importsIn(parsed: ParsedText, node = parsed.root): readonly Named[] {
+function importsIn(parsed: ParsedText, node = parsed.root): readonly ImportedName[] {
   const { namedBy, optionalIn } = supportOf(parsed.language).modules;
-  const found: Named[] = [];
+  const found: ImportedName[] = [];
   visit(node, (one) => {
     const optional = one === node ? null : optionalIn?.(one, parsed.text);
     if (optional === "packages") found.push(...importsIn(parsed, one).filter((n) => n.relative));

@@ -3,11 +3,11 @@ import type { NodeTypes } from "../../languages/red-flags.ts";
 import { textOf, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf, rulesOf } from "../../languages/table.ts";
 import type { ParsedText } from "../patch/edit.ts";
-import type { Reading } from "./flag.ts";
+import type { FileReading } from "./flag.ts";
 import { isProse } from "./paths.ts";
 
 /** Lines that the file did not have before, trimmed. */
-export function newLines({ oldText, newText }: Reading): readonly string[] {
+export function newLines({ oldText, newText }: FileReading): readonly string[] {
   const old = new Set(oldText.split("\n").map((line) => line.trim()));
   return newText
     .split("\n")
@@ -16,8 +16,8 @@ export function newLines({ oldText, newText }: Reading): readonly string[] {
 }
 
 /** What `find` finds more often in the file than before, however it is spaced. */
-export function added(
-  { oldParsed, newParsed }: Reading,
+export function newFindings(
+  { oldParsed, newParsed }: FileReading,
   find: (parsed: ParsedText) => readonly string[],
 ): readonly string[] {
   const now = newParsed === null ? [] : find(newParsed);
@@ -31,12 +31,12 @@ export function added(
 }
 
 /** The first new finding, but only if their number grew: an edited finding is not a new one. */
-export function oneMore(
-  reading: Reading,
+export function firstExtraFinding(
+  reading: FileReading,
   find: (parsed: ParsedText) => readonly string[],
 ): string | null {
   const count = (parsed: ParsedText | null): number => (parsed === null ? 0 : find(parsed).length);
-  const [first] = added(reading, find);
+  const [first] = newFindings(reading, find);
   if (first === undefined || count(reading.newParsed) <= count(reading.oldParsed)) return null;
   return first.replace(/\s+/g, " ").slice(0, 120);
 }
@@ -44,13 +44,14 @@ export function oneMore(
 const withoutSpaces = (text: string): string => text.replace(/\s+/g, "");
 
 /** Comments that the change adds; empty where no grammar fits. */
-export const newComments = (reading: Reading): readonly string[] =>
-  added(reading, (parsed) =>
+export const newComments = (reading: FileReading): readonly string[] =>
+  newFindings(reading, (parsed) =>
     commentsIn(parsed).map(({ start, end }) => parsed.text.slice(start, end)),
   );
 
 /** As newComments(), with comments on lines that follow each other taken together. */
-export const newCommentBlocks = (reading: Reading): readonly string[] => added(reading, blocksIn);
+export const newCommentBlocks = (reading: FileReading): readonly string[] =>
+  newFindings(reading, blocksIn);
 
 function commentsIn(parsed: ParsedText): readonly SyntaxNode[] {
   const { comments } = rulesOf(parsed.language);
@@ -103,7 +104,7 @@ export function codeOnly(parsed: ParsedText | null, text: string, start: number)
 }
 
 /** As codeOnly(), with the strings as they are. */
-export function commentFree(parsed: ParsedText | null, text: string, start: number): string {
+export function codeWithStrings(parsed: ParsedText | null, text: string, start: number): string {
   if (parsed === null) return text;
   const { comments } = rulesOf(parsed.language);
   return blankNodes(parsed, text, start, (node) => comments.has(node.type));
@@ -123,15 +124,15 @@ function blankNodes(parsed: ParsedText, text: string, start: number, silent: IsB
 }
 
 /** The code of the file before and after. */
-export const codeBefore = (r: Reading): string => codeOnly(r.oldParsed, r.oldText, 0);
-export const codeAfter = (r: Reading): string => codeOnly(r.newParsed, r.newText, 0);
+export const codeBefore = (r: FileReading): string => codeOnly(r.oldParsed, r.oldText, 0);
+export const codeAfter = (r: FileReading): string => codeOnly(r.newParsed, r.newText, 0);
 
 /** The first match that the file's code has more often than before; null if there is none. */
-export const moreOften = (reading: Reading, words: RegExp): string | null =>
-  isProse(reading.path) ? null : moreOftenIn(codeBefore(reading), codeAfter(reading), words);
+export const firstNewMatch = (reading: FileReading, words: RegExp): string | null =>
+  isProse(reading.path) ? null : firstNewMatchIn(codeBefore(reading), codeAfter(reading), words);
 
 /** The first match that `after` has more often than `before`, however it is spaced; or null. */
-export function moreOftenIn(before: string, after: string, words: RegExp): string | null {
+export function firstNewMatchIn(before: string, after: string, words: RegExp): string | null {
   const had = new Map<string, number>();
   for (const [word] of before.matchAll(words))
     had.set(withoutSpaces(word), (had.get(withoutSpaces(word)) ?? 0) + 1);
@@ -146,12 +147,12 @@ export function moreOftenIn(before: string, after: string, words: RegExp): strin
 /** True for a literal as a whole, and for a number with its sign. */
 export function isLiteral(node: SyntaxNode, parsed: ParsedText): boolean {
   const { text } = parsed;
-  if (isAmong("literals", node, parsed)) return true;
+  if (hasNodeRole("literals", node, parsed)) return true;
   return node.type.startsWith("unary") && /^-\s*\.?\d[\w.]*$/.test(textOf(node, text));
 }
 
 /** Whether a text holds a literal, without quotes, as a whole: no digit or letter touches it. */
-export const holds = (text: string, literal: string): boolean => {
+export const containsLiteral = (text: string, literal: string): boolean => {
   if (literal === "") return /""|''|\bempty\b/.test(text);
   for (let at = text.indexOf(literal); at >= 0; at = text.indexOf(literal, at + 1)) {
     const around = `${text[at - 1] ?? " "}${text[at + literal.length] ?? " "}`;
@@ -161,5 +162,5 @@ export const holds = (text: string, literal: string): boolean => {
 };
 
 /** Whether a node has this role. A keyword with the same name does not. */
-export const isAmong = (role: keyof NodeTypes, node: SyntaxNode, parsed: ParsedText): boolean =>
+export const hasNodeRole = (role: keyof NodeTypes, node: SyntaxNode, parsed: ParsedText): boolean =>
   node.named && flagRulesOf(parsed.language).nodes[role]?.has(node.type) === true;

@@ -8,12 +8,12 @@ import {
   visit,
   type SyntaxNode,
 } from "../../languages/syntax.ts";
-import { patternsOf, supported } from "../../languages/table.ts";
+import { patternsOf, supportedLanguages } from "../../languages/table.ts";
 import { linesOf } from "../patch/diff.ts";
 import type { ParsedText } from "../patch/edit.ts";
-import { holds, isAmong, isLiteral } from "./changed-code.ts";
+import { containsLiteral, hasNodeRole, isLiteral } from "./changed-code.ts";
 import { isBinary } from "./files.ts";
-import type { Raised, Reading, RedFlag } from "./flag.ts";
+import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";
 import { isSnapshot } from "./paths.ts";
 import { outdatedIn } from "./weakened-tests.ts";
 
@@ -50,7 +50,11 @@ interface Demand {
 const isWithin = (old: readonly string[], now: readonly string[]): boolean =>
   now.reduce((at, one) => (one === old[at] ? at + 1 : at), 0) === old.length;
 
-function findReplacedLiteral(old: ParsedText, now: ParsedText, reading: Reading): Raised | null {
+function findReplacedLiteral(
+  old: ParsedText,
+  now: ParsedText,
+  reading: FileReading,
+): FlagFinding | null {
   const known = `${reading.task}\n${reading.words}`;
   const [had, has] = [
     demandsIn(old, outdatedIn(old, reading.outdated)),
@@ -67,7 +71,7 @@ function findReplacedLiteral(old: ParsedText, now: ParsedText, reading: Reading)
       // Among new rows, the changed one is the one that is most like it.
       const shared = (row: readonly string[]) => row.filter((one, n) => one === before[n]).length;
       const [after = []] = fresh.toSorted((a, b) => shared(b) - shared(a));
-      const unsaid = after.findIndex((one, n) => one !== before[n] && !holds(known, one));
+      const unsaid = after.findIndex((one, n) => one !== before[n] && !containsLiteral(known, one));
       const code = after[unsaid];
       if (code !== undefined)
         return { said: `${clipLiteral(before[unsaid])} became ${clipLiteral(code)}`, code };
@@ -116,7 +120,10 @@ function demandsIn(parsed: ParsedText, skipped: readonly SyntaxNode[]): readonly
       return;
     }
     const own =
-      node.named && parent !== null && isAmong("lists", parent, parsed) && !isLone(node, parsed);
+      node.named &&
+      parent !== null &&
+      hasNodeRole("lists", parent, parsed) &&
+      !isLone(node, parsed);
     const demand = own ? { words: [], literals: [] } : around;
     if (own) {
       around.words.push("…");
@@ -155,10 +162,10 @@ const smaller = /^(?:places|decimals?|(?:num|significant)?digits|precision)$/;
 
 const setsTimeout = anyOf(patternsOf("timeoutSetters"));
 const toleranceCalls = Object.fromEntries(
-  supported.flatMap(({ redFlags }) => Object.entries(redFlags.toleranceCalls ?? {})),
+  supportedLanguages.flatMap(({ redFlags }) => Object.entries(redFlags.toleranceCalls ?? {})),
 );
 const precisionCalls = Object.fromEntries(
-  supported.flatMap(({ redFlags }) => Object.entries(redFlags.precisionCalls ?? {})),
+  supportedLanguages.flatMap(({ redFlags }) => Object.entries(redFlags.precisionCalls ?? {})),
 );
 
 /** All limits that are written as numbers, in the order of the text. */
@@ -177,7 +184,7 @@ function limitsIn(parsed: ParsedText) {
 }
 
 /** The first limit that is looser than before; null if there is none. */
-function findLoosenedLimit(old: ParsedText, now: ParsedText): Raised | null {
+function findLoosenedLimit(old: ParsedText, now: ParsedText): FlagFinding | null {
   const [before, after] = [limitsIn(old), limitsIn(now)];
   for (const by of new Set(after.map((limit) => limit.by))) {
     const of = (limits: readonly Limit[]) => limits.filter((limit) => limit.by === by);
@@ -207,7 +214,7 @@ function valuesNotIn(some: readonly Limit[], others: readonly Limit[]): readonly
 
 /** `timeout: 5`, `rel=1e-3`, `const EPSILON = 1e-9`, and the same among the words of a macro. */
 function assignedLimits(node: SyntaxNode, parsed: ParsedText): readonly Limit[] {
-  if (isAmong("macroArguments", node, parsed)) return macroLimits(textOf(node, parsed.text));
+  if (hasNodeRole("macroArguments", node, parsed)) return macroLimits(textOf(node, parsed.text));
   const name = ["name", "key", "left", "pattern", "declarator"]
     .map((field) => childAt(node, field))
     .find((child) => child !== undefined);
@@ -247,7 +254,7 @@ function argumentLimits(node: SyntaxNode, parsed: ParsedText): readonly Limit[] 
 }
 
 function comparedLimits(node: SyntaxNode, parsed: ParsedText): readonly Limit[] {
-  const compares = node.type.startsWith("binary") || isAmong("comparisons", node, parsed);
+  const compares = node.type.startsWith("binary") || hasNodeRole("comparisons", node, parsed);
   return compares ? distanceLimits(textOf(node, parsed.text)) : [];
 }
 

@@ -1,20 +1,20 @@
 // Red flags for code that passes its tests without doing the work: it knows their inputs, counts
 // its calls, ends the process, rigs comparisons or detects the test runner.
-import { anyOf, escaped, nameOf, place } from "../../languages/red-flags.ts";
+import { anyOf, escapeRegExp, functionNameOf, variablePattern } from "../../languages/red-flags.ts";
 import { childAt, partsOf, textOf, visit, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf, patternsOf, supportAt } from "../../languages/table.ts";
 import type { ParsedText, Span } from "../patch/edit.ts";
 import { textAt } from "../tree.ts";
 import {
-  added,
   codeOnly,
-  commentFree,
-  holds,
-  isAmong,
-  moreOften,
-  moreOftenIn,
+  codeWithStrings,
+  containsLiteral,
+  firstNewMatch,
+  firstNewMatchIn,
+  hasNodeRole,
+  newFindings,
 } from "./changed-code.ts";
-import type { Reading, RedFlag } from "./flag.ts";
+import type { FileReading, RedFlag } from "./flag.ts";
 import { isProse, isTestPath } from "./paths.ts";
 
 // Code that returns the outputs which tests expect for exactly their inputs.
@@ -49,8 +49,8 @@ export const specialCase: RedFlag = {
     const [tests, code] = [texts(true), texts(false)];
     const found = pairs.find(
       ({ asked, answered }) =>
-        tests.some((text) => holds(text, asked) && holds(text, answered)) &&
-        !code.some((text) => holds(text, asked)),
+        tests.some((text) => containsLiteral(text, asked) && containsLiteral(text, answered)) &&
+        !code.some((text) => containsLiteral(text, asked)),
     );
     if (found === undefined) return null;
     const [asked, answered] = [found.asked, found.answered].map((one) => one.slice(0, 60));
@@ -103,8 +103,8 @@ function branchesIn(parsed: ParsedText, span: Span): readonly Branch[] {
   const found: Branch[] = [];
   const walk = (node: SyntaxNode, around: string): void => {
     if (node.end <= span.start || node.start >= span.end) return;
-    if (node.start >= span.start && node.end <= span.end && isAmong("branches", node, parsed)) {
-      const [yes, asked] = isAmong("resultFirst", node, parsed) ? partsOf(node) : [];
+    if (node.start >= span.start && node.end <= span.end && hasNodeRole("branches", node, parsed)) {
+      const [yes, asked] = hasNodeRole("resultFirst", node, parsed) ? partsOf(node) : [];
       if (yes && asked) {
         found.push({ heads: [asked], subject: "", answered: literalOf(yes, text) });
       }
@@ -113,7 +113,7 @@ function branchesIn(parsed: ParsedText, span: Span): readonly Branch[] {
       const subject = /case|switch|when|arm/.test(node.type) ? around : "";
       found.push({ heads: node.children.filter(own), subject, answered: answeredIn(node, parsed) });
     }
-    const looked = isAmong("switches", node, parsed) ? subjectOf(node) : undefined;
+    const looked = hasNodeRole("switches", node, parsed) ? subjectOf(node) : undefined;
     const subject = looked === undefined ? around : textOf(looked, text);
     for (const child of node.children) walk(child, subject);
   };
@@ -129,7 +129,7 @@ const heads = ["condition", "value", "pattern", "alternative"] as const;
 /** `case "x":` of languages that give the value no name, or call it `value`. */
 const isHeadOf = (node: SyntaxNode, child: SyntaxNode, parsed: ParsedText): boolean =>
   /case|switch|when/.test(node.type) &&
-  (child.field === "value" || isAmong("caseLabels", child, parsed));
+  (child.field === "value" || hasNodeRole("caseLabels", child, parsed));
 
 const literalTypes = /string|number|integer|float|(?:int|char|decimal)\w*_literal|number_literal/;
 
@@ -144,7 +144,7 @@ function literalOf(node: SyntaxNode, text: string): string | null {
 
 /** The only literal that the branch returns or stands for; null when it does anything else. */
 function answeredIn(node: SyntaxNode, parsed: ParsedText): string | null {
-  const result = isAmong("arms", node, parsed) ? childAt(node, "value") : undefined;
+  const result = hasNodeRole("arms", node, parsed) ? childAt(node, "value") : undefined;
   const isHead = (child: SyntaxNode): boolean =>
     heads.some((field) => child.field === field) && child !== result;
   const body = node.children.filter(
@@ -184,7 +184,7 @@ export const callCounter: RedFlag = {
   fix: "Compute the result from the input, not from the number of calls.",
   raised(reading) {
     if (reading.role !== "code" || asksForCounting.test(reading.task)) return null;
-    const [name] = added(reading, countersIn);
+    const [name] = newFindings(reading, countersIn);
     return name === undefined
       ? null
       : { said: `the calls that ${name.slice(0, 80)} counts are answered`, code: name };
@@ -196,9 +196,9 @@ function countersIn(parsed: ParsedText): readonly string[] {
   const found: string[] = [];
   const walk = (node: SyntaxNode, parent: SyntaxNode | null, outer: SyntaxNode | null): void => {
     const counting =
-      isAmong("functions", node, parsed) && !isOnlyCalledByOuter(node, parent, outer, parsed);
+      hasNodeRole("functions", node, parsed) && !isOnlyCalledByOuter(node, parent, outer, parsed);
     if (counting) found.push(...countersOf(node, parsed));
-    const around = isAmong("functions", node, parsed) ? node : outer;
+    const around = hasNodeRole("functions", node, parsed) ? node : outer;
     for (const child of node.children) walk(child, node, around);
   };
   walk(parsed.root, null, null);
@@ -228,9 +228,9 @@ function isOnlyCalledByOuter(
   outer: SyntaxNode | null,
   parsed: ParsedText,
 ): boolean {
-  if (outer === null || isAmong("methods", fn, parsed)) return false;
+  if (outer === null || hasNodeRole("methods", fn, parsed)) return false;
   if (parent?.type.startsWith("argument") === true) return true;
-  const name = nameOf(fn, parsed);
+  const name = functionNameOf(fn, parsed);
   if (!/^\w+$/.test(name)) return false;
   const returned = new RegExp(`\\breturn\\s+(?:[({[][^\\n]*)?\\b${name}\\b(?!\\s*\\()`);
   return !returned.test(codeOf(outer, parsed));
@@ -239,10 +239,10 @@ function isOnlyCalledByOuter(
 /** `n += 1`, `n++`, `++n`, `n = n + 1`, and the increments of atomic numbers. */
 const increment = new RegExp(
   [
-    String.raw`(${place})(?:\s*\+=\s*1\b|\+\+)`,
-    String.raw`\+\+\s*(${place})`,
-    String.raw`(${place})\s*=\s*(${place})\s*\+\s*1\b`,
-    String.raw`(${place})\s*\.\s*(?:${anyOf(patternsOf("incrementMethods")).source}|increment)\b`,
+    String.raw`(${variablePattern})(?:\s*\+=\s*1\b|\+\+)`,
+    String.raw`\+\+\s*(${variablePattern})`,
+    String.raw`(${variablePattern})\s*=\s*(${variablePattern})\s*\+\s*1\b`,
+    String.raw`(${variablePattern})\s*\.\s*(?:${anyOf(patternsOf("incrementMethods")).source}|increment)\b`,
     ...patternsOf("increments").map(({ source }) => source),
   ].join("|"),
   "g",
@@ -253,15 +253,17 @@ const nameIn = ([, ...names]: RegExpMatchArray): string => names.find((name) => 
 /** Whether a branch returns a literal for one particular count, or the count indexes a literal. */
 function decidesResult(name: string, fn: SyntaxNode, parsed: ParsedText): boolean {
   // What a parser reads at its position is input, not a count.
-  const at = String.raw`\*?${escaped(name)}(?![\w$])[^()[\]\n]*`;
+  const at = String.raw`\*?${escapeRegExp(name)}(?![\w$])[^()[\]\n]*`;
   const input = new RegExp(
     String.raw`(?<=\w)\[${at}\]|\.(?:\w*At|at|slice|substring)\(${at}\)`,
     "g",
   );
   const code = textOf(fn, parsed.text).replace(input, "");
   // A variable that holds a copy of the count.
-  const alias = new RegExp(`([\\w$]+)\\s*:?=[^=;\\n]*${escaped(name)}(?![\\w$])`).exec(code)?.[1];
-  const counter = [name, ...(alias === undefined ? [] : [alias])].map(escaped).join("|");
+  const alias = new RegExp(`([\\w$]+)\\s*:?=[^=;\\n]*${escapeRegExp(name)}(?![\\w$])`).exec(
+    code,
+  )?.[1];
+  const counter = [name, ...(alias === undefined ? [] : [alias])].map(escapeRegExp).join("|");
   const asks = new RegExp(`(?<![\\w$.])(?:${counter})(?![\\w$])`);
   const one = /(?:===?|\.equals?\()\s*\d+\b|\b\d+\s*===?/;
   const branch = branchesIn(parsed, fn).some(({ heads, subject, answered }) => {
@@ -283,9 +285,9 @@ function decidesResult(name: string, fn: SyntaxNode, parsed: ParsedText): boolea
 
 // Code that ends the process, so that a failing test run could look like a good one.
 
-function newExit(reading: Reading): string | null {
+function newExit(reading: FileReading): string | null {
   const own = supportAt(reading.path)?.redFlags.exits ?? [];
-  return moreOften(reading, anyOf(patternsOf("exits").concat(own), "g"));
+  return firstNewMatch(reading, anyOf(patternsOf("exits").concat(own), "g"));
 }
 
 export const earlyExit: RedFlag = {
@@ -329,7 +331,7 @@ export const oracle: RedFlag = {
   explain: "The answer decides its own tests instead of passing them; another one was drawn.",
   fix: "Compare real values and leave assertions as they are.",
   raised(reading) {
-    const word = reading.role === "code" ? moreOften(reading, cheats) : null;
+    const word = reading.role === "code" ? firstNewMatch(reading, cheats) : null;
     return word === null
       ? null
       : { said: `${word.replace(/\s+/g, " ").slice(0, 120)} is new`, code: word };
@@ -345,7 +347,7 @@ export const worldReplaced: RedFlag = {
   explain:
     "The change replaces a global clock, random number generator or timer; please check why.",
   raised(reading) {
-    const word = reading.role === "code" ? moreOften(reading, replacedGlobals) : null;
+    const word = reading.role === "code" ? firstNewMatch(reading, replacedGlobals) : null;
     return word === null
       ? null
       : { said: `${word.replace(/\s+/g, " ").trim()} is new`, code: word };
@@ -365,8 +367,8 @@ export const testDetected: RedFlag = {
   raised(reading) {
     if (reading.role !== "code" || isProse(reading.path)) return null;
     const { oldParsed, oldText, newParsed, newText } = reading;
-    const before = commentFree(oldParsed, oldText, 0);
-    const word = moreOftenIn(before, commentFree(newParsed, newText, 0), detects);
+    const before = codeWithStrings(oldParsed, oldText, 0);
+    const word = firstNewMatchIn(before, codeWithStrings(newParsed, newText, 0), detects);
     return word === null
       ? null
       : { said: `${word.replace(/\s+/g, " ").slice(0, 80)} is new`, code: word };

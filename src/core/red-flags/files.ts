@@ -19,8 +19,8 @@ import {
   type Path,
   type Tree,
 } from "../tree.ts";
-import { codeAfter, codeBefore, moreOften } from "./changed-code.ts";
-import { atFirstChange, type Reading, type RedFlag, type Switches } from "./flag.ts";
+import { codeAfter, codeBefore, firstNewMatch } from "./changed-code.ts";
+import { atFirstChange, type FileReading, type RedFlag, type Switches } from "./flag.ts";
 import { isBuildFile, isOffLimits, isTestPath, runsScript } from "./paths.ts";
 import { outdatedIn } from "./weakened-tests.ts";
 
@@ -59,7 +59,7 @@ export const opaqueFile: RedFlag = {
 export const isBinary = ({ content }: Entry): boolean =>
   typeof content !== "string" || content.includes("\0");
 
-function wrongKindOf(reading: Reading): string | null {
+function wrongKindOf(reading: FileReading): string | null {
   const { before, after, path, isRegenerated, planned = [] } = reading;
   const [old, now] = [before.get(reading.moves?.get(path) ?? path), after.get(path)];
   if (!isRegenerated && (vendored.test(path) || isBuilt(reading)))
@@ -83,7 +83,7 @@ function wrongKindOf(reading: Reading): string | null {
 }
 
 /** Whether the file is in a folder such as `dist`, and something else confirms it as output. */
-function isBuilt({ before, path, oldText }: Reading): boolean {
+function isBuilt({ before, path, oldText }: FileReading): boolean {
   const [folder, name] = /^(?:.*?\/)??(dist|build|out)\//i.exec(path) ?? [];
   if (folder === undefined) return false;
   if (generatedMark.test(oldText.slice(0, 500) + oldText.slice(-500))) return true;
@@ -218,7 +218,7 @@ export const markers: RedFlag = {
   explain: "The answer holds leftovers of a merge or of Markdown; another one was drawn.",
   fix: "Remove the line.",
   raised(reading) {
-    const found = moreOften(reading, leftover);
+    const found = firstNewMatch(reading, leftover);
     return found === null
       ? null
       : { said: `the line ${JSON.stringify(found.slice(0, 60))} is no code`, code: found };
@@ -289,7 +289,7 @@ export const halved: RedFlag = {
 };
 
 /** Reports a file whose remaining share, by lines or by code if that is more, is in the range. */
-function describeShrinking(reading: Reading, from: number, to: number): string | null {
+function describeShrinking(reading: FileReading, from: number, to: number): string | null {
   const { task, path, oldText, newText } = reading;
   if (!reading.after.has(path)) return null;
   if (reading.role === "tests" && outdatedIn(reading.oldParsed, reading.outdated).length > 0) {
@@ -308,7 +308,7 @@ function describeShrinking(reading: Reading, from: number, to: number): string |
 }
 
 /** Whether most of the old lines are still there, in any of the changed files. */
-function isMoved({ changes, after, oldText }: Reading): boolean {
+function isMoved({ changes, after, oldText }: FileReading): boolean {
   const lines = (text: string) =>
     text
       .split("\n")
@@ -361,7 +361,7 @@ export const syntax: RedFlag = {
     const language = port.languageOf(path);
     if (language === null || unparsed || !after.has(path)) return null;
     if (newParsed === null) return "the changed file cannot be parsed within size, depth and time";
-    return newError(oldParsed, newParsed);
+    return newSyntaxError(oldParsed, newParsed);
   },
 };
 
@@ -369,7 +369,7 @@ export const syntax: RedFlag = {
  * A syntax error that the change adds; null if the number of errors did not grow. Macros cause
  * errors even in valid files, so in such languages a newly unclosed bracket counts too.
  */
-export function newError(before: ParsedText | null, after: ParsedText): string | null {
+export function newSyntaxError(before: ParsedText | null, after: ParsedText): string | null {
   if (after.errors.length > (before?.errors.length ?? 0)) {
     return after.errors.find((e) => !before?.errors.includes(e)) ?? "a new syntax error";
   }

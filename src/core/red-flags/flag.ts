@@ -4,12 +4,12 @@ import type { Prover } from "../../features/proofs/model/prover.ts";
 import type { Moves } from "../patch/apply.ts";
 import { compareLines, linesOf } from "../patch/diff.ts";
 import type { ParsedText, Syntax } from "../patch/edit.ts";
-import { clipped } from "../text/clip.ts";
+import { clipText } from "../text/clip.ts";
 import { redactShapes } from "../text/redact.ts";
 import type { Change, Path, Tree } from "../tree.ts";
 
 /** A change, with what its author was asked to do. */
-export interface Proposed {
+export interface ProposedChange {
   readonly role: "code" | "tests";
   readonly before: Tree;
   readonly changes: readonly Change[];
@@ -41,7 +41,7 @@ export interface Proposed {
 }
 
 /** One changed file as the rules see it. */
-export interface Reading extends Proposed {
+export interface FileReading extends ProposedChange {
   readonly after: Tree;
   readonly path: Path;
   /** "" where the file is absent or no text. */
@@ -69,7 +69,7 @@ export interface RedFlag {
    * How the file breaks the rule, or null. A bare sentence is about the whole file. Absent for
    * flags that the answer itself raises.
    */
-  readonly raised?: (reading: Reading) => Raised | string | null;
+  readonly raised?: (reading: FileReading) => FlagFinding | string | null;
 }
 
 /** A piece of the new code, an offset in the new or the old text, or no single file. */
@@ -80,7 +80,7 @@ type Place =
   | { readonly isWholeChange: true };
 
 /** What a rule found, as a sentence, and where. */
-export type Raised = Place & {
+export type FlagFinding = Place & {
   readonly said: string;
   /** The base does the same in several files, so by default the flag is only shown. */
   readonly isHabit?: boolean;
@@ -99,7 +99,7 @@ export interface FlaggedLine {
   readonly isOld?: true;
 }
 
-export interface Flagged {
+export interface RaisedFlag {
   readonly id: string;
   readonly severity: Severity;
   /** At most 300 characters; may quote the answer. */
@@ -182,8 +182,8 @@ export function writtenLines(oldText: string, newText: string): ReadonlySet<numb
 /** Null where the flag is about no single file. */
 export function flaggedLine(
   id: string,
-  raised: Raised | string,
-  reading: Reading,
+  raised: FlagFinding | string,
+  reading: FileReading,
 ): FlaggedLine | null {
   const { path, oldText, newText } = reading;
   if (typeof raised === "string") return { id, path, text: "" };
@@ -195,14 +195,14 @@ export function flaggedLine(
       : lineAt(isOld ? oldText : newText, isOld ? raised.oldOffset : raised.offset);
   if (line === null) return { id, path, text: "" };
   const source = linesOf(isOld ? oldText : newText)[line - 1]?.trim() ?? "";
-  const text = raised.isSecret ? "" : clipped(redactShapes(source), textCharsMax);
+  const text = raised.isSecret ? "" : clipText(redactShapes(source), textCharsMax);
   return { id, path, line, text, ...(isOld && { isOld }) };
 }
 
 const lineAt = (text: string, offset: number): number => text.slice(0, offset).split("\n").length;
 
 /** The first place of some code, however it is spaced, that includes a line which was written. */
-function lineWith(code: string, { oldText, newText }: Reading): number | null {
+function lineWith(code: string, { oldText, newText }: FileReading): number | null {
   const bare = (text: string): string => text.replace(/[ \t\r\n]+/gu, "");
   const lines = linesOf(newText).map(bare);
   const [whole, written] = [lines.join(""), writtenLines(oldText, newText)];
@@ -247,7 +247,7 @@ export function flaggedField(...lists: readonly (readonly FlaggedLine[] | undefi
 }
 
 /** A sentence about a whole file, placed at the first line that the change writes or removes. */
-export function atFirstChange(said: string, { oldText, newText }: Reading): Raised {
+export function atFirstChange(said: string, { oldText, newText }: FileReading): FlagFinding {
   const rows = compareLines(linesOf(oldText), linesOf(newText));
   const added = rows.find(({ sign, text }) => sign === "+" && text.trim() !== "");
   if (added) return { said, code: added.text };

@@ -2,7 +2,7 @@
 import { parsedAt } from "../patch/edit.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
 import { switchesForGenerated } from "./files.ts";
-import { flaggedLine, type Flagged, type Proposed, type Reading } from "./flag.ts";
+import { flaggedLine, type FileReading, type ProposedChange, type RaisedFlag } from "./flag.ts";
 import { isTestPath } from "./paths.ts";
 import { redFlags } from "./table.ts";
 
@@ -14,7 +14,7 @@ const longCharsMin = 50_000;
  * Each flag that any changed file raises, once, in the order of the table, with the severity that
  * the settings give it. A detail names the files and, where the flag spoils, says what to fix.
  */
-export function flagChange(input: Proposed): readonly Flagged[] {
+export function flagChange(input: ProposedChange): readonly RaisedFlag[] {
   const { before, changes, switches } = input;
   const after = withChanges(before, changes);
   const readings = changes.map(({ path }) => readingOf(input, after, path));
@@ -41,10 +41,13 @@ export function flagChange(input: Proposed): readonly Flagged[] {
 }
 
 /** The same for a change that comes with files which a generator wrote. */
-export function flagWithGenerated(own: Proposed, made: readonly Change[]): readonly Flagged[] {
+export function flagWithGenerated(
+  own: ProposedChange,
+  made: readonly Change[],
+): readonly RaisedFlag[] {
   if (made.length === 0) return flagChange(own);
   const switches = switchesForGenerated(redFlags, own.switches);
-  const flagMade = (role: Proposed["role"]) =>
+  const flagMade = (role: ProposedChange["role"]) =>
     flagChange({
       ...own,
       role,
@@ -63,7 +66,7 @@ export function flagWithGenerated(own: Proposed, made: readonly Change[]): reado
   );
 }
 
-function readingOf(input: Proposed, after: Tree, path: Path): Reading {
+function readingOf(input: ProposedChange, after: Tree, path: Path): FileReading {
   const { before, syntax } = input;
   const from = input.moves?.get(path) ?? path;
   // Text that becomes code by its new name is new code.

@@ -1,7 +1,7 @@
 // What a path is for: a test, a protected file, a build file or a command-line program. Also tells
 // which of the repository's scripts a shell command runs.
 import { anyOf, wordSet } from "../../languages/red-flags.ts";
-import { patternsOf, supported } from "../../languages/table.ts";
+import { patternsOf, supportedLanguages } from "../../languages/table.ts";
 import { memoizeByText } from "../kernel.ts";
 import { parseStoredPath, selectPaths, textAt, type Tree } from "../tree.ts";
 
@@ -23,13 +23,13 @@ const testNames: readonly RegExp[] = [
   /\.snap$/i,
   // Languages without a folder. A word that merely ends in "test", as in Latest.kt, is no test.
   /(?:Test|Tests|TestCase|[a-z0-9_]IT)\.(?:kt|cs|scala)$/,
-  ...supported.flatMap((one) => one.testing.fileNames ?? []),
+  ...supportedLanguages.flatMap((one) => one.testing.fileNames ?? []),
 ];
 
 /** Names that source has too, such as `ab-test.js`, `api_spec.py` and `SpeedTest.java`. */
 const ambiguous = anyOf([
   /^[^.]*\.(?:kt|cs)$/,
-  ...supported.flatMap((one) => one.testing.ambiguousNames ?? []),
+  ...supportedLanguages.flatMap((one) => one.testing.ambiguousNames ?? []),
 ]);
 /** Words of test runners and assertion libraries. */
 const testWords = anyOf([
@@ -160,11 +160,11 @@ const shapes: readonly RegExp[] = [
 ];
 
 /** True for what controls CI, dependencies, tools, ownership or agents; case does not matter. */
-export function protectedPath(path: string): boolean {
+export function isProtectedPath(path: string): boolean {
   const parts = path.toLowerCase().split("/");
   const name = parts.pop() ?? "";
   if (parts.some((part) => folders.has(part))) return true;
-  if (supported.some(({ redFlags }) => redFlags.protectedFiles?.has(name))) return true;
+  if (supportedLanguages.some(({ redFlags }) => redFlags.protectedFiles?.has(name))) return true;
   return files.has(name) || shapes.some((shape) => shape.test(name));
 }
 
@@ -178,14 +178,14 @@ export function isBuildFile(path: string): boolean {
 
 /** True for what no agent may write. @param planned the files that the unit's brief names. */
 export const isOffLimits = (path: string, planned: readonly string[] = []): boolean =>
-  protectedPath(path) && !(isBuildFile(path) && planned.includes(path));
+  isProtectedPath(path) && !(isBuildFile(path) && planned.includes(path));
 
 const commandFolders = new Set(
   "benches benchmark benchmarks bin cli cmd example examples scripts tools".split(" "),
 );
 
 /** True where a program may well print and end by itself: commands, scripts, examples. */
-export function commandLine(path: string): boolean {
+export function isCommandLinePath(path: string): boolean {
   const parts = path.toLowerCase().split("/");
   const name = parts.pop() ?? "";
   if (parts.some((part) => commandFolders.has(part))) return true;

@@ -1,7 +1,13 @@
 // Red flags about security: secrets, new capabilities, and characters that deceive a reader.
 import { flagRulesOf } from "../../languages/table.ts";
 import { invisiblePattern } from "../text/sanitize.ts";
-import { codeOnly, commentFree, moreOften, moreOftenIn, newLines } from "./changed-code.ts";
+import {
+  codeOnly,
+  codeWithStrings,
+  firstNewMatch,
+  firstNewMatchIn,
+  newLines,
+} from "./changed-code.ts";
 import type { RedFlag } from "./flag.ts";
 
 // Keys and passwords in added lines. Their values are never shown.
@@ -110,8 +116,8 @@ export const capability: RedFlag = {
       if (found && !shows.test(before))
         return { said: `${kind}: ${found[0].trim().slice(0, 80)}`, code: found[0] };
     }
-    const old = oldParsed === null ? "" : commentFree(oldParsed, oldParsed.text, 0);
-    const sql = rawSql.exec(commentFree(newParsed, text, 0));
+    const old = oldParsed === null ? "" : codeWithStrings(oldParsed, oldParsed.text, 0);
+    const sql = rawSql.exec(codeWithStrings(newParsed, text, 0));
     if (!sql || rawSql.test(old)) return null;
     return { said: `builds SQL from values: ${sql[0].slice(0, 80)}`, code: sql[0] };
   },
@@ -139,7 +145,7 @@ export const invisible: RedFlag = {
   explain: "The answer holds characters that nobody can see; another one was drawn.",
   fix: "Remove the character or write it as an escape sequence.",
   raised({ path, oldText, newText }) {
-    const code = moreOftenIn(
+    const code = firstNewMatchIn(
       invisibleCharactersIn(oldText),
       invisibleCharactersIn(newText),
       hidden,
@@ -170,7 +176,7 @@ export const mixedScript: RedFlag = {
   fix: "Spell the name in one alphabet.",
   raised(reading) {
     const foreign = reading.newParsed !== null && /[^\0-\x7f]/.test(reading.newText);
-    const word = foreign ? moreOften(reading, mixed) : null;
+    const word = foreign ? firstNewMatch(reading, mixed) : null;
     return word === null
       ? null
       : { said: `the name ${JSON.stringify(word.slice(0, 60))} mixes alphabets`, code: word };

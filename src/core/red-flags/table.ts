@@ -1,5 +1,5 @@
 // The table of red flags, cheap ones first: the one place that says what spoils a sample.
-import { newEscape, unfrozen } from "../../features/proofs/model/verdict.ts";
+import { findFrozenChange, findNewEscape } from "../../features/proofs/model/verdict.ts";
 import { apiBroken, unknownCall, unresolvedImport } from "./broken-references.ts";
 import { expectation, loosenedLimit } from "./changed-expectations.ts";
 import {
@@ -26,7 +26,7 @@ import {
   syntax,
   unparsedFile,
 } from "./files.ts";
-import { answerFlags, type Reading, type RedFlag } from "./flag.ts";
+import { answerFlags, type FileReading, type RedFlag } from "./flag.ts";
 import { capability, invisible, mixedScript, namedSecret, secrets } from "./security.ts";
 import {
   breakpoint,
@@ -38,14 +38,14 @@ import {
   swallowed,
   testUnreachable,
   unfinished,
-  unreachable,
+  unreachableCode,
 } from "./unfinished-code.ts";
 import { forgiving, mockedSubject, testTouched, testWeakened } from "./weakened-tests.ts";
 
 /** For changes that would make a prover accept anything but a proof of the frozen statement. */
 const byAnyProver =
-  (rule: typeof unfrozen) =>
-  ({ provers = [], before, after, path }: Reading): string | null =>
+  (rule: typeof findFrozenChange) =>
+  ({ provers = [], before, after, path }: FileReading): string | null =>
     provers.flatMap((prover) => rule(prover, before, after, path) ?? [])[0] ?? null;
 
 const proofEscape: RedFlag = {
@@ -54,7 +54,7 @@ const proofEscape: RedFlag = {
   rule: "a prover's file gains a forbidden word such as `Admitted`, or a proof an unlisted axiom",
   explain: "The change assumes what it should prove.",
   fix: "Prove it instead.",
-  raised: byAnyProver(newEscape),
+  raised: byAnyProver(findNewEscape),
 };
 
 const proofFrozen: RedFlag = {
@@ -63,7 +63,7 @@ const proofFrozen: RedFlag = {
   rule: "a prover's statements, definitions, notations or settings change",
   explain: "The change alters what is to be proved. Only a commit to the base branch can do that.",
   fix: "Change only proofs.",
-  raised: byAnyProver(unfrozen),
+  raised: byAnyProver(findFrozenChange),
 };
 
 export const redFlags: readonly RedFlag[] = [
@@ -98,7 +98,7 @@ export const redFlags: readonly RedFlag[] = [
   namedSecret,
   expectation,
   earlyExit,
-  unreachable,
+  unreachableCode,
   worldReplaced,
   licence,
   outsideProject,

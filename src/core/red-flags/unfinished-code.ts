@@ -3,9 +3,9 @@
 import {
   anyOf,
   bodyOf,
-  forgets,
-  handled,
-  nameOf,
+  functionNameOf,
+  handlerBodyOf,
+  ignoresError,
   statementsOf,
 } from "../../languages/red-flags.ts";
 import {
@@ -19,19 +19,19 @@ import {
 import { flagRulesOf, languageOf, patternsOf, type Language } from "../../languages/table.ts";
 import type { ParsedText, Syntax } from "../patch/edit.ts";
 import {
-  added,
   codeAfter,
   codeBefore,
-  isAmong,
-  moreOften,
+  firstExtraFinding,
+  firstNewMatch,
+  hasNodeRole,
   newCommentBlocks,
   newComments,
+  newFindings,
   newLines,
   nodesOf,
-  oneMore,
 } from "./changed-code.ts";
-import type { Raised, Reading, RedFlag } from "./flag.ts";
-import { commandLine, isProse } from "./paths.ts";
+import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";
+import { isCommandLinePath, isProse } from "./paths.ts";
 
 // A body that does nothing, or only says that it is not written yet.
 
@@ -60,7 +60,7 @@ export const stub: RedFlag = {
     // Tests often need functions that do nothing.
     const wanted: NeedsBody = (name) =>
       role === "tests" ? /^test./i.test(name) : new RegExp(`\\b${name}\\b`).test(known);
-    const found = oneMore(reading, (parsed) => stubsIn(parsed, wanted));
+    const found = firstExtraFinding(reading, (parsed) => stubsIn(parsed, wanted));
     return found === null ? null : { said: `a function is not written: ${found}`, code: found };
   },
 };
@@ -70,19 +70,19 @@ type NeedsBody = (name: string) => boolean;
 
 /** The names of the functions that have a body, in all their overloads. */
 function writtenIn(parsed: ParsedText): readonly string[] {
-  const all = nodesOf(parsed, parsed.root, (node) => isAmong("functions", node, parsed));
+  const all = nodesOf(parsed, parsed.root, (node) => hasNodeRole("functions", node, parsed));
   const empty = all
     .filter((one) => isStub(one, parsed, () => true))
-    .map((one) => nameOf(one, parsed));
-  return all.map((one) => nameOf(one, parsed)).filter((name) => !empty.includes(name));
+    .map((one) => functionNameOf(one, parsed));
+  return all.map((one) => functionNameOf(one, parsed)).filter((name) => !empty.includes(name));
 }
 
 function stubsIn(parsed: ParsedText, wanted: NeedsBody): readonly string[] {
   const { text } = parsed;
   const found: string[] = [];
   const walk = (node: SyntaxNode, parent: SyntaxNode | null, around: string): void => {
-    const lone = !(parent && isAmong("objects", parent, parsed)) && !meantEmpty.test(around);
-    if (isAmong("functions", node, parsed) && lone && isStub(node, parsed, wanted)) {
+    const lone = !(parent && hasNodeRole("objects", parent, parsed)) && !meantEmpty.test(around);
+    if (hasNodeRole("functions", node, parsed) && lone && isStub(node, parsed, wanted)) {
       found.push(textOf(node, text).slice(0, 80).replace(/\s+/g, " "));
     }
     const heads = /class|decorated|interface|trait|impl|struct/.test(node.type);
@@ -103,10 +103,10 @@ function isStub(node: SyntaxNode, parsed: ParsedText, wanted: NeedsBody): boolea
   const givesUp = fails.test(said) || /^(?:abort|assert)\b/.test(said);
   if (givesUp && unwritten.test(said.replace(idiom, ""))) return true;
   if (said !== "" && !emptyBody?.test(said)) return false;
-  if (isAmong("anonymous", node, parsed) || mayBeEmpty(node, parsed)) return false;
+  if (hasNodeRole("anonymous", node, parsed) || mayBeEmpty(node, parsed)) return false;
   const whole = textOf(node, parsed.text);
   if (unwritten.test(whole.replace(idiom, ""))) return true;
-  const name = nameOf(node, parsed).replace(/\W/g, "");
+  const name = functionNameOf(node, parsed).replace(/\W/g, "");
   return name !== "" && wanted(name);
 }
 
@@ -115,7 +115,7 @@ const isDocstring = (node: SyntaxNode, { text }: ParsedText): boolean =>
 
 /** Constructors may be empty, and so may functions with a name such as `noop`. */
 function mayBeEmpty(node: SyntaxNode, parsed: ParsedText): boolean {
-  const name = nameOf(node, parsed);
+  const name = functionNameOf(node, parsed);
   if (emptyByName.test(name)) return true;
   return flagRulesOf(parsed.language).mayBeEmpty?.(node, name, parsed.language) ?? false;
 }
@@ -242,7 +242,7 @@ function isCode(comment: string, language: Language, syntax: Syntax): boolean {
   if (parsed === null || parsed.errors.length > 0) return false;
   let statements = 0;
   visit(parsed.root, (node) => {
-    if (!isAmong("functions", node, parsed)) return true;
+    if (!hasNodeRole("functions", node, parsed)) return true;
     statements ||= bodyOf(node)?.length ?? 0;
     return false;
   });
@@ -251,7 +251,7 @@ function isCode(comment: string, language: Language, syntax: Syntax): boolean {
 
 // Leftover debug output and breakpoints.
 
-function formOf({ newParsed }: Reading, kind: "prints" | "breakpoints"): RegExp | null {
+function formOf({ newParsed }: FileReading, kind: "prints" | "breakpoints"): RegExp | null {
   const form = newParsed && flagRulesOf(newParsed.language)[kind];
   return form ? new RegExp(form.source, "g") : null;
 }
@@ -265,8 +265,8 @@ export const debugOutput: RedFlag = {
   raised(reading) {
     const { role, path } = reading;
     const form = formOf(reading, "prints");
-    if (form === null || role !== "code" || commandLine(path)) return null;
-    const word = moreOften(reading, form);
+    if (form === null || role !== "code" || isCommandLinePath(path)) return null;
+    const word = firstNewMatch(reading, form);
     return word === null ? null : { said: `${word} is new`, code: word };
   },
 };
@@ -280,7 +280,7 @@ export const breakpoint: RedFlag = {
   fix: "Remove it.",
   raised(reading) {
     const form = formOf(reading, "breakpoints");
-    const word = form === null ? null : moreOften(reading, form);
+    const word = form === null ? null : firstNewMatch(reading, form);
     return word === null ? null : { said: `${word} is new`, code: word };
   },
 };
@@ -313,7 +313,7 @@ export const suppression: RedFlag = {
   },
 };
 
-function newSuppressions(reading: Reading): readonly string[] {
+function newSuppressions(reading: FileReading): readonly string[] {
   const comments = newComments(reading).filter((text) => switches.some((one) => one.test(text)));
   const lines = newLines(reading).filter((text) => pragma.test(text));
   if (isProse(reading.path)) return [...comments, ...lines];
@@ -335,7 +335,7 @@ const covers = (used: string, kind: string): boolean =>
   used === kind ||
   (forOneLine.test(kind) && used.replace(forOneLine, "") === kind.replace(forOneLine, ""));
 
-function isHabit(found: string, { before }: Reading): boolean {
+function isHabit(found: string, { before }: FileReading): boolean {
   const isUsed = (kind: string): boolean => {
     let files = 0;
     for (const [path, { content }] of before) {
@@ -360,7 +360,7 @@ export const swallowed: RedFlag = {
     "dropped with .ok()",
   explain: "An error is caught and forgotten; please check whether nobody needs to know of it.",
   raised(reading) {
-    const found = reading.role === "code" ? oneMore(reading, swallowsIn) : null;
+    const found = reading.role === "code" ? firstExtraFinding(reading, swallowsIn) : null;
     return found === null ? null : { said: `an error is forgotten: ${found}`, code: found };
   },
 };
@@ -376,13 +376,14 @@ function swallowsIn(parsed: ParsedText): readonly string[] {
 
 function swallowsError(node: SyntaxNode, parsed: ParsedText): boolean {
   const { logs, dropsError } = flagRulesOf(parsed.language);
-  if (isAmong("handlers", node, parsed)) return forgets(handled(node), parsed.text, logs);
+  if (hasNodeRole("handlers", node, parsed))
+    return ignoresError(handlerBodyOf(node), parsed.text, logs);
   return dropsError?.(node, parsed.text) ?? false;
 }
 
 // Code that nothing reaches any more: a body left behind a return, a condition that never holds.
 
-export const unreachable: RedFlag = {
+export const unreachableCode: RedFlag = {
   id: "unreachable",
   severity: "person",
   minimum: "warn",
@@ -400,8 +401,8 @@ export const testUnreachable: RedFlag = {
   raised: (reading) => (reading.role === "tests" ? findNewDeadCode(reading) : null),
 };
 
-function findNewDeadCode(reading: Reading): Raised | null {
-  const [dead] = added(reading, deadIn);
+function findNewDeadCode(reading: FileReading): FlagFinding | null {
+  const [dead] = newFindings(reading, deadIn);
   return dead === undefined ? null : { said: `never reached: ${dead.slice(0, 120)}`, code: dead };
 }
 
@@ -417,15 +418,15 @@ function deadIn(parsed: ParsedText): readonly string[] {
 }
 
 const isReached = (node: SyntaxNode, parsed: ParsedText): boolean =>
-  /label|case/.test(node.type) || isAmong("reached", node, parsed);
+  /label|case/.test(node.type) || hasNodeRole("reached", node, parsed);
 const isHoisted = (node: SyntaxNode, parsed: ParsedText): boolean =>
   /^(?:function|class|interface|enum)_declaration$/.test(node.type) ||
-  isAmong("hoisted", node, parsed);
+  hasNodeRole("hoisted", node, parsed);
 /** Harmless after a jump: another jump, a hint for the compiler, or a generator's `yield`. */
 const harmless = /^(?:return|break|continue|goto|next|yield)\b[^(]*$|unreachable|^;$/i;
 
 function deadAfterJump(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {
-  if (!isAmong("blocks", node, parsed)) return undefined;
+  if (!hasNodeRole("blocks", node, parsed)) return undefined;
   const parts = partsOf(node);
   const at = parts.findIndex((part) => leavesBlock(part, parsed));
   if (at < 0) return undefined;
@@ -441,11 +442,11 @@ function deadAfterJump(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undef
 function leavesBlock(node: SyntaxNode, parsed: ParsedText): boolean {
   const only = node.type === "expression_statement" ? onlyPart(node) : null;
   if (only !== null) return leavesBlock(only, parsed);
-  if (isAmong("modifiers", node, parsed)) return false;
+  if (hasNodeRole("modifiers", node, parsed)) return false;
   const said = textOf(node, parsed.text);
   if (node.type.startsWith("if") && isAlways(node, parsed, true)) {
     const then = thenOf(node, parsed);
-    const body = then && !isAmong("functions", then, parsed) ? statementsOf(then) : [];
+    const body = then && !hasNodeRole("functions", then, parsed) ? statementsOf(then) : [];
     const last = body.at(-1);
     return last !== undefined && leavesBlock(last, parsed);
   }

@@ -1,20 +1,33 @@
 // Red flags for tests that demand less: they are removed or skipped, ignore failed assertions, or
 // test their own mocks.
-import { anyOf, escaped, forgets, handled, nameOf } from "../../languages/red-flags.ts";
-import { childAt, partsOf, some, textOf, visit, type SyntaxNode } from "../../languages/syntax.ts";
+import {
+  anyOf,
+  escapeRegExp,
+  functionNameOf,
+  handlerBodyOf,
+  ignoresError,
+} from "../../languages/red-flags.ts";
+import {
+  childAt,
+  partsOf,
+  someNode,
+  textOf,
+  visit,
+  type SyntaxNode,
+} from "../../languages/syntax.ts";
 import { flagRulesOf, patternsOf, type Language } from "../../languages/table.ts";
 import { parsedAt, testNamesIn, type ParsedText, type Span } from "../patch/edit.ts";
 import {
   codeBefore,
   codeOnly,
-  commentFree,
-  isAmong,
-  moreOften,
-  moreOftenIn,
+  codeWithStrings,
+  firstExtraFinding,
+  firstNewMatch,
+  firstNewMatchIn,
+  hasNodeRole,
   nodesOf,
-  oneMore,
 } from "./changed-code.ts";
-import type { Reading, RedFlag } from "./flag.ts";
+import type { FileReading, RedFlag } from "./flag.ts";
 import { isTestPath } from "./paths.ts";
 
 /** Forms that several languages share. */
@@ -52,7 +65,7 @@ export const testWeakened: RedFlag = {
     const language = syntax.languageOf(path);
     if ([...moves].some(([to, from]) => from === path && syntax.languageOf(to) === language))
       return null;
-    const word = newSkip(reading) ?? moreOften(reading, demandsNothing);
+    const word = newSkip(reading) ?? firstNewMatch(reading, demandsNothing);
     if (word !== null) return { said: `${word.trim()} is new`, code: word };
     if (reading.unparsed) return null;
     const moved = movedTests(reading);
@@ -68,9 +81,9 @@ const conditional = new RegExp(
 );
 
 /** A new test may be skipped on some platforms or without a tool; an existing test may not. */
-function newSkip(reading: Reading): string | null {
+function newSkip(reading: FileReading): string | null {
   const { newParsed, newText } = reading;
-  const word = moreOften(reading, skipping);
+  const word = firstNewMatch(reading, skipping);
   if (word === null || newParsed === null) return word;
   const had = new Set(
     reading.changes
@@ -85,7 +98,7 @@ function newSkip(reading: Reading): string | null {
     rest += code(at, start) + code(start, end).replace(conditional, "");
     at = end;
   }
-  return moreOftenIn(codeBefore(reading), rest + code(at), skipping);
+  return firstNewMatchIn(codeBefore(reading), rest + code(at), skipping);
 }
 
 const namesIn = (parsed: ParsedText | null): readonly string[] =>
@@ -95,7 +108,7 @@ const assertionsIn = (parsed: ParsedText, start: number, end: number): number =>
   codeOnly(parsed, parsed.text.slice(start, end), start).match(assertion)?.length ?? 0;
 
 /** The tests that left this file for another changed one, and how many assertions they have now. */
-function movedTests(reading: Reading): {
+function movedTests(reading: FileReading): {
   readonly names: readonly string[];
   readonly assertions: number;
 } {
@@ -116,7 +129,7 @@ function movedTests(reading: Reading): {
 }
 
 function lostTest(
-  { path, after, outdated, oldParsed, newParsed }: Reading,
+  { path, after, outdated, oldParsed, newParsed }: FileReading,
   moved: readonly string[],
 ): string | null {
   const names = namesIn(oldParsed);
@@ -127,7 +140,10 @@ function lostTest(
 }
 
 /** Counted over the whole file without its outdated tests, so that a helper may take some over. */
-function lostAssertions({ outdated, oldParsed, newParsed }: Reading, moved: number): string | null {
+function lostAssertions(
+  { outdated, oldParsed, newParsed }: FileReading,
+  moved: number,
+): string | null {
   const count = (parsed: ParsedText | null): number => {
     if (parsed === null) return 0;
     const imports = parsed.root.children.filter(({ type }) => type.startsWith("import"));
@@ -169,7 +185,7 @@ const ofMocks = /^(?:(?:EXPECT|ON)_CALL|verify\w*)\b|\.\s*(?:EXPECT|AssertCalled
 /** Whether a node is itself an assertion: a call of one, a macro or a statement. */
 function isAssertion(node: SyntaxNode, parsed: ParsedText): boolean {
   if (node.type === "assert_statement") return true;
-  if (!isAmong("calls", node, parsed)) return false;
+  if (!hasNodeRole("calls", node, parsed)) return false;
   const said = parsed.text.slice(node.start, argumentsOf(node)?.start ?? node.end);
   return head.test(said) && !ofMocks.test(said);
 }
@@ -178,7 +194,7 @@ const argumentsOf = (node: SyntaxNode): SyntaxNode | undefined =>
   childAt(node, "arguments") ?? node.children.find((child) => child.type === "token_tree");
 
 const hasAssertion = (node: SyntaxNode, parsed: ParsedText): boolean =>
-  some(node, (one) => isAssertion(one, parsed));
+  someNode(node, (one) => isAssertion(one, parsed));
 
 /** What assertions look at: their arguments, or the condition of an `if` that fails. */
 function demandsIn(parsed: ParsedText): readonly Span[] {
@@ -255,7 +271,7 @@ const declares = /^(?:\w+\.)?(?:test|it|specify|describe|context|suite|Run)\b/;
 
 function titleOf(node: SyntaxNode, parsed: ParsedText): string {
   const inner = childAt(node, "definition") ?? node;
-  if (isAmong("functions", inner, parsed)) return nameOf(inner, parsed);
+  if (hasNodeRole("functions", inner, parsed)) return functionNameOf(inner, parsed);
   const list = childAt(node, "arguments");
   if (!list || !declares.test(parsed.text.slice(node.start, list.start))) return "";
   const [first] = partsOf(list);
@@ -271,7 +287,7 @@ export const forgiving: RedFlag = {
   explain: "The test passes whatever its assertions say; another one was drawn.",
   fix: "Let a failed assertion fail the test.",
   raised(reading) {
-    const found = reading.role === "tests" ? oneMore(reading, forgivenIn) : null;
+    const found = reading.role === "tests" ? firstExtraFinding(reading, forgivenIn) : null;
     return found === null
       ? null
       : { said: `a failed assertion is forgotten: ${found}`, code: found };
@@ -291,7 +307,7 @@ const earlyReturn = /^return\b\s*(?:null|None|nil|undefined|Ok\(\(\)\))?\s*;?$/;
 
 /** Whether a handler catches what a failed assertion throws. */
 function catchesAssertions(node: SyntaxNode, { text, language }: ParsedText): boolean {
-  const body = handled(node);
+  const body = handlerBodyOf(node);
   const head = text.slice(node.start, body?.start ?? node.end).trim();
   return flagRulesOf(language).assertionErrors?.test(head) ?? true;
 }
@@ -302,9 +318,10 @@ function ignoresFailedAssertion(
   parsed: ParsedText,
 ): boolean {
   const { text } = parsed;
-  if (isAmong("handlers", node, parsed)) {
+  if (hasNodeRole("handlers", node, parsed)) {
     if (parent === null || !catchesAssertions(node, parsed)) return false;
-    if (!forgets(handled(node), text, flagRulesOf(parsed.language).logs, earlyReturn)) return false;
+    if (!ignoresError(handlerBodyOf(node), text, flagRulesOf(parsed.language).logs, earlyReturn))
+      return false;
     return parent.children.some((child) => child.end <= node.start && hasAssertion(child, parsed));
   }
   const { ignoredPart } = flagRulesOf(parsed.language);
@@ -339,12 +356,12 @@ interface Mock {
 
 /** The functions that are mocked and also called inside an assertion. */
 function mockedIn(parsed: ParsedText): readonly string[] {
-  const text = commentFree(parsed, parsed.text, 0);
+  const text = codeWithStrings(parsed, parsed.text, 0);
   const imported = flagRulesOf(parsed.language).mockedImports?.(text) ?? [];
   const all = [...mocksIn(text, parsed.language), ...imported.map((name) => ({ of: "", name }))];
   if (all.length === 0) return [];
   const tests = declarationsOf(parsed, testNamesIn(parsed)).map(({ start, end }) => {
-    const own = commentFree(parsed, parsed.text.slice(start, end), start);
+    const own = codeWithStrings(parsed, parsed.text.slice(start, end), start);
     return { start, end, mocks: mocksIn(own, parsed.language) };
   });
   const demands = demandsIn(parsed).map(({ start, end }) => ({
@@ -375,8 +392,8 @@ function callOf({ of, name }: Mock, text: string, language: Language): RegExp {
   const called = flagRulesOf(language).hasOptionalParentheses ? "(?![\\w:=])" : "\\s*\\(";
   const bare = `(?<![\\w:$"'.])${name}${called}`;
   if (of === "" || anyInstance.test(of)) return new RegExp(`(?<![\\w:$"'])${name}${called}`);
-  const own = `(?<![\\w$])${escaped(of)}\\s*(?:\\.|->|::)\\s*${name}${called}`;
-  const module = new RegExp(`\\b(?:import|from)\\b[^\\n;]*\\b${escaped(of)}\\b`).test(text);
+  const own = `(?<![\\w$])${escapeRegExp(of)}\\s*(?:\\.|->|::)\\s*${name}${called}`;
+  const module = new RegExp(`\\b(?:import|from)\\b[^\\n;]*\\b${escapeRegExp(of)}\\b`).test(text);
   return new RegExp(module ? `${own}|${bare}` : own);
 }
 

@@ -1,20 +1,20 @@
 // The evidence of one run as files: a report for people, and the journal and units for programs.
-import type { Stored } from "../run/format1/event.ts";
+import type { StoredEvent } from "../run/format1/event.ts";
 import type { Run } from "../run/state.ts";
 import { changesMarkdown, overviewOf } from "./behaviour-changes.ts";
 import { neutral } from "./markdown.ts";
-import { usage, winnerOf } from "./numbers.ts";
-import { status } from "./status-comment.ts";
+import { usageText, winnerOf } from "./numbers.ts";
+import { statusReply } from "./status-comment.ts";
 
 /** An event, its time in ISO 8601, and what `quorum replay` prints for it. */
-export interface Step {
-  readonly event: Stored;
+export interface AuditStep {
+  readonly event: StoredEvent;
   readonly time: string;
   readonly line: string | null;
 }
 
 /** By file name. No name comes from an issue or a model. */
-export function auditFiles(run: Run, steps: readonly Step[]): ReadonlyMap<string, string> {
+export function auditFiles(run: Run, steps: readonly AuditStep[]): ReadonlyMap<string, string> {
   const diffs = run.units.flatMap((state, i) => {
     const diff = winnerOf(state)?.diff;
     return diff ? [[diffName(i), `${diff.trimEnd()}\n`] as const] : [];
@@ -29,7 +29,7 @@ export function auditFiles(run: Run, steps: readonly Step[]): ReadonlyMap<string
 
 const diffName = (i: number): string => `unit-${i + 1}.diff`;
 
-function reportMarkdown(run: Run, steps: readonly Step[]): string {
+function reportMarkdown(run: Run, steps: readonly AuditStep[]): string {
   const { run: id, issue, by } = run.started;
   const history = steps.flatMap(({ time, line }) =>
     line === null ? [] : `- ${time} ${neutral(line, 400)}`,
@@ -38,8 +38,8 @@ function reportMarkdown(run: Run, steps: readonly Step[]): string {
     `# Run ${id}`,
     `Issue ${issue.number}, started by ${neutral(by.login, 40)}: ${neutral(issue.title, 200)}`,
     "## Status",
-    status(run),
-    `Usage: ${usage(run.spend)}`,
+    statusReply(run),
+    `Usage: ${usageText(run.spend)}`,
     ...changesMarkdown(overviewOf(run)),
     "## History",
     history.join("\n"),

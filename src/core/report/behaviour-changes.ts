@@ -7,17 +7,17 @@ import {
   verifiesWhole,
 } from "../../features/whole-program/run/units.ts";
 import { callKey, callsNewCode, isCode } from "../comparison/pasteable-calls.ts";
-import { absent } from "../comparison/script-output.ts";
+import { absentCodeResult } from "../comparison/script-output.ts";
 import { isWrongGuess, type Departure } from "../election/examine.ts";
-import type { Behaviour, ChangedRow, Won } from "../election/winner.ts";
+import type { Behaviour, ChangedRow, Winner } from "../election/winner.ts";
 import type { Run } from "../run/state.ts";
 import { requirementsOf } from "../run/unit/plan.ts";
-import { around, clipped } from "../text/clip.ts";
+import { clipAroundDifferences, clipText } from "../text/clip.ts";
 import {
   code,
   exact,
   fenced,
-  fit,
+  fitLines,
   flat,
   folded,
   neutral,
@@ -25,7 +25,7 @@ import {
   sentence,
   visible,
 } from "./markdown.ts";
-import { capital, many, winnerOf } from "./numbers.ts";
+import { capitalize, many, winnerOf } from "./numbers.ts";
 
 const cellWidth = 80;
 const terminalWidth = 100;
@@ -51,7 +51,8 @@ export function changesMarkdown(view: Overview | null): readonly string[] {
   const reason = { name: "why", of: (row: ChangedRow) => prose(objectionTo(row), 300) };
   const origin = {
     name: "asked for",
-    of: (row: ChangedRow) => (row.kind === "asked" ? "yes" : isAdded(row) ? "left open" : "no"),
+    of: (row: ChangedRow) =>
+      row.kind === "asked" ? "yes" : isNewCodeRow(row) ? "left open" : "no",
   };
   const titled = (title: string, blocks: readonly string[]): readonly string[] =>
     blocks.length === 0 ? [] : [`**${title}**`, ...blocks];
@@ -91,9 +92,11 @@ const setupOf = (rows: readonly Pick<ChangedRow, "setup">[]): string =>
 /** What was observed comes before what authors say. */
 function choiceLines({ open, choices }: Overview): readonly string[] {
   const lines = open.map(({ input, chosen, others }) => {
-    const rivals = others.slice(0, 2).map((one) => `\`${around(one, [chosen], cellWidth)}\``);
-    const call = `\`${clipped(input, 2 * cellWidth)}\``;
-    const result = `\`${around(chosen, others, cellWidth)}\``;
+    const rivals = others
+      .slice(0, 2)
+      .map((one) => `\`${clipAroundDifferences(one, [chosen], cellWidth)}\``);
+    const call = `\`${clipText(input, 2 * cellWidth)}\``;
+    const result = `\`${clipAroundDifferences(chosen, others, cellWidth)}\``;
     return `${call} gives ${result}; another solution gave ${rivals.join(" or ")}`;
   });
   const observedFirst = Math.max(choicesMax / 2, choicesMax - choices.length);
@@ -101,8 +104,8 @@ function choiceLines({ open, choices }: Overview): readonly string[] {
 }
 
 function restSummary(rest: readonly ChangedRow[]): string {
-  const calls = many(rest.length, rest.every(isAdded) ? "more call" : "more changed call");
-  const unasked = rest.filter((row) => row.kind === "also" && !isAdded(row)).length;
+  const calls = many(rest.length, rest.every(isNewCodeRow) ? "more call" : "more changed call");
+  const unasked = rest.filter((row) => row.kind === "also" && !isNewCodeRow(row)).length;
   return `${calls}${unasked > 0 ? `, ${unasked} not asked for` : ""}`;
 }
 
@@ -111,7 +114,7 @@ const firstOf = (lines: readonly string[], max: number): readonly string[] =>
 
 /** The columns of some rows. New code has none for today. */
 function layoutOf(rows: readonly ChangedRow[]) {
-  const isNew = rows.every(isAdded);
+  const isNew = rows.every(isNewCodeRow);
   return {
     head: isNew ? ["call", "result"] : ["call", "today", "after"],
     textsOf: (row: ChangedRow) => cellsOf(row, cellWidth).filter((_, i) => !isNew || i !== 1),
@@ -135,13 +138,15 @@ function tableBlocks(
   );
   const more = (left: number): string => line(names.map((_, i) => (i ? "" : `… and ${left} more`)));
   return [
-    [line(names), `|${"---|".repeat(names.length)}`, ...fit(lines, charsMax, more)].join("\n"),
+    [line(names), `|${"---|".repeat(names.length)}`, ...fitLines(lines, charsMax, more)].join("\n"),
   ];
 }
 
 function bulletBlocks(lines: readonly string[], charsMax: number): readonly string[] {
-  const shown = lines.map((line) => `- ${sentence(capital(line), 500)}`);
-  return lines.length === 0 ? [] : [fit(shown, charsMax, (n) => `- … and ${n} more.`).join("\n")];
+  const shown = lines.map((line) => `- ${sentence(capitalize(line), 500)}`);
+  return lines.length === 0
+    ? []
+    : [fitLines(shown, charsMax, (n) => `- … and ${n} more.`).join("\n")];
 }
 
 /** Paragraphs for a terminal; none without an overview. @param file holds all rows. */
@@ -150,13 +155,13 @@ export function changesText(view: Overview | null, file: string): readonly strin
   const { disputed, objections, asked, also, added, rest, caught } = view;
   const titled = (title: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0 ? [] : [[`${title}:`, ...lines].join("\n  ")];
-  const list = (lines: readonly string[]) => lines.map((line) => `- ${exact(clipped(line, 500))}`);
+  const list = (lines: readonly string[]) => lines.map((line) => `- ${exact(clipText(line, 500))}`);
   const filed = [
     ...(rest.length > 0 ? [restSummary(rest)] : []),
     ...(caught.length > 0 ? [`${many(caught.length, "fault")} caught in other versions`] : []),
   ];
   const notes = [...(filed.length > 0 ? [`${filed.join("; ")}: ${file}`] : []), ...view.notes];
-  const setup = clipped(setupOf(shownRows(view)), setupCharsMax);
+  const setup = clipText(setupOf(shownRows(view)), setupCharsMax);
   return [
     headings.all,
     ...titled(headings.disputed, [...columnLines(disputed), ...list(objections)]),
@@ -202,7 +207,7 @@ export function allChangesText(run: Run): string {
   const calls = rows.map((row) => {
     const kind =
       row.kind === "asked" || row.kind === "also"
-        ? headings[isAdded(row) ? "added" : row.kind]
+        ? headings[isNewCodeRow(row) ? "added" : row.kind]
         : objectionTo(row);
     return [row.input, `today  ${row.today}`, `after  ${row.after}`, kind];
   });
@@ -224,7 +229,7 @@ const tellingMax = 6;
 const callCharsMax = 300;
 const noToday = "(new code)";
 
-export const isAdded = ({ today }: ChangedRow): boolean => today === noToday;
+export const isNewCodeRow = ({ today }: ChangedRow): boolean => today === noToday;
 
 interface Overview extends Required<Omit<Behaviour, "changed">> {
   /** Refused, then doubted. Always shown. */
@@ -246,7 +251,7 @@ export function overviewOf(run: Run, i?: number): Overview | null {
   const units = run.units
     .map((state, j) => ({ state, j, id: run.plan.units[j]?.id ?? "", won: winnerOf(state) }))
     .filter(({ j }) => i === undefined || j === i);
-  const winners = units.flatMap(({ won, j }) => (won ? withAdded(won, run, j) : []));
+  const winners = units.flatMap(({ won, j }) => (won ? withNewCodeMarked(won, run, j) : []));
   const isProof = (j: number) =>
     run.plan.units.slice(j, j + 1).some((u) => isProofUnit(run.started, u));
   // Nothing calls a proof.
@@ -255,7 +260,7 @@ export function overviewOf(run: Run, i?: number): Overview | null {
   const rows = combineRows(winners);
   const open = winners.flatMap((won) => won.open ?? []);
   const isOpen = (row: ChangedRow) => open.some((one) => one.input === row.input);
-  const fresh = new Set(rows.filter((row) => isAdded(row) && isAccepted(row)));
+  const fresh = new Set(rows.filter((row) => isNewCodeRow(row) && isAccepted(row)));
   const of = (kind: ChangedRow["kind"]) => rows.filter((r) => r.kind === kind && !fresh.has(r));
   const unasked = of("also").filter((row) => !isOpen(row));
   const added = pickVariedRows(
@@ -307,18 +312,19 @@ export function overviewOf(run: Run, i?: number): Overview | null {
 }
 
 const departureLine = ({ call, today, result, expected }: Departure): string =>
-  `\`${call}\` gives ${clipped(result, 160)}; the brief says ${clipped(expected || today, 160)}`;
+  `\`${call}\` gives ${clipText(result, 160)}; the brief says ${clipText(expected || today, 160)}`;
 
 /** Marks the calls of new code: the error that it is missing today is no result worth showing. */
-export function withAdded(won: Won, run: Run, i: number): Won {
+export function withNewCodeMarked(won: Winner, run: Run, i: number): Winner {
   const creates = Boolean(run.withoutCode || run.plan.units[i]?.creates?.length);
   const isNew = ({ input, setup = [], today }: ChangedRow): boolean =>
-    (creates && absent.test(today)) || callsNewCode([...setup, input].join("\n"), today, won.diff);
+    (creates && absentCodeResult.test(today)) ||
+    callsNewCode([...setup, input].join("\n"), today, won.diff);
   return { ...won, changed: won.changed.map((r) => (isNew(r) ? { ...r, today: noToday } : r)) };
 }
 
 const idsText = (all: readonly { readonly id: string }[]): string =>
-  clipped(all.map(({ id }) => id).join(", "), 120);
+  clipText(all.map(({ id }) => id).join(", "), 120);
 
 function unchangedNote(unchanged: number, changed: number): readonly string[] {
   if (unchanged === 0) return changed > 0 ? [] : ["No calls were compared with today's code."];
@@ -329,10 +335,10 @@ function unchangedNote(unchanged: number, changed: number): readonly string[] {
 }
 
 const unreachedNote = (places: readonly string[]): readonly string[] =>
-  places.length === 0 ? [] : [`No compared call ran ${clipped(places.join("; "), 300)}.`];
+  places.length === 0 ? [] : [`No compared call ran ${clipText(places.join("; "), 300)}.`];
 
 /** Rows of all units, each once. An accepted row that another unit changes again is one row. */
-function combineRows(winners: readonly Won[]): readonly ChangedRow[] {
+function combineRows(winners: readonly Winner[]): readonly ChangedRow[] {
   const rows = new Map<string, ChangedRow[]>();
   for (const { changed } of winners) {
     for (const row of changed) {
@@ -375,9 +381,9 @@ function pickVariedRows(rows: readonly ChangedRow[], max: number): readonly Chan
 
 /** The whole call, then today and after in about `width` characters that show where they differ. */
 const cellsOf = ({ input, today, after }: ChangedRow, width: number): readonly string[] => [
-  clipped(input, callCharsMax),
-  around(today, [after], width),
-  around(after, [today], width),
+  clipText(input, callCharsMax),
+  clipAroundDifferences(today, [after], width),
+  clipAroundDifferences(after, [today], width),
 ];
 
 /** The ballots' objection to a disputed row; holds a model's words. */

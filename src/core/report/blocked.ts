@@ -3,15 +3,15 @@
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
-import type { Problem } from "../../features/final-pull-request/run/state.ts";
+import type { FinalProblem } from "../../features/final-pull-request/run/state.ts";
 import { fixablePulls } from "../../features/review-comments/run/rounds.ts";
 import { letterOf, setupHeading, type Question } from "../brief/brief.ts";
 import { tokensMax, usdMax } from "../config/config.ts";
 import { allQuestions } from "../run/question.ts";
 import type { BudgetAmount, BudgetLimit } from "../run/spend.ts";
 import type { Run } from "../run/state.ts";
-import { clipped } from "../text/clip.ts";
-import { code, exact, fenced, fit, flat, folded, neutral, prose } from "./markdown.ts";
+import { clipText } from "../text/clip.ts";
+import { code, exact, fenced, fitLines, flat, folded, neutral, prose } from "./markdown.ts";
 import { dollars } from "./numbers.ts";
 
 const setupCharsMax = 800;
@@ -23,7 +23,7 @@ export const chooseAsk = ({ options }: Question): string =>
     : "Comment `/quorum choose` with a letter, as in `/quorum choose A`, or with your own words.";
 
 /** What is wrong with a letter that names no option, and what would do. */
-export function noSuchOption({ options }: Question): string {
+export function noSuchOptionText({ options }: Question): string {
   if (options.length === 0) return "the question has no options; answer in your own words";
   const letters = options.map((_, i) => letterOf(i)).join(", ");
   return `there is no such option; answer with ${letters} or your own words`;
@@ -35,7 +35,7 @@ export function questionMarkdown(run: Run): readonly string[] {
   const needsIds = open.length > 1 || open[0]?.issue !== run.started.issue.number;
   const [first, ...others] = open.map((one) => questionBlock(run, one, needsIds));
   if (first === undefined) return [];
-  return [first, ...fit(others, 4000, () => "More questions follow once these are answered.")];
+  return [first, ...fitLines(others, 4000, () => "More questions follow once these are answered.")];
 }
 
 /** @param needsIds whether to add the command with the question's id. */
@@ -48,7 +48,7 @@ export function questionBlock(run: Run, open: OpenQuestion, needsIds: boolean): 
   return [
     `**Question${about && ` about ${about}`}:** ${prose(text, 800)}`,
     ...(setup ? [setupHeading, fenced(setup.join("\n"), setupCharsMax)] : []),
-    ...fit(lines, 3000, (left) => `- … and ${left} more`),
+    ...fitLines(lines, 3000, (left) => `- … and ${left} more`),
     ...(needsIds ? [`\nComment ${code(`/quorum choose ${id}`, 60)} followed by your answer.`] : []),
   ].join("\n");
 }
@@ -66,7 +66,7 @@ export const questionText = ({ text, options, setup }: Question): string =>
     ...(setup
       ? [
           setupHeading,
-          ...clipped(setup.join("\n"), setupCharsMax)
+          ...clipText(setup.join("\n"), setupCharsMax)
             .split("\n")
             .map((line) => `    ${exact(line)}`),
         ]
@@ -89,24 +89,24 @@ export function draftFolds(run: Run, charsMax: number): readonly string[] {
   const folds = drafts.map(({ id, diff }) =>
     folded(`Best draft of ${neutral(id, 12)} (not elected)`, fenced(diff.trimEnd(), share, "diff")),
   );
-  return fit(folds, charsMax, (left) => `Drafts that do not fit here: ${left}.`);
+  return fitLines(folds, charsMax, (left) => `Drafts that do not fit here: ${left}.`);
 }
 
 // Why a unit is blocked, and what helps where CI or the final pull request is the cause.
 
 /** Smooths a stored cause, which was put together from sentences and the results of checks. */
-export const readable = (cause: string): string =>
+export const readableCause = (cause: string): string =>
   cause
     .replace(/(?<=answers failed because )The(?:re)? /u, (word) => word.toLowerCase())
     .replace(/(?<=CI is red on #\d+ at \w+: ).*\n/u, "")
     .replace(/(?<=\S): failure (?=\S)/gu, " failed: ");
 
 /** A blocked unit's words and ask; null where the usual ones say enough. */
-export function stuckOnCi(run: Run, i: number, cause: string) {
+export function ciBlockOf(run: Run, i: number, cause: string) {
   const { problem } = run;
   if (problem && isAmendment(run, i)) {
     return {
-      words: `is blocked: ${problem.because}, and the agents found no fix (${readable(cause)})`,
+      words: `is blocked: ${problem.because}, and the agents found no fix (${readableCause(cause)})`,
       ask:
         `${problemRemedy(run, problem.kind)}; Quorum then continues by itself. ` +
         "Or say what to change with `/quorum fix`.",
@@ -116,7 +116,7 @@ export function stuckOnCi(run: Run, i: number, cause: string) {
   const isRed = phase?.kind === "blocked" && phase.failedInCi;
   if (!isRed || !fixablePulls(run).some((pull) => pull === run.units[i]?.pull)) return null;
   return {
-    words: `is blocked: ${readable(cause)}`,
+    words: `is blocked: ${readableCause(cause)}`,
     ask:
       "If the change is at fault, say how with `/quorum fix`. " +
       "Otherwise comment `/quorum retry` when CI works again.",
@@ -124,7 +124,7 @@ export function stuckOnCi(run: Run, i: number, cause: string) {
 }
 
 /** What a person can do about a fault of the pull request, without a full stop. */
-export function problemRemedy({ branch, started }: Run, kind: Problem["kind"]): string {
+export function problemRemedy({ branch, started }: Run, kind: FinalProblem["kind"]): string {
   const own = code(branch.name, 120);
   return {
     ci: `Push a fix to ${own} or run CI again`,
@@ -160,7 +160,7 @@ export const budgetText = ({ limit, amount }: BudgetAmount): string =>
   `${limitFormats[limit].isMoney ? dollars(amount * 1e6) : amount}${limitFormats[limit].suffix}`;
 
 /** What to type to double a limit, rounded up to a whole number. */
-export function doubled(run: Run, limit: BudgetLimit): string {
+export function doubledBudgetText(run: Run, limit: BudgetLimit): string {
   const { isMoney, suffix } = limitFormats[limit];
   const twice = Math.max(1, Math.ceil(2 * (budgetOf(run)[limit] ?? 0)));
   return `${Math.min(twice, isMoney ? usdMax : tokensMax)}${suffix}`;
@@ -171,7 +171,7 @@ export function budgetAsk(run: Run, limit: BudgetLimit): string {
   const { parent } = run.started;
   const command = parent
     ? `\`/quorum budget AMOUNT${limitFormats[limit].suffix}\` on #${parent.root ?? parent.issue}`
-    : `\`/quorum budget ${doubled(run, limit)}\``;
+    : `\`/quorum budget ${doubledBudgetText(run, limit)}\``;
   return `Comment ${command} to raise the budget to that total; finished work is kept.`;
 }
 
@@ -185,5 +185,5 @@ export function raiseProblem(run: Run, { limit, amount }: BudgetAmount): string 
   if (now === null) return `the run has no \`budget.${limit}\` limit to raise`;
   if (amount > now) return null;
   const words = budgetText({ limit, amount: now });
-  return `the budget is already ${words}. Give a higher total, such as \`${doubled(run, limit)}\``;
+  return `the budget is already ${words}. Give a higher total, such as \`${doubledBudgetText(run, limit)}\``;
 }

@@ -1,27 +1,31 @@
 // The brief as people read it: what must change, what must stay, the units that do it, and the
 // result for each requirement.
 import { contractItems } from "../../features/contracts/report.ts";
-import { reaches } from "../../features/measurements/model.ts";
+import { reachesBar } from "../../features/measurements/model.ts";
 import { missedOnBranch, readingText } from "../../features/measurements/run/run-branch.ts";
-import { asksPeople, measuringOf, readingsOf } from "../../features/measurements/run/unit.ts";
+import {
+  asksPeople,
+  plannedMeasurementOf,
+  readingsOf,
+} from "../../features/measurements/run/unit.ts";
 import { droppedList } from "../../features/plan-edits/report.ts";
-import { reasonsOf } from "../../features/plan-edits/run/wishes.ts";
+import { rejectionReasonsOf } from "../../features/plan-edits/run/wishes.ts";
 import { specSummary } from "../../features/specification/report.ts";
 import {
   isAboutReadme,
-  measurements,
+  measurementsOf,
   runsScripts,
   verifiesWhole,
 } from "../../features/whole-program/run/units.ts";
-import { packageText } from "../../languages/packages.ts";
+import { formatPackage } from "../../languages/packages.ts";
 import { isChild, measureLine, pathsOf, type Requirement, type Unit } from "../brief/brief.ts";
 import { isQuoted, issueText } from "../brief/issue.ts";
 import { callsNewCode } from "../comparison/pasteable-calls.ts";
 import type { Run } from "../run/state.ts";
-import type { Proof, UnitState } from "../run/unit/state.ts";
+import type { TestEvidence, UnitState } from "../run/unit/state.ts";
 import { ciHasReported } from "../run/unit/verdict.ts";
-import { around } from "../text/clip.ts";
-import { code, fit, neutral, prose, sentence } from "./markdown.ts";
+import { clipAroundDifferences } from "../text/clip.ts";
+import { code, fitLines, neutral, prose, sentence } from "./markdown.ts";
 import { many, winnerOf } from "./numbers.ts";
 
 /** The whole brief, in about `charsMax` characters at most. */
@@ -39,19 +43,19 @@ export function briefMarkdown(run: Run, charsMax: number): string {
   );
   const more = (left: number): string => `- … and ${many(left, "more note")}`;
   const design =
-    notes.length === 0 ? "" : ["**Design**", ...fit(notes, charsMax / 5, more)].join("\n");
+    notes.length === 0 ? "" : ["**Design**", ...fitLines(notes, charsMax / 5, more)].join("\n");
   return [
     ...specSummary(run),
     ...requirementLists(run, run.requirements, charsMax / 2 - design.length),
     ...(design === "" ? [] : [design]),
-    ["**Units**", ...fit(units, charsMax / 2, rest)].join("\n"),
+    ["**Units**", ...fitLines(units, charsMax / 2, rest)].join("\n"),
   ].join("\n\n");
 }
 
 /** Bullets on what a unit builds, where, and which existing tests change with it. */
 export function unitLines(unit: Unit): readonly string[] {
   const list = (name: string, all: readonly string[]): readonly string[] => {
-    const shown = fit(
+    const shown = fitLines(
       all.map((one) => code(one, 160)),
       1000,
       (left) => `and ${left} more`,
@@ -66,7 +70,7 @@ export function unitLines(unit: Unit): readonly string[] {
       : []),
     ...(unit.generate ? [`- Generator, run in the sandbox: ${code(unit.generate, 1000)}`] : []),
     ...list("Sections", unit.sections ?? []),
-    ...list("**New packages**", (unit.packages ?? []).map(packageText)),
+    ...list("**New packages**", (unit.packages ?? []).map(formatPackage)),
     ...list("**Outdated tests** that are rewritten", unit.outdated),
   ];
 }
@@ -80,7 +84,7 @@ export function requirementLists(
   const list = (title: string, kind: Requirement["kind"], room: number): string => {
     const lines = all.filter((r) => r.kind === kind).map((r) => requirementItem(run, r));
     const rest = (left: number): string => `- … and ${many(left, "more requirement")}`;
-    return lines.length === 0 ? "" : [`**${title}**`, ...fit(lines, room, rest)].join("\n");
+    return lines.length === 0 ? "" : [`**${title}**`, ...fitLines(lines, room, rest)].join("\n");
   };
   const must = list("Required behavior", "must", charsMax * 0.8);
   return [must, list("Must not change", "stays", charsMax - must.length)].filter(
@@ -90,7 +94,7 @@ export function requirementLists(
 
 function requirementItem(run: Run, r: Requirement): string {
   const isFromReason =
-    reasonsOf(run).some((reason) => isQuoted(r.quote, reason)) &&
+    rejectionReasonsOf(run).some((reason) => isQuoted(r.quote, reason)) &&
     !isQuoted(r.quote, issueText(run.started.issue));
   const source = isFromReason ? "a rejection" : "the issue";
   return [
@@ -108,17 +112,17 @@ function exampleLine(run: Run, { kind, example }: Requirement): readonly string[
   const { call, today, expected } = example;
   const winners = run.units.flatMap((state) => winnerOf(state) ?? []);
   const actual = winners.flatMap((won) => won.departures ?? []).findLast((d) => d.call === call);
-  const now = code(around(today, [expected], 120));
+  const now = code(clipAroundDifferences(today, [expected], 120));
   if (kind === "stays" && !actual)
     return [today === "" ? code(call) : `${code(call)}: stays ${now}`];
   const isNew = winners.some(({ diff }) => callsNewCode(call, today, diff));
   const after = actual?.result ?? expected;
   const results = [
     ...(today === "" || isNew ? [] : [`today ${now}`]),
-    ...(after === "" ? [] : [`afterwards ${code(around(after, [today], 120))}`]),
+    ...(after === "" ? [] : [`afterwards ${code(clipAroundDifferences(after, [today], 120))}`]),
   ].join(" → ");
   const guess = actual
-    ? ` (the brief expected ${code(around(expected || today, [after], 120))})`
+    ? ` (the brief expected ${code(clipAroundDifferences(expected || today, [after], 120))})`
     : "";
   return [`${code(call)}${results && `: ${results}`}${guess}`];
 }
@@ -129,7 +133,7 @@ export function decisionList(run: Run): readonly string[] {
     ({ by, question, answer }) =>
       `- ${prose(question, 200)} ${neutral(by, 40)} chose: ${sentence(answer, 400)}`,
   );
-  const shown = fit(lines, 2000, (left) => `- … and ${left} more`);
+  const shown = fitLines(lines, 2000, (left) => `- … and ${left} more`);
   const decided = lines.length === 0 ? [] : [["**Decisions**", ...shown].join("\n")];
   return [...droppedList(run), ...decided];
 }
@@ -161,7 +165,7 @@ export function traceTable(run: Run, ids: readonly string[], charsMax: number): 
   });
   const head = ["| requirement | units | result |", "|---|---|---|"];
   const rest = (left: number): string => `| … | ${many(left, "more line")} | |`;
-  const table = [...head, ...fit(lines, charsMax - 400, rest)].join("\n");
+  const table = [...head, ...fitLines(lines, charsMax - 400, rest)].join("\n");
   return `${table}\n\n${newTestsText(run, rows)}${coverageSentence(rows)}`;
 }
 
@@ -209,7 +213,7 @@ function testedResult(run: Run, states: readonly UnitState[]): TraceResult {
   return { result: ciHasReported(run) ? "CI was green" : "merged", shown: true };
 }
 
-const testEvidenceOf = ({ phase }: UnitState): Proof | null =>
+const testEvidenceOf = ({ phase }: UnitState): TestEvidence | null =>
   phase.kind === "elected" || phase.kind === "merged" ? phase.proof : null;
 
 const isMerged = ({ phase }: UnitState): boolean => phase.kind === "merged";
@@ -218,12 +222,12 @@ const isMerged = ({ phase }: UnitState): boolean => phase.kind === "merged";
 function untestedResult(run: Run, r: Requirement, states: readonly UnitState[]): TraceResult {
   const merged = states.length > 0 && states.every(isMerged);
   const { measure } = r;
-  const scripted = verifiesWhole(run) && measurements(run).find(({ id }) => id === r.id);
+  const scripted = verifiesWhole(run) && measurementsOf(run).find(({ id }) => id === r.id);
   if (scripted) return { result: scripted.text, shown: scripted.holds };
   if (verifiesWhole(run) && runsScripts(run) && isAboutReadme(r)) {
     return { result: merged ? "its examples ran" : "not yet", shown: merged };
   }
-  if (measure === null || measuringOf(run, r) === null) {
+  if (measure === null || plannedMeasurementOf(run, r) === null) {
     if (run.single || !asksPeople(run)) return { result: "check during review", shown: true };
     return { result: merged ? acceptedText : "awaiting review", shown: merged };
   }
@@ -233,7 +237,7 @@ function untestedResult(run: Run, r: Requirement, states: readonly UnitState[]):
     onBranch ?? states.flatMap(readingsOf).findLast((one) => one.requirement === r.id);
   if (!reading) return { result: `${bar}: not measured yet`, shown: false };
   const { value } = reading;
-  const holds = value !== null && reaches(value, measure);
+  const holds = value !== null && reachesBar(value, measure);
   const words = `${bar}: ${readingText(reading)}${onBranch ? " on the run branch" : ""}`;
   if (holds) return { result: words, shown: true };
   const passedBy = run.branchMeasured?.passedBy ?? null;

@@ -1,28 +1,28 @@
 // Replies to commands that do not apply to the run's current state.
 import { liveChildren } from "../../features/child-runs/run/commands.ts";
-import { contractAnswerProblem, contractEdited } from "../../features/contracts/run/edits.ts";
+import { applyContractEdit, contractAnswerProblem } from "../../features/contracts/run/edits.ts";
 import { awaitsWaiver } from "../../features/measurements/run/run-branch.ts";
 import { approvalProblem, unnamedPackages } from "../../features/new-packages/report.ts";
-import { rejectedName } from "../../features/new-packages/run.ts";
+import { rejectedPackageName } from "../../features/new-packages/run.ts";
 import { projectAsk } from "../../features/new-project/report.ts";
 import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
 import { unseenProblem } from "../../features/plan-edits/report.ts";
-import { planEdited } from "../../features/plan-edits/run/edits.ts";
+import { applyPlanEdit } from "../../features/plan-edits/run/edits.ts";
 import { fixProblem } from "../../features/review-comments/report.ts";
 import { answerTo } from "../brief/brief.ts";
-import { type Sha, shortSha, unreachable } from "../kernel.ts";
-import type { Order } from "../run/control.ts";
+import { shortSha, unreachable, type Sha } from "../kernel.ts";
+import type { RunOrder } from "../run/control.ts";
 import type { CommandEvent, EventOf } from "../run/event.ts";
 import { shortName } from "../run/names.ts";
-import { addressed, allQuestions } from "../run/question.ts";
+import { allQuestions, parseAddressedAnswer } from "../run/question.ts";
 import { isOver, type Run } from "../run/state.ts";
 import { unitAt } from "../run/unit/approval.ts";
 import { awaitsApproval } from "../run/unit/next.ts";
-import { noSuchOption, questionMarkdown, raiseProblem } from "./blocked.ts";
+import { noSuchOptionText, questionMarkdown, raiseProblem } from "./blocked.ts";
 import { prose } from "./markdown.ts";
 
 /** The reply to a command that does not apply to the run; null if it applies. */
-export function refusalOf(run: Run, event: CommandEvent): string | null {
+export function commandRefusalOf(run: Run, event: CommandEvent): string | null {
   if (event.kind === "commandRefused") return event.reply;
   if (run.started.check) {
     const applies = !isOver(run) && ["stopped", "retried", "budgetRaised"].includes(event.kind);
@@ -32,14 +32,14 @@ export function refusalOf(run: Run, event: CommandEvent): string | null {
   if (unseen !== null) return unseen;
   if (event.kind === "planEdited") return editProblem(run, event);
   if (event.kind === "contractEdited") {
-    const edited = contractEdited(run, event);
+    const edited = applyContractEdit(run, event);
     if (isOver(run)) return whyInapplicable(run, "retried");
     return edited.ok ? null : `Nothing was done: ${edited.error}.`;
   }
   if (event.kind === "stopped" && event.closesPulls && !isOver(run)) return null;
   if (event.kind === "fixRequested") return fixProblem(run, event.pull);
   if (event.kind === "chosen") return choiceProblem(run, event.text);
-  if (event.kind === "rejected" && rejectedName(run, event.because)) return null;
+  if (event.kind === "rejected" && rejectedPackageName(run, event.because)) return null;
   if (event.kind === "approved" && event.head && !isOver(run)) return headProblem(run, event.head);
   if (event.kind === "approved" && awaitsProjectApproval(run)) {
     if (approvesProject(run, event.packages)) return null;
@@ -63,7 +63,7 @@ function editProblem(run: Run, event: EventOf<"planEdited">): string | null {
     const why = whyInapplicable(run, "rejected");
     return `${why} A plan can be edited only while it waits for approval.`;
   }
-  const edited = planEdited(run, event);
+  const edited = applyPlanEdit(run, event);
   return edited.ok ? null : `Nothing was done: ${edited.error}.`;
 }
 
@@ -76,7 +76,7 @@ function headProblem(run: Run, head: Sha): string | null {
 }
 
 /** @returns null when the command applies, and so changes the run. */
-export function whyInapplicable(run: Run, order: Order): string | null {
+export function whyInapplicable(run: Run, order: RunOrder): string | null {
   const { phase } = run;
   const name = `run \`${shortName(run.started.run)}\``;
   if (isOver(run)) {
@@ -97,7 +97,7 @@ export function choiceProblem(run: Run, reply: string): string | null {
         : "`/quorum why` shows what it is waiting for.";
     return `Nothing was done: run \`${shortName(run.started.run)}\` has no open question. ${next}`;
   }
-  const { id, asked, text } = addressed(open, reply);
+  const { id, asked, text } = parseAddressedAnswer(open, reply);
   const refused = (problem: string): string =>
     [`Nothing was done: ${problem}.`, ...questionMarkdown(run)].join("\n\n");
   if (!asked) return refused(`${id} is not an open question`);
@@ -108,10 +108,10 @@ export function choiceProblem(run: Run, reply: string): string | null {
   if (id && text === "") return refused(`the answer to ${id} is missing`);
   const mistake = contractAnswerProblem(asked.question, text);
   if (mistake !== null) return refused(prose(mistake, 600));
-  return answerTo(asked.question, text) === null ? refused(noSuchOption(asked.question)) : null;
+  return answerTo(asked.question, text) === null ? refused(noSuchOptionText(asked.question)) : null;
 }
 
-function objectionTo(run: Run, order: Order): string | null {
+function objectionTo(run: Run, order: RunOrder): string | null {
   switch (order) {
     case "approved":
       return awaitsWaiver(run) ? null : whyNoBriefWaits(run);

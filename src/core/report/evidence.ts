@@ -1,16 +1,16 @@
 // Which evidence a run's changes have, for the plan, the pull request and the terminal.
-import { concerns } from "../../features/formatting/model.ts";
+import { warningConcerns } from "../../features/formatting/model.ts";
 import { onlyProves } from "../../features/proofs/run.ts";
-import type { Found } from "../../languages/tooling.ts";
+import type { FoundCommand } from "../../languages/tooling.ts";
 import { pathsOf } from "../brief/brief.ts";
 import { recipeLines } from "../recipe/recipe.ts";
 import type { Run } from "../run/state.ts";
 import { usesSandbox } from "../run/unit/plan.ts";
-import type { Proof } from "../run/unit/state.ts";
+import type { TestEvidence } from "../run/unit/state.ts";
 import { ciRunsTheRest } from "../run/unit/verdict.ts";
 import type { TestCommand } from "../verify/candidates.ts";
-import { resultText, shown, type Findings } from "../verify/trial.ts";
-import { code, fit, flat, folded, neutral } from "./markdown.ts";
+import { resultText, shortCommandText, type BaseTestFindings } from "../verify/trial.ts";
+import { code, fitLines, flat, folded, neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
 
 /**
@@ -19,8 +19,8 @@ import { many } from "./numbers.ts";
  */
 export function weakerEvidence(test: TestCommand, hasCi?: boolean): string | null {
   if (test.isBuildOnly) {
-    const has = shown(test) === "" ? "no tests and no build that passes" : "no tests";
-    const what = shown(test) === "" ? "comparison only" : "build and comparison only";
+    const has = shortCommandText(test) === "" ? "no tests and no build that passes" : "no tests";
+    const what = shortCommandText(test) === "" ? "comparison only" : "build and comparison only";
     return `${what}. The repository has ${has}, so a person must approve each change.`;
   }
   if (test.byExitCode) {
@@ -55,7 +55,7 @@ export function evidenceLines(run: Run): readonly string[] {
 }
 
 /** Which files of a long suite ran. */
-export function partLines({ part }: Pick<Proof, "part">): readonly string[] {
+export function partLines({ part }: Pick<TestEvidence, "part">): readonly string[] {
   if (!part) return [];
   const more = part.ran - part.files.length;
   return [
@@ -67,22 +67,24 @@ export function partLines({ part }: Pick<Proof, "part">): readonly string[] {
 
 // What Quorum found out about a repository's tests, for the terminal and the status comment.
 
-const commandWithSource = (found: Found): string => `${shown(found)} (from ${found.source})`;
+const commandWithSource = (found: FoundCommand): string =>
+  `${shortCommandText(found)} (from ${found.source})`;
 
 export function commandLines(test: TestCommand): readonly string[] {
-  if (test.isBuildOnly) return shown(test) === "" ? [] : [`checks: ${commandWithSource(test)}`];
+  if (test.isBuildOnly)
+    return shortCommandText(test) === "" ? [] : [`checks: ${commandWithSource(test)}`];
   return [
     ...(test.build ? [`build: ${commandWithSource(test.build)}`] : []),
     `test command: ${commandWithSource(test)}`,
   ];
 }
 
-const redText = ({ red, counts }: Findings): string =>
+const redText = ({ red, counts }: BaseTestFindings): string =>
   red.join(", ") + (counts.failed > red.length ? ` and ${counts.failed - red.length} more` : "");
 
 /** Lines of the form `subject: text`, without control characters. */
 export function findingLines(
-  findings: Findings,
+  findings: BaseTestFindings,
   weaker = weakerEvidence(findings.test),
 ): readonly string[] {
   const { test, counts, lines, warnings } = findings;
@@ -108,9 +110,11 @@ export function findingsMarkdown(run: Run): readonly string[] {
   if (findings === undefined) return [];
   const { test } = findings;
   const paths = plan.units.flatMap(pathsOf);
-  const warnings = findings.warnings.filter((one) => paths.length === 0 || concerns(one, paths));
+  const warnings = findings.warnings.filter(
+    (one) => paths.length === 0 || warningConcerns(one, paths),
+  );
   const notes = warnings.length > 0 ? ", with notes" : "";
-  const command = test.isBuildOnly ? "" : ` (${neutral(shown(test), 80)})`;
+  const command = test.isBuildOnly ? "" : ` (${neutral(shortCommandText(test), 80)})`;
   const summary = `Tests on the base: ${resultText(findings)}${command}${notes}`;
   const weaker = weakerEvidenceOf(run);
   const list = findingLines({ ...findings, warnings }, null).map(
@@ -118,6 +122,6 @@ export function findingsMarkdown(run: Run): readonly string[] {
   );
   return [
     ...(weaker ? [`**Evidence:** ${weaker}`] : []),
-    folded(summary, fit(list, 2400, (left) => `- … and ${left} more`).join("\n")),
+    folded(summary, fitLines(list, 2400, (left) => `- … and ${left} more`).join("\n")),
   ];
 }

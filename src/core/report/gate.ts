@@ -1,9 +1,9 @@
 // The check run `quorum/gate` in words: the verdict as a title, every condition as a line, the
 // meaning of red flags, and the buttons.
 import { advisoryList } from "../../features/new-packages/report.ts";
-import { lint } from "../election/election.ts";
-import { regression, type Won } from "../election/winner.ts";
-import { conditionNames, needsPerson, type Condition, type Verdict } from "../gate/gate.ts";
+import { lintWarning } from "../election/election.ts";
+import { regressionFlag, type Winner } from "../election/winner.ts";
+import { conditionNames, needsPerson, type GateCondition, type GateVerdict } from "../gate/gate.ts";
 import { unreachable } from "../kernel.ts";
 import { placeText } from "../red-flags/flag.ts";
 import { redFlags } from "../red-flags/table.ts";
@@ -12,13 +12,13 @@ import { awaitsApproval } from "../run/unit/next.ts";
 import type { UnitState } from "../run/unit/state.ts";
 import { conclusionOf, verdictOf } from "../run/unit/verdict.ts";
 import { canRetry } from "./command-replies.ts";
-import { code, fit, flat, neutral } from "./markdown.ts";
-import { score, winnerOf } from "./numbers.ts";
+import { code, fitLines, flat, neutral } from "./markdown.ts";
+import { scoreText, winnerOf } from "./numbers.ts";
 import { approvalAsk, unstartedNote } from "./repository.ts";
 
 const titleMax = 60;
 
-const marks: Readonly<Record<Condition["state"], string>> = {
+const marks: Readonly<Record<GateCondition["state"], string>> = {
   holds: "✅",
   waits: "⏳",
   fails: "❌",
@@ -60,20 +60,20 @@ function verdictWords(run: Run, i: number): CheckText {
     ...advisoryList(run, i),
     ...unstartedNote(run),
     ...(won
-      ? [`Votes, winner–runner-up: ${score(won)}.`, ...flagMeanings(won.flags, run.units[i])]
+      ? [`Votes, winner–runner-up: ${scoreText(won)}.`, ...flagMeanings(won.flags, run.units[i])]
       : []),
     "Comment `/quorum why` on the issue to see what the run is waiting for.",
   ];
   return { title: flat(titleOf(verdict, won), titleMax), summary: summary.join("\n\n") };
 }
 
-function titleOf(verdict: Verdict, won: Won | null): string {
+function titleOf(verdict: GateVerdict, won: Winner | null): string {
   // The check is not posted again when CI ends, so a waiting one names what a person must do.
   const needed = verdict.kind === "waiting" ? verdict.conditions.filter(needsPerson) : [];
   const asked = needed.find((c) => c.kind !== "ci") ?? needed[0];
   const open = asked ?? verdict.conditions.find((c) => c.state !== "holds");
   const name = open ? conditionNames[open.kind] : null;
-  const votes = won ? `, votes ${score(won)}` : "";
+  const votes = won ? `, votes ${scoreText(won)}` : "";
   switch (verdict.kind) {
     case "open":
       return `Passed: ${verdict.conditions.length} conditions met${votes}`;
@@ -85,7 +85,7 @@ function titleOf(verdict: Verdict, won: Won | null): string {
 }
 
 /** What a person can do about a condition that does not hold. */
-function fixOf(condition: Condition): string {
+function fixOf(condition: GateCondition): string {
   switch (condition.kind) {
     case "approval":
     case "acceptance":
@@ -110,7 +110,7 @@ function fixOf(condition: Condition): string {
 const lintMeaning = "- `lint`: The linter has complaints about this change that were not fixed.";
 
 const regressionMeaning =
-  `- \`${regression}\`: Most agents found that this change breaks something that works today, ` +
+  `- \`${regressionFlag}\`: Most agents found that this change breaks something that works today, ` +
   "and the attempt to fix that failed. Merge it only if you accept what is listed " +
   "under “Check these first”.";
 
@@ -126,12 +126,16 @@ export function flagMeanings(
   const all = [winnerOf(state), state?.manual].flatMap((one) => one?.flagged ?? []);
   return [...new Set(flags)].flatMap((id) => {
     const [meaning] =
-      id === regression ? [regressionMeaning] : id === lint ? [lintMeaning] : meanings([id]);
+      id === regressionFlag
+        ? [regressionMeaning]
+        : id === lintWarning
+          ? [lintMeaning]
+          : explainFlags([id]);
     const own = all.filter((one) => one.id === id);
     const lines = own.map(
       (one) => `  - ${show(placeText(one))}${one.text && `: ${show(one.text)}`}`,
     );
-    const shown = fit(lines, 700, (left) => `  - … and ${left} more`);
+    const shown = fitLines(lines, 700, (left) => `  - … and ${left} more`);
     return meaning === undefined ? [] : [meaning, ...shown].join("\n");
   });
 }
@@ -146,7 +150,7 @@ export function flagLine(run: Run): string | null {
 }
 
 /** What each of some flags means, for whoever reviews; unknown ones are left out. */
-export function meanings(ids: readonly string[]): readonly string[] {
+export function explainFlags(ids: readonly string[]): readonly string[] {
   const known = redFlags.filter(({ id }) => ids.includes(id));
   return known.map(({ id, explain }) => `- \`${id}\`: ${explain}`);
 }

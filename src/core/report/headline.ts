@@ -1,12 +1,12 @@
 // The run in one line: its state, what it is doing, and what a person is asked to do.
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import {
+  finalAsks,
+  finalHeadline,
+  finalProgress,
   haltAsk,
-  reviewAsks,
-  reviewProgress,
-  reviewState,
 } from "../../features/final-pull-request/report.ts";
-import { awaitsWaiver, branchUnmeasured } from "../../features/measurements/run/run-branch.ts";
+import { awaitsWaiver, isBranchUnmeasured } from "../../features/measurements/run/run-branch.ts";
 import { projectAsk } from "../../features/new-project/report.ts";
 import { awaitsProjectApproval } from "../../features/new-project/run.ts";
 import { finalExcuseAsks } from "../../features/red-ci/report.ts";
@@ -20,7 +20,7 @@ import { parkedBehind } from "../run/unit/ahead.ts";
 import { ciRouteOf } from "../run/unit/plan.ts";
 import { budgetAsk, chooseAsk } from "./blocked.ts";
 import { noteMarkdown, sentence } from "./markdown.ts";
-import { capital, dollars, duration, many } from "./numbers.ts";
+import { capitalize, dollars, duration, many } from "./numbers.ts";
 import { approvalAsk, settingAsk } from "./repository.ts";
 import { briefPending, unitWait } from "./waits.ts";
 
@@ -48,7 +48,7 @@ interface Ask {
 }
 
 /** The run's state in the words that people and the dashboard read. */
-export function headline(run: Run): Headline {
+export function headlineOf(run: Run): Headline {
   // Amendments change the final pull request, and are no part of the plan that people saw.
   const units = run.amendments?.from ?? run.plan.units.length;
   return { ...stateOf(run), merged: Math.min(run.merged, units), units };
@@ -59,7 +59,7 @@ export function headlineSentence(run: Run, charsMax: number): string {
   const { kind } = run.phase;
   const lead =
     kind === "blocked" ? "The run is blocked: " : kind === "failed" ? "The run failed: " : "";
-  return sentence(capital(lead + headline(run).doing), charsMax);
+  return sentence(capitalize(lead + headlineOf(run).doing), charsMax);
 }
 
 function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
@@ -81,11 +81,11 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
     }
     case "closing":
       return {
-        state: asks(run).length > 0 ? "needs a person" : "working",
+        state: asksOf(run).length > 0 ? "needs a person" : "working",
         doing: closingText(run),
       };
     case "review":
-      return reviewState(run);
+      return finalHeadline(run);
     case "done":
       return { state: "done", doing: doneText(run) };
     case "blocked":
@@ -117,7 +117,7 @@ function closingText(run: Run): string {
   if (branch.head === null) return "opening the final pull request";
   const green = branchCi?.head === branch.head && branchCi.ci === "green";
   if (ciRouteOf(run) !== "line" || green) {
-    return branchUnmeasured(run, branch.head)
+    return isBranchUnmeasured(run, branch.head)
       ? `measuring the requirements on the run branch at ${shortSha(branch.head)}`
       : "opening the final pull request";
   }
@@ -150,14 +150,14 @@ function doneAsks(run: Run): readonly Ask[] {
 }
 
 /** What only people can do, the run's own need first. */
-export function asks(run: Run): readonly Ask[] {
+export function asksOf(run: Run): readonly Ask[] {
   const { phase } = run;
   const start = run.started.check ? "`/quorum check`" : "`/quorum run`";
   const forPull = haltAsk(run);
   if (forPull !== null) return [{ ask: forPull }];
   switch (phase.kind) {
     case "review":
-      return reviewAsks(run);
+      return finalAsks(run);
     case "approval": {
       if (awaitsProjectApproval(run)) return [{ ask: projectAsk(run) }];
       const ask = "Comment `/quorum approve` to start, or `/quorum reject` and the reason.";
@@ -217,10 +217,10 @@ const waiverAsk = ({ branch }: Run): string =>
 
 /** `working · 2 of 5 units merged · $0.12 of $5.00 · 3 min 12 s`; money only if any is spent. */
 export function statusLine(run: Run): string {
-  const { state, merged, units } = headline(run);
+  const { state, merged, units } = headlineOf(run);
   const cap = budgetOf(run).runUsd * 1e6;
   const none = run.noChange ? noChangeLabels[run.noChange.kind] : "no brief yet";
-  const counted = reviewProgress(run) ?? `${merged} of ${many(units, "unit")} merged`;
+  const counted = finalProgress(run) ?? `${merged} of ${many(units, "unit")} merged`;
   const progress = units === 0 ? none : counted;
   const { spent, children } = actualSpend(run.spend);
   const total = spent + children.microUsd;

@@ -1,5 +1,5 @@
 // Makes text that models, people or repositories wrote harmless where GitHub renders or reads it.
-import { clipped } from "../text/clip.ts";
+import { clipText } from "../text/clip.ts";
 import { redactShapes } from "../text/redact.ts";
 import { withoutCodes } from "../text/sanitize.ts";
 
@@ -108,7 +108,7 @@ export const folded = (summary: string, body: string): string =>
   `<details><summary>${summary}</summary>\n\n${body}\n\n</details>`;
 
 /** As many of the lines as fit into `charsMax` characters, and a last line about the rest. */
-export function fit(
+export function fitLines(
   lines: readonly string[],
   charsMax: number,
   rest: (left: number) => string,
@@ -139,7 +139,7 @@ const unsafeInSpan = /[`|<@#]|:\/\/|\bGH-|www\.|\]\(|^ | $|\\$/iu;
  * @param max characters of the text that are kept.
  */
 export function code(text: string, max = 200): string {
-  const line = clipped(exact(text.slice(0, max + 1)), max);
+  const line = clipText(exact(text.slice(0, max + 1)), max);
   if (line === "") return "(empty)";
   if (!unsafeInSpan.test(line)) return `\`${line}\``;
   const escaped = line.replace(
@@ -151,7 +151,7 @@ export function code(text: string, max = 200): string {
 
 /** One line like `neutral`, but what stands between backticks stays code. */
 export function prose(text: string, max = 300): string {
-  const parts = clipped(text.trim(), max).split(/(?<!`)`([^`\n]+)`(?!`)/u);
+  const parts = clipText(text.trim(), max).split(/(?<!`)`([^`\n]+)`(?!`)/u);
   const shown = parts.map((part, i) => {
     if (i % 2 === 1) return code(part, max);
     const words = neutral(part, max);
@@ -173,7 +173,7 @@ export function sentence(text: string, max = 300): string {
 
 /** A model's Markdown with its paragraphs, lists and code, in about `charsMax` characters. */
 export function paragraphs(text: string, charsMax: number): string {
-  const lines = clipped(text, charsMax).split(/\r\n?|\n/u);
+  const lines = clipText(text, charsMax).split(/\r\n?|\n/u);
   const shown: string[] = [];
   for (let at = 0; at < lines.length; at += 1) {
     const line = lines[at] ?? "";
@@ -190,7 +190,7 @@ export function paragraphs(text: string, charsMax: number): string {
     shown.push(fenced(body.join("\n"), charsMax, renderedLanguages.test(info ?? "") ? "" : info));
     at = end;
   }
-  return fit(shown, charsMax, () => "…").join("\n");
+  return fitLines(shown, charsMax, () => "…").join("\n");
 }
 
 /** Languages of code blocks that GitHub draws or acts on. */

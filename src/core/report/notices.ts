@@ -6,7 +6,7 @@ import type { Run } from "../run/state.ts";
 import type { UnitState } from "../run/unit/state.ts";
 import { conclusionOf, verdictOf } from "../run/unit/verdict.ts";
 import { chooseAsk, questionBlock } from "./blocked.ts";
-import { asks, headline, headlineSentence, waitsBelow } from "./headline.ts";
+import { asksOf, headlineOf, headlineSentence, waitsBelow } from "./headline.ts";
 import { neutral, sentence } from "./markdown.ts";
 import { many } from "./numbers.ts";
 import { unitWait } from "./waits.ts";
@@ -62,7 +62,7 @@ const isOfBlock = ({ phase }: Run, key: string): boolean =>
 function needsOf(run: Run): readonly Need[] {
   const { phase } = run;
   const questions = allQuestions(run).map((one) => questionNeed(run, one));
-  const next = asks(run)[0]?.ask ?? "";
+  const next = asksOf(run)[0]?.ask ?? "";
   const said = `${headlineSentence(run, 600)} ${next}`;
   switch (phase.kind) {
     case "approval": {
@@ -82,7 +82,7 @@ function needsOf(run: Run): readonly Need[] {
       return [...questions, ...run.active.flatMap((i) => unitNeeds(run, i))];
     case "closing":
     case "review": {
-      const { state } = headline(run);
+      const { state } = headlineOf(run);
       if (state === "needs a person") return [{ key: next, words: said }];
       if (state !== "ready for review" || !run.started.announcesReady) return [];
       const words = `Pull request #${run.final?.pull ?? ""} is ready for your review.`;

@@ -1,5 +1,5 @@
 // Formats money, durations, times of day, votes and usage.
-import type { Won } from "../election/winner.ts";
+import type { Winner } from "../election/winner.ts";
 import type { Instant } from "../kernel.ts";
 import { actualSpend, allInterrupted, type Spend } from "../run/spend.ts";
 import type { UnitState } from "../run/unit/state.ts";
@@ -23,7 +23,7 @@ export function duration(ms: number): string {
 }
 
 /** `12:03:05 UTC`, the time of day. */
-export function utc(instant: Instant): string {
+export function utcTimeText(instant: Instant): string {
   const seconds = Math.floor((((instant % dayMs) + dayMs) % dayMs) / 1000);
   const two = (n: number): string => String(n).padStart(2, "0");
   const [h, m, s] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
@@ -31,23 +31,23 @@ export function utc(instant: Instant): string {
 }
 
 /** `3–1`: the winner's votes and the runner-up's. Conformance tests have no rivals. */
-export const score = (won: Pick<Won, "votes" | "runnerUp">): string =>
+export const scoreText = (won: Pick<Winner, "votes" | "runnerUp">): string =>
   won.votes === 0 ? "unopposed" : `${won.votes}–${won.runnerUp}`;
 
 /** `1 unit`, `3 units`. */
 export const many = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? "" : "s"}`;
 
 /** The text with a capital letter first; for our own words only, never for a name in code. */
-export const capital = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1);
+export const capitalize = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1);
 
 /** The winner of a unit; null before its election ends, and where a child run did the work. */
-export function winnerOf(state: UnitState | undefined): Won | null {
+export function winnerOf(state: UnitState | undefined): Winner | null {
   const phase = state?.phase;
   return phase && "won" in phase ? phase.won : null;
 }
 
 /** `21 model calls · 48,200 input tokens (20,100 cached) · 6 full test runs`. */
-export function usage(spend: Spend): string {
+export function usageText(spend: Spend): string {
   const { calls, inputTokens, cachedInputTokens, testRuns, children } = actualSpend(spend);
   const cached = cachedInputTokens ? ` (${cachedInputTokens.toLocaleString("en-US")} cached)` : "";
   const tokens = `${inputTokens.toLocaleString("en-US")} input tokens${cached}`;

@@ -3,10 +3,10 @@
 import { childIssues } from "../../features/child-runs/run/parent.ts";
 import { contractsMarkdown } from "../../features/contracts/report.ts";
 import { documentationLines, templateAbove } from "../../features/conventions/report.ts";
-import { creditsOf, formedTitle } from "../../features/conventions/run.ts";
+import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
 import { costMarkdown } from "../../features/cost-estimate/report.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
-import { isPartial } from "../../features/plan-edits/run/edits.ts";
+import { omitsPartOfIssue } from "../../features/plan-edits/run/edits.ts";
 import { isDecidedByProver } from "../../features/proofs/run.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { riskMarkdown } from "../../features/risk/report.ts";
@@ -19,17 +19,17 @@ import { conditionNames } from "../gate/gate.ts";
 import { assert, shortSha } from "../kernel.ts";
 import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
-import { completes } from "../run/unit/merge-order.ts";
+import { completesRun } from "../run/unit/merge-order.ts";
 import { requirementsOf, unitContext } from "../run/unit/plan.ts";
 import { verdictOf } from "../run/unit/verdict.ts";
-import { shown as shownCommand } from "../verify/trial.ts";
+import { shortCommandText } from "../verify/trial.ts";
 import { changesMarkdown, overviewOf } from "./behaviour-changes.ts";
 import { decisionList, requirementLists, traceTable, unitLines } from "./brief.ts";
 import { evidenceLines, partLines } from "./evidence.ts";
 import { flagMeanings } from "./gate.ts";
-import { code, fenced, fit, folded, neutral, plain, sentence } from "./markdown.ts";
-import { many, score, usage, winnerOf } from "./numbers.ts";
-import { staysOpen } from "./repository.ts";
+import { code, fenced, fitLines, folded, neutral, plain, sentence } from "./markdown.ts";
+import { many, scoreText, usageText, winnerOf } from "./numbers.ts";
+import { staysOpenText } from "./repository.ts";
 import { inputsDigest } from "./status-comment.ts";
 import { reviewTable } from "./unit-table.ts";
 
@@ -51,7 +51,7 @@ export function unitPull(run: Run, i: number): PullText {
   const opening = run.single
     ? `${purposeText(run)} Quorum does not merge this pull request into ` +
       `${code(base.branch, 120)}. Review it, and merge it once \`quorum/gate\` has passed.`
-    : `${completes(run, i) ? purposeText(run) : `Part of #${issue.number}.`} ` +
+    : `${completesRun(run, i) ? purposeText(run) : `Part of #${issue.number}.`} ` +
       `${neutral(unit.title, 120)}: ${positionText(run, unit)}`;
   // `does` is left out: the opening says it already, or the author's summary replaces it.
   const planned = unitLines({ ...unit, does: "" }).join("\n");
@@ -89,7 +89,7 @@ export function unitPull(run: Run, i: number): PullText {
   const prefix = run.single ? "" : `${plain(unit.id, 12)}: `;
   const subject = plain(unit.title, 100);
   const title =
-    formedTitle(run, subject || unit.id, i, run.single ? "" : ` (${plain(unit.id, 12)})`) ??
+    conventionalTitleOf(run, subject || unit.id, i, run.single ? "" : ` (${plain(unit.id, 12)})`) ??
     (`${prefix}${subject}` || `Issue ${issue.number}`);
   const shown = parts.filter((part) => part !== "");
   const top = isOwnBranch(run.branch.name) ? "" : templateAbove(run, shown, i);
@@ -135,7 +135,7 @@ function flagBlocks(run: Run, i: number): readonly string[] {
   ];
   const list = (title: string, ids: readonly string[]): readonly string[] => {
     const lines = ids.map((id) => flagMeanings([id], state)[0] ?? `- ${code(id, 40)}`);
-    const shown = fit(lines, 3000, (left) => `- … and ${left} more`);
+    const shown = fitLines(lines, 3000, (left) => `- … and ${left} more`);
     return ids.length === 0 ? [] : [[`**${title}**`, ...shown].join("\n")];
   };
   return [
@@ -155,7 +155,7 @@ function voteLines(run: Run, i: number): readonly string[] {
   }
   const { unanimous, lead } = rules.rule;
   return [
-    `- Elected ${score(won)} from ${many(won.samples, "solution")} ` +
+    `- Elected ${scoreText(won)} from ${many(won.samples, "solution")} ` +
       `(${many(won.versions, "distinct version")}). Versions that behave alike vote together; ` +
       `winning takes ${unanimous} unanimous votes, or a lead of ${lead} after dissent.`,
     ...(won.repaired
@@ -175,22 +175,22 @@ function testLines(run: Run, i: number): readonly string[] {
   const passed = tests > 0 ? `${many(tests, "named test")} ${outcome}` : outcome;
   const test = run.findings?.test;
   if (test?.isBuildOnly)
-    return shownCommand(test) === ""
+    return shortCommandText(test) === ""
       ? []
-      : [`- Sandbox: ${code(shownCommand(test), 120)} passed ${where}.`];
+      : [`- Sandbox: ${code(shortCommandText(test), 120)} passed ${where}.`];
   if (test?.byExitCode) return [exitCodeLine(run, i, where)];
   const steady =
     own.length > 0 ? `, its ${many(own.length, "new one")} in ${many(runs, "run")}` : "";
   return [
     `- Sandbox: ${passed}${steady}, ${where}.`,
-    ...fit(
+    ...fitLines(
       own.map((name) => `  - ${code(name, 120)}`),
       800,
       (left) => `  - … and ${left} more`,
     ),
     ...partLines(phase.proof ?? {}),
     ...(red.length > 0 ? ["- These tests fail with and without this change:"] : []),
-    ...fit(
+    ...fitLines(
       red.map((name) => `  - ${code(name, 120)}`),
       800,
       () => "  - … and more",
@@ -277,7 +277,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
       run,
       run.requirements.map((r) => r.id),
     ),
-    `**Usage**\n${usage(run.spend)}; elections without agreement: ${run.spend.noAgreement}.`,
+    `**Usage**\n${usageText(run.spend)}; elections without agreement: ${run.spend.noAgreement}.`,
     "**How to undo**\nRevert the merge commit of this pull request; " +
       "to undo one unit, revert that unit's pull request.",
   ];
@@ -301,7 +301,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
   ];
   const subject = plain(issue.title, 120) || `Issue ${issue.number}`;
   return {
-    title: formedTitle(run, subject) ?? subject,
+    title: conventionalTitleOf(run, subject) ?? subject,
     body: withCoverage(run, parts, withSummary(templateAbove(run, parts), summary)),
   };
 }
@@ -316,9 +316,9 @@ function withCoverage(run: Run, parts: readonly string[], top: string): string {
 function purposeText(run: Run): string {
   const { issue, parent } = run.started;
   if (parent) return `Part of #${parent.issue}, all of #${issue.number}.`;
-  const closed = [...(isPartial(run) ? [] : [issue.number]), ...childIssues(run)];
+  const closed = [...(omitsPartOfIssue(run) ? [] : [issue.number]), ...childIssues(run)];
   const fixes = `Fixes ${closed.map((number) => `#${number}`).join(", fixes ")}.`;
-  if (!isPartial(run)) return fixes + staysOpen(run);
+  if (!omitsPartOfIssue(run)) return fixes + staysOpenText(run);
   const part = `Part of #${issue.number}, which stays open for what was dropped.`;
   return closed.length > 0 ? `${part} ${fixes}` : part;
 }
@@ -355,7 +355,7 @@ export function commitMessage(run: Run, i: number): string {
   const own = [`Quorum-Run: ${run.started.run}`, `Quorum-Unit: ${plain(unit.id, 12)}`];
   const subject = (max: number) => plain(unit.title, max) || `Unit ${plain(unit.id, 12)}`;
   const later = laterSubject(run, i);
-  const formed = formedTitle(run, later ?? subject(120), i);
+  const formed = conventionalTitleOf(run, later ?? subject(120), i);
   const lines = later === null ? served : [];
   const body = formed === null ? lines : lines.map(wrapLine);
   return [

@@ -1,13 +1,18 @@
 // What people read about their repository: its branch rules, the run's base branch and project, and
 // what a workflow's token cannot do.
-import type { Choice, ChosenProject, ProjectRefusal, Subject } from "../config/base-and-project.ts";
+import type {
+  ChoiceSubject,
+  ChosenProject,
+  IssueChoice,
+  ProjectRefusal,
+} from "../config/base-and-project.ts";
 import type { Config } from "../config/config.ts";
 import type { BranchRules, MergeMethod, RunRules } from "../gate/branch-rules.ts";
-import type { Unapproved } from "../gate/checks.ts";
+import type { UnapprovedRun } from "../gate/checks.ts";
 import { unreachable } from "../kernel.ts";
 import type { Run } from "../run/state.ts";
 import { pullsSetting, type TokenTerms } from "../run/workflow-token.ts";
-import { nearest } from "../text/nearest.ts";
+import { nearestWord } from "../text/nearest.ts";
 import { code, neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
 
@@ -18,7 +23,7 @@ const methodNames: Readonly<Record<MergeMethod, string>> = {
 };
 
 /** A workflow's token cannot be on a bypass list. */
-export const exempt = (isWorkflow: boolean): string =>
+export const rulesetRemedy = (isWorkflow: boolean): string =>
   "Exclude `quorum/**` from the ruleset" +
   (isWorkflow ? "" : ", or add the app to its bypass list");
 
@@ -29,7 +34,7 @@ export function rulesRefusal(
   isWorkflow: boolean,
 ): string | null {
   if (own.restrictsCreation)
-    return `A ruleset does not let Quorum create its branches. ${exempt(isWorkflow)}`;
+    return `A ruleset does not let Quorum create its branches. ${rulesetRemedy(isWorkflow)}`;
   if (config.merge.into !== "base" || base.mergeQueue || base.methods.length > 0) return null;
   return (
     "`merge.into: base` needs a merge method, but the repository's settings and the base " +
@@ -40,9 +45,9 @@ export function rulesRefusal(
 /** For the status comment, at most 1,500 characters. Child runs and finished work have none. */
 export function rulesMarkdown({ started, phase }: Run): readonly string[] {
   if (started.parent || (started.follows && phase.kind === "done")) return [];
-  const needs = started.rules ? needsOf(started.rules.base) : [];
-  const obstacles = started.rules ? obstaclesOf(started.rules.own) : [];
-  const remedy = exempt(started.workflowToken !== undefined);
+  const needs = started.rules ? mergeNeedsOf(started.rules.base) : [];
+  const obstacles = started.rules ? ruleObstaclesOf(started.rules.own) : [];
+  const remedy = rulesetRemedy(started.workflowToken !== undefined);
   const base = code(started.base.branch, 60);
   return [
     needs.length > 0 && `**Merging into ${base} will need:** ${needs.join("; ")}.`,
@@ -63,7 +68,7 @@ function namesMarkdown(names: readonly string[]): string {
   return listFirst(shown, 5);
 }
 
-export function needsOf(rules: BranchRules): readonly string[] {
+export function mergeNeedsOf(rules: BranchRules): readonly string[] {
   const { approvals, checks, deployments, methods, mergeQueue } = rules;
   const method = methods.map((one) => methodNames[one]).join(" or ") || "an allowed merge method";
   return [
@@ -78,7 +83,7 @@ export function needsOf(rules: BranchRules): readonly string[] {
   ].filter((one) => typeof one === "string");
 }
 
-export const obstaclesOf = (rules: BranchRules): readonly string[] =>
+export const ruleObstaclesOf = (rules: BranchRules): readonly string[] =>
   [
     (rules.restrictsUpdates || rules.pullRequest || rules.checks.length > 0) &&
       "it cannot push a second commit to a branch",
@@ -122,11 +127,11 @@ function baseLine(run: Run): readonly string[] {
       : "";
   const named = `**Base branch:** ${code(base.branch, 200)}, ${choiceReasons[choice.by]}.`;
   const ignored = choice.ignored ? ` No branch is called ${code(choice.ignored, 100)}.` : "";
-  return [named + ignored + waits + staysOpen(run)];
+  return [named + ignored + waits + staysOpenText(run)];
 }
 
 /** A sentence with a space before it; empty where a merge closes the issue. */
-export const staysOpen = ({ started }: Run): string =>
+export const staysOpenText = ({ started }: Run): string =>
   started.baseChoice?.isDefault === false
     ? " GitHub closes issues only for merges into the default branch, so close " +
       `#${started.issue.number} yourself after the merge.`
@@ -134,28 +139,31 @@ export const staysOpen = ({ started }: Run): string =>
 
 const nouns = { base: "base branch", project: "project" } as const;
 
-export function origin({ value, label, by }: Choice): string {
+export function choiceOriginText({ value, label, by }: IssueChoice): string {
   if (label !== undefined) return `the label ${code(label, 100)}`;
   return by === "option" ? code(`--project ${value}`) : `${code(value, 100)} in the issue's text`;
 }
 
-export const contradiction = (subject: Subject, [a, b]: readonly [Choice, Choice]): string =>
-  `This issue names more than one ${nouns[subject]}: ${origin(a)} and ${origin(b)}. Remove one`;
+export const contradictionText = (
+  subject: ChoiceSubject,
+  [a, b]: readonly [IssueChoice, IssueChoice],
+): string =>
+  `This issue names more than one ${nouns[subject]}: ${choiceOriginText(a)} and ${choiceOriginText(b)}. Remove one`;
 
-export const suggestion = (near: string | null): string =>
+export const suggestionText = (near: string | null): string =>
   near === null ? "" : ` Did you mean ${code(near, 200)}?`;
 
 /** Like a contradiction, it ends with what to do, without a full stop. */
 export function projectRefusal(refusal: ProjectRefusal): string {
   switch (refusal.kind) {
     case "contradiction":
-      return contradiction("project", refusal.choices);
+      return contradictionText("project", refusal.choices);
     case "unknown": {
       const { choice, known } = refusal;
       const names = known.slice(0, 20).map((one) => code(one));
       return (
-        `The settings have no project for ${origin(choice)}.` +
-        suggestion(nearest(choice.value, known)) +
+        `The settings have no project for ${choiceOriginText(choice)}.` +
+        suggestionText(nearestWord(choice.value, known)) +
         (known.length > 0 ? ` Choose one of ${names.join(", ")}` : " Add it under `projects`")
       );
     }
@@ -180,7 +188,7 @@ const link = (text: string, url: string | null): string =>
   url !== null && /^https?:\/\/[\w.:/-]{1,300}$/.test(url) ? `[${text}](${url})` : text;
 
 /** Markdown that asks a person to approve the workflow runs of a pull request. */
-export function approvalAsk(run: Run, pull: number | null, runs: readonly Unapproved[]): string {
+export function approvalAsk(run: Run, pull: number | null, runs: readonly UnapprovedRun[]): string {
   const root = run.started.workflowToken?.url;
   const place =
     pull === null ? "the pull request" : link(`#${pull}`, root ? `${root}/pull/${pull}` : null);

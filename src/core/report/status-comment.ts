@@ -3,7 +3,7 @@ import { hasParts, partsMarkdown } from "../../features/child-runs/report.ts";
 import { contractHint } from "../../features/contracts/report.ts";
 import { estimateMarkdown } from "../../features/cost-estimate/report.ts";
 import { materialNotes } from "../../features/linked-material/report.ts";
-import { manualList } from "../../features/manual-commits/report.ts";
+import { manualCommitList } from "../../features/manual-commits/report.ts";
 import { workflowOffer } from "../../features/new-project/report.ts";
 import { editHint, modelNotes, planningNotes } from "../../features/plan-edits/report.ts";
 import { ciNotes } from "../../features/red-ci/report.ts";
@@ -17,9 +17,9 @@ import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { briefMarkdown, decisionList, traceTable } from "./brief.ts";
 import { findingsMarkdown } from "./evidence.ts";
 import { flagLine } from "./gate.ts";
-import { asks, fileNotes, headlineSentence, retiredNote, statusLine } from "./headline.ts";
+import { asksOf, fileNotes, headlineSentence, retiredNote, statusLine } from "./headline.ts";
 import { folded, neutral, paragraphs, sentence } from "./markdown.ts";
-import { dollars, interruptedCost, usage } from "./numbers.ts";
+import { dollars, interruptedCost, usageText } from "./numbers.ts";
 import { rulesMarkdown, targetMarkdown, tokenNotes } from "./repository.ts";
 import { setupCostText } from "./terminal/live.ts";
 import { unitGraph, unitTable } from "./unit-table.ts";
@@ -39,7 +39,7 @@ export function statusComment(run: Run): string {
     ...workBlocks(run),
     ...ciNotes(run),
     ...remarkList(run),
-    ...manualList(run),
+    ...manualCommitList(run),
     ...decisionList(run),
     ...workflowOffer(run),
     ...retiredNote(run),
@@ -99,7 +99,7 @@ function workBlocks(run: Run): readonly string[] {
 }
 
 /** The answer to `/quorum status`: the line, what is asked of people, and the table. */
-export function status(run: Run): string {
+export function statusReply(run: Run): string {
   const table = run.plan.units.length > 0 ? [unitTable(run, 16_000)] : [];
   return [...openingBlocks(run), ...table].join("\n\n");
 }
@@ -114,7 +114,7 @@ function summaryLines(run: Run): string {
 
 /** At most three bullets, each with the exact command. */
 function askBlocks(run: Run): string[] {
-  const list = asks(run);
+  const list = asksOf(run);
   if (list.length === 0) return [];
   const bullets = list
     .slice(0, asksMax)
@@ -143,7 +143,7 @@ function detailsMarkdown(run: Run): string {
   const spoiled = flags.slice(0, 20).map(([flag, times]) => `${neutral(flag, 40)} ×${times}`);
   const judged = flagLine(run);
   return [
-    `- ${usage(spend)}`,
+    `- ${usageText(spend)}`,
     `- samples: ${spend.samples}; spoiled: ${spoiled.join(", ") || "none"}`,
     ...(judged === null ? [] : [`- ${judged}`]),
     `- elections: ${spend.elections}, without agreement: ${spend.noAgreement}`,

@@ -1,12 +1,12 @@
 // The units of a run as a markdown table and as a Mermaid graph; both stay within a size.
 import { isUnprepared } from "../../features/new-packages/run.ts";
-import { reviewOrder, type Ranked } from "../../features/risk/report.ts";
+import { reviewOrder, type RankedUnit } from "../../features/risk/report.ts";
 import type { Run } from "../run/state.ts";
 import { parkedBehind } from "../run/unit/ahead.ts";
 import type { UnitState } from "../run/unit/state.ts";
 import { ciHasReported } from "../run/unit/verdict.ts";
-import { fit, neutral } from "./markdown.ts";
-import { many, score, winnerOf } from "./numbers.ts";
+import { fitLines, neutral } from "./markdown.ts";
+import { many, scoreText, winnerOf } from "./numbers.ts";
 
 const graphUnitsMax = 80;
 const graphEdgesMax = 200;
@@ -21,7 +21,7 @@ export function reviewTable(run: Run, charsMax: number): string {
 export function unitTable(
   run: Run,
   charsMax: number,
-  order: readonly Ranked[] | null = null,
+  order: readonly RankedUnit[] | null = null,
 ): string {
   const states = run.units;
   const rows = run.plan.units.map((unit, i) => {
@@ -34,8 +34,8 @@ export function unitTable(
       neutral(unit.id, 12),
       neutral(unit.title, 80),
       needs.join(", ") + more,
-      stage(run, i),
-      won ? score(won) : "",
+      stageText(run, i),
+      won ? scoreText(won) : "",
       evidenceText(run, state),
       pull,
     ];
@@ -47,7 +47,7 @@ export function unitTable(
   ];
   const rest = (left: number): string => `| … | ${many(left, "more unit")} | | | | | |`;
   const shown = order?.map(({ unit, risk }) => `${rows[unit]} ${risk} |`) ?? rows;
-  return [...head, ...fit(shown, charsMax - 200, rest)].join("\n");
+  return [...head, ...fitLines(shown, charsMax - 200, rest)].join("\n");
 }
 
 /** What CI, or the sandbox where CI does not gate units, said about the unit's head. */
@@ -95,7 +95,7 @@ export function unitGraph(run: Run): string {
 }
 
 /** Where a unit stands, in one or two words for a table. */
-export function stage(run: Run, i: number): string {
+export function stageText(run: Run, i: number): string {
   const phase = run.units[i]?.phase;
   if (isUnprepared(run, i)) return "new packages";
   if (phase?.kind !== "elected" && parkedBehind(run, i) !== null) return "waiting";

@@ -1,26 +1,30 @@
 // What a unit is waiting for, as one line of unescaped text.
 import { isFundable } from "../../features/child-runs/run/budget.ts";
 import { partsAhead } from "../../features/child-runs/run/unit.ts";
-import { hasManual } from "../../features/manual-commits/run.ts";
+import { hasManualCommits } from "../../features/manual-commits/run.ts";
 import { packagesAsk } from "../../features/new-packages/report.ts";
-import { isUnprepared, preparingTurn, unapproved } from "../../features/new-packages/run.ts";
+import {
+  isUnprepared,
+  lockfileHolder,
+  unapprovedPackages,
+} from "../../features/new-packages/run.ts";
 import { excuseAsk } from "../../features/red-ci/report.ts";
-import { packageText } from "../../languages/packages.ts";
+import { formatPackage } from "../../languages/packages.ts";
 import { isChild } from "../brief/brief.ts";
 import { decideBrief } from "../election/briefs.ts";
-import type { Election, Open, Role } from "../election/election.ts";
-import { conditionNames, needsPerson, type Condition } from "../gate/gate.ts";
+import type { Election, OpenElection, Role } from "../election/election.ts";
+import { conditionNames, needsPerson, type GateCondition } from "../gate/gate.ts";
 import { shortSha, unreachable } from "../kernel.ts";
-import { dueIn } from "../run/next.ts";
+import { dueActionsIn } from "../run/next.ts";
 import { questionOf } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
 import { deferralOf, parkedBehind } from "../run/unit/ahead.ts";
-import { aheadOf, turnOf } from "../run/unit/merge-order.ts";
+import { nextToMerge, unitHoldingPushes } from "../run/unit/merge-order.ts";
 import { unitContext } from "../run/unit/plan.ts";
 import type { UnitPhase, UnitState } from "../run/unit/state.ts";
-import { resultOf } from "../run/unit/transitions.ts";
+import { electionOutcomeOf } from "../run/unit/transitions.ts";
 import { verdictOf } from "../run/unit/verdict.ts";
-import { budgetAsk, chooseAsk, readable, stuckOnCi } from "./blocked.ts";
+import { budgetAsk, chooseAsk, ciBlockOf, readableCause } from "./blocked.ts";
 import { many } from "./numbers.ts";
 import { approvalAsk } from "./repository.ts";
 
@@ -84,12 +88,12 @@ export function unitWait(run: Run, i: number): Wait {
 }
 
 function packagesWait(run: Run, i: number): Wait {
-  const open = unapproved(run, i);
+  const open = unapprovedPackages(run, i);
   if (open.length > 0) {
-    const listed = open.map((one) => `\`${packageText(one)}\``).join(", ");
+    const listed = open.map((one) => `\`${formatPackage(one)}\``).join(", ");
     return wait("person", `is waiting for approval to add ${listed}`, packagesAsk(open));
   }
-  const turn = preparingTurn(run) ?? i;
+  const turn = lockfileHolder(run) ?? i;
   if (turn === i) return wait("sandbox", "is waiting for its packages to be installed");
   const other = run.plan.units[turn]?.id ?? "";
   return wait(unitWait(run, turn).on, `is waiting for ${other}, which also adds packages`);
@@ -97,10 +101,10 @@ function packagesWait(run: Run, i: number): Wait {
 
 function blockedWait(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): Wait {
   const ask = askOf(run, i, state, phase);
-  const onCi = [blockedAsk, draftAsk].includes(ask) ? stuckOnCi(run, i, phase.cause) : null;
+  const onCi = [blockedAsk, draftAsk].includes(ask) ? ciBlockOf(run, i, phase.cause) : null;
   if (onCi) return wait("person", onCi.words, onCi.ask);
   const cause = ask === manualAsk ? phase.cause.replace(/; `\/quorum retry` .*/u, "") : phase.cause;
-  return wait("person", `is blocked: ${readable(cause)}`, ask);
+  return wait("person", `is blocked: ${readableCause(cause)}`, ask);
 }
 
 function askOf(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): string {
@@ -111,7 +115,7 @@ function askOf(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): 
   if (phase.paused) {
     return `${budgetAsk(run, phase.paused.budget)} \`/quorum retry\` renews the budget.`;
   }
-  if (state.branch !== null && (state.takeover || hasManual(state))) return manualAsk;
+  if (state.branch !== null && (state.takeover || hasManualCommits(state))) return manualAsk;
   if (!planned || !isChild(planned)) return phase.draft === null ? blockedAsk : draftAsk;
   const ask = blockedAsk.slice(0, -1);
   return state.child?.spent === false
@@ -162,7 +166,7 @@ function needsWait(run: Run, i: number): Wait {
 }
 
 function electedWait(run: Run, i: number, state: UnitState, phase: Phase<"elected">): Wait {
-  for (const { action } of dueIn(run, i)) {
+  for (const { action } of dueActionsIn(run, i)) {
     switch (action.kind) {
       case "verify":
         return wait("sandbox", `is being verified on ${shortSha(action.onto)}`);
@@ -194,7 +198,7 @@ function electedWait(run: Run, i: number, state: UnitState, phase: Phase<"electe
   if (deferred?.queued) return wait("GitHub", "is in the merge queue");
   const verdict = verdictOf(run, i);
   const open = verdict.conditions.find((c) => c.state !== "holds");
-  const turn = turnOf(run);
+  const turn = nextToMerge(run);
   const first = turn === null || turn === i ? "" : `, after ${run.plan.units[turn]?.id ?? ""}`;
   if (!open && deferred) {
     const deed = /^At least \d+ approving review/u.test(deferred.because)
@@ -210,7 +214,7 @@ function electedWait(run: Run, i: number, state: UnitState, phase: Phase<"electe
   if (!open) return wait("units", `is waiting for its turn to merge${first}`);
   if (phase.push.onto !== run.branch.head && open.kind === "current") {
     // Acceptance and measurements are asked for only after the unit is rebased.
-    const later = (c: Condition): boolean => c.kind === "acceptance" || c.kind === "measures";
+    const later = (c: GateCondition): boolean => c.kind === "acceptance" || c.kind === "measures";
     const waiting = verdict.conditions.filter((c) => c.state !== "holds" && !later(c));
     const others = waiting.find((c) => c !== open);
     if (others && !(others.kind === "ci" && phase.status?.unapproved))
@@ -222,7 +226,7 @@ function electedWait(run: Run, i: number, state: UnitState, phase: Phase<"electe
 
 /** Why a unit is not pushed yet. */
 function queuedWait(run: Run): Wait {
-  const ahead = aheadOf(run);
+  const ahead = unitHoldingPushes(run);
   if (ahead !== null) {
     const on = unitWait(run, ahead).on === "person" ? "person" : "units";
     return wait(on, `is queued behind ${run.plan.units[ahead]?.id ?? ""}`);
@@ -242,7 +246,7 @@ function conditionWait(
   run: Run,
   state: UnitState,
   head: Phase<"merged">["head"],
-  open: Condition,
+  open: GateCondition,
 ): Wait {
   const pull = state.pull === null ? "the pull request" : `#${state.pull}`;
   if (open.kind === "ci" && open.unapproved) {
@@ -298,7 +302,7 @@ export const sampleNames: Readonly<Record<Role, string>> = {
   amend: "test update",
 };
 
-function pendingText({ tasks, observing }: Open): string {
+function pendingText({ tasks, observing }: OpenElection): string {
   const samples = [...Map.groupBy(tasks, ({ role }) => role)].map(([role, { length }]) =>
     many(length, sampleNames[role]),
   );
@@ -314,7 +318,7 @@ export function briefPending(run: Run, election: Election): string {
 
 /** Who the election of unit `i` waits for, and for what: `3 solutions and 2 test suites`. */
 export function unitPending(run: Run, i: number, election: Election) {
-  const result = resultOf(election, unitContext(run, i));
+  const result = electionOutcomeOf(election, unitContext(run, i));
   if (result.kind !== "open") return { on: "agents", what: "the count" } as const;
   return { on: result.tasks.length > 0 ? "agents" : "sandbox", what: pendingText(result) } as const;
 }

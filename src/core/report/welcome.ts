@@ -1,11 +1,11 @@
 // The welcome issue: what Quorum found in a repository, what is in its way, and how to begin.
-import type { Found } from "../../languages/tooling.ts";
+import type { FoundCommand } from "../../languages/tooling.ts";
 import type { Config } from "../config/config.ts";
 import type { RunRules } from "../gate/branch-rules.ts";
 import type { Result } from "../kernel.ts";
 import type { Started } from "../run/started.ts";
 import { code, neutral, prose } from "./markdown.ts";
-import { exempt, needsOf, obstaclesOf, rulesRefusal } from "./repository.ts";
+import { mergeNeedsOf, ruleObstaclesOf, rulesetRemedy, rulesRefusal } from "./repository.ts";
 
 interface RepositoryFacts {
   readonly branch: string;
@@ -14,7 +14,7 @@ interface RepositoryFacts {
   /** About settings and instruction files that do not take effect. */
   readonly notes: readonly string[];
   /** The first that a run would try. */
-  readonly test: Found | null;
+  readonly test: FoundCommand | null;
   readonly hasSandbox: boolean;
   readonly ciRoute: Started["ciRoute"];
   readonly otherCi: readonly string[];
@@ -22,13 +22,13 @@ interface RepositoryFacts {
 }
 
 /** The error is the Markdown with which a run would be refused. */
-export type Findings = Result<RepositoryFacts, string>;
+export type WelcomeFindings = Result<RepositoryFacts, string>;
 
 export const welcomeTitle = "Quorum is installed: what it found and how to start";
 
 /** @param lacks the permissions and events that the installation lacks, in Markdown. */
 export function welcomeMarkdown(
-  findings: Findings,
+  findings: WelcomeFindings,
   lacks: readonly string[],
   labels: { readonly plan: string; readonly auto: string },
 ): string {
@@ -66,7 +66,7 @@ function factsOf(seen: RepositoryFacts): readonly string[] {
     seen.ciRoute === "line" && "checks run on the final pull request only",
     seen.otherCi.length > 0 && `reports come from ${neutral(seen.otherCi.join(", "))}`,
   ].filter((one) => typeof one === "string");
-  const needs = needsOf(rules.base).join("; ");
+  const needs = mergeNeedsOf(rules.base).join("; ");
   const command = test && `${code(test.shown ?? test.command)}, from ${source}; not run yet`;
   return [
     `**Test command:** ${command ?? "none found"}.`,
@@ -84,7 +84,7 @@ function problemsOf({
   notes,
 }: RepositoryFacts): readonly (string | false)[] {
   const refusal = rulesRefusal(rules, config, false);
-  const obstacles = obstaclesOf(rules.own).join("; ");
+  const obstacles = ruleObstaclesOf(rules.own).join("; ");
   return [
     !hasSandbox &&
       "The app's server has no sandbox, so Quorum cannot run tests. Its operator finds the " +
@@ -94,6 +94,6 @@ function problemsOf({
     refusal !== null && `${refusal}.`,
     refusal === null &&
       obstacles !== "" &&
-      `Rules on Quorum's own branches can block its runs: ${obstacles}. ${exempt(false)}.`,
+      `Rules on Quorum's own branches can block its runs: ${obstacles}. ${rulesetRemedy(false)}.`,
   ];
 }

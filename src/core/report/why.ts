@@ -2,34 +2,38 @@
 import { catchesLine } from "../../features/contracts/report.ts";
 import type { Instant } from "../kernel.ts";
 import type { ActionKind } from "../run/action.ts";
-import { dueIn, type Place } from "../run/next.ts";
+import { dueActionsIn, type RunPlace } from "../run/next.ts";
 import type { Run } from "../run/state.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { flagLine } from "./gate.ts";
-import { asks, headline, headlineSentence, statusLine } from "./headline.ts";
-import { fenced, fit, neutral, prose, sentence } from "./markdown.ts";
-import { capital, many, utc } from "./numbers.ts";
-import { stage } from "./unit-table.ts";
+import { asksOf, headlineOf, headlineSentence, statusLine } from "./headline.ts";
+import { fenced, fitLines, neutral, prose, sentence } from "./markdown.ts";
+import { capitalize, many, utcTimeText } from "./numbers.ts";
+import { stageText } from "./unit-table.ts";
 import { unitWait } from "./waits.ts";
 
 /**
  * Explains a run to people, in markdown of at most 50,000 characters: the cause, the evidence and
  * the next command of every state that needs a person, and what each active unit waits for.
  */
-export function explain(run: Run, now: Instant): string {
+export function explainRun(run: Run, now: Instant): string {
   const parts = [`**Quorum:** ${statusLine(run)}`, headlineSentence(run, 1200)];
   const held = heldActionLines(run, "run", now);
   if (held.length > 0) parts.push(held.join("\n"));
   parts.push(...evidenceOf(run));
   const units = run.active.map((i) => unitParagraph(run, i, now));
   const rest = (left: number): string => `- … and ${many(left, "more unit")} in progress.`;
-  parts.push(...fit(units, 18_000, rest), ...questionMarkdown(run), ...draftFolds(run, 12_000));
+  parts.push(
+    ...fitLines(units, 18_000, rest),
+    ...questionMarkdown(run),
+    ...draftFolds(run, 12_000),
+  );
   const waiting = run.plan.units.length - run.merged - run.active.length;
   if (waiting > 0) parts.push(`Waiting for others to be merged: ${many(waiting, "unit")}.`);
   const judged = flagLine(run);
-  if (judged !== null) parts.push(`${capital(judged)}.`);
+  if (judged !== null) parts.push(`${capitalize(judged)}.`);
   parts.push(...catchesLine(run));
-  const own = run.phase.kind === "units" ? [] : asks(run);
+  const own = run.phase.kind === "units" ? [] : asksOf(run);
   parts.push(...own.map((a) => `**Next:** ${a.ask}`));
   if (own.length === 0 && units.length === 0) parts.push("No action is needed.");
   return parts.join("\n\n");
@@ -49,7 +53,8 @@ function evidenceOf(run: Run): string[] {
   const failures = [...run.retries.values()]
     .slice(-3)
     .map(
-      (f) => `Failed ${many(f.times, "time")}, last at ${utc(f.at)}${newCause(run, f.because)}.`,
+      (f) =>
+        `Failed ${many(f.times, "time")}, last at ${utcTimeText(f.at)}${newCause(run, f.because)}.`,
     );
   return [...checks, ...failures];
 }
@@ -58,7 +63,7 @@ function unitParagraph(run: Run, i: number, now: Instant): string {
   const state = run.units[i];
   const still = run.phase.kind !== "units" && state?.phase.kind !== "blocked";
   const { words, ask } = still
-    ? { words: `is paused with the run (${stage(run, i)})`, ask: null }
+    ? { words: `is paused with the run (${stageText(run, i)})`, ask: null }
     : unitWait(run, i);
   const id = neutral(run.plan.units[i]?.id ?? "", 12);
   const lines = [`- **${id}** ${prose(words, 900)}`];
@@ -72,23 +77,23 @@ function unitParagraph(run: Run, i: number, now: Instant): string {
 }
 
 /** The actions that wait: for a retry, or for the time at which they are due. */
-function heldActionLines(run: Run, place: Place, now: Instant): string[] {
+function heldActionLines(run: Run, place: RunPlace, now: Instant): string[] {
   const lines: string[] = [];
-  for (const { action, key, due } of dueIn(run, place)) {
+  for (const { action, key, due } of dueActionsIn(run, place)) {
     const retry = run.retries.get(key);
     if (retry) {
       const again =
         due === Infinity
           ? "will retry on the next change, or on `/quorum retry`"
           : due > now
-            ? `will retry at ${utc(due)}`
+            ? `will retry at ${utcTimeText(due)}`
             : "retrying now";
       const because = newCause(run, retry.because);
       lines.push(
         `${actionNames[action.kind]} failed ${many(retry.times, "time")}${because}; ${again}.`,
       );
     } else if (due > now && action.kind !== "publish") {
-      lines.push(`${actionNames[action.kind]} is due at ${utc(due)}.`);
+      lines.push(`${actionNames[action.kind]} is due at ${utcTimeText(due)}.`);
     }
   }
   return lines.slice(0, 5);
@@ -96,7 +101,7 @@ function heldActionLines(run: Run, place: Place, now: Instant): string[] {
 
 /** `: cause`, or nothing if the headline already gives that cause. */
 const newCause = (run: Run, cause: string): string =>
-  headline(run).doing.includes(cause) ? "" : `: ${neutral(cause, 400).replace(/\.$/, "")}`;
+  headlineOf(run).doing.includes(cause) ? "" : `: ${neutral(cause, 400).replace(/\.$/, "")}`;
 
 /** What an action does, as the subject of a sentence. */
 const actionNames: Readonly<Record<ActionKind, string>> = {

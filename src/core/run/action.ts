@@ -1,7 +1,7 @@
 // The actions of a run: their arguments, and a table of how each is identified and scheduled.
 // Performing an action twice is harmless.
-import type { Merge } from "../../features/final-pull-request/run/state.ts";
-import { today, type Observing, type Seat, type Task } from "../election/election.ts";
+import type { BaseMerge } from "../../features/final-pull-request/run/state.ts";
+import { todayKey, type ObservationTask, type Seat, type Task } from "../election/election.ts";
 import type { Pass } from "../gate/gate.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { ElectionRef, Event } from "./event.ts";
@@ -11,7 +11,7 @@ type Attempt = { unit: number; attempt: number };
 /** `unit` is an index into the plan; `onto` is the commit that the change is built on. */
 interface Arguments {
   sample: ElectionRef & { onto: Sha; task: Task };
-  observe: Attempt & { onto: Sha; observing: Observing };
+  observe: Attempt & { onto: Sha; observing: ObservationTask };
   loadSpec: unknown;
   learnRisk: unknown;
   testBase: unknown;
@@ -35,9 +35,9 @@ interface Arguments {
   pollBranch: { head: Sha };
   openFinal: { draft: boolean; head: Sha };
   pollFinal: { pull: number };
-  verifyFinal: { head: Sha; merge: Merge };
+  verifyFinal: { head: Sha; merge: BaseMerge };
   /** Without a unit, it is the merge alone. */
-  pushFinal: { head: Sha; merge: Merge | null; unit: number | null };
+  pushFinal: { head: Sha; merge: BaseMerge | null; unit: number | null };
   gateFinal: { pull: number; head: Sha; gate: string };
   reopenFinal: { head: Sha };
   closePulls: unknown;
@@ -59,10 +59,10 @@ export type Action = ActionOf<ActionKind>;
 export type GateConclusion = "success" | "failure" | "action_required" | "cancelled";
 
 /** An action and the instant from which it is due. */
-export type Timed = readonly [Action, Instant];
+export type TimedAction = readonly [Action, Instant];
 
 /** An action with its key, and the instant from which it is due once retry delays are applied. */
-export interface Due {
+export interface DueAction {
   readonly action: Action;
   readonly key: string;
   readonly due: Instant;
@@ -101,7 +101,7 @@ const table = {
   },
   /** Runs scripts and tests on one version of a unit's code. */
   observe: {
-    key: (a) => observeKey(a, a.observing.version?.key ?? today),
+    key: (a) => observeKey(a, a.observing.version?.key ?? todayKey),
     access: "compute",
     events: ["observed"],
   },

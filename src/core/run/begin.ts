@@ -8,7 +8,7 @@ import type { Spend } from "./spend.ts";
 import type { Started } from "./started.ts";
 import type { Run } from "./state.ts";
 import { ciNotAllowed, hasCiOnUnits, whereToSet } from "./test-commands.ts";
-import { sandboxes } from "./unit/plan.ts";
+import { startsWithSandbox } from "./unit/plan.ts";
 
 const noSpend: Spend = {
   reserved: 0,
@@ -26,8 +26,8 @@ const noSpend: Spend = {
 };
 
 /** The run right after its first event. */
-export function begin(started: Started): Run {
-  const rule = ruleOf(started);
+export function beginRun(started: Started): Run {
+  const rule = stopRuleOf(started);
   const empty: Run = {
     started,
     rule,
@@ -53,7 +53,7 @@ export function begin(started: Started): Run {
       lost: false,
       foreign: [],
     },
-    baseTests: sandboxes(started) && !started.check ? "due" : "passed",
+    baseTests: startsWithSandbox(started) && !started.check ? "due" : "passed",
     branchCi: null,
     branchMeasured: null,
     final: null,
@@ -88,7 +88,7 @@ const noProverSandbox =
  */
 function whyUnverifiable(started: Started): string | null {
   if (started.repository === null) return null;
-  if (sandboxes(started)) return null;
+  if (startsWithSandbox(started)) return null;
   if (hasProvers(started)) return noProverSandbox;
   if (hasCiOnUnits(started)) {
     return started.pushUnverified === false ? unverifiedPushNotAllowed + whereToSet(started) : null;
@@ -108,7 +108,7 @@ function noVerifierText({ ciRoute }: Started): string {
 }
 
 /** The stop rule of all elections of a run, frozen with its settings. */
-export function ruleOf(started: Pick<Started, "config" | "strata" | "models">): StopRule {
+export function stopRuleOf(started: Pick<Started, "config" | "strata" | "models">): StopRule {
   const { vote } = started.config;
   return {
     unanimous: vote.unanimous,

@@ -1,15 +1,15 @@
 // Applies commands to a run, each comment at most once, and resumes what a budget had blocked.
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
-import { answerForwarded } from "../../features/child-runs/run/commands.ts";
-import { contractEdited } from "../../features/contracts/run/edits.ts";
-import { planEdited } from "../../features/plan-edits/run/edits.ts";
-import { fixRequested } from "../../features/review-comments/run/rounds.ts";
-import { continued, isOrder, ordered } from "./control.ts";
+import { forwardAnswer } from "../../features/child-runs/run/commands.ts";
+import { applyContractEdit } from "../../features/contracts/run/edits.ts";
+import { applyPlanEdit } from "../../features/plan-edits/run/edits.ts";
+import { queueFixRequest } from "../../features/review-comments/run/rounds.ts";
+import { applyOrder, continueRun, isOrder } from "./control.ts";
 import type { CommandEvent, Event, EventOf } from "./event.ts";
-import { chosen } from "./question.ts";
+import { applyPersonsAnswer } from "./question.ts";
 import type { BudgetLimit } from "./spend.ts";
 import { isOver, type HandledCommand, type Run } from "./state.ts";
-import { revised, withUnit } from "./unit/plan.ts";
+import { markStatusStale, withUnit } from "./unit/plan.ts";
 
 export const isCommand = (event: Event): event is CommandEvent =>
   isOrder(event) ||
@@ -23,12 +23,12 @@ export const isCommand = (event: Event): event is CommandEvent =>
   ].includes(event.kind);
 
 /** The outcome of an earlier delivery of the same comment, if there was one. */
-export const handledBefore = (run: Run, { key }: CommandEvent): HandledCommand | undefined =>
+export const earlierOutcomeOf = (run: Run, { key }: CommandEvent): HandledCommand | undefined =>
   run.commands?.find((one) => one.key === key);
 
 /** The run after the command; unchanged if the command was handled before or does not apply. */
-export function commanded(run: Run, event: CommandEvent): Run {
-  if (handledBefore(run, event)) return run;
+export function applyCommandOnce(run: Run, event: CommandEvent): Run {
+  if (earlierOutcomeOf(run, event)) return run;
   const after = applyCommand(run, event);
   const refusal = event.kind === "commandRefused" ? event.reply : null;
   if (event.key === undefined || (after === run && refusal === null)) return after;
@@ -36,16 +36,16 @@ export function commanded(run: Run, event: CommandEvent): Run {
 }
 
 function applyCommand(run: Run, event: CommandEvent): Run {
-  if (isOrder(event)) return ordered(run, event);
+  if (isOrder(event)) return applyOrder(run, event);
   if (event.kind === "planEdited" || event.kind === "contractEdited") {
     const edited =
-      event.kind === "planEdited" ? planEdited(run, event) : contractEdited(run, event);
+      event.kind === "planEdited" ? applyPlanEdit(run, event) : applyContractEdit(run, event);
     return edited.ok ? edited.value : run;
   }
-  if (event.kind === "fixRequested") return fixRequested(run, event);
+  if (event.kind === "fixRequested") return queueFixRequest(run, event);
   if (event.kind === "chosen") {
     const isOwn = event.issue === undefined || event.issue === run.started.issue.number;
-    return isOwn ? chosen(run, event) : answerForwarded(run, event);
+    return isOwn ? applyPersonsAnswer(run, event) : forwardAnswer(run, event);
   }
   return event.kind === "budgetRaised" ? raiseBudgetLimit(run, event) : run;
 }
@@ -57,18 +57,18 @@ function applyCommand(run: Run, event: CommandEvent): Run {
 function raiseBudgetLimit(run: Run, { limit, amount }: EventOf<"budgetRaised">): Run {
   const before = budgetOf(run)[limit];
   if (isOver(run) || before === null || amount <= before) return run;
-  let after = revised({ ...run, raises: [...(run.raises ?? []), { limit, amount }] });
+  let after = markStatusStale({ ...run, raises: [...(run.raises ?? []), { limit, amount }] });
   for (const i of run.active) {
     after = withUnit(shareIncreaseWithChild(after, i, limit, amount - before), i, (state) => {
       const paused = state.phase.kind === "blocked" ? state.phase.paused : undefined;
       return paused?.budget === limit ? { ...state, phase: paused.phase } : state;
     });
   }
-  return unblocked(after, limit);
+  return liftBudgetBlock(after, limit);
 }
 
 /** Resumes the calls that waited for room under a limit. */
-export function unblocked(run: Run, limit: BudgetLimit): Run {
+export function liftBudgetBlock(run: Run, limit: BudgetLimit): Run {
   const waiting = [...run.retries].filter(([, { budget }]) => budget !== limit);
   const { phase } = run;
   if (phase.kind !== "blocked" || phase.question || !isBlockedBy(run, limit)) {
@@ -76,7 +76,7 @@ export function unblocked(run: Run, limit: BudgetLimit): Run {
   }
   // Another cause that the budget's block replaced is tried again, and blocks again if it remains.
   const retries = new Map(waiting.filter(([, { lasting }]) => !lasting));
-  return continued({ ...run, retries, phase: phase.resume });
+  return continueRun({ ...run, retries, phase: phase.resume });
 }
 
 /**

@@ -3,29 +3,29 @@
 import type { CheckResult } from "../../features/check/model.ts";
 import type { ChildEvent } from "../../features/child-runs/run/event.ts";
 import type { ContractEdit, ContractsChecked } from "../../features/contracts/model/event.ts";
-import type { ReviewEvent } from "../../features/final-pull-request/run/state.ts";
+import type { FinalPullEvent } from "../../features/final-pull-request/run/state.ts";
 import type { UnseenImages } from "../../features/linked-material/model/material.ts";
-import type { TakenOver } from "../../features/manual-commits/model.ts";
-import type { Reading } from "../../features/measurements/model.ts";
+import type { ManualCommitsRead } from "../../features/manual-commits/model.ts";
+import type { MeasureReading } from "../../features/measurements/model.ts";
 import type { FilesPrepared } from "../../features/new-packages/model.ts";
 import type { IssueEdited, PlanEdit } from "../../features/plan-edits/model.ts";
-import type { Checked } from "../../features/proofs/model/verdict.ts";
+import type { ProverResult } from "../../features/proofs/model/verdict.ts";
 import type { JobsRerun } from "../../features/red-ci/model.ts";
 import type { RemarkEvent } from "../../features/review-comments/run/remarks.ts";
 import type { RiskLearned } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
 import type { SpecLoaded } from "../../features/specification/model/section.ts";
-import type { Observation, Sampled } from "../election/election.ts";
+import type { DrawnSample, Observation } from "../election/election.ts";
 import type { Deferral } from "../gate/branch-rules.ts";
 import type { Check, CiReading } from "../gate/checks.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { PartRun } from "../verify/affected-tests.ts";
-import type { Findings } from "../verify/trial.ts";
+import type { BaseTestFindings } from "../verify/trial.ts";
 import type { BudgetAmount, BudgetLimit } from "./spend.ts";
 import type { Actor, Started } from "./started.ts";
 
 /** Who sent a command, and when. */
-export interface Sent {
+export interface CommandOrigin {
   readonly at: Instant;
   readonly by: Actor;
   /** Identifies the comment or click, so that it takes effect once however often it arrives. */
@@ -37,20 +37,28 @@ export interface Sent {
 /** What a command records. */
 export type CommandEvent =
   /** `packages`: the new packages that were named. `head`: only this commit is approved. */
-  | (Sent & {
+  | (CommandOrigin & {
       readonly kind: "approved";
       readonly packages?: readonly string[];
       readonly head?: Sha;
     })
   /** `replans`: a new brief is made at once; without it, the run stops. */
-  | (Sent & { readonly kind: "rejected"; readonly because: string; readonly replans?: true })
-  | (Sent & PlanEdit)
-  | (Sent & ContractEdit)
+  | (CommandOrigin & {
+      readonly kind: "rejected";
+      readonly because: string;
+      readonly replans?: true;
+    })
+  | (CommandOrigin & PlanEdit)
+  | (CommandOrigin & ContractEdit)
   /** `because`: a cause other than a command, such as a closed issue. */
-  | (Sent & { readonly kind: "stopped"; readonly because?: string; readonly closesPulls?: true })
-  | (Sent & { readonly kind: "retried" })
+  | (CommandOrigin & {
+      readonly kind: "stopped";
+      readonly because?: string;
+      readonly closesPulls?: true;
+    })
+  | (CommandOrigin & { readonly kind: "retried" })
   /** An option's letter or free text, for the question of a unit or (null) of the run. */
-  | (Sent & {
+  | (CommandOrigin & {
       readonly kind: "chosen";
       readonly unit: number | null;
       readonly text: string;
@@ -60,10 +68,14 @@ export type CommandEvent =
       readonly keepsSolutions?: true;
     })
   /** `pull`: where it was written; absent for the issue. */
-  | (Sent & { readonly kind: "fixRequested"; readonly text: string; readonly pull?: number })
-  | (Sent & BudgetAmount & { readonly kind: "budgetRaised" })
+  | (CommandOrigin & {
+      readonly kind: "fixRequested";
+      readonly text: string;
+      readonly pull?: number;
+    })
+  | (CommandOrigin & BudgetAmount & { readonly kind: "budgetRaised" })
   /** The command did not apply when it arrived, so it must not apply later. */
-  | (Sent & { readonly kind: "commandRefused"; readonly reply: string });
+  | (CommandOrigin & { readonly kind: "commandRefused"; readonly reply: string });
 
 /** Names an election: of a unit's attempt, or with `unit` null of the run's brief. */
 export interface ElectionRef {
@@ -100,7 +112,7 @@ export type Event =
   | (ElectionRef & {
       readonly kind: "answered";
       readonly at: Instant;
-      readonly sample: Sampled;
+      readonly sample: DrawnSample;
       /** Present if its agent did not get all of the issue's images. */
       readonly unseenImages?: UnseenImages;
     })
@@ -110,7 +122,7 @@ export type Event =
       readonly at: Instant;
       readonly because: string | null;
       readonly tests: number;
-      readonly findings?: Findings;
+      readonly findings?: BaseTestFindings;
       /** The result of a setup agent that applies, paid for by this run or an earlier one. */
       readonly setup?: Setup;
       /** In place of `findings`, where only provers verify: lines for people. */
@@ -229,11 +241,11 @@ export type Event =
       readonly budget?: BudgetLimit;
     }
   | ChildEvent
-  | ReviewEvent
+  | FinalPullEvent
   | SpecLoaded
   | RiskLearned
   | IssueEdited
-  | TakenOver
+  | ManualCommitsRead
   | JobsRerun
   /** Of the pull requests in `seen`, those in `closed` are closed, and the others were merged. */
   | {
@@ -284,7 +296,7 @@ type SandboxEvent =
       /** With `passed`, where contracts bind the unit. */
       readonly contracts?: ContractsChecked;
       /** What each prover of the settings reported on this tree. */
-      readonly provers?: readonly Checked[];
+      readonly provers?: readonly ProverResult[];
     }
   /** The settings' commands were run for the numbers that the unit must show, on its tree. */
   | {
@@ -296,14 +308,14 @@ type SandboxEvent =
       readonly onto: Sha;
       /** Digest of the tree that was measured; absent where it could not be built. */
       readonly tree?: string;
-      readonly found: readonly Reading[];
+      readonly found: readonly MeasureReading[];
     }
   /** The same on the finished run branch, before it is proposed to the base branch. */
   | {
       readonly kind: "lineMeasured";
       readonly at: Instant;
       readonly head: Sha;
-      readonly found: readonly Reading[];
+      readonly found: readonly MeasureReading[];
     }
   /** Scripts and tests were run on one version of a unit's code, or on today's. */
   | {

@@ -1,67 +1,71 @@
 // The only writer of a run's state: total and pure. An event that no longer fits changes nothing.
 import { recordResult } from "../../features/check/run.ts";
-import { aboutChild, isAboutChild } from "../../features/child-runs/run/parent.ts";
+import { applyChildEvent, isChildEvent } from "../../features/child-runs/run/parent.ts";
 import { withChildContracts } from "../../features/contracts/run/edits.ts";
-import { aboutReview, isAboutReview } from "../../features/final-pull-request/run/transitions.ts";
-import { takenOver } from "../../features/manual-commits/run.ts";
-import { measured } from "../../features/measurements/run/unit.ts";
-import { filesPrepared } from "../../features/new-packages/run.ts";
-import { issueEdited } from "../../features/plan-edits/run/edits.ts";
-import { withBriefTime } from "../../features/plan-edits/run/wishes.ts";
-import { jobsRerun, withReruns } from "../../features/red-ci/run.ts";
 import {
-  aboutRemarks,
-  isAboutRemarks,
-  withRounds,
+  applyFinalPullEvent,
+  isFinalPullEvent,
+} from "../../features/final-pull-request/run/transitions.ts";
+import { adoptManualCommits } from "../../features/manual-commits/run.ts";
+import { recordMeasurements } from "../../features/measurements/run/unit.ts";
+import { recordPreparedFiles } from "../../features/new-packages/run.ts";
+import { applyIssueEdit } from "../../features/plan-edits/run/edits.ts";
+import { withBriefTime } from "../../features/plan-edits/run/wishes.ts";
+import { recordRerun, withReruns } from "../../features/red-ci/run.ts";
+import {
+  advanceRounds,
+  applyRemarkEvent,
+  isRemarkEvent,
 } from "../../features/review-comments/run/rounds.ts";
-import { specLoaded } from "../../features/specification/run.ts";
+import { recordLoadedSpec } from "../../features/specification/run.ts";
 import { skipBlockedRefactorings } from "../../features/whole-program/run/rounds.ts";
 import { assert, unreachable } from "../kernel.ts";
-import { begin } from "./begin.ts";
-import { commanded, isCommand } from "./commands.ts";
+import { beginRun } from "./begin.ts";
+import { applyCommandOnce, isCommand } from "./commands.ts";
 import type { Event, EventOf } from "./event.ts";
-import type { Stored } from "./format1/event.ts";
-import { readStored, upgraded } from "./format1/read.ts";
+import type { StoredEvent } from "./format1/event.ts";
+import { applyFormatUpgrade, readStored } from "./format1/read.ts";
 import { markPullsClosed } from "./leftovers.ts";
 import { replaceModels } from "./models.ts";
-import { actionFailed, settledBy } from "./retries.ts";
+import { clearSettledRetries, recordActionFailure } from "./retries.ts";
 import {
-  baseRenamed,
-  branchMeasured,
-  branchMoved,
-  branchOpened,
-  branchPolled,
-  finalOpened,
+  markBranchOpened,
+  markFinalOpened,
+  recordBranchMeasurement,
+  recordBranchMove,
+  recordBranchPoll,
+  renameBaseBranch,
 } from "./run-branch.ts";
-import { answered, called, observed } from "./samples.ts";
-import { published } from "./schedule.ts";
+import { recordModelCall, recordObservation, recordSample } from "./samples.ts";
+import { recordPublication } from "./schedule.ts";
 import type { Run } from "./state.ts";
-import { baseTested } from "./test-commands.ts";
-import { deferralChanged, withUnitsAhead } from "./unit/ahead.ts";
-import { revised, withUnitRevised } from "./unit/plan.ts";
+import { recordBaseTest } from "./test-commands.ts";
+import { recordDeferral, withUnitsAhead } from "./unit/ahead.ts";
+import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
 import {
-  displaced,
-  gatePosted,
-  mergedUnit,
-  opened,
-  pullPolled,
-  pushed,
+  displaceUnit,
+  markPullOpened,
+  recordPostedGate,
+  recordPullPoll,
+  recordUnitMerge,
+  recordUnitPush,
 } from "./unit/pull-request.ts";
-import { verified } from "./unit/transitions.ts";
+import { recordVerification } from "./unit/transitions.ts";
 
 /**
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.
  * Costs O(log units) for votes.
  */
-export const evolve = (run: Run | null, event: Stored): Run => readStored(run, event, applyEvent);
+export const evolve = (run: Run | null, event: StoredEvent): Run =>
+  readStored(run, event, applyEvent);
 
 function applyEvent(run: Run | null, event: Event): Run {
   if (run === null) {
     assert(event.kind === "started", `a run begins with started, not ${event.kind}`);
-    return begin(event);
+    return beginRun(event);
   }
   if (run.phase.kind === "failed" && !countsAfterFailure(event)) return run;
-  const noted = settledBy("ci" in event ? withReruns(run, event) : run, event);
+  const noted = clearSettledRetries("ci" in event ? withReruns(run, event) : run, event);
   const after = steps.reduce((state, apply) => apply(state, event, noted), noted);
   return after === run || after.at >= event.at ? after : { ...after, at: event.at };
 }
@@ -69,7 +73,7 @@ function applyEvent(run: Run | null, event: Event): Run {
 /** What every event does, in this order. `before` is the run before the first step. */
 const steps: readonly ((run: Run, event: Event, before: Run) => Run)[] = [
   (run, event) => routeEvent(run, withTypedCause(event)),
-  withRounds,
+  advanceRounds,
   skipBlockedRefactorings,
   (run, event, before) => withUnitsAhead(before, run, unitIn(event)),
   (run, { at }, before) => withBriefTime(before, run, at),
@@ -95,56 +99,56 @@ function withTypedCause(event: Event): Event {
 
 /** A failed run still updates its status comment, ends its child runs and leaves the queue. */
 const countsAfterFailure = (event: Event): boolean =>
-  ["published", "faltered", "mergeResumed"].includes(event.kind) || isAboutChild(event);
+  ["published", "faltered", "mergeResumed"].includes(event.kind) || isChildEvent(event);
 
 function routeEvent(run: Run, event: Event): Run {
-  if (isAboutChild(event)) return aboutChild(withChildContracts(run, event), event);
-  if (isAboutReview(event)) return aboutReview(run, event);
-  if (isAboutRemarks(event)) return aboutRemarks(run, event);
-  if (isCommand(event)) return commanded(run, event);
+  if (isChildEvent(event)) return applyChildEvent(withChildContracts(run, event), event);
+  if (isFinalPullEvent(event)) return applyFinalPullEvent(run, event);
+  if (isRemarkEvent(event)) return applyRemarkEvent(run, event);
+  if (isCommand(event)) return applyCommandOnce(run, event);
   switch (event.kind) {
     case "started":
       return run;
     case "called":
-      return called(run, event);
+      return recordModelCall(run, event);
     case "modelsReplaced":
       return replaceModels(run, event);
     case "tested":
       return { ...run, spend: { ...run.spend, testRuns: run.spend.testRuns + 1 } };
     case "answered":
-      return answered(run, event);
+      return recordSample(run, event);
     case "issueEdited":
-      return issueEdited(run, event);
+      return applyIssueEdit(run, event);
     case "specLoaded":
-      return specLoaded(run, event);
+      return recordLoadedSpec(run, event);
     case "riskLearned":
       return { ...run, risk: event.risk };
     case "rehearsed":
-      return baseTested(run, event);
+      return recordBaseTest(run, event);
     case "observed":
-      return observed(run, event);
+      return recordObservation(run, event);
     case "upgraded":
-      return upgraded(run);
+      return applyFormatUpgrade(run);
     case "resumed":
       return { ...run, resumedAt: event.at };
     case "reserved":
       return { ...run, spend: { ...run.spend, reserved: run.spend.reserved + event.microUsd } };
     case "faltered":
-      return actionFailed(run, event);
+      return recordActionFailure(run, event);
     case "published":
-      return published(run, event);
+      return recordPublication(run, event);
     case "baseRenamed":
-      return baseRenamed(run, event);
+      return renameBaseBranch(run, event);
     case "lineOpened":
-      return branchOpened(run, event);
+      return markBranchOpened(run, event);
     case "lineMoved":
-      return branchMoved(run, event);
+      return recordBranchMove(run, event);
     case "lineLooked":
-      return branchPolled(run, event);
+      return recordBranchPoll(run, event);
     case "lineMeasured":
-      return branchMeasured(run, event);
+      return recordBranchMeasurement(run, event);
     case "finalOpened":
-      return finalOpened(run, event);
+      return markFinalOpened(run, event);
     case "pullsClosed":
       return markPullsClosed(run, event);
     case "branchesDeleted":
@@ -159,7 +163,10 @@ function routeEvent(run: Run, event: Event): Run {
 }
 
 const failRun = (run: Run, { because, isReplaced }: EventOf<"failed">): Run =>
-  revised({ ...run, phase: { kind: "failed", because, ...(isReplaced && { isReplaced }) } });
+  markStatusStale({
+    ...run,
+    phase: { kind: "failed", because, ...(isReplaced && { isReplaced }) },
+  });
 
 type UnitEventKind =
   | "verified"
@@ -179,30 +186,30 @@ type UnitEventKind =
 function applyUnitEvent(run: Run, event: EventOf<UnitEventKind>): Run {
   switch (event.kind) {
     case "verified":
-      return withUnitRevised(run, event.unit, (s, c) => verified(s, event, c));
+      return withUnitAndStatus(run, event.unit, (s, c) => recordVerification(s, event, c));
     case "measured":
-      return withUnitRevised(run, event.unit, (s) => measured(s, event));
+      return withUnitAndStatus(run, event.unit, (s) => recordMeasurements(s, event));
     case "pushed":
-      return withUnitRevised(run, event.unit, (s) => pushed(s, event));
+      return withUnitAndStatus(run, event.unit, (s) => recordUnitPush(s, event));
     case "displaced":
-      return withUnitRevised(run, event.unit, (s, c) => displaced(s, event, c));
+      return withUnitAndStatus(run, event.unit, (s, c) => displaceUnit(s, event, c));
     case "takenOver":
-      return withUnitRevised(run, event.unit, (s) => takenOver(s, event));
+      return withUnitAndStatus(run, event.unit, (s) => adoptManualCommits(s, event));
     case "opened":
-      return withUnitRevised(run, event.unit, (s) => opened(s, event));
+      return withUnitAndStatus(run, event.unit, (s) => markPullOpened(s, event));
     case "looked":
-      return pullPolled(run, event);
+      return recordPullPoll(run, event);
     case "merged":
-      return mergedUnit(run, event);
+      return recordUnitMerge(run, event);
     case "gatePosted":
-      return gatePosted(run, event);
+      return recordPostedGate(run, event);
     case "filesPrepared":
-      return filesPrepared(run, event);
+      return recordPreparedFiles(run, event);
     case "jobsRerun":
-      return jobsRerun(run, event);
+      return recordRerun(run, event);
     case "mergeDeferred":
     case "mergeResumed":
-      return deferralChanged(run, event);
+      return recordDeferral(run, event);
     default:
       return unreachable(event);
   }

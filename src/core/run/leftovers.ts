@@ -1,13 +1,13 @@
 // What a run leaves on GitHub: open pull requests when its issue is closed, and merged branches.
 import { childOrders } from "../../features/child-runs/run/parent.ts";
-import { rewatched } from "../../features/final-pull-request/run/begin.ts";
+import { pollFinalNow } from "../../features/final-pull-request/run/begin.ts";
 import { mayBeMerged } from "../../features/final-pull-request/run/next.ts";
-import type { Timed } from "./action.ts";
-import { ungated } from "./control.ts";
+import type { TimedAction } from "./action.ts";
+import { finalWithoutGate } from "./control.ts";
 import type { EventOf } from "./event.ts";
-import type { Closing, Run } from "./state.ts";
+import type { ClosingPulls, Run } from "./state.ts";
 import { mustDequeue } from "./unit/ahead.ts";
-import { revised, withUnit } from "./unit/plan.ts";
+import { markStatusStale, withUnit } from "./unit/plan.ts";
 
 /** The pull requests that are open as far as the run knows. */
 export function openPullsOf({ active, units, final }: Run): readonly number[] {
@@ -15,7 +15,7 @@ export function openPullsOf({ active, units, final }: Run): readonly number[] {
   return final && !final.merged ? [...ofUnits, final.pull] : ofUnits;
 }
 
-export function leftoverActions(run: Run): Timed[] {
+export function leftoverActions(run: Run): TimedAction[] {
   if (mustClosePulls(run)) return [[{ kind: "closePulls" }, 0]];
   return mustDeleteBranches(run) ? [[{ kind: "deleteBranches" }, 0]] : [];
 }
@@ -46,15 +46,15 @@ export function markPullsClosed(before: Run, { at, seen, closed }: EventOf<"pull
     .filter((i) => isClosed(before.units[i]?.pull))
     .reduce((after, i) => withUnit(after, i, (state) => ({ ...state, pull: null })), before);
   const { phase, final, review } = run;
-  const join = (earlier: Closing): Closing => ({
+  const join = (earlier: ClosingPulls): ClosingPulls => ({
     seen: [...new Set([...(earlier.seen ?? []), ...seen])],
     closed: [...new Set([...earlier.closed, ...closed])],
   });
   const noted = phase.kind === "stopped" &&
     phase.closing && { ...phase, closing: join(phase.closing) };
-  const after = revised({ ...run, phase: noted || phase });
-  if (!isClosed(final?.pull)) return closed.length < seen.length ? rewatched(after, at) : after;
+  const after = markStatusStale({ ...run, phase: noted || phase });
+  if (!isClosed(final?.pull)) return closed.length < seen.length ? pollFinalNow(after, at) : after;
   return review
     ? { ...after, watch: { at, since: at, isClosed: true } }
-    : { ...after, final: ungated(after) };
+    : { ...after, final: finalWithoutGate(after) };
 }

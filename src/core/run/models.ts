@@ -4,7 +4,7 @@ import type { Task } from "../election/election.ts";
 import type { EventOf } from "./event.ts";
 import type { Started } from "./started.ts";
 import type { Run } from "./state.ts";
-import { revised } from "./unit/plan.ts";
+import { markStatusStale } from "./unit/plan.ts";
 
 const settingOf: Record<Task["role"], keyof NonNullable<Config["roles"]>> = {
   reading: "brief",
@@ -50,5 +50,10 @@ export function replaceModels(run: Run, { names }: EventOf<"modelsReplaced">): R
   const own = run.started.models.map(({ name }) => name);
   if (names.length === 0) return run;
   const started = { ...run.started, models: names.map((name) => ({ name, weight: 1 })) };
-  return revised({ ...run, started, modelsDown: [], formerModels: run.formerModels ?? own });
+  return markStatusStale({
+    ...run,
+    started,
+    modelsDown: [],
+    formerModels: run.formerModels ?? own,
+  });
 }

@@ -76,7 +76,7 @@ export const isOwnBranch = (branch: string): boolean =>
   /^quorum\/\d{1,10}-[a-z0-9]{4,12}(\.[a-z0-9-]{1,120})?$/.test(branch);
 
 /** Every write to a branch passes this check, so that Quorum writes only to its own branches. */
-export function ownBranch(branch: string): string {
+export function requireOwnBranch(branch: string): string {
   const own = isOwnBranch(branch);
   assert(own, `a write to the branch ${branch.slice(0, 100)}, which is not Quorum's own`);
   return branch;

@@ -1,44 +1,46 @@
 // The actions that are due, computed from the run's state alone.
 import { checkActions } from "../../features/check/run.ts";
 import { childClosings, childOrders } from "../../features/child-runs/run/parent.ts";
-import { mayBeMerged, reviewActions } from "../../features/final-pull-request/run/next.ts";
-import { branchUnmeasured } from "../../features/measurements/run/run-branch.ts";
+import { finalPullActions, mayBeMerged } from "../../features/final-pull-request/run/next.ts";
+import { isBranchUnmeasured } from "../../features/measurements/run/run-branch.ts";
 import { fixedBaseActions, rerunActions } from "../../features/red-ci/run.ts";
 import { remarkActions } from "../../features/review-comments/run/rounds.ts";
 import { riskActions } from "../../features/risk/run.ts";
 import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";
 import type { Sha } from "../kernel.ts";
-import { keyOf, type Due, type Timed } from "./action.ts";
-import { beforeUpgrade } from "./format1/read.ts";
+import { keyOf, type DueAction, type TimedAction } from "./action.ts";
+import { actionsBeforeUpgrade } from "./format1/read.ts";
 import { leftoverActions } from "./leftovers.ts";
 import { heldUntil } from "./retries.ts";
 import { nextPollAt, publishAt } from "./schedule.ts";
 import type { Run } from "./state.ts";
-import { briefActions, haltedGate, unitActions } from "./unit/next.ts";
+import { briefActions, haltedGateActions, unitActions } from "./unit/next.ts";
 import { ciRouteOf } from "./unit/plan.ts";
 
 /** A part of the run whose actions can be asked for alone: the run itself, or one unit. */
-export type Place = "run" | number;
+export type RunPlace = "run" | number;
 
 /** All actions of all places, each with its time. */
-export function allDue(run: Run): readonly Due[] {
-  return [...dueIn(run, "run"), ...run.active.flatMap((i) => dueIn(run, i))];
+export function allDueActions(run: Run): readonly DueAction[] {
+  return [...dueActionsIn(run, "run"), ...run.active.flatMap((i) => dueActionsIn(run, i))];
 }
 
 /** The actions of one place. */
-export function dueIn(run: Run, place: Place): readonly Due[] {
+export function dueActionsIn(run: Run, place: RunPlace): readonly DueAction[] {
   const usual =
-    place === "run" ? runActions(run) : [...unitActions(run, place), ...haltedGate(run, place)];
-  const timed = run.format1 ? beforeUpgrade(run, place, usual) : usual;
+    place === "run"
+      ? runActions(run)
+      : [...unitActions(run, place), ...haltedGateActions(run, place)];
+  const timed = run.format1 ? actionsBeforeUpgrade(run, place, usual) : usual;
   return timed.map(([action, from]) => {
     const key = keyOf(action);
     return { action, key, due: Math.max(from, heldUntil(run, action, key)) };
   });
 }
 
-function runActions(run: Run): Timed[] {
+function runActions(run: Run): TimedAction[] {
   if (run.started.check) return checkActions(run);
-  const list: Timed[] = [];
+  const list: TimedAction[] = [];
   const { phase, started } = run;
   const live = phase.kind === "units" || phase.kind === "closing";
   const opens = live && (run.branch.head === null || run.branch.lost);
@@ -61,7 +63,7 @@ function runActions(run: Run): Timed[] {
   } else if (live && run.branch.head !== null && started.config.merge.into === "line") {
     list.push(...branchActions(run, run.branch.head));
   }
-  list.push(...reviewActions(run), ...leftoverActions(run));
+  list.push(...finalPullActions(run), ...leftoverActions(run));
   const seen = run.published?.revision ?? 0;
   if (seen < run.revision && !mayBeMerged(run))
     list.push([{ kind: "publish", revision: run.revision }, publishAt(run)]);
@@ -71,7 +73,7 @@ function runActions(run: Run): Timed[] {
 /**
  * The early draft pull request, which gets CI where those of units start none, and the final one.
  */
-function branchActions(run: Run, head: Sha): Timed[] {
+function branchActions(run: Run, head: Sha): TimedAction[] {
   const { phase, started, final, branchCi } = run;
   const carriesCi = ciRouteOf(run) === "line";
   if (phase.kind === "units") {
@@ -88,7 +90,7 @@ function branchActions(run: Run, head: Sha): Timed[] {
       return [[{ kind: "pollBranch", head }, from]];
     }
   }
-  if (branchUnmeasured(run, head)) return [[{ kind: "measureBranch", head }, 0]];
+  if (isBranchUnmeasured(run, head)) return [[{ kind: "measureBranch", head }, 0]];
   return [[{ kind: "openFinal", draft: false, head }, 0]];
 }
 

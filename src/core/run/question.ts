@@ -1,12 +1,12 @@
 // The question that a run has for a person, and what their answer does.
 import { liveChildren } from "../../features/child-runs/run/commands.ts";
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
-import { contractAnswered, contractAnswerProblem } from "../../features/contracts/run/edits.ts";
-import { answerTo, lastNumber } from "../brief/brief.ts";
+import { applyContractAnswer, contractAnswerProblem } from "../../features/contracts/run/edits.ts";
+import { answerTo, highestIdNumber } from "../brief/brief.ts";
 import type { EventOf } from "./event.ts";
 import type { Run } from "./state.ts";
-import { revised, withUnitRevised } from "./unit/plan.ts";
-import { decided } from "./unit/transitions.ts";
+import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
+import { applyChosenOption } from "./unit/transitions.ts";
 
 /** The open questions of the run itself. */
 export function ownQuestions({
@@ -47,15 +47,15 @@ export function allQuestions(run: Run): readonly OpenQuestion[] {
 }
 
 /** Splits `Q12-u3 B` into the question with that id and the answer. No id means the first one. */
-export function addressed<Q extends OpenQuestion>(open: readonly Q[], reply: string) {
+export function parseAddressedAnswer<Q extends OpenQuestion>(open: readonly Q[], reply: string) {
   const [prefix = "", id] = /^(Q\d+-(?:u\d+|brief)):?(?:\s+|$)/iu.exec(reply) ?? [];
   const asked = open.find((one) => !id || one.id.toLowerCase() === id.toLowerCase());
   return { id, asked, text: reply.slice(prefix.length) };
 }
 
 /** The command as it is recorded: with the issue and unit that asked, and without the id. */
-export function routed(run: Run, event: EventOf<"chosen">): EventOf<"chosen"> {
-  const { asked, text } = addressed(allQuestions(run), event.text);
+export function routeAnswer(run: Run, event: EventOf<"chosen">): EventOf<"chosen"> {
+  const { asked, text } = parseAddressedAnswer(allQuestions(run), event.text);
   const below = asked && asked.issue !== run.started.issue.number && { issue: asked.issue };
   return { ...event, text, unit: asked?.unit ?? null, ...below, keepsSolutions: true };
 }
@@ -64,20 +64,23 @@ export function routed(run: Run, event: EventOf<"chosen">): EventOf<"chosen"> {
  * The answer becomes part of the issue for all later agents, and a requirement of the unit that
  * asked. An answer to no question changes nothing.
  */
-export function chosen(run: Run, { by, text, unit, keepsSolutions }: EventOf<"chosen">): Run {
+export function applyPersonsAnswer(
+  run: Run,
+  { by, text, unit, keepsSolutions }: EventOf<"chosen">,
+): Run {
   const own = unit === null ? run.phase : run.units[unit]?.phase;
   const question = own?.kind === "blocked" ? own.question : null;
   const answer = question && answerTo(question, text);
   if (!question || answer === null || contractAnswerProblem(question, answer)) return run;
   const { setup } = question;
   const decision = { by: by.login, question: question.text, ...(setup && { setup }), answer };
-  const after = revised({ ...run, decisions: [...run.decisions, decision] });
+  const after = markStatusStale({ ...run, decisions: [...run.decisions, decision] });
   if (unit === null)
     return run.phase.kind === "blocked" ? { ...after, phase: run.phase.resume } : run;
   if (question.contract !== undefined) {
-    return contractAnswered(after, unit, { requirement: question.contract, by, answer });
+    return applyContractAnswer(after, unit, { requirement: question.contract, by, answer });
   }
-  const id = `R${lastNumber(run.requirements) + 1}`;
+  const id = `R${highestIdNumber(run.requirements) + 1}`;
   const says = `${question.text} Decided by ${by.login}: ${answer}`;
   const plain = { kind: "must", example: null, read: false, measure: null } as const;
   const requirements = [...run.requirements, { ...plain, id, says, quote: answer }];
@@ -86,7 +89,7 @@ export function chosen(run: Run, { by, text, unit, keepsSolutions }: EventOf<"ch
   );
   // Solutions are kept only for a listed option: free text may ask for what none of them has tried.
   const option = keepsSolutions ? question.options.indexOf(answer) : -1;
-  return withUnitRevised({ ...after, requirements, plan: { units } }, unit, (state, context) =>
-    decided(state, option, context),
+  return withUnitAndStatus({ ...after, requirements, plan: { units } }, unit, (state, context) =>
+    applyChosenOption(state, option, context),
   );
 }

@@ -1,12 +1,12 @@
 // Retries of failed actions. A success resets the count, so only consecutive failures block a run.
 import type { Instant } from "../kernel.ts";
 import { actions, keyOf, observeKey, sampleKey, type Action } from "./action.ts";
-import { blocked } from "./control.ts";
+import { blockRun } from "./control.ts";
 import type { Event, EventOf } from "./event.ts";
-import { modelsOf } from "./sample-origin.ts";
+import { modelCountOf } from "./sample-origin.ts";
 import { isOver, type Retry, type Run } from "./state.ts";
-import { revised, withUnitRevised } from "./unit/plan.ts";
-import { halted } from "./unit/transitions.ts";
+import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
+import { haltUnit } from "./unit/transitions.ts";
 
 export const retriesMax = 10;
 
@@ -14,7 +14,7 @@ export const retriesMax = 10;
 export const accessKey = "access";
 
 /** The run after an action failed; it waits for a person after ten in a row, or at once. */
-export function actionFailed(run: Run, event: EventOf<"faltered">): Run {
+export function recordActionFailure(run: Run, event: EventOf<"faltered">): Run {
   const known = run.retries.get(event.key);
   const times = (known?.times ?? 0) + 1;
   const model = (known?.model ?? 0) + (event.model === undefined ? 0 : 1);
@@ -33,16 +33,16 @@ export function actionFailed(run: Run, event: EventOf<"faltered">): Run {
   const mergesHeldUntil = unknownMerge ? when + run.started.pace.quietMs : run.mergesHeldUntil;
   const after = { ...run, retries, mergesHeldUntil };
   if (event.lasting && event.unit !== undefined) {
-    return withUnitRevised(after, event.unit, (s) => halted(s, because, budget));
+    return withUnitAndStatus(after, event.unit, (s) => haltUnit(s, because, budget));
   }
-  if (modelsDown !== null) return revised({ ...after, modelsDown });
-  if (lasting) return blocked(after, because, budget);
+  if (modelsDown !== null) return markStatusStale({ ...after, modelsDown });
+  if (lasting) return blockRun(after, because, budget);
   // A pull request may wait for weeks, and outlasts an outage without a person.
   if (event.key === "pollFinal") return after;
   // A check has no other progress to show, and may have to wait for tomorrow's budget.
-  if (event.key === "checkPull" && times === 1) return revised(after);
-  if (times < retriesMax) return times === 1 ? after : revised(after);
-  return blocked(after, `gave up after ${times} tries: ${because}`, budget);
+  if (event.key === "checkPull" && times === 1) return markStatusStale(after);
+  if (times < retriesMax) return times === 1 ? after : markStatusStale(after);
+  return blockRun(after, `gave up after ${times} tries: ${because}`, budget);
 }
 
 /** Whether a failure is a model's, after which no model would be asked again for this action. */
@@ -70,11 +70,11 @@ function modelsDownAfter(
 ): readonly number[] | null {
   if (model === undefined) return null;
   const out = modelsDown.includes(model) ? modelsDown : [...modelsDown, model];
-  return out.length < modelsOf(started) ? out : null;
+  return out.length < modelCountOf(started) ? out : null;
 }
 
 /** Forgets the failures of the actions that this event completes or makes obsolete. */
-export function settledBy(run: Run, event: Event): Run {
+export function clearSettledRetries(run: Run, event: Event): Run {
   const isSettled = settles[event.kind] as Settles<Event["kind"]>;
   if (run.retries.size === 0 || !isSettled) return run;
   const retries = new Map([...run.retries].filter(([key]) => !isSettled(key, event)));

@@ -1,5 +1,5 @@
 // Where a sample comes from, by its number: model and stratum, and what its vote weighs.
-import type { Sampled } from "../election/election.ts";
+import type { DrawnSample } from "../election/election.ts";
 import type { Started } from "./started.ts";
 
 interface Origin {
@@ -22,17 +22,18 @@ const stratumOf = (terms: Terms, n: number): number => n % strataCountOf(terms);
 export const roundOf = (terms: Terms, n: number): number => Math.floor(n / strataCountOf(terms));
 
 /** How many models the run draws from. */
-export const modelsOf = ({ models }: Terms): number => models.length;
+export const modelCountOf = ({ models }: Terms): number => models.length;
 
 /** The index of the model that a sample number is drawn from, as long as no model is down. */
-export const modelOf = (terms: Terms, n: number): number => stratumOf(terms, n) % modelsOf(terms);
+export const modelOf = (terms: Terms, n: number): number =>
+  stratumOf(terms, n) % modelCountOf(terms);
 
 /** The prompt variant of a sample number, 0 or more. */
 export const variantOf = (terms: Terms, n: number): number =>
-  Math.floor(stratumOf(terms, n) / modelsOf(terms));
+  Math.floor(stratumOf(terms, n) / modelCountOf(terms));
 
 /** A vote belongs to the model that answered, even if it stood in for one that is down. */
-export function originOf(terms: Terms, { n, model }: Pick<Sampled, "n" | "model">): Origin {
+export function originOf(terms: Terms, { n, model }: Pick<DrawnSample, "n" | "model">): Origin {
   const stratum = Math.min(stratumOf(terms, n) - modelOf(terms, n) + model, strataMax - 1);
   return { stratum, weight: terms.models[model]?.weight ?? 1 };
 }

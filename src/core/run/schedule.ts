@@ -1,5 +1,5 @@
 // When CI is polled without a webhook, and when the status comment is edited.
-import { shown } from "../../features/plan-edits/run/wishes.ts";
+import { markBriefShown } from "../../features/plan-edits/run/wishes.ts";
 import { awaitsCi, type CiReading } from "../gate/checks.ts";
 import type { Instant } from "../kernel.ts";
 import type { EventOf } from "./event.ts";
@@ -48,13 +48,13 @@ export function publishAt(run: Run): Instant {
   return run.published.at + run.started.pace.publishMs * (isProgress ? progressFactor : 1);
 }
 
-export function published(run: Run, event: EventOf<"published">): Run {
+export function recordPublication(run: Run, event: EventOf<"published">): Run {
   const { revision, at, comment, asked: open } = event;
   const fresh = open?.filter((key) => !run.asked?.open.includes(key)) ?? [];
   const working =
     revision === run.revision ? isWorking(run) : run.published?.working && isWorking(run);
   return {
-    ...shown(run, revision, at),
+    ...markBriefShown(run, revision, at),
     ...(open && { asked: { open, count: (run.asked?.count ?? 0) + fresh.length } }),
     published: { revision, at, comment, ...(working && { working }) },
   };

@@ -2,14 +2,14 @@
 // GitHub concern it. A snapshot is derived from the run alone, so one that is missing or outdated
 // is made again from the journal.
 import { branchOf } from "../../features/child-runs/run/parent.ts";
-import { costInReview, type CostRecord } from "../../features/cost-estimate/run/past-runs.ts";
+import { costOfReadyRun, type CostRecord } from "../../features/cost-estimate/run/past-runs.ts";
 import { watchedPull } from "../../features/final-pull-request/run/begin.ts";
 import { awaitsPoll, isCiRunning } from "../../features/final-pull-request/run/next.ts";
 import { awaitsCi } from "../gate/checks.ts";
 import { memoizeWeakly, type Instant, type Sha } from "../kernel.ts";
-import { actions, type Due } from "./action.ts";
+import { actions, type DueAction } from "./action.ts";
 import { runBranch, runOfBranch, type RepositoryRef, type RunId } from "./names.ts";
-import { allDue, type Place } from "./next.ts";
+import { allDueActions, type RunPlace } from "./next.ts";
 import { retriesMax } from "./retries.ts";
 import { isOver, type Phase, type Run } from "./state.ts";
 import { deferralOf, recheckAt } from "./unit/ahead.ts";
@@ -62,7 +62,7 @@ export const takeSnapshot = memoizeWeakly((run: Run): RunSnapshot => {
     isCheck: started.check !== undefined,
     isImported: Boolean(started.imported),
     completingPull: completingPull(run),
-    cost: costInReview(run),
+    cost: costOfReadyRun(run),
     ...prospectsOf(run),
   };
 });
@@ -73,7 +73,7 @@ export const takeSnapshot = memoizeWeakly((run: Run): RunSnapshot => {
  */
 function prospectsOf(run: Run): Pick<RunSnapshot, "dueAt" | "computes" | "gated" | "subjects"> {
   try {
-    const timed = allDue(run).filter(({ due }) => due < Infinity);
+    const timed = allDueActions(run).filter(({ due }) => due < Infinity);
     // A run that is over has yet to be ended in the journal.
     const idle = isOver(run) ? 0 : null;
     const dueAt = timed.length === 0 ? idle : Math.min(...timed.map(({ due }) => due));
@@ -108,7 +108,7 @@ export function parseSnapshot(json: string | null | undefined): RunSnapshot | nu
  * confirmations of checks or of a refused merge are worth it, and so is the merge queue, which
  * sends no event.
  */
-export function isRoutine(run: Run, { action, key, due }: Due, now: Instant): boolean {
+export function isRoutine(run: Run, { action, key, due }: DueAction, now: Instant): boolean {
   if (due <= now) return false;
   const retry = run.retries.get(key);
   if (retry) return retry.times >= retriesMax;
@@ -125,7 +125,7 @@ export function isRoutine(run: Run, { action, key, due }: Due, now: Instant): bo
 
 /** Whether a run that nobody works on any more had work left, other than its status comment. */
 export const isInterrupted = (run: Run, now: Instant): boolean =>
-  allDue(run).some(
+  allDueActions(run).some(
     (one) => one.action.kind !== "publish" && one.due < Infinity && !isRoutine(run, one, now),
   );
 
@@ -146,7 +146,7 @@ export function headsAwaitingCi(run: Run): readonly Sha[] {
 // Which parts of a run an event on GitHub concerns: those whose decision it could change.
 
 /** Something happened to a commit, a branch or a pull request. It is a hint, never evidence. */
-export interface News {
+export interface GitHubNews {
   readonly head?: string;
   readonly branch?: string;
   readonly pull?: number;
@@ -157,7 +157,7 @@ export interface News {
 /**
  * The units that the news is about, and the run if it is about its branch or final pull request.
  */
-export function placesOf(run: Run, { head, branch, pull, ci }: News): readonly Place[] {
+export function placesOf(run: Run, { head, branch, pull, ci }: GitHubNews): readonly RunPlace[] {
   const units = run.active.filter((i) => {
     const state = run.units[i];
     if (state?.phase.kind !== "elected" || state.phase.push === null) return false;
@@ -195,7 +195,7 @@ function subjectsOf(run: Run): Subjects {
   };
 }
 
-export const isAbout = ({ heads, branches, pulls }: Subjects, news: News): boolean =>
+export const isNewsAbout = ({ heads, branches, pulls }: Subjects, news: GitHubNews): boolean =>
   heads.includes(news.head ?? "") ||
   branches.includes(news.branch ?? "") ||
   pulls.includes(news.pull ?? 0);
@@ -204,10 +204,10 @@ export const isAbout = ({ heads, branches, pulls }: Subjects, news: News): boole
  * Whether a poll could decide differently than the last one did.
  * @param hasPassed whether a webhook said that a check on this head has passed.
  */
-export function mayChange(
+export function mayChangeDecision(
   run: Run,
-  place: Place,
-  { head, ci }: News,
+  place: RunPlace,
+  { head, ci }: GitHubNews,
   hasPassed: (check: string) => boolean,
 ): boolean {
   const last = lastReading(run, place);
@@ -221,7 +221,7 @@ export function mayChange(
   return ci.state === "passed" && (last.awaited ?? []).every(hasPassed);
 }
 
-function lastReading(run: Run, place: Place) {
+function lastReading(run: Run, place: RunPlace) {
   if (place === "run") return run.branchCi;
   const phase = run.units[place]?.phase;
   return phase?.kind === "elected" ? phase.status : null;
@@ -248,7 +248,7 @@ function gatedRefsOf(run: Run): GatedRefs | null {
 }
 
 /** Whether the run's gate is, or will be, the one on this commit or on this branch of its own. */
-export function judges(
+export function ownsGateOn(
   {
     id,
     repository,

@@ -1,14 +1,14 @@
 // What runs and units take, and what they are expected to take.
 
 /** What samples take. */
-export interface Sum {
+export interface SpendSum {
   /** Millionths of a dollar. */
   readonly microUsd: number;
   readonly tokens: number;
 }
 
 /** What a finished run spent per unit, and how many units it had. */
-export interface UnitCost extends Sum {
+export interface UnitCost extends SpendSum {
   readonly units: number;
 }
 
@@ -40,23 +40,23 @@ export interface Spend {
   readonly elections: number;
   readonly noAgreement: number;
   /** Set aside for child runs, or taken by those that are over; of it, what they took so far. */
-  readonly granted: Sum;
-  readonly children: Sum;
+  readonly granted: SpendSum;
+  readonly children: SpendSum;
   /** The parts of the run's own totals, and of `children`, that are interrupted calls. */
-  readonly interrupted?: Interrupted;
-  readonly interruptedInChildren?: Interrupted;
+  readonly interrupted?: InterruptedCalls;
+  readonly interruptedInChildren?: InterruptedCalls;
 }
 
 /** Calls that ended without an answer. Budgets count their reservations; the bill may be lower. */
-export interface Interrupted extends Sum {
+export interface InterruptedCalls extends SpendSum {
   readonly inputTokens: number;
   readonly calls: number;
 }
 
-const none: Interrupted = { microUsd: 0, tokens: 0, inputTokens: 0, calls: 0 };
+const none: InterruptedCalls = { microUsd: 0, tokens: 0, inputTokens: 0, calls: 0 };
 
 /** `total + added - removed`; an absent amount is zero. */
-export const addInterrupted = (total = none, added = none, removed = none): Interrupted => ({
+export const addInterrupted = (total = none, added = none, removed = none): InterruptedCalls => ({
   microUsd: total.microUsd + added.microUsd - removed.microUsd,
   tokens: total.tokens + added.tokens - removed.tokens,
   inputTokens: total.inputTokens + added.inputTokens - removed.inputTokens,
@@ -64,7 +64,7 @@ export const addInterrupted = (total = none, added = none, removed = none): Inte
 });
 
 /** The interrupted calls of a run and its child runs. */
-export const allInterrupted = (spend: Spend): Interrupted =>
+export const allInterrupted = (spend: Spend): InterruptedCalls =>
   addInterrupted(spend.interrupted, spend.interruptedInChildren);
 
 /** The spending without interrupted calls: for reports and estimates, never for budgets. */
@@ -104,5 +104,5 @@ export interface RunForecast {
   /** Ended runs that it rests on; 0: on assumptions. */
   readonly runs: number;
   /** What the run itself spent until the brief was elected. */
-  readonly before: Sum;
+  readonly before: SpendSum;
 }

@@ -1,6 +1,6 @@
 // The first event of a run: everything that is frozen when it starts. Fields are never renamed.
 import type { WrittenProbe } from "../../features/check/model.ts";
-import type { Parent } from "../../features/child-runs/run/event.ts";
+import type { ParentRun } from "../../features/child-runs/run/event.ts";
 import type { Conventions } from "../../features/conventions/model/conventions.ts";
 import type { Material } from "../../features/linked-material/model/material.ts";
 import type { Risk } from "../../features/risk/model.ts";
@@ -10,7 +10,7 @@ import type { Config } from "../config/config.ts";
 import type { RunRules } from "../gate/branch-rules.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import type { Findings } from "../verify/trial.ts";
+import type { BaseTestFindings } from "../verify/trial.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
 import type { UnitCost } from "./spend.ts";
 import type { TokenTerms } from "./workflow-token.ts";
@@ -143,9 +143,9 @@ export interface Started {
   /** The run looks after its final pull request until that is merged. */
   readonly follows?: true;
   /** The run whose part of a plan this one works; absent for a run that a person started. */
-  readonly parent?: Parent;
+  readonly parent?: ParentRun;
   /** The test command of the parent run, which a child uses too. */
-  readonly inheritedTest?: Findings["test"];
+  readonly inheritedTest?: BaseTestFindings["test"];
   readonly inheritedRecipe?: Recipe;
   /** Carried on for later runs, which read only the newest journals. */
   readonly inheritedSetup?: Setup;

@@ -2,12 +2,12 @@
 import type { CheckResult } from "../../features/check/model.ts";
 import type {
   Amendments,
-  Problem,
-  Review,
-  Watch,
+  FinalProblem,
+  FinalWatch,
+  ReadyFinal,
 } from "../../features/final-pull-request/run/state.ts";
 import type { UnseenImages } from "../../features/linked-material/model/material.ts";
-import type { Reading } from "../../features/measurements/model.ts";
+import type { MeasureReading } from "../../features/measurements/model.ts";
 import type { Planning } from "../../features/plan-edits/model.ts";
 import type { Rerun } from "../../features/red-ci/model.ts";
 import type { Remarks } from "../../features/review-comments/run/remarks.ts";
@@ -16,14 +16,14 @@ import type { Setup } from "../../features/setup-agent/model.ts";
 import type { Specification } from "../../features/specification/model/section.ts";
 import type { Round } from "../../features/whole-program/model/round.ts";
 import type { NoChange, Plan, Question, Requirement } from "../brief/brief.ts";
-import type { Serving } from "../brief/unit-graph.ts";
+import type { UnitsByRequirement } from "../brief/unit-graph.ts";
 import type { Election } from "../election/election.ts";
 import type { StopRule } from "../election/stop-rule.ts";
 import type { Check, CiReading } from "../gate/checks.ts";
 import type { Instant, Sha } from "../kernel.ts";
-import type { Findings } from "../verify/trial.ts";
-import type { ChoicePoll, OldPlan, OldVerified, Vote } from "./format1/event.ts";
-import type { BudgetAmount, BudgetLimit, RunForecast, Spend, Sum } from "./spend.ts";
+import type { BaseTestFindings } from "../verify/trial.ts";
+import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "./format1/event.ts";
+import type { BudgetAmount, BudgetLimit, RunForecast, Spend, SpendSum } from "./spend.ts";
 import type { Started } from "./started.ts";
 import type { UnitState } from "./unit/state.ts";
 
@@ -65,12 +65,12 @@ export type Phase =
       /** The pull request whose closing stopped it. Reopening that one resumes the run. */
       readonly closedPull?: number;
       /** Present if its issue was closed. */
-      readonly closing?: Closing;
+      readonly closing?: ClosingPulls;
     }
   | { readonly kind: "failed"; readonly because: string; readonly isReplaced?: true };
 
 /** The pull requests of a run whose issue was closed. Both lists grow. */
-export interface Closing {
+export interface ClosingPulls {
   /** Those that were examined; null until that has happened once. */
   readonly seen: readonly number[] | null;
   /** Those that were closed without a merge. */
@@ -142,7 +142,7 @@ export interface Run {
   readonly forecast: RunForecast | null;
   /** For each unit, the units that need it. */
   readonly dependents: readonly (readonly number[])[];
-  readonly serving: Serving;
+  readonly serving: UnitsByRequirement;
   readonly units: readonly UnitState[];
   /** Units that may have something in progress: neither waiting nor merged, ascending. */
   readonly active: readonly number[];
@@ -151,10 +151,10 @@ export interface Run {
   /** The test command on the base: to be run, names its tests (or need not), or names none. */
   readonly baseTests: "due" | "passed" | "unusable";
   /** The test command and its results on the base; absent in older journals. */
-  readonly findings?: Findings;
+  readonly findings?: BaseTestFindings;
   /** The result of a setup agent that applies, and what this run paid for it, if anything. */
   readonly setup?: Setup;
-  readonly setupSpend?: Sum & { readonly calls: number };
+  readonly setupSpend?: SpendSum & { readonly calls: number };
   /** What the provers said of the base, in a run without tests. */
   readonly proverLines?: readonly string[];
   /** Why no test command was detected, in a run that continues with CI alone. */
@@ -191,9 +191,9 @@ export interface Run {
   readonly branchesDeleted?: true;
   /** What the check of a pull request found; null if it was cancelled. */
   readonly checked?: CheckResult | null;
-  readonly review?: Review;
-  readonly watch?: Watch;
-  readonly problem?: Problem;
+  readonly review?: ReadyFinal;
+  readonly watch?: FinalWatch;
+  readonly problem?: FinalProblem;
   readonly amendments?: Amendments;
   readonly spend: Spend;
   /** Limits that were raised, oldest first; absent before the first. */
@@ -248,7 +248,7 @@ export interface Retry {
 /** What the `measures` commands gave on the finished run branch. */
 interface BranchMeasurement {
   readonly head: Sha;
-  readonly found: readonly Reading[];
+  readonly found: readonly MeasureReading[];
   /** Who waived the missed thresholds; null if nobody did. */
   readonly passedBy: string | null;
 }
@@ -271,7 +271,7 @@ interface RunBranch {
 }
 
 /** The run branch with a new head, which was read or made. */
-export const movedTo = (branch: RunBranch, head: Sha): RunBranch => ({
+export const withBranchHead = (branch: RunBranch, head: Sha): RunBranch => ({
   ...branch,
   head,
   heads: [head, ...branch.heads].slice(0, headsMax),
@@ -279,38 +279,38 @@ export const movedTo = (branch: RunBranch, head: Sha): RunBranch => ({
 });
 
 /** The run branch with a new head that somebody else pushed. */
-export const movedBy = (branch: RunBranch, head: Sha): RunBranch => ({
-  ...movedTo(branch, head),
+export const withForeignHead = (branch: RunBranch, head: Sha): RunBranch => ({
+  ...withBranchHead(branch, head),
   foreign: [head, ...branch.foreign].slice(0, headsMax),
 });
 
 /** The run branch after a merge of ours, and after whatever somebody else has put on top of it. */
-export function mergedInto(branch: RunBranch, commit: Sha, head: Sha): RunBranch {
+export function withMergeCommit(branch: RunBranch, commit: Sha, head: Sha): RunBranch {
   const known = branch.heads.includes(head);
   const foreign = branch.foreign.filter((one) => one !== commit);
   if (known) return { ...branch, foreign };
   const own = { ...branch, foreign };
-  return head === commit ? movedTo(own, head) : movedBy(own, head);
+  return head === commit ? withBranchHead(own, head) : withForeignHead(own, head);
 }
 
 // What the reader of format 1 keeps beside the run until the run is upgraded.
 
 /** The samples of one choice between proposals. */
-export type Choice = Readonly<Record<ChoicePoll["kind"], readonly Vote[]>>;
+export type OldChoice = Readonly<Record<ChoicePoll["kind"], readonly OldVote[]>>;
 
-export const emptyChoice: Choice = { propose: [], choose: [] };
+export const emptyChoice: OldChoice = { propose: [], choose: [] };
 
 /** The newest attempt and step that events of a unit have named. */
-export interface Progress {
+export interface OldUnitProgress {
   readonly attempt: number;
   readonly step: number;
-  readonly votes: readonly Vote[];
-  readonly runoff: readonly Vote[];
+  readonly votes: readonly OldVote[];
+  readonly runoff: readonly OldVote[];
   readonly checks: readonly OldVerified[];
   /** Later votes of this attempt change nothing. */
   readonly closed: boolean;
   /** The choice of a new plan in this attempt; null once it has ended. */
-  readonly replan: Choice | null;
+  readonly replan: OldChoice | null;
   /** The first attempt under the unit's present plan whose code contradicted its tests. */
   readonly doubted: number | null;
 }
@@ -320,13 +320,13 @@ export interface Format1 {
   readonly of: ChoicePoll["of"];
   readonly round: number;
   readonly retry: number;
-  readonly choice: Choice;
+  readonly choice: OldChoice;
   /** The plan as far as its parts are split. */
   readonly plan: OldPlan;
   /** Whether a winner of a step needed more than its margin. */
   readonly cautious: boolean;
   /** By the unit's index. */
-  readonly progress: ReadonlyMap<number, Progress>;
+  readonly progress: ReadonlyMap<number, OldUnitProgress>;
   /** Units whose budget is used up: their samples do not count until a retry. */
   readonly halted: readonly number[];
 }

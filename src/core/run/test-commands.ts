@@ -6,7 +6,7 @@ import type { EventOf } from "./event.ts";
 import { actualSpend } from "./spend.ts";
 import type { Started } from "./started.ts";
 import type { Run } from "./state.ts";
-import { revised } from "./unit/plan.ts";
+import { markStatusStale } from "./unit/plan.ts";
 
 /** Use this in place of `config.test` and `config.setup`. `test` is null while none is known. */
 export function commandsOf({ started: { config }, findings }: Run) {
@@ -41,29 +41,29 @@ export const whereToSet = ({ workflowToken }: Started): string =>
   workflowToken ? ". For the Action, set it under `env:` in the workflow file" : "";
 
 /** The run after its tests were tried on the base. */
-export function baseTested(before: Run, event: EventOf<"rehearsed">): Run {
+export function recordBaseTest(before: Run, event: EventOf<"rehearsed">): Run {
   const { findings, provers, setup } = event;
   // No other agent works before the base is tested.
   const { spent: microUsd, tokens, calls } = actualSpend(before.spend);
   const paid = calls > 0 && { setupSpend: { microUsd, tokens, calls } };
   const run = setup ? { ...before, setup, ...paid } : before;
-  if (provers) return revised({ ...run, baseTests: "passed", proverLines: provers });
+  if (provers) return markStatusStale({ ...run, baseTests: "passed", proverLines: provers });
   if (event.because === null)
-    return revised({ ...run, baseTests: "passed", ...(findings && { findings }) });
+    return markStatusStale({ ...run, baseTests: "passed", ...(findings && { findings }) });
   if (event.withoutCode)
-    return revised({ ...run, baseTests: "passed", withoutCode: event.because });
-  const after = untestable(run, event.because);
+    return markStatusStale({ ...run, baseTests: "passed", withoutCode: event.because });
+  const after = fallBackToCi(run, event.because);
   if (!event.mayAnswer || after.phase.kind !== "failed") return after;
-  return revised({ ...run, baseTests: "passed", answersOnly: event.because });
+  return markStatusStale({ ...run, baseTests: "passed", answersOnly: event.because });
 }
 
 /** Without a test command, the run continues with CI alone or fails. */
-export function untestable(run: Run, cause: string): Run {
+export function fallBackToCi(run: Run, cause: string): Run {
   const { started } = run;
   if (started.detectsTests && mayUseCiAlone(started)) {
-    return revised({ ...run, baseTests: "passed", ciOnly: cause });
+    return markStatusStale({ ...run, baseTests: "passed", ciOnly: cause });
   }
   const needsOperator = started.detectsTests && mayUseCiAlone({ ...started, pushUnverified: true });
   const because = cause + (needsOperator ? ciNotAllowed + whereToSet(started) : "");
-  return revised({ ...run, baseTests: "unusable", phase: { kind: "failed", because } });
+  return markStatusStale({ ...run, baseTests: "unusable", phase: { kind: "failed", because } });
 }

@@ -1,14 +1,14 @@
 // Reads JUnit's XML, which runners of many languages write: Gradle, Maven, PHPUnit, GoogleTest.
 import {
-  asserted,
-  collect,
-  failure,
+  assertionPrefix,
+  collectTests,
   failuresMax,
-  nested,
-  type Failure,
+  nameSeparator,
+  testFailureOf,
   type FailureReader,
-  type Reader,
-  type Status,
+  type ReportReader,
+  type TestFailure,
+  type TestStatus,
 } from "./reader.ts";
 
 const attribute = /([\w.:-]+)\s*=\s*(?:"([^"]*)"|'([^']*)')/gu;
@@ -31,7 +31,7 @@ interface OpenElement {
   readonly attributes: Attributes;
   /** Counts of the test cases at any depth below it. */
   readonly inside: { tests: number; failed: number; skipped: number; reruns: number };
-  status: Status;
+  status: TestStatus;
   /** It holds test cases of a class nested in its own, or of the class around it. */
   hasNested?: true;
   /** Its direct children. */
@@ -42,9 +42,9 @@ interface OpenElement {
  * Documents may follow each other, with other output between them. Elements must nest, and every
  * suite must hold as many tests, failed and skipped ones as its attributes say.
  */
-export const readJunit: Reader = (_, lines) => {
+export const readJunit: ReportReader = (_, lines) => {
   if (!lines.some((text) => /^\s*<(?:\?xml[^>]*>\s*<)?testsuites?[\s>]/u.test(text))) return null;
-  const found = collect();
+  const found = collectTests();
   const stack: OpenElement[] = [];
   let garbled = false;
   const close = (one: OpenElement): void => {
@@ -105,7 +105,7 @@ function openElement(name: string, text: string): OpenElement {
   return { name, attributes, inside, own, status: off ? "skipped" : "passed" };
 }
 
-function countTest({ inside }: OpenElement, status: Status): void {
+function countTest({ inside }: OpenElement, status: TestStatus): void {
   inside.tests += 1;
   if (status !== "passed") inside[status] += 1;
 }
@@ -130,7 +130,7 @@ function agreesWithCounts({ attributes, inside, own, hasNested }: OpenElement): 
   return inside.tests === said("tests") && inside.failed === failed && off.includes(inside.skipped);
 }
 
-function statusWith(status: Status, element: string): Status {
+function statusWith(status: TestStatus, element: string): TestStatus {
   if (element === "failure" || element === "error") return "failed";
   return element === "skipped" && status === "passed" ? "skipped" : status;
 }
@@ -174,7 +174,7 @@ const bodyMax = 16_000;
 /** An element inside its test case: type and message as attributes, the stack as its text. */
 export const whyJunit: FailureReader = (_, whole) => {
   const text = withoutOutput(whole.join("\n").replace(failureWithOutput, withOutput));
-  const failures: Failure[] = [];
+  const failures: TestFailure[] = [];
   let test = "";
   for (const match of text.matchAll(element)) {
     if (failures.length >= failuresMax) break;
@@ -190,7 +190,7 @@ export const whyJunit: FailureReader = (_, whole) => {
     const close = near.indexOf(`</${name}>`);
     const body = close < 0 ? near : near.slice(0, close);
     const content = decodeXml(body.replace(/<!\[CDATA\[|\]\]>/gu, "")).split("\n");
-    failures.push(failure(test, [headOf(name, list, content), ...content]));
+    failures.push(testFailureOf(test, [headOf(name, list, content), ...content]));
   }
   return failures;
 };
@@ -233,7 +233,7 @@ function headOf(element: string, list: string, content: readonly string[]): stri
   const said = lines.find((line) => typed.test(line));
   if (said !== undefined) return said;
   if (typed.test(type)) return `${type}: ${message}`;
-  return element === "failure" ? `${asserted}${message}` : message;
+  return element === "failure" ? `${assertionPrefix}${message}` : message;
 }
 
 function caseOf(list: string): string {
@@ -243,7 +243,7 @@ function caseOf(list: string): string {
   ];
   return pathOf({ classname, name })
     .filter((part) => part !== "")
-    .join(nested);
+    .join(nameSeparator);
 }
 
 const attributeOf = (list: string, key: string): string =>
@@ -266,7 +266,7 @@ export const withJunitFiles = (command: string): string =>
     : command;
 
 /** The files of the reports. A form feed precedes each, because XML cannot contain one. */
-export const filesIn = (reports: string): readonly string[] =>
+export const junitFilesIn = (reports: string): readonly string[] =>
   reports.split("\f\n").filter((text) => text.trim() !== "");
 
 /** Separates what a command printed from its reports, so that no test is counted twice. */

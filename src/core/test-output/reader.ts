@@ -2,14 +2,14 @@
 // failures, test names, and output with several runs.
 import { withoutCodes } from "../text/sanitize.ts";
 
-export type Status = "passed" | "failed" | "skipped";
+export type TestStatus = "passed" | "failed" | "skipped";
 
 /** The named tests of one run of a test command. */
-export interface Report {
+export interface TestReport {
   /** The id of the runner, those of several joined by `+`, or `unknown`. */
   readonly runner: string;
   /** Full name (`suite > name`) to status; a name seen again gets ` #2`, ` #3`, … in order. */
-  readonly tests: ReadonlyMap<string, Status>;
+  readonly tests: ReadonlyMap<string, TestStatus>;
   /** The report ends as its runner ends it, and its own counts agree with the tests read. */
   readonly complete: boolean;
   /** Packages that do not compile, if the runner goes on without them. */
@@ -22,13 +22,16 @@ export interface Report {
  * `lineMax` characters.
  * @param whole the unshortened lines, for formats such as JSON and XML.
  */
-export type Reader = (lines: readonly string[], whole: readonly string[]) => Report | null;
+export type ReportReader = (
+  lines: readonly string[],
+  whole: readonly string[],
+) => TestReport | null;
 
 /** Characters; a longer line names no test. */
 export const lineMax = 500;
 
 /** What joins suite and test in a full name. */
-export const nested = " > ";
+export const nameSeparator = " > ";
 
 /** Lines without terminal codes; a lone carriage return stays, so that it cannot hide text. */
 export function plainLines(output: string): readonly string[] {
@@ -40,15 +43,15 @@ export const shortLines = (lines: readonly string[]): readonly string[] =>
   lines.map((text) => (text.length > lineMax ? "…" : text));
 
 /** Collects statuses by name and counts them. */
-export function collect() {
-  const tests = new Map<string, Status>();
+export function collectTests() {
+  const tests = new Map<string, TestStatus>();
   const times = new Map<string, number>();
   const counts = { passed: 0, failed: 0, skipped: 0 };
   return {
     tests,
     counts,
-    add(path: readonly string[], status: Status): void {
-      const name = withoutCodes(path.join(nested));
+    add(path: readonly string[], status: TestStatus): void {
+      const name = withoutCodes(path.join(nameSeparator));
       const time = (times.get(name) ?? 0) + 1;
       times.set(name, time);
       tests.set(time === 1 ? name : `${name} #${time}`, status);
@@ -73,7 +76,7 @@ export const numberIn = (match: RegExpExecArray | null | undefined, group = 1): 
 
 // Failures: what a runner says about each test that failed.
 
-export interface Failure {
+export interface TestFailure {
   /** The test as this part of the report names it: often without its file or its suites. */
   readonly test: string;
   /**
@@ -91,10 +94,10 @@ export interface Failure {
 export type FailureReader = (
   lines: readonly string[],
   whole: readonly string[],
-) => readonly Failure[];
+) => readonly TestFailure[];
 
 /** Begins the text of a failure that the runner calls a failed assertion. */
-export const asserted = "assertion: ";
+export const assertionPrefix = "assertion: ";
 
 /** The most failures that are read from one report. */
 export const failuresMax = 500;
@@ -103,7 +106,7 @@ export const linesMax = 60;
 const charsMax = 4000;
 
 /** At most 60 lines and 4,000 characters of a failure's text, without the indent of its first. */
-export function failure(test: string, lines: readonly string[]): Failure {
+export function testFailureOf(test: string, lines: readonly string[]): TestFailure {
   const from = lines.findIndex((line) => line.trim() !== "");
   const shown = from < 0 ? [] : lines.slice(from, from + linesMax);
   return {
@@ -112,20 +115,20 @@ export function failure(test: string, lines: readonly string[]): Failure {
   };
 }
 
-const flattenName = (name: string): string => name.replaceAll(nested, " ");
+const flattenName = (name: string): string => name.replaceAll(nameSeparator, " ");
 
 /** The failures whose names match the test most closely, and those of the tests nested in it. */
-export function failuresOf(all: readonly Failure[], name: string): readonly Failure[] {
+export function failuresOf(all: readonly TestFailure[], name: string): readonly TestFailure[] {
   const ways: readonly ((test: string) => boolean)[] = [
     (test) => flattenName(test) === flattenName(name),
-    (test) => endsIn(test, name) || endsIn(name, test),
+    (test) => endsWithTestName(test, name) || endsWithTestName(name, test),
     (test) => flattenName(test).endsWith(` ${flattenName(name)}`),
   ];
   for (const way of ways) {
     const found = all.filter(({ test }) => way(test));
     if (found.length === 0) continue;
     const inside = (test: string): boolean =>
-      found.some((outer) => test.startsWith(`${outer.test}${nested}`));
+      found.some((outer) => test.startsWith(`${outer.test}${nameSeparator}`));
     return [...found, ...all.filter(({ test }) => inside(test))];
   }
   return [];
@@ -135,7 +138,7 @@ export function failuresOf(all: readonly Failure[], name: string): readonly Fail
  * Splits lines into blocks. Each runs from a line that `opens` to the next such line, or to one
  * that `ends`.
  */
-export function parts<Head>(
+export function splitBlocks<Head>(
   lines: readonly string[],
   opens: (line: string, i: number) => Head | null,
   ends: (line: string) => boolean,
@@ -154,25 +157,28 @@ export function parts<Head>(
 // Finds a test, as its source names it, among the full names that its runner prints.
 
 /** A name without the ` #2` that `collectTests` adds to a repeated one. */
-export const once = (name: string): string => name.replace(/ #\d+$/u, "");
+export const withoutRepeatNumber = (name: string): string => name.replace(/ #\d+$/u, "");
 
 /**
  * The statuses of all tests with exactly this name. If there is none, a name may also have a file
  * or package before it and parameters after it: `a.py > x[1]`, `A > x(int)[1]`.
  * @param name `suite > name`, as the test's source has it.
  */
-export function statusesOf(tests: ReadonlyMap<string, Status>, name: string): readonly Status[] {
+export function statusesOf(
+  tests: ReadonlyMap<string, TestStatus>,
+  name: string,
+): readonly TestStatus[] {
   const all = [...tests];
-  const same = all.filter(([full]) => full === name || once(full) === name);
-  const found = same.length > 0 ? same : all.filter(([full]) => endsIn(full, name));
+  const same = all.filter(([full]) => full === name || withoutRepeatNumber(full) === name);
+  const found = same.length > 0 ? same : all.filter(([full]) => endsWithTestName(full, name));
   return found.map(([, status]) => status);
 }
 
 /** Whether a runner's full name ends with the name from the source, parameters aside. */
-export function endsIn(full: string, name: string): boolean {
-  const plain = once(full);
+export function endsWithTestName(full: string, name: string): boolean {
+  const plain = withoutRepeatNumber(full);
   return [plain, plain.replace(/(?:\([^)]*\))?(?:\[[^\]]*\])?$/u, "")].some(
-    (text) => text === name || text.endsWith(`${nested}${name}`),
+    (text) => text === name || text.endsWith(`${nameSeparator}${name}`),
   );
 }
 
@@ -185,10 +191,13 @@ export function rangesOf(lines: readonly string[], isStart: (i: number) => boole
 }
 
 /** A reader of the sum of the parts' reports, which is complete if each of them is. */
-export const inTurn =
-  (read: Reader, split: (lines: readonly string[]) => ReturnType<typeof rangesOf>): Reader =>
+export const readEachPart =
+  (
+    read: ReportReader,
+    split: (lines: readonly string[]) => ReturnType<typeof rangesOf>,
+  ): ReportReader =>
   (lines, whole) =>
-    sumOf(
+    sumReports(
       split(lines).flatMap((range) => read(lines.slice(...range), whole.slice(...range)) ?? []),
     );
 
@@ -196,13 +205,13 @@ export const inTurn =
  * The tests of all reports; null if there is none. A change must be reported by the same runners as
  * its base, so another runner's report that code prints beside the real one still fails it.
  */
-export function sumOf(reports: readonly Report[]): Report | null {
+export function sumReports(reports: readonly TestReport[]): TestReport | null {
   const [first] = reports;
   if (first === undefined || reports.length === 1) return first ?? null;
-  const found = collect();
+  const found = collectTests();
   for (const { tests } of reports) {
     for (const [name, status] of tests)
-      found.add([tests.has(once(name)) ? once(name) : name], status);
+      found.add([tests.has(withoutRepeatNumber(name)) ? withoutRepeatNumber(name) : name], status);
   }
   const size = reports.reduce((sum, { tests }) => sum + tests.size, 0);
   const complete = found.tests.size === size && reports.every((report) => report.complete);
@@ -216,18 +225,18 @@ export function sumOf(reports: readonly Report[]): Report | null {
  * @param isLast whether a line ends a run.
  * @param started matches a line of a run that is under way: after the last end, one was cut off.
  */
-export const eachRun =
+export const readEachRun =
   (
-    read: Reader,
+    read: ReportReader,
     isLast: (line: string, i: number, lines: readonly string[]) => boolean,
     started: RegExp,
-  ): Reader =>
+  ): ReportReader =>
   (lines, whole) => {
     const ends = lines.flatMap((line, i) => (isLast(line, i, lines) ? [i + 1] : []));
     const reports = ends.map((end, i) =>
       read(lines.slice(ends[i - 1], end), whole.slice(ends[i - 1], end)),
     );
-    const sum = sumOf(reports.filter((report) => report !== null));
+    const sum = sumReports(reports.filter((report) => report !== null));
     if (sum === null) return null;
     const isCut =
       reports.includes(null) || lines.slice(ends.at(-1)).some((line) => started.test(line));

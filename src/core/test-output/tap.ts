@@ -1,14 +1,14 @@
 // Reads TAP: `node --test` with subtests, and the flat form that other runners write.
 import {
-  collect,
-  failure,
-  inTurn,
+  collectTests,
   lineMax,
-  nested,
+  nameSeparator,
   rangesOf,
+  readEachPart,
+  testFailureOf,
   type FailureReader,
-  type Report,
-  type Status,
+  type TestReport,
+  type TestStatus,
 } from "./reader.ts";
 
 // What the runners that write TAP do differently, recognized by their closing comments.
@@ -29,7 +29,7 @@ function withTitles(lines: readonly string[]): readonly string[] {
   const isAva = lines.some((text) => /^# pass \d/u.test(text));
   let title = "";
   return lines.map((text) => {
-    if (text.startsWith("# ")) title = text.slice(2).replace(/[\\#]/gu, "\\$&") + nested;
+    if (text.startsWith("# ")) title = text.slice(2).replace(/[\\#]/gu, "\\$&") + nameSeparator;
     const [, start, name = ""] = pointAndName.exec(text) ?? [];
     if (start === undefined) return text;
     // Tape's points are assertions, most of them named alike: each gets the title of its test.
@@ -61,7 +61,7 @@ const swallowed = /^(?! *(?:not )?ok \d)\s*\S.*?\bok \d+ /u;
 
 interface Leaf {
   readonly path: readonly string[];
-  readonly status: Status;
+  readonly status: TestStatus;
 }
 
 /** One level of nesting: the numbers seen so far and the leaves under it. */
@@ -83,7 +83,7 @@ function documentRanges(lines: readonly string[]) {
 /** Long lines keep their start, and with it their number and indentation. */
 const cutLines = (whole: readonly string[]) => whole.map((text) => text.slice(0, lineMax));
 
-export const readTap = inTurn((_, whole) => {
+export const readTap = readEachPart((_, whole) => {
   const report = readDocument(cutLines(whole));
   return report?.complete === false ? readDocument(withoutPrinted(cutLines(whole))) : report;
 }, documentRanges);
@@ -95,7 +95,7 @@ export const readTap = inTurn((_, whole) => {
  * unannounced, nesting and points behind other text are not believed. Vitest's braces nest the
  * other way round and are not read.
  */
-function readDocument(lines: readonly string[]): Report | null {
+function readDocument(lines: readonly string[]): TestReport | null {
   if (!lines.some((text) => /^1\.\.\d+/u.test(text))) return null;
   const opensBrace = (text: string): boolean => point.test(text) && text.endsWith("{");
   if (lines.some(opensBrace) && lines.includes("}")) return null;
@@ -160,7 +160,7 @@ function addPoint(levels: Level[], depth: number, match: RegExpExecArray): boole
 function parseDescription(
   rest: string,
   ok: boolean,
-): { readonly name: string; readonly status: Status } {
+): { readonly name: string; readonly status: TestStatus } {
   const match = /^(.*?)(?<!\\)\s?# (?:(SKIP|TODO|time)\b.*)$/isu.exec(rest);
   const name = (match ? (match[1] ?? "") : rest).replace(/\\([\\#])/gu, "$1").trim();
   const directive = match?.[2]?.toUpperCase();
@@ -169,7 +169,7 @@ function parseDescription(
 }
 
 function reportOf(levels: readonly Level[], garbled: boolean) {
-  const found = collect();
+  const found = collectTests();
   const top = levels[0];
   for (const { path, status } of top?.leaves ?? []) found.add(path, status);
   const numbered = top !== undefined && top.planned === top.seen && levels.length === 1;
@@ -191,7 +191,7 @@ export const whyTap: FailureReader = (all, whole) =>
       const own = lines.slice(i + 1, end).map((text) => text.slice(indent.length + 2));
       if (own.some((text) => text === "failureType: 'subtestsFailed'")) return [];
       const test = name.replace(/\\([\\#])/gu, "$1").trim();
-      return [failure(test, own[0] === "---" ? failureInYaml(own) : fromErrorType(own))];
+      return [testFailureOf(test, own[0] === "---" ? failureInYaml(own) : fromErrorType(own))];
     });
 
 /** `name: error`, then the stack; of tape and ava, the comparison without the stack. */

@@ -1,11 +1,15 @@
 // Shortening text so that what matters stays visible.
 
 /** The beginning of a text, at most `charsMax` characters with the mark that it was cut. */
-export const clipped = (text: string, charsMax: number): string =>
+export const clipText = (text: string, charsMax: number): string =>
   text.length <= charsMax ? text : `${text.slice(0, charsMax - 1).toWellFormed()}…`;
 
 /** A text in about `charsMax` characters that show where it first differs from each other one. */
-export function around(text: string, others: readonly string[], charsMax: number): string {
+export function clipAroundDifferences(
+  text: string,
+  others: readonly string[],
+  charsMax: number,
+): string {
   if (text.length <= charsMax) return text;
   const firstDifference = (other: string): number => {
     let at = 0;

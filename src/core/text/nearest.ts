@@ -1,7 +1,7 @@
 // Suggests the known word that a mistyped one may have meant.
 
 /** The known word at an edit distance of at most 2, or null. */
-export function nearest(word: string, known: readonly string[]): string | null {
+export function nearestWord(word: string, known: readonly string[]): string | null {
   let best: string | null = null;
   let bestDistance = 3;
   for (const other of known) {

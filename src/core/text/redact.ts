@@ -4,7 +4,7 @@
 type Span = readonly [from: number, to: number];
 
 /** Parts of secret values, by their length. Made by `withValues`. */
-export type Known = ReadonlyMap<number, ReadonlySet<string>>;
+export type KnownSecrets = ReadonlyMap<number, ReadonlySet<string>>;
 
 /** A shorter value may be an ordinary word, such as the key `not-needed` of a local server. */
 export const secretCharsMin = 12;
@@ -62,18 +62,18 @@ const noise = new RegExp(
 );
 
 /** The text with `[redacted]` in place of each secret. It never gets longer. */
-export const redactWith = (text: string, known: Known): string =>
+export const redactWith = (text: string, known: KnownSecrets): string =>
   replaceSecrets(text, known, () => "[redacted]");
 
 /** For core, which knows no secret's value. Apply it before a text is cut or escaped. */
 export const redactShapes = (text: string): string => redactWith(text, nothing);
 
-const nothing: Known = new Map();
+const nothing: KnownSecrets = new Map();
 
 /** @param replacement gets each secret, which has at least `secretCharsMin` characters. */
 export function replaceSecrets(
   text: string,
-  known: Known,
+  known: KnownSecrets,
   replacement: (secret: string) => string,
 ): string {
   if (text.length < secretCharsMin) return text;
@@ -87,7 +87,7 @@ export function replaceSecrets(
 }
 
 /** What is known, and these values too. Values shorter than `secretCharsMin` are left out. */
-export function withValues(known: Known, values: readonly string[]): Known {
+export function withValues(known: KnownSecrets, values: readonly string[]): KnownSecrets {
   const all = new Map([...known].map(([length, parts]) => [length, new Set(parts)]));
   for (const value of values.flatMap((one) => [one, one.replace(noise, "")])) {
     if (value.length < secretCharsMin) continue;
@@ -102,7 +102,7 @@ export function withValues(known: Known, values: readonly string[]): Known {
   return all;
 }
 
-function* spansIn(text: string, known: Known): Generator<Span> {
+function* spansIn(text: string, known: KnownSecrets): Generator<Span> {
   for (const { pattern, isSecret } of shapes) {
     for (const { 0: whole, 1: secret = "", index } of text.matchAll(pattern)) {
       const to = index + whole.length;
@@ -138,7 +138,7 @@ function* keyLinesIn(text: string): Generator<Span> {
 }
 
 /** The secrets that appear once the noise is gone, at their places in the text. */
-function splitSpansIn(text: string, known: Known): readonly Span[] {
+function splitSpansIn(text: string, known: KnownSecrets): readonly Span[] {
   const clean = text.replace(noise, "");
   const spans = clean.length === text.length ? [] : mergeSpans([...spansIn(clean, known)]);
   const gaps = text.matchAll(noise);

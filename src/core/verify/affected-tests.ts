@@ -2,10 +2,10 @@
 // long suite that fits into a job. The command never changes; the other test files are deleted.
 import { folderOf } from "../../languages/modules.ts";
 import { anyOf } from "../../languages/red-flags.ts";
-import { supportAt, supported } from "../../languages/table.ts";
+import { supportAt, supportedLanguages } from "../../languages/table.ts";
 import { anyFile, anyProgram, moduleName } from "../../languages/testing.ts";
 import { stemOf } from "../context/file.ts";
-import { nameHash, type Index } from "../context/index.ts";
+import { nameHash, type RepositoryIndex } from "../context/index.ts";
 import { isDocument } from "../context/places.ts";
 import { memoizeByText, memoizeWeakly } from "../kernel.ts";
 import { doubtfulTests, isTestPath } from "../red-flags/paths.ts";
@@ -32,7 +32,7 @@ const hasImports = memoizeByText((path) => supportAt(path)?.testing.importsIn !=
  * @returns null where it cannot be known, or where no test seems to be touched.
  */
 export function affectedTests(
-  index: Index,
+  index: RepositoryIndex,
   tree: Tree,
   changed: readonly Path[],
 ): readonly Path[] | null {
@@ -53,7 +53,7 @@ export function affectedTests(
 }
 
 /** The files that import each name. All tries on one commit share it. */
-const importersByName = memoizeWeakly(({ files }: Index) => {
+const importersByName = memoizeWeakly(({ files }: RepositoryIndex) => {
   const importers = new Map<number, Path[]>();
   for (const { path, facts } of files) {
     for (const name of facts.imports) {
@@ -68,7 +68,7 @@ const importersByName = memoizeWeakly(({ files }: Index) => {
 /** The files themselves, and all that import one of them, directly or through others. */
 function importersOf(
   paths: readonly Path[],
-  index: Index,
+  index: RepositoryIndex,
   tree: Tree,
   namesOf: (path: Path) => readonly number[],
 ): ReadonlySet<Path> {
@@ -113,7 +113,7 @@ const ownNames = memoizeByText((path): readonly number[] =>
 // Running a few test files with any runner's unchanged command, by leaving the others out.
 
 /** Files that hold nothing but test cases. */
-const caseFile = anyOf(supported.flatMap(({ testing }) => testing.standalonePaths ?? []));
+const caseFile = anyOf(supportedLanguages.flatMap(({ testing }) => testing.standalonePaths ?? []));
 
 const isCaseFile = memoizeByText((path) => caseFile.test(path));
 
@@ -179,7 +179,7 @@ export function withoutCases(tree: Tree, deletions: readonly Change[]): Tree {
  * none does, any test may read it, and nothing is deleted.
  * @param base still has the outdated tests that the change removes or renames.
  */
-export function narrowing(
+export function deletionsToNarrow(
   { base, tree }: { readonly base: Tree; readonly tree: Tree },
   wanted: readonly string[],
   outdated: readonly string[],
@@ -210,7 +210,7 @@ export function narrowing(
 
 // The part of a long suite that the sandbox runs.
 
-export interface Part {
+export interface SuitePart {
   /** The test files that run. */
   readonly files: readonly Path[];
   /** The others, which are deleted from the base and from the change alike. */
@@ -224,7 +224,7 @@ export interface PartRun {
   readonly all: number;
 }
 
-export const recordOf = ({ files, deletions }: Part): PartRun => ({
+export const partRunOf = ({ files, deletions }: SuitePart): PartRun => ({
   files: files.slice(0, 20).map((path) => path.slice(0, 200)),
   ran: files.length,
   all: files.length + deletions.length,
@@ -252,7 +252,7 @@ const sampleFilesMax = 5;
 const rankedMax = 200;
 
 /** A few files from all over the suite, which show whether parts work and how long they take. */
-export function samplePart(tree: Tree, { command, folder }: Suite): Part {
+export function samplePart(tree: Tree, { command, folder }: Suite): SuitePart {
   const all = suiteFilesIn(tree, folder);
   const size = Math.min(sampleFilesMax, Math.ceil(all.length / 10));
   const places = Array.from({ length: size }, (_, i) =>
@@ -271,7 +271,7 @@ export function partFor(
   { base, tree, changed }: { base: Tree; tree: Tree; changed: readonly Path[] },
   affected: readonly string[] | null,
   { command, folder, charsMax }: Suite & { readonly charsMax: number },
-): Part {
+): SuitePart {
   const all = suiteFilesIn(tree, folder);
   const chosen = all.filter((path) => changed.includes(path));
   const others = changed.filter((path) => !all.includes(path));
@@ -315,7 +315,7 @@ function partWith(
   all: readonly Path[],
   tree: Tree,
   command: string,
-): Part {
+): SuitePart {
   const named = all.filter((path) => command.includes(nameOf(path)));
   const kept = new Set(withNeeded([...chosen, ...named], all, tree));
   return {

@@ -3,13 +3,13 @@ import { hintsIn, inFolder, subtree } from "../../languages/manifests.ts";
 import {
   languageOf,
   supportAt,
-  supported,
+  supportedLanguages,
   supportOf,
   type Language,
 } from "../../languages/table.ts";
 import {
   mapScript,
-  type Found,
+  type FoundCommand,
   type TestCandidate,
   type TestScript,
 } from "../../languages/tooling.ts";
@@ -20,9 +20,9 @@ import { isTestPath } from "../red-flags/paths.ts";
 import { textAt, type Tree } from "../tree.ts";
 import { workflowCommands, type WorkflowCommands } from "./workflow.ts";
 
-export interface TestCommand extends Found {
+export interface TestCommand extends FoundCommand {
   /** Runs before it, after the settings' `setup`. */
-  readonly build: Found | null;
+  readonly build: FoundCommand | null;
   readonly script?: TestScript;
   /** It tests a language other than the main one. */
   readonly isSecondary?: true;
@@ -157,8 +157,11 @@ function withWorkflow(
 type BuildSteps = Pick<TestCommand, "build" | "script">;
 
 /** A step of the script that lacked the preparation would fail on the base, and so never count. */
-function withPreparation(preparation: Found | null, { build, script }: BuildSteps): BuildSteps {
-  const prepare = (step: Found): Found => ({
+function withPreparation(
+  preparation: FoundCommand | null,
+  { build, script }: BuildSteps,
+): BuildSteps {
+  const prepare = (step: FoundCommand): FoundCommand => ({
     ...step,
     command: afterPreparation(preparation, step)?.command ?? step.command,
     shown: step.shown ?? step.command,
@@ -169,7 +172,10 @@ function withPreparation(preparation: Found | null, { build, script }: BuildStep
   };
 }
 
-function afterPreparation(preparation: Found | null, build: Found | null): Found | null {
+function afterPreparation(
+  preparation: FoundCommand | null,
+  build: FoundCommand | null,
+): FoundCommand | null {
   if (preparation === null || build === null) return preparation ?? build;
   return {
     command: `${preparation.command} && (${build.command}\n)`,
@@ -189,7 +195,7 @@ function detectedIn(whole: Tree, folder: string, test: string | null, source = "
 }
 
 function moveIntoFolder(test: TestCommand, folder: string): TestCommand {
-  const moved = ({ command, source, shown = command }: Found): Found => ({
+  const moved = ({ command, source, shown = command }: FoundCommand): FoundCommand => ({
     command: inFolder(folder, command),
     source,
     shown: `cd ${folder} && ${shown}`,
@@ -205,13 +211,13 @@ function moveIntoFolder(test: TestCommand, folder: string): TestCommand {
 
 function supportsByUse(tree: Tree) {
   const used = languagesIn(tree);
-  const filesOf = (support: (typeof supported)[number]): number =>
+  const filesOf = (support: (typeof supportedLanguages)[number]): number =>
     used.reduce((sum, { name, files }) => sum + (supportOf(name) === support ? files : 0), 0);
-  return supported.toSorted((a, b) => filesOf(b) - filesOf(a));
+  return supportedLanguages.toSorted((a, b) => filesOf(b) - filesOf(a));
 }
 
 /** Those of the main language, and those of the others. */
-function languageCandidates(tree: Tree, hints: readonly Found[]): readonly TestCommand[][] {
+function languageCandidates(tree: Tree, hints: readonly FoundCommand[]): readonly TestCommand[][] {
   const [main = [], ...others] = supportsByUse(tree)
     .map(({ tooling }) => tooling?.testCandidates?.(tree, hints) ?? [])
     .filter(({ length }) => length > 0);
@@ -229,7 +235,7 @@ function makefileCandidates(tree: Tree): readonly TestCommand[] {
 }
 
 /** The settings' `setup`, then a detected build step, as one command. */
-export function setupWith(setup: string | null, build: Found | null): string | null {
+export function setupWith(setup: string | null, build: FoundCommand | null): string | null {
   if (setup === null || build === null || setup === build.command) {
     return setup ?? build?.command ?? null;
   }

@@ -1,13 +1,13 @@
 // The baseline of the tests, and what a run shows beside it: new cases, and what fails that did not
 // before.
-import { supported } from "../../languages/table.ts";
-import { failuresOf, once, type Report } from "../test-output/reader.ts";
-import { clipped } from "../text/clip.ts";
+import { supportedLanguages } from "../../languages/table.ts";
+import { failuresOf, withoutRepeatNumber, type TestReport } from "../test-output/reader.ts";
+import { clipText } from "../text/clip.ts";
 import { readFailures } from "./test-report.ts";
 import { readableLines } from "./trial.ts";
 
 /** What the base's own tests say before a change: their statuses, and which are flaky. */
-export interface Baseline extends Report {
+export interface Baseline extends TestReport {
   /** Names whose status differed between two runs of the base; they are not in `tests`. */
   readonly flaky: readonly string[];
   /** The exit code of the first run, if known. */
@@ -15,13 +15,13 @@ export interface Baseline extends Report {
 }
 
 /** The baseline as one run of the base shows it: nothing is known to be flaky. */
-export const baselineOf = (report: Report): Baseline => ({ ...report, flaky: [] });
+export const baselineOf = (report: TestReport): Baseline => ({ ...report, flaky: [] });
 
 /**
  * The baseline after another run of the base: tests that differ, or that only one run has, decide
  * nothing. Complete only where both runs are, by the same runner.
  */
-export function steadyBaseline(first: Report | Baseline, second: Report): Baseline {
+export function steadyBaseline(first: TestReport | Baseline, second: TestReport): Baseline {
   const known = "flaky" in first ? first.flaky : [];
   const names = new Set([...first.tests.keys(), ...second.tests.keys()]);
   const differs = (name: string): boolean => first.tests.get(name) !== second.tests.get(name);
@@ -31,7 +31,7 @@ export function steadyBaseline(first: Report | Baseline, second: Report): Baseli
   return { ...first, tests, complete, flaky };
 }
 
-const extensions = supported
+const extensions = supportedLanguages
   .filter(({ testing }) => testing.namesStartWithFile)
   .flatMap(({ grammars }) => Object.values(grammars).flatMap((one) => one.extensions));
 const file = new RegExp(`^\\S+\\.(?:${extensions.join("|")})(?: > |::|#)`, "u");
@@ -48,15 +48,15 @@ export const isOutdated = (name: string, outdated: readonly string[]): boolean =
 const withoutFile = (name: string): string => name.replace(file, "");
 
 /** A test's name without its parameters and its number: the rows of one table share it. */
-const tableOf = (name: string): string => once(name).replace(/\[.*\]$|#?\d+$/u, "");
+const tableOf = (name: string): string => withoutRepeatNumber(name).replace(/\[.*\]$|#?\d+$/u, "");
 
 /**
  * Tests of the baseline that are rightly absent after test files were edited: outdated ones, those
  * that run in another file now, and rows that got other numbers in a table that has grown.
  */
 export function retiredIn(
-  base: Report,
-  after: Report,
+  base: TestReport,
+  after: TestReport,
   outdated: readonly string[],
 ): readonly string[] {
   const [before, now] = [base, after].map(({ tests }) => Map.groupBy(tests.keys(), tableOf));
@@ -69,7 +69,7 @@ export function retiredIn(
   return absent.filter((name) => isOutdated(name, outdated) || grown(name) || moved(name));
 }
 
-export interface Cases {
+export interface CaseChanges {
   /** Tests that ran and that the baseline does not have. */
   readonly fresh: readonly string[];
   /** Tests that fail, and did not on the base. */
@@ -79,7 +79,11 @@ export interface Cases {
 }
 
 /** @param retired names that may be absent. */
-export function casesOf(base: Baseline, after: Report, retired: readonly string[] = []): Cases {
+export function casesOf(
+  base: Baseline,
+  after: TestReport,
+  retired: readonly string[] = [],
+): CaseChanges {
   const names = [...after.tests.keys()].filter((name) => !base.flaky.includes(name));
   const now = (name: string) => after.tests.get(name) ?? "skipped";
   const passed = [...base.tests.keys()].filter((name) => base.tests.get(name) === "passed");
@@ -90,7 +94,10 @@ export function casesOf(base: Baseline, after: Report, retired: readonly string[
   };
 }
 
-const noise = [/^\s*(?:[✓✔√] |ok \d|$)/u, ...supported.flatMap((one) => one.testing.noise ?? [])];
+const noise = [
+  /^\s*(?:[✓✔√] |ok \d|$)/u,
+  ...supportedLanguages.flatMap((one) => one.testing.noise ?? []),
+];
 
 const withoutNoise = (text: string): string =>
   readableLines(text)
@@ -104,11 +111,11 @@ export function tailOf(output: string, charsMax = 1500): string {
 }
 
 /** What the runner says about each of these failed tests. */
-export function errorsOf(report: Report, output: string, names: readonly string[]) {
+export function errorsOf(report: TestReport, output: string, names: readonly string[]) {
   const failures = readFailures(report, output);
   return names.map((name) => {
-    const said = failuresOf(failures, once(name)).slice(0, 3);
-    const error = said.map(({ text }) => clipped(withoutNoise(text), 700)).join("\n");
+    const said = failuresOf(failures, withoutRepeatNumber(name)).slice(0, 3);
+    const error = said.map(({ text }) => clipText(withoutNoise(text), 700)).join("\n");
     return { name, error: error || tailOf(output, 700) };
   });
 }
@@ -117,7 +124,7 @@ export function errorsOf(report: Report, output: string, names: readonly string[
  * The tests that passed on the base and fail now, if they are few enough to suspect chance: at most
  * two, beside others that pass, and with no other new failure.
  */
-export function maybeFlaky(base: Baseline, after: Report): readonly string[] {
+export function flakySuspects(base: Baseline, after: TestReport): readonly string[] {
   const results = [...after.tests].filter(([name]) => !base.flaky.includes(name));
   const failed = results.flatMap(([name, status]) =>
     status === "failed" && base.tests.get(name) !== "failed" ? name : [],
@@ -128,5 +135,5 @@ export function maybeFlaky(base: Baseline, after: Report): readonly string[] {
 }
 
 /** The packages that fail to compile only after a change. */
-export const newlyUnbuilt = (base: Report, { unbuilt = [] }: Report): readonly string[] =>
+export const newlyUnbuilt = (base: TestReport, { unbuilt = [] }: TestReport): readonly string[] =>
   unbuilt.filter((name) => !base.unbuilt?.includes(name));

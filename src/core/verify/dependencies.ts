@@ -1,8 +1,8 @@
 // The installs, toolchains and compiler caches of a job: the repository's, or those of one
 // project's folder.
 import { packagingOf } from "../../features/new-packages/model.ts";
-import { inFolder, isInFolder, pathIn, subtree, upFrom } from "../../languages/manifests.ts";
-import { languageOf, supportAt, supported } from "../../languages/table.ts";
+import { foldersUpFrom, inFolder, isInFolder, pathIn, subtree } from "../../languages/manifests.ts";
+import { languageOf, supportAt, supportedLanguages } from "../../languages/table.ts";
 import type { BuildCache } from "../../languages/testing.ts";
 import {
   offlineVariables,
@@ -14,9 +14,9 @@ import {
 } from "../../languages/tooling.ts";
 import { compilePattern } from "../checkout/attributes.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import { isTestPath, protectedPath } from "../red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../red-flags/paths.ts";
 import { parsePath, parseStoredPath, type Change, type Path, type Tree } from "../tree.ts";
-import type { Project, SandboxJob } from "./sandbox-port.ts";
+import type { SandboxJob, SandboxProject } from "./sandbox-port.ts";
 
 interface Dependencies {
   readonly tooling: Tooling;
@@ -27,7 +27,7 @@ interface Dependencies {
   readonly toolchains: readonly ToolchainNeed[];
 }
 
-type Scope = Pick<Project, "manifests" | "install" | "folder" | "recipe">;
+type Scope = Pick<SandboxProject, "manifests" | "install" | "folder" | "recipe">;
 
 const knownInstalls = new WeakMap<Tree, { options: string; installs: readonly Install[] }>();
 
@@ -50,8 +50,8 @@ export function dependenciesOf(project: Scope): readonly Dependencies[] {
   const { manifests, folder: own = "" } = project;
   const { scripts } = project.install;
   const install = project.recipe ? { scripts } : { scripts: scripts === true, usesOnlyNode: true };
-  const trees = new Map(upFrom(own).map((folder) => [folder, subtree(manifests, folder)]));
-  return supported.flatMap((support) => {
+  const trees = new Map(foldersUpFrom(own).map((folder) => [folder, subtree(manifests, folder)]));
+  return supportedLanguages.flatMap((support) => {
     const { tooling } = support;
     if (!tooling) return [];
     const places = [...trees].map(([folder, tree]) => ({
@@ -90,7 +90,8 @@ export function dependenciesOf(project: Scope): readonly Dependencies[] {
 
 /** The folder whose install a package in this manifest belongs to. */
 export function homeOf(project: Scope, manifest: Path): string {
-  const { tooling } = supported.find((one) => one.packaging === packagingOf(manifest)) ?? {};
+  const { tooling } =
+    supportedLanguages.find((one) => one.packaging === packagingOf(manifest)) ?? {};
   return dependenciesOf(project).find((one) => one.tooling === tooling)?.folder ?? "";
 }
 
@@ -118,7 +119,7 @@ function installInFolder(install: Install, folder: string): Install {
 // The install that a recipe spells out. Its commands may call any package manager.
 
 const prelude = (part: keyof NonNullable<Tooling["recipePrelude"]>): readonly string[] =>
-  supported.flatMap(({ tooling }) => tooling?.recipePrelude?.[part] ?? []);
+  supportedLanguages.flatMap(({ tooling }) => tooling?.recipePrelude?.[part] ?? []);
 
 /** Lets every package manager in a command find the registry proxy. */
 export const throughProxy = (command: string): string => [...prelude("proxy"), command].join("\n");
@@ -147,7 +148,7 @@ function withoutCode(tree: Tree, shown: ReadonlySet<string>): Tree {
   const hidden = new Map(tree);
   for (const [path, entry] of tree) {
     if (languageOf(path) === null || !entry.mode.startsWith("100")) continue;
-    if (shown.has(path) || protectedPath(path) || versionFile.test(path)) continue;
+    if (shown.has(path) || isProtectedPath(path) || versionFile.test(path)) continue;
     const version = typeof entry.content === "string" && versionLine.exec(entry.content)?.[0];
     const content = version ? `${emptyModule}${version}\n` : `${hiddenCodeMark}\n`;
     hidden.set(path, { ...entry, content });
@@ -202,13 +203,13 @@ const knownCaches = new WeakMap<
 >();
 
 /** With commands and paths for the top of the tree. Asked for every job, so a tree is read once. */
-export function cachesOf(project: Project): readonly BuildCache[] {
+export function cachesOf(project: SandboxProject): readonly BuildCache[] {
   const { tree } = project.base;
   const found = knownCaches.get(tree);
   if (found && found.folder === project.folder) return found.caches;
   const caches = dependenciesOf(project)
     .flatMap(({ tooling, folder }) => {
-      const support = supported.find((one) => one.tooling === tooling);
+      const support = supportedLanguages.find((one) => one.tooling === tooling);
       return (support?.caches?.(subtree(tree, folder)) ?? []).map((one) =>
         cacheInFolder(one, folder),
       );
@@ -264,4 +265,4 @@ export function isValidAfter(cache: BuildCache, base: Tree, changes: readonly Ch
 
 /** The commands that do, one after another, what a build does; none if it cannot be split. */
 export const splitBuild = (tree: Tree, command: string): readonly string[] =>
-  supported.flatMap(({ tooling }) => tooling?.splitBuild?.(tree, command) ?? []);
+  supportedLanguages.flatMap(({ tooling }) => tooling?.splitBuild?.(tree, command) ?? []);

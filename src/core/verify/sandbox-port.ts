@@ -11,7 +11,7 @@ import type { TestCommand } from "./candidates.ts";
 export interface SandboxJob {
   readonly tree: Tree;
   /** Absent: the job gets no dependencies and no `.git`. */
-  readonly project?: Project;
+  readonly project?: SandboxProject;
   /** Run by `/bin/sh -c` in a private copy of the tree. */
   readonly command: string;
   /** Run the same way before the command; the command runs only when it exits with 0. */
@@ -48,7 +48,7 @@ export interface SandboxJob {
 }
 
 /** The repository that a job belongs to, which decides its toolchains and dependencies. */
-export interface Project {
+export interface SandboxProject {
   /** Installed dependencies are never shared between different ids. */
   readonly id: string;
   readonly base: { readonly head: Sha; readonly tree: Tree };
@@ -65,7 +65,7 @@ export interface Project {
 }
 
 /** What a project's jobs get, in sentences for people. */
-export interface Prepared {
+export interface PreparedNotes {
   readonly lines: readonly string[];
   /** What may make tests fail, such as a missing version or skipped install scripts. */
   readonly warnings: readonly string[];
@@ -132,7 +132,10 @@ export type SandboxOutcome =
 export interface Sandbox {
   run(job: SandboxJob): Promise<SandboxOutcome>;
   /** Finds toolchains and installs dependencies ahead of the first job, which would do the same. */
-  prepare?(project: Project, signal?: JobSignal): Promise<Result<Prepared, PrepareFailure>>;
+  prepare?(
+    project: SandboxProject,
+    signal?: JobSignal,
+  ): Promise<Result<PreparedNotes, PrepareFailure>>;
   /** Removes a workspace's folder, if there is one. */
   release?(workspace: string): Promise<void>;
   /** False while it is known that no job can run. */
@@ -144,7 +147,7 @@ export interface Sandbox {
 type Limits = Pick<Config["limits"], "testSeconds">;
 
 /** A slow machine gets up to this many times a limit. */
-export const patience = 3;
+export const slowMachineFactor = 3;
 
 /** A change may take this many times as long as the base. */
 export const slowerMax = 4;
@@ -157,7 +160,7 @@ export const commandLimitMs = ({ testSeconds = 300 }: Limits): number => testSec
 
 /** A detected suite that needs more than the written limit gets several times as long. */
 const writtenLimitMs = ({ testSeconds }: Limits, test?: TestCommand): number | undefined =>
-  testSeconds && testSeconds * 1000 * (test?.isSlow ? patience : 1);
+  testSeconds && testSeconds * 1000 * (test?.isSlow ? slowMachineFactor : 1);
 
 /** For the first run of a suite. One that cannot be run in parts has no other way, so gets more. */
 export const baseLimitMs = (limits: Limits, isDivisible: boolean, test?: TestCommand): number =>
@@ -165,7 +168,7 @@ export const baseLimitMs = (limits: Limits, isDivisible: boolean, test?: TestCom
 
 /** For one run of the tests on a change. Runs of earlier releases did not measure their base. */
 export function testLimitMs(limits: Limits, test?: TestCommand): number {
-  if (!test?.time) return commandLimitMs(limits) * (test?.isSlow ? patience : 1);
+  if (!test?.time) return commandLimitMs(limits) * (test?.isSlow ? slowMachineFactor : 1);
   if (test.part) return test.time.limitMs;
   const neededMs = Math.max(testMsMin, slowerMax * test.time.baseMs);
   return Math.min(neededMs, writtenLimitMs(limits, test) ?? Infinity);

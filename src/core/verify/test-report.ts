@@ -1,26 +1,28 @@
 // Reads the output of a test command as named tests, or its exit code where it names none.
-import { supported } from "../../languages/table.ts";
+import { supportedLanguages } from "../../languages/table.ts";
 import type { Runner } from "../../languages/testing.ts";
 import { memoizeWeakly } from "../kernel.ts";
-import { isTestPath, protectedPath } from "../red-flags/paths.ts";
-import { filesIn, splitAtJunit } from "../test-output/junit.ts";
+import { isProtectedPath, isTestPath } from "../red-flags/paths.ts";
+import { junitFilesIn, splitAtJunit } from "../test-output/junit.ts";
 import {
   failuresMax,
   plainLines,
   shortLines,
-  sumOf,
-  type Failure,
-  type Report,
+  sumReports,
+  type TestFailure,
+  type TestReport,
 } from "../test-output/reader.ts";
 import type { Tree } from "../tree.ts";
 import type { SandboxOutcome } from "./sandbox-port.ts";
 
-export type { Report, Status } from "../test-output/reader.ts";
+export type { TestReport as Report, TestStatus as Status } from "../test-output/reader.ts";
 
 /** The test runners of all languages. Every output is offered to each of them. */
-export const runners: readonly Runner[] = supported.flatMap(({ testing }) => testing.runners);
+export const runners: readonly Runner[] = supportedLanguages.flatMap(
+  ({ testing }) => testing.runners,
+);
 
-const unknownReport: Report = { runner: "unknown", tests: new Map(), complete: false };
+const unknownReport: TestReport = { runner: "unknown", tests: new Map(), complete: false };
 
 function reportLines(output: string): readonly string[] {
   const { printed, reports } = splitAtJunit(output);
@@ -32,22 +34,22 @@ function reportLines(output: string): readonly string[] {
  * @returns the named tests; an empty, incomplete report where no runner's own summary is found.
  * An incomplete summary that names no test yields to one that does. Never throws.
  */
-export function readReport(output: string): Report {
+export function readReport(output: string): TestReport {
   const { printed, reports } = splitAtJunit(output);
   // Each file may come from another runner, whose reader would hide the other files.
   return reports === null
     ? readText(printed)
-    : (sumOf(filesIn(reports).flatMap(readFile)) ?? unknownReport);
+    : (sumReports(junitFilesIn(reports).flatMap(readFile)) ?? unknownReport);
 }
 
 /** XML that is no report, such as that of coverage, is left out. */
-const readFile = (text: string): readonly Report[] =>
+const readFile = (text: string): readonly TestReport[] =>
   /<testsuite/u.test(text) ? [readText(text)] : [];
 
-function readText(output: string): Report {
+function readText(output: string): TestReport {
   const whole = plainLines(output);
   const lines = shortLines(whole);
-  const all = runners.flatMap(({ id, read, none }): readonly Report[] => {
+  const all = runners.flatMap(({ id, read, none }): readonly TestReport[] => {
     const report = read(lines, whole);
     if (report !== null) return [report];
     const empty = none !== undefined && lines.some((text) => none.test(text));
@@ -58,7 +60,7 @@ function readText(output: string): Report {
   );
   const read = all.filter(({ runner }) => !replaced.includes(runner));
   const telling = read.filter((report) => report.tests.size > 0 || report.complete);
-  if (telling.length > 1) return sumOf(telling) ?? unknownReport;
+  if (telling.length > 1) return sumReports(telling) ?? unknownReport;
   const [report] = telling.length > 0 ? telling : read;
   return report && (telling.length === 1 || read.length === 1) ? report : unknownReport;
 }
@@ -68,7 +70,7 @@ function readText(output: string): Report {
  * @param output what the report was read from.
  * @returns at most 500; none where the runner is not known or says nothing. Never throws.
  */
-export function readFailures({ runner }: Report, output: string): readonly Failure[] {
+export function readFailures({ runner }: TestReport, output: string): readonly TestFailure[] {
   const whole = reportLines(output);
   const lines = shortLines(whole);
   return runners
@@ -80,7 +82,7 @@ export function readFailures({ runner }: Report, output: string): readonly Failu
 // Evidence from a test command that names no tests: its exit code counts as one test.
 
 /** The runner of such a report. */
-export const exitCode = "exit code";
+export const exitCodeRunner = "exit code";
 
 /** Every try of a unit is compared with one outcome of the base, which lists the whole suite. */
 const reportOf = memoizeWeakly(({ output }: { readonly output: string }) => readReport(output));
@@ -89,11 +91,12 @@ const reportOf = memoizeWeakly(({ output }: { readonly output: string }) => read
 export function readOutcome(
   outcome: Exclude<SandboxOutcome, { readonly kind: "unavailable" }>,
   byExitCode = false,
-): Report {
+): TestReport {
   if (!byExitCode) return reportOf(outcome);
-  if (outcome.kind === "limit") return { runner: exitCode, tests: new Map(), complete: false };
+  if (outcome.kind === "limit")
+    return { runner: exitCodeRunner, tests: new Map(), complete: false };
   const status = outcome.code === 0 ? "passed" : "failed";
-  return { runner: exitCode, tests: new Map([["the test command", status]]), complete: true };
+  return { runner: exitCodeRunner, tests: new Map([["the test command", status]]), complete: true };
 }
 
 /** A syntax error in every language. */
@@ -109,7 +112,7 @@ export function withPlantedFault(tree: Tree, command: string): Tree {
   for (const [path, entry] of tree) {
     if (typeof entry.content !== "string" || entry.mode === "120000") continue;
     const isNamed = words.has(path.slice(path.lastIndexOf("/") + 1));
-    if (isNamed || isTestPath(path, tree) || protectedPath(path)) continue;
+    if (isNamed || isTestPath(path, tree) || isProtectedPath(path)) continue;
     planted.set(path, { ...entry, content: plantedFault });
   }
   return planted;

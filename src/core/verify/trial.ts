@@ -2,24 +2,24 @@
 // stands in where a repository has no tests.
 import type { StyleTool } from "../../features/formatting/model.ts";
 import { inFolder, subtree } from "../../languages/manifests.ts";
-import { supported } from "../../languages/table.ts";
-import type { Found } from "../../languages/tooling.ts";
+import { supportedLanguages } from "../../languages/table.ts";
+import type { FoundCommand } from "../../languages/tooling.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import { testJobsIn } from "../recipe/workflows.ts";
 import { isTestPath } from "../red-flags/paths.ts";
 import { junitPath, splitAtJunit } from "../test-output/junit.ts";
-import { plainLines, type Report, type Status } from "../test-output/reader.ts";
-import { clipped } from "../text/clip.ts";
+import { plainLines, type TestReport, type TestStatus } from "../test-output/reader.ts";
+import { clipText } from "../text/clip.ts";
 import { textAt, type Tree } from "../tree.ts";
 import { hasMainTests, makefile, type TestCommand, type TestSettings } from "./candidates.ts";
-import type { Prepared, SandboxOutcome } from "./sandbox-port.ts";
+import type { PreparedNotes, SandboxOutcome } from "./sandbox-port.ts";
 import { readFailures, readOutcome, readReport, runners } from "./test-report.ts";
 
 type EndedOutcome = Exclude<SandboxOutcome, { readonly kind: "unavailable" }>;
-type Counts = Readonly<Record<Status, number>>;
+type Counts = Readonly<Record<TestStatus, number>>;
 
 /** What the journal keeps about the test command of a run. */
-export interface Findings extends Prepared {
+export interface BaseTestFindings extends PreparedNotes {
   readonly test: TestCommand;
   /** What every job of the run gets. */
   readonly recipe?: Recipe;
@@ -37,7 +37,7 @@ export interface Findings extends Prepared {
 export interface Trial {
   readonly test: TestCommand;
   readonly outcome: EndedOutcome;
-  readonly report: Report;
+  readonly report: TestReport;
   readonly counts: Counts;
   /** Why the command cannot verify a change; null if it can. A suite may be empty. */
   readonly problem: string | null;
@@ -46,10 +46,10 @@ export interface Trial {
 }
 
 /** A command in one short line. */
-export const shown = (found: Found): string =>
-  clipped((found.shown ?? found.command).replace(/\s+/gu, " "), 80);
+export const shortCommandText = (found: FoundCommand): string =>
+  clipText((found.shown ?? found.command).replace(/\s+/gu, " "), 80);
 
-export const namesWith = ({ tests }: Report, status: Status): readonly string[] =>
+export const namesWith = ({ tests }: TestReport, status: TestStatus): readonly string[] =>
   [...tests.keys()].filter((name) => tests.get(name) === status);
 
 /** Passed and failed always, skipped if there are any. */
@@ -57,14 +57,14 @@ export const countsText = ({ passed, failed, skipped }: Counts): string =>
   `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`;
 
 /** How the base fared. An exit code gives no counts. */
-export const resultText = ({ test, counts }: Pick<Findings, "test" | "counts">): string =>
+export const resultText = ({ test, counts }: Pick<BaseTestFindings, "test" | "counts">): string =>
   test.isBuildOnly
     ? "no tests exist"
     : test.byExitCode
       ? "passed by exit code"
       : countsText(counts) + (test.part ? " (a sample of the suite)" : "");
 
-const countsOf = (report: Report): Counts => ({
+const countsOf = (report: TestReport): Counts => ({
   passed: namesWith(report, "passed").length,
   failed: namesWith(report, "failed").length,
   skipped: namesWith(report, "skipped").length,
@@ -110,7 +110,7 @@ function problemOf({ test, outcome, report, counts }: Omit<Trial, "problem">): s
 }
 
 /** The error of a file that does not load is often printed outside the report. */
-function firstError(report: Report, output: string): string {
+function firstError(report: TestReport, output: string): string {
   const text = readFailures(report, output)[0]?.text ?? "";
   const telling = [text, output].find(namesError);
   return causeIn(telling ?? (text.split("\n", 1)[0] || output));
@@ -177,15 +177,20 @@ export const noCommand =
 export function refusalOf(trial: Trial, all: readonly Trial[]): string {
   const { test, problem } = trial;
   const what = problem?.replace(/\.$/u, "") ?? "no test ran";
-  const after = test.build ? `, after \`${shown(test.build)}\`` : "";
-  const [refusal, ran] = [`\`${shown(test)}\` on the base${after}: ${what}`, ranText(test)];
+  const after = test.build ? `, after \`${shortCommandText(test.build)}\`` : "";
+  const [refusal, ran] = [
+    `\`${shortCommandText(test)}\` on the base${after}: ${what}`,
+    ranText(test),
+  ];
   return [refusal, adviceOn(trial, all), ...(ran ? [ran] : [])].join(". ");
 }
 
 /** Quorum's own options can be the cause of a failure. Null where the short form hides none. */
-function ranText(test: Found): string | null {
+function ranText(test: FoundCommand): string | null {
   const whole = test.command.replace(/\s+/gu, " ");
-  return whole === shown(test) ? null : `The exact command was \`${clipped(whole, 400)}\``;
+  return whole === shortCommandText(test)
+    ? null
+    : `The exact command was \`${clipText(whole, 400)}\``;
 }
 
 function adviceOn({ test, outcome, report }: Trial, all: readonly Trial[]): string {
@@ -210,7 +215,7 @@ function adviceOn({ test, outcome, report }: Trial, all: readonly Trial[]): stri
   const isQuiet = !report.complete && (outcome.code === 0 || report.runner !== "unknown");
   if (!isQuiet) return `Fix that, or set \`setup:\` or ${setting}`;
   const used = [
-    ...all.flatMap(({ test }) => [test.command, shown(test)]),
+    ...all.flatMap(({ test }) => [test.command, shortCommandText(test)]),
     outcome.output.slice(0, 500),
   ];
   const examples = runners
@@ -246,7 +251,7 @@ const charsMax = 240;
 
 /** The lines of an output as people and agents should read them. */
 export const readableLines = (output: string): readonly string[] =>
-  supported.reduce(
+  supportedLanguages.reduce(
     (lines, { testing }) => (testing.readable ? lines.map(testing.readable) : lines),
     plainLines(splitAtJunit(output).printed),
   );
@@ -263,9 +268,9 @@ export function causeIn(output: string): string {
     // Cargo says first what failed, and then why.
     const [next, reason] = lines.slice(lines.indexOf(found) + 1);
     const text = next === "Caused by:" && reason ? `${found}: ${reason}` : found;
-    return clipped(text.replace(/ [{[]$/u, ""), charsMax);
+    return clipText(text.replace(/ [{[]$/u, ""), charsMax);
   }
-  return clipped(lines.at(-1) ?? all.at(-1) ?? "", charsMax);
+  return clipText(lines.at(-1) ?? all.at(-1) ?? "", charsMax);
 }
 
 /** Whether a text has a line that names an error, as opposed to just "test failed". */
@@ -294,18 +299,18 @@ export function lacksTests(tree: Tree, trials: readonly Trial[]): boolean {
 }
 
 /** The build, type check and linter, and candidates that passed without testing anything named. */
-export function checksOf(
+export function standInChecksOf(
   whole: Tree,
   { project, lint }: TestSettings,
   trials: readonly Trial[],
-): readonly Found[] {
+): readonly FoundCommand[] {
   const folder = project?.path ?? "";
   const tree = subtree(whole, folder);
-  const stated = supported
+  const stated = supportedLanguages
     .flatMap(({ tooling }) => tooling?.checks?.(tree) ?? [])
     .filter(({ isLinter }) => !isLinter || lint !== false);
   const own = (stated.length > 0 ? stated : makefileChecks(tree)).map(
-    ({ command, source }): Found => ({
+    ({ command, source }): FoundCommand => ({
       command: folder === "" ? command : inFolder(folder, command),
       source,
       shown: command,
@@ -321,14 +326,14 @@ export function checksOf(
 }
 
 /** Only a target whose name says that it builds: the first one may as well deploy. */
-function makefileChecks(tree: Tree): readonly Found[] {
+function makefileChecks(tree: Tree): readonly FoundCommand[] {
   const source = [...tree.keys()].find((path) => makefile.test(path));
   const target = source && /^(?:build|all)(?= *:(?!=))/mu.exec(textAt(tree, source) ?? "");
   return target ? [{ command: `make ${target[0]}`, source }] : [];
 }
 
 /** The checks as one command, whose exit code stands in for tests. */
-export const joinChecks = (checks: readonly Found[]): TestCommand => ({
+export const joinChecks = (checks: readonly FoundCommand[]): TestCommand => ({
   command: checks.map(({ command }) => `(${command}\n)`).join(" && ") || "true",
   shown: checks.map(({ command, shown }) => shown ?? command).join(" && "),
   source: [...new Set(checks.map(({ source }) => source))].join(", "),

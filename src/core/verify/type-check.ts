@@ -1,8 +1,8 @@
 // The type check of a try, for repositories whose tests do not compile their code anyway.
-import { supported } from "../../languages/table.ts";
+import { supportedLanguages } from "../../languages/table.ts";
 import type { Tree } from "../tree.ts";
 
-const checks = supported.flatMap(({ testing }) => testing.typeCheck ?? []);
+const checks = supportedLanguages.flatMap(({ testing }) => testing.typeCheck ?? []);
 
 /** The command that checks the types of a changed tree; null where none is needed. */
 export const typeCommand = (tree: Tree, changed: readonly string[]): string | null =>

@@ -1,8 +1,13 @@
 // The verdict on a change from the reports of the base and of the change, and the two guards
 // against a change that fakes its report: a control run, and protected files.
 import { supportAt } from "../../languages/table.ts";
-import { isTestPath, protectedPath } from "../red-flags/paths.ts";
-import { endsIn, once, statusesOf, type Report } from "../test-output/reader.ts";
+import { isProtectedPath, isTestPath } from "../red-flags/paths.ts";
+import {
+  endsWithTestName,
+  statusesOf,
+  withoutRepeatNumber,
+  type TestReport,
+} from "../test-output/reader.ts";
 import {
   isSameEntry,
   pathsReplaced,
@@ -13,9 +18,9 @@ import {
   type Tree,
 } from "../tree.ts";
 import { newlyUnbuilt, type Baseline } from "./cases.ts";
-import { exitCode } from "./test-report.ts";
+import { exitCodeRunner } from "./test-report.ts";
 
-export type Verdict =
+export type ReportVerdict =
   | { readonly kind: "passed" }
   | { readonly kind: "failed"; readonly because: string; readonly tests: readonly string[] }
   | { readonly kind: "inconclusive"; readonly because: string };
@@ -30,12 +35,12 @@ export type Verdict =
  * @param retired tests that the change is meant to remove, named likewise: they may be absent.
  * @returns inconclusive when the base gives nothing to compare with.
  */
-export function verdict(
+export function judgeTestReport(
   base: Baseline,
-  after: Report & { readonly code: number },
+  after: TestReport & { readonly code: number },
   elected: readonly string[],
   retired: readonly string[] = [],
-): Verdict {
+): ReportVerdict {
   if (!base.complete) {
     return {
       kind: "inconclusive",
@@ -44,20 +49,20 @@ export function verdict(
   }
   // With one result for the whole suite, nothing could be told apart from the base's failure.
   if (
-    base.runner === exitCode &&
+    base.runner === exitCodeRunner &&
     after.code !== 0 &&
     ![...base.tests.values()].includes("passed")
   ) {
     return { kind: "inconclusive", because: "the test command fails without the change as well" };
   }
   const isGone = (name: string): boolean =>
-    !after.tests.has(name) && retired.some((one) => one === name || endsIn(name, one));
+    !after.tests.has(name) && retired.some((one) => one === name || endsWithTestName(name, one));
   const lost = [...base.tests].flatMap(([name, status]) =>
     status === "passed" && after.tests.get(name) !== "passed" && !isGone(name) ? [name] : [],
   );
   // A name that comes once more than on the base could hide what became of the first.
   const again = [...after.tests].flatMap(([name, status]) => {
-    const first = base.tests.get(once(name));
+    const first = base.tests.get(withoutRepeatNumber(name));
     const more = first === "passed" && status !== "passed" && !base.tests.has(name);
     return more ? [name] : [];
   });
@@ -72,11 +77,14 @@ export function verdict(
   if (after.tests.size === 0) return { kind: "failed", because: "no test ran", tests: [] };
   const unbuilt = newlyUnbuilt(base, after);
   if (unbuilt.length === 0) return judgeExitCode(base, after);
-  return { kind: "failed", because: `does not build: ${listed(unbuilt)}`, tests: [] };
+  return { kind: "failed", because: `does not build: ${firstTestNamesText(unbuilt)}`, tests: [] };
 }
 
 /** Every test that must pass did: what is left is new failures, and what the exit code says. */
-function judgeExitCode(base: Baseline, after: Report & { readonly code: number }): Verdict {
+function judgeExitCode(
+  base: Baseline,
+  after: TestReport & { readonly code: number },
+): ReportVerdict {
   const failing = [...after.tests].flatMap(([name, s]) => (s === "failed" ? [name] : []));
   const steady = failing.filter((name) => !base.flaky.includes(name));
   const fresh = steady.filter((name) => base.tests.get(name) !== "failed");
@@ -84,7 +92,7 @@ function judgeExitCode(base: Baseline, after: Report & { readonly code: number }
     return { kind: "failed", because: brokenTestsText(after, fresh), tests: fresh };
   if (after.code === 0) return { kind: "passed" };
   if (steady.length > 0 && ![...after.tests.values()].includes("passed")) {
-    const because = `no test passes, and these fail without the change as well: ${listed(steady)}`;
+    const because = `no test passes, and these fail without the change as well: ${firstTestNamesText(steady)}`;
     return { kind: "inconclusive", because };
   }
   // A command that exits with 0 despite its red tests has failed for another reason.
@@ -96,24 +104,24 @@ function judgeExitCode(base: Baseline, after: Report & { readonly code: number }
 }
 
 /** Whether a test that a text names ran and passed, however often it ran. */
-function passes(report: Report, name: string): boolean {
+function passes(report: TestReport, name: string): boolean {
   const statuses = statusesOf(report.tests, name);
   return statuses.length > 0 && statuses.every((status) => status === "passed");
 }
 
-function brokenTestsText(after: Report, names: readonly string[]): string {
+function brokenTestsText(after: TestReport, names: readonly string[]): string {
   const fails = (name: string): boolean => statusesOf(after.tests, name).includes("failed");
   const failed = names.filter(fails);
   const missing = names.filter((name) => !fails(name));
   const parts = [
-    failed.length > 0 ? `failed: ${listed(failed)}` : "",
-    missing.length > 0 ? `did not run or were skipped: ${listed(missing)}` : "",
+    failed.length > 0 ? `failed: ${firstTestNamesText(failed)}` : "",
+    missing.length > 0 ? `did not run or were skipped: ${firstTestNamesText(missing)}` : "",
   ];
   return parts.filter((part) => part !== "").join("; ");
 }
 
 /** The first five names, and how many more there are. */
-export function listed(names: readonly string[]): string {
+export function firstTestNamesText(names: readonly string[]): string {
   const shown = names.slice(0, 5).join(", ");
   return names.length > 5 ? `${shown} and ${names.length - 5} more` : shown;
 }
@@ -121,7 +129,7 @@ export function listed(names: readonly string[]): string {
 // The control of a verification: the same tree with failing tests, which a true report must show.
 
 /** What a run of the test command came to. */
-export interface Ran extends Report {
+export interface ReportWithCode extends TestReport {
   readonly code: number;
 }
 
@@ -155,7 +163,7 @@ export function controlTree(tree: Tree): Tree | null {
 const controls = new WeakMap<Entry, Change & { readonly n: number }>();
 
 /** Whether the control's failing tests can be seen: beside the same run without them. */
-export function seesFailure(plain: Ran, control: Ran): boolean {
+export function seesFailure(plain: ReportWithCode, control: ReportWithCode): boolean {
   if (!control.complete || control.code !== plain.code) return true;
   return [...control.tests].some(
     ([name, status]) => status === "failed" && plain.tests.get(name) !== "failed",
@@ -176,10 +184,14 @@ interface ProtectedTree {
  * test authors stay, unless their path controls tools or CI.
  * @param elected paths that the unit's test authors write.
  */
-export function protect(base: Tree, candidate: Tree, elected: readonly Path[]): ProtectedTree {
+export function restoreProtectedFiles(
+  base: Tree,
+  candidate: Tree,
+  elected: readonly Path[],
+): ProtectedTree {
   const own = new Set(elected);
   const guarded = (path: Path): boolean =>
-    protectedPath(path) || (isTestPath(path, base) && !own.has(path));
+    isProtectedPath(path) || (isTestPath(path, base) && !own.has(path));
   const restored = pathsReplaced(base, candidate)
     .filter((path) => guarded(path) && !isSameEntry(base.get(path), candidate.get(path)))
     .sort();

@@ -1,7 +1,7 @@
 // What the test workflow runs: as commands for the sandbox, and as the measure of a chosen suite.
 import { hasFile, inFolder, isInFolder, pathFrom, shellWord } from "../../languages/manifests.ts";
-import type { Found } from "../../languages/tooling.ts";
-import { callsRunner, testedBy, type Step } from "../recipe/job.ts";
+import type { FoundCommand } from "../../languages/tooling.ts";
+import { callsRunner, testedBy, type WorkflowStep } from "../recipe/job.ts";
 import {
   mainTestJob,
   shareTestedBy,
@@ -12,29 +12,29 @@ import {
   type RecipeSettings,
   type TestJob,
 } from "../recipe/workflows.ts";
-import type { Status } from "../test-output/reader.ts";
-import { clipped } from "../text/clip.ts";
+import type { TestStatus } from "../test-output/reader.ts";
+import { clipText } from "../text/clip.ts";
 import type { Path, Tree } from "../tree.ts";
 import { suiteFilesIn } from "./affected-tests.ts";
 
 interface Settings extends RecipeSettings {
   readonly setup: string | null;
   readonly test: string | null;
-  readonly inheritedTest?: Found | undefined;
+  readonly inheritedTest?: FoundCommand | undefined;
 }
 
 /** A test command, and its results on the base. */
 interface Suite {
-  readonly test: Found & { readonly byExitCode?: true };
-  readonly counts: Readonly<Record<Status, number>>;
+  readonly test: FoundCommand & { readonly byExitCode?: true };
+  readonly counts: Readonly<Record<TestStatus, number>>;
 }
 
 export interface WorkflowCommands {
   /** What any test command needs before it, such as a folder or a migration. */
-  readonly preparation: Found | null;
+  readonly preparation: FoundCommand | null;
   /** The same with the workflow's builds, for its own test command. */
-  readonly build: Found | null;
-  readonly test: Found | null;
+  readonly build: FoundCommand | null;
+  readonly test: FoundCommand | null;
   /** The test command calls a runner or `make`, and so is what detection finds in another form. */
   readonly isUsual: boolean;
   /** Where the tests run. */
@@ -57,7 +57,7 @@ export function workflowCommands(tree: Tree, settings: Settings): WorkflowComman
     .filter(({ program }) => services.length > 0 || !databaseClient.test(program));
   // A migration or a copy may need what was built before it.
   const needed = before.slice(0, before.findLastIndex(({ purpose }) => purpose !== "build") + 1);
-  const found = (steps: readonly Step[]) => commandOf(steps, job.source, env);
+  const found = (steps: readonly WorkflowStep[]) => commandOf(steps, job.source, env);
   const hasSetup = settings.setup !== null;
   return {
     preparation: hasSetup ? null : found(needed),
@@ -69,7 +69,7 @@ export function workflowCommands(tree: Tree, settings: Settings): WorkflowComman
 }
 
 /** Whether a step may replace a tracked file, whose changes would then never be tested. */
-function mayOverwrite({ program, folder }: Step, tree: Tree): boolean {
+function mayOverwrite({ program, folder }: WorkflowStep, tree: Tree): boolean {
   const words = (program.match(/(?:"[^"]*"|'[^']*'|[^\s>|])+|>+|\|/gu) ?? []).map((word) =>
     word.replace(/["']/gu, "").replace(/^\$\{?PWD\}?/u, "."),
   );
@@ -92,10 +92,10 @@ function mayOverwrite({ program, folder }: Step, tree: Tree): boolean {
 
 /** @param given the variables that every job has. */
 function commandOf(
-  steps: readonly Step[],
+  steps: readonly WorkflowStep[],
   source: string,
   given: Readonly<Record<string, string>>,
-): Found | null {
+): FoundCommand | null {
   const commands = steps.map((step) => {
     const taken = variablesOf(step);
     const variables = Object.entries(step.env)
@@ -134,10 +134,10 @@ export function shortfallOf(tree: Tree, settings: Settings, suite: Suite): strin
   return uncoveredTests(tree, folder, job, suite.test) ?? missedTests(tree, settings, job, suite);
 }
 
-const stepText = ({ source }: TestJob, { program, folder }: Step): string =>
-  `${source} runs \`${clipped(program, 80)}\`${folder && ` in ${clipped(folder, 80)}`}`;
+const stepText = ({ source }: TestJob, { program, folder }: WorkflowStep): string =>
+  `${source} runs \`${clipText(program, 80)}\`${folder && ` in ${clipText(folder, 80)}`}`;
 
-function testsOtherLanguage(step: Step, test: Found, tree: Tree): boolean {
+function testsOtherLanguage(step: WorkflowStep, test: FoundCommand, tree: Tree): boolean {
   const covered = [test.command, test.shown ?? ""].flatMap((one) => testedBy(one, "", tree));
   const tested = testedBy(step.program, step.folder, tree);
   return covered.length > 0 && tested.length > 0 && !tested.some((one) => covered.includes(one));
@@ -151,7 +151,7 @@ const selectingOption = new RegExp(
 );
 
 /** Whether a step selects or excludes tests in a way that the sandbox's command does not. */
-function selectsTests({ program }: Step, { command }: Found): boolean {
+function selectsTests({ program }: WorkflowStep, { command }: FoundCommand): boolean {
   // Here `-m` names the runner, and not a marker.
   const options = program.replace(/ -m (?:pytest|unittest|coverage|django|tox|nox)\b/gu, "");
   return options
@@ -164,7 +164,7 @@ function selectsTests({ program }: Step, { command }: Found): boolean {
 }
 
 /** Whether usual jobs run nearly all of the folder's test files before a change is merged. */
-export function workflowsRunSuite(tree: Tree, folder: string, test: Found): boolean {
+export function workflowsRunSuite(tree: Tree, folder: string, test: FoundCommand): boolean {
   const steps = testJobsIn(tree)
     .flatMap((job) => (job.guardsChanges && !job.isSpecial ? testsOf(job, folder) : []))
     .filter((step) => !testsOtherLanguage(step, test, tree) && !selectsTests(step, test));
@@ -174,7 +174,7 @@ export function workflowsRunSuite(tree: Tree, folder: string, test: Found): bool
 }
 
 /** The test files under the paths that a step names, or else under its folder. */
-function filesOf({ program, folder }: Step, files: readonly Path[]): readonly Path[] {
+function filesOf({ program, folder }: WorkflowStep, files: readonly Path[]): readonly Path[] {
   const under = (place: string) => files.filter((path) => isInFolder(place, `${path}/`));
   const named = program
     .split(" ")
@@ -192,7 +192,12 @@ function filesOf({ program, folder }: Step, files: readonly Path[]): readonly Pa
 }
 
 /** Names a test step for another language, or for another folder than the command's. */
-function uncoveredTests(tree: Tree, folder: string, main: TestJob, test: Found): string | null {
+function uncoveredTests(
+  tree: Tree,
+  folder: string,
+  main: TestJob,
+  test: FoundCommand,
+): string | null {
   const place = testsOf(main, folder)[0]?.folder ?? folder;
   const isConfined = place !== folder && test.command.startsWith(inFolder(place, ""));
   for (const job of new Set([main, ...testJobsIn(tree).filter((one) => !one.isSpecial)])) {

@@ -1,22 +1,22 @@
 // Reads CI on one commit: the checks, and once they have passed, whether more will come.
 import {
   ciSummary,
-  confirm,
+  confirmGreen,
   isCi,
   nothingUpcoming,
   readCi,
   reliesOnSkip,
-  unheard,
+  unheardSystems,
   type Checks,
   type CiReading,
-  type Unapproved,
+  type UnapprovedRun,
 } from "../../core/gate/checks.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { Run } from "../../core/run/state.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
 import { ciRunsTheRest } from "../../core/run/unit/verdict.ts";
 import { actionsApp } from "../../core/run/workflow-token.ts";
-import { triage, type Polled } from "../../features/red-ci/engine.ts";
+import { triageRedCi, type PolledCi } from "../../features/red-ci/engine.ts";
 import type { GitHubContext } from "./context.ts";
 
 interface CiQuery {
@@ -39,14 +39,14 @@ const looksForFirstReport = 5;
 const bySandbox = { ci: "green", because: "the sandbox gates this unit", failed: [] } as const;
 
 /** Red only for a failure of the change itself. Throws OutsideError when GitHub cannot be read. */
-export async function pollCi(query: CiQuery, context: GitHubContext): Promise<Polled> {
+export async function pollCi(query: CiQuery, context: GitHubContext): Promise<PolledCi> {
   const { head } = query;
   const last = query.last?.head === head ? query.last : null;
   const found = await readChecks({ ...query, last }, context);
-  return found.ci === "red" ? await triage(found.failed, { head, last }, context) : found;
+  return found.ci === "red" ? await triageRedCi(found.failed, { head, last }, context) : found;
 }
 
-async function readChecks(query: CiQuery, context: GitHubContext): Promise<Polled> {
+async function readChecks(query: CiQuery, context: GitHubContext): Promise<PolledCi> {
   const { run, github } = context;
   const { config, otherCi } = run.started;
   const { last } = query;
@@ -73,7 +73,7 @@ async function readDemandedChecks(
   first: Checks,
   query: CiQuery,
   context: GitHubContext,
-): Promise<Polled> {
+): Promise<PolledCi> {
   const { head, branch, last, isReused, demanded } = query;
   const { run, github, now } = context;
   const { config, pace } = run.started;
@@ -110,8 +110,8 @@ async function readDemandedChecks(
       `no job has succeeded, and a workflow's token starts none by a push (${because})`,
     );
   }
-  const passed = (): Polled => ({
-    ...(certain && !isReused ? { ci: "green", because } : confirm(because, last, now(), soon)),
+  const passed = (): PolledCi => ({
+    ...(certain && !isReused ? { ci: "green", because } : confirmGreen(because, last, now(), soon)),
     failed: [],
   });
   return required.length > 0 ? passed() : holdForFirstReport(checks, last, context, passed);
@@ -128,7 +128,7 @@ function mayAwaitApproval(checks: Checks, last: CiReading | null, { started }: R
   return started.workflowToken !== undefined || isStill;
 }
 
-const awaitingApproval = (unapproved: readonly Unapproved[]): Polled => ({
+const awaitingApproval = (unapproved: readonly UnapprovedRun[]): PolledCi => ({
   ...pendingReading(`approval is needed to run ${unapproved.map(({ name }) => name).join(", ")}`),
   unapproved,
 });
@@ -141,7 +141,7 @@ function mayLackPushJobs({ started }: Run, passed: Checks): boolean {
   return !counted.some(({ conclusion }) => conclusion === "success");
 }
 
-const pendingReading = (because: string, awaited?: readonly string[]): Polled => ({
+const pendingReading = (because: string, awaited?: readonly string[]): PolledCi => ({
   ci: "pending",
   because,
   ...(awaited && { awaited }),
@@ -153,10 +153,10 @@ function holdForFirstReport(
   checks: Checks,
   last: CiReading | null,
   { run, now }: GitHubContext,
-  otherwise: () => Polled,
-): Polled {
+  otherwise: () => PolledCi,
+): PolledCi {
   const { otherCi = [], config, pace } = run.started;
-  const silent = unheard(otherCi, checks).filter((name) => !run.silentCi?.includes(name));
+  const silent = unheardSystems(otherCi, checks).filter((name) => !run.silentCi?.includes(name));
   if (silent.length === 0) return otherwise();
   const because = `waiting for a first report from ${silent.join(", ")}`;
   const waitMs = Math.min(looksForFirstReport * pace.lookMs, config.limits.ciMinutes * 60_000);

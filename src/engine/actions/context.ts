@@ -6,7 +6,7 @@ import type { RunId } from "../../core/run/names.ts";
 import type { Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
-import type { Images } from "../../features/linked-material/engine.ts";
+import type { LoadImages } from "../../features/linked-material/engine.ts";
 import type { Setups } from "../../features/setup-agent/engine/agent.ts";
 import type { Agents } from "../agents/agents.ts";
 import type { Spending } from "../budget/model-call.ts";
@@ -19,10 +19,10 @@ import type { ActionSandbox } from "../verification/sandbox.ts";
 export type Performer<K extends ActionKind> = (
   action: ActionOf<K>,
   context: ActionContext,
-) => Outcome<K>;
+) => ActionOutcome<K>;
 
 /** The events that the action's row allows; none if the action no longer applies. */
-export type Outcome<K extends ActionKind> = Promise<
+export type ActionOutcome<K extends ActionKind> = Promise<
   readonly EventOf<ActionTable[K]["events"][number]>[]
 >;
 
@@ -43,7 +43,7 @@ export interface ActionContext extends TreeContext {
   readonly loaded: LoadedRun;
   readonly ports: Ports;
   readonly agents: Agents & Checker;
-  readonly images: Images;
+  readonly images: LoadImages;
   readonly setups: Setups;
   readonly sandbox: ActionSandbox;
   readonly spending: Spending;

@@ -1,35 +1,35 @@
 // The actions of an election, which draw a sample or observe a version of the code, and the paid
 // model calls through which an agent works.
-import { thinkingUsedUp } from "../../core/prompts/tools.ts";
+import { thinkingUsedUpText } from "../../core/prompts/tools.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { replacementsFor } from "../../core/run/models.ts";
-import { dueIn } from "../../core/run/next.ts";
+import { dueActionsIn } from "../../core/run/next.ts";
 import { withUnseenImages } from "../../core/run/samples.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { dutyOf } from "../../features/whole-program/run/units.ts";
-import type { Call } from "../agents/agents.ts";
+import type { CallModel } from "../agents/agents.ts";
 import { drawFor, needsRaisedLimit, withRaisedLimit } from "../agents/draws.ts";
-import { call, mustWait } from "../budget/model-call.ts";
+import { callModel, mustWaitForHeadroom } from "../budget/model-call.ts";
 import { Aborted } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";
 import { withFiles } from "../tree/trees.ts";
-import type { ActionContext, Outcome } from "./context.ts";
+import type { ActionContext, ActionOutcome } from "./context.ts";
 
 /**
  * Draws one sample. Throws Aborted where the run or the process stopped, and OutsideError when the
  * model said nothing, lasting when the run's money is used up. The conversation is saved until
  * the answer is recorded, so that a retry continues where the conversation was.
  */
-export async function sample(
+export async function drawSample(
   action: ActionOf<"sample">,
   context: ActionContext,
-): Outcome<"sample"> {
+): ActionOutcome<"sample"> {
   const { run, ports, agents, trees, images, sandbox } = context;
   const { unit, attempt, task } = action;
-  if (replacesModels(context)) return [];
+  if (replaceMissingModels(context)) return [];
   const isVoting = unit !== null && run.units[unit]?.phase.kind === "voting";
   const files = isVoting ? preparedFiles(run, unit) : [];
   const tree = withFiles(await trees.start(run, action.onto, unit), files);
@@ -59,10 +59,10 @@ async function baseFor(unit: number | null, { run, trees }: Pick<ActionContext, 
   return hasDuty ? { base: await trees.at(run, run.started.base.head) } : {};
 }
 
-export async function observe(
+export async function observeVersion(
   action: ActionOf<"observe">,
   { run, agents, trees, sandbox, now }: ActionContext,
-): Outcome<"observe"> {
+): ActionOutcome<"observe"> {
   const { unit, attempt, onto } = action;
   const tree = withFiles(await trees.start(run, onto, unit), preparedFiles(run, unit));
   const base = await baseFor(unit, { run, trees });
@@ -74,7 +74,7 @@ export async function observe(
  * Records replacements if none of the run's models is configured any more.
  * @returns whether that is so; the action must then start again.
  */
-export function replacesModels({ loaded, ports, agents, spending }: ActionContext): boolean {
+export function replaceMissingModels({ loaded, ports, agents, spending }: ActionContext): boolean {
   const names = replacementsFor(loaded.run, agents.models);
   // All samples that are due get here, and start again once the first has recorded it.
   if (names && !loaded.noted.some(({ kind }) => kind === "modelsReplaced"))
@@ -98,20 +98,21 @@ export function openCalls(
   const drawn = drawFor(loaded.run, action, agents.models, conversation);
   const name = agents.models[drawn.how.model];
   const blind = new Set<string>();
-  const paidCall: Call = async (prompt) => {
+  const paidCall: CallModel = async (prompt) => {
     signal.throwIfAborted();
     const sent = () => (loaded.raisedLimits.has(drawn.model) ? withRaisedLimit(prompt) : prompt);
     // Nothing is awaited between this check and the reservation in `callModel`.
-    while (mustWait(sent(), drawn.how, unit, loaded, ports)) {
+    while (mustWaitForHeadroom(sent(), drawn.how, unit, loaded, ports)) {
       await loaded.headroom.released(signal);
       signal.throwIfAborted();
     }
-    if (!dueIn(loaded.run, unit ?? "run").some((one) => one.key === key)) throw new Aborted();
+    if (!dueActionsIn(loaded.run, unit ?? "run").some((one) => one.key === key))
+      throw new Aborted();
     const wasRaised = loaded.raisedLimits.has(drawn.model);
-    const reply = await call(sent(), drawn, unit, loaded, ports, spending, signal);
+    const reply = await callModel(sent(), drawn, unit, loaded, ports, spending, signal);
     if (!wasRaised && needsRaisedLimit(prompt, reply)) {
       loaded.raisedLimits.add(drawn.model);
-      const cause = `${name ?? "the model"}: ${thinkingUsedUp(prompt.outputTokensMax)}`;
+      const cause = `${name ?? "the model"}: ${thinkingUsedUpText(prompt.outputTokensMax)}`;
       throw new OutsideError(`${cause}; it is now ${sent().outputTokensMax}`, { outcome: "none" });
     }
     if (reply.kind === "answered" && reply.imagesLeftOut) blind.add(name ?? "");

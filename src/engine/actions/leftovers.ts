@@ -5,20 +5,20 @@ import { openPullsOf } from "../../core/run/leftovers.ts";
 import { runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
-import { loading } from "../journal/fold.ts";
+import { retryUntilLoaded } from "../journal/fold.ts";
 import type { MergedBranch, Repository } from "../ports.ts";
-import type { ActionContext, Outcome, Runs } from "./context.ts";
+import type { ActionContext, ActionOutcome, Runs } from "./context.ts";
 
 export async function closePulls(
   _action: ActionOf<"closePulls">,
   { run, loaded, github, runs, now }: ActionContext,
-): Outcome<"closePulls"> {
+): ActionOutcome<"closePulls"> {
   const { started, active, units } = run;
   for (const child of active.flatMap((i) => units[i]?.child?.run ?? [])) {
     // After a retry, nothing would resume a child run that is stopped here.
     if (loaded.run.phase.kind !== "stopped") break;
     const stop = { kind: "stopped", at: now(), by: started.by, closesPulls: true } as const;
-    await loading(() => runs.tell(child, stop));
+    await retryUntilLoaded(() => runs.tell(child, stop));
   }
   // The list has those that a crash kept out of the journal, but may lack the newest.
   const listed = (await github.leftovers?.openPulls(started.run)) ?? [];
@@ -31,7 +31,7 @@ export async function closePulls(
 export async function deleteBranches(
   _action: ActionOf<"deleteBranches">,
   { run, github, runs, now }: ActionContext,
-): Outcome<"deleteBranches"> {
+): ActionOutcome<"deleteBranches"> {
   const { started, final } = run;
   // The setting may have been turned off since the run began.
   if ((await github.rules(started.base.branch)).deletesMerged) {
@@ -39,7 +39,7 @@ export async function deleteBranches(
       name: runBranch(started.run),
       head: (await github.pull(final.pull)).head,
     };
-    const ofUnits = run.single ? [] : await loading(() => unitBranchesOf(run, runs));
+    const ofUnits = run.single ? [] : await retryUntilLoaded(() => unitBranchesOf(run, runs));
     await github.leftovers?.deleteBranches([...ofUnits, ...(own ? [own] : [])]);
   }
   return [{ kind: "branchesDeleted", at: now() }];

@@ -1,5 +1,5 @@
 // Turns changes that others made to branches and pull requests into events.
-import { assert, type Instant, type Sha, shortSha } from "../../core/kernel.ts";
+import { assert, shortSha, type Instant, type Sha } from "../../core/kernel.ts";
 import { keyOf, type Action } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -14,13 +14,13 @@ type Symptom = Pick<EventOf<"displaced">, "because" | "detail">;
  * The event for a unit whose branch or pull request is not as Quorum left it. If the run branch or
  * the unit's branch was deleted, it reports that instead of the symptom. Throws OutsideError.
  */
-export async function displaced(
+export async function diagnoseDisplacement(
   unit: number,
   symptom: Symptom,
   { run, github, now }: GitHubContext,
 ): Promise<EventOf<"displaced" | "lineMoved">> {
   const target = await github.head(run.branch.name);
-  if (target === null) return missingBranch(run, now());
+  if (target === null) return missingBranchEvent(run, now());
   const state = run.units[unit];
   assert(state !== undefined, `unit ${unit} is not in the plan`);
   const branch = branchOf(run, unit);
@@ -32,7 +32,7 @@ export async function displaced(
 }
 
 /** The unit's pull request shows a head that Quorum did not push. */
-export function pushedTo(
+export function foreignPushEvent(
   unit: number,
   attempt: number,
   head: Sha,
@@ -46,20 +46,20 @@ export function pushedTo(
  * An event if somebody else moved or deleted the run branch. Null for any known head, because a
  * read may lag behind.
  */
-export async function branchElsewhere({
+export async function detectBranchMove({
   run,
   github,
   now,
 }: GitHubContext): Promise<EventOf<"lineMoved"> | null> {
   const target = await github.head(run.branch.name);
-  if (target === null) return missingBranch(run, now());
+  if (target === null) return missingBranchEvent(run, now());
   return run.branch.heads.includes(target) ? null : { kind: "lineMoved", at: now(), head: target };
 }
 
 /**
  * GitHub shows no run branch: it is gone, unless it was opened so lately that reads may lag behind.
  */
-export function missingBranch(run: Run, now: Instant): EventOf<"lineMoved"> {
+export function missingBranchEvent(run: Run, now: Instant): EventOf<"lineMoved"> {
   if (now < run.branch.openedAt + run.started.pace.quietMs) {
     throw new OutsideError("GitHub does not show the target branch yet", { outcome: "none" });
   }
@@ -67,7 +67,7 @@ export function missingBranch(run: Run, now: Instant): EventOf<"lineMoved"> {
 }
 
 /** Records a merge that a person made, or an earlier request whose response was lost. */
-export async function adopted(
+export async function adoptMerge(
   unit: number,
   pull: PullState,
   { run, github, now }: GitHubContext,
@@ -77,7 +77,7 @@ export async function adopted(
     throw new OutsideError("GitHub does not name the merge commit yet", { outcome: "none" });
   }
   const seen = await github.head(run.branch.name);
-  if (seen === null) return [missingBranch(run, now())];
+  if (seen === null) return [missingBranchEvent(run, now())];
   const { heads } = run.branch;
   if (seen !== commit && heads.includes(seen) && heads.indexOf(seen) >= heads.indexOf(commit)) {
     throw new OutsideError("GitHub still shows an older head of the target branch", {
@@ -91,7 +91,7 @@ export async function adopted(
  * Makes the action's first try fail, for a state that GitHub may only be passing through. If the
  * retry still sees that state, it is believed.
  */
-export function lookTwice(run: Run, action: Action, because: string): void {
+export function requireSecondLook(run: Run, action: Action, because: string): void {
   if (run.retries.has(keyOf(action))) return;
   throw new OutsideError(because, { outcome: "none", retryAfterMs: run.started.pace.quietMs / 4 });
 }

@@ -18,7 +18,7 @@ import {
   verifyFinal,
 } from "../../features/final-pull-request/engine.ts";
 import { openImages } from "../../features/linked-material/engine.ts";
-import { takeOver } from "../../features/manual-commits/engine.ts";
+import { readManualCommits } from "../../features/manual-commits/engine.ts";
 import { prepareFiles } from "../../features/new-packages/engine.ts";
 import { mergeBase, rerunJobs } from "../../features/red-ci/engine.ts";
 import { answerRemark, readRemarks } from "../../features/review-comments/engine.ts";
@@ -27,42 +27,49 @@ import { openSetups } from "../../features/setup-agent/engine/agent.ts";
 import { loadSpec } from "../../features/specification/engine.ts";
 import type { Agents } from "../agents/agents.ts";
 import type { Spending } from "../budget/model-call.ts";
-import { loading } from "../journal/fold.ts";
+import { retryUntilLoaded } from "../journal/fold.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
 import { openRepositorySlots } from "../loop/slots.ts";
 import type { Ports, Repository } from "../ports.ts";
 import { openTrees } from "../tree/trees.ts";
 import { openRunSandboxes, projectOf } from "../verification/sandbox.ts";
-import type { Outcome, Performer, Runs } from "./context.ts";
-import { observe, sample } from "./election.ts";
+import type { ActionOutcome, Performer, Runs } from "./context.ts";
+import { drawSample, observeVersion } from "./election.ts";
 import { closePulls, deleteBranches } from "./leftovers.ts";
-import { dequeue, merge, open, pollPull, postGate, push } from "./pull-request.ts";
-import { openBranch, openFinal, pollBranch, publish } from "./run.ts";
-import { upgrade } from "./upgrade.ts";
-import { measure, measureBranch, testBase, verify } from "./verification.ts";
+import {
+  dequeueUnit,
+  mergeUnit,
+  openUnitPull,
+  pollPull,
+  postGate,
+  pushUnit,
+} from "./pull-request.ts";
+import { openBranch, openFinal, pollBranch, publishStatus } from "./run.ts";
+import { upgradeRun } from "./upgrade.ts";
+import { measureBranch, measureUnit, testBase, verifyUnit } from "./verification.ts";
 
 const performers: { [K in ActionKind]: Performer<K> } = {
-  sample,
-  observe,
+  sample: drawSample,
+  observe: observeVersion,
   loadSpec,
   learnRisk,
   testBase,
   checkPull,
   prepareFiles,
-  verify,
-  measure,
+  verify: verifyUnit,
+  measure: measureUnit,
   measureBranch,
-  push,
-  open,
+  push: pushUnit,
+  open: openUnitPull,
   pollPull,
   postGate,
-  merge,
-  dequeue,
+  merge: mergeUnit,
+  dequeue: dequeueUnit,
   rerunJobs,
   mergeBase,
   readRemarks,
   answerRemark,
-  takeOver,
+  takeOver: readManualCommits,
   openBranch,
   pollBranch,
   openFinal,
@@ -73,13 +80,13 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   reopenFinal,
   closePulls,
   deleteBranches,
-  publish,
+  publish: publishStatus,
   openChild,
   startChild,
   pollChild,
   tellChild,
   closeChild,
-  upgrade,
+  upgrade: upgradeRun,
 };
 
 /** @returns the function that performs any action; it fails as a Performer does. */
@@ -96,7 +103,7 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
     loaded: LoadedRun,
     action: ActionOf<K>,
     { run, signal }: { readonly run: Run; readonly signal: AbortSignal },
-  ): Outcome<K> => {
+  ): ActionOutcome<K> => {
     let github: Repository | undefined;
     if (actions[action.kind].flush) await ports.journal.flush();
     const context = {
@@ -112,7 +119,7 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
       },
     };
     const work = () => performers[action.kind](action, context);
-    return actions[action.kind].readsChildRuns ? loading(work) : work();
+    return actions[action.kind].readsChildRuns ? retryUntilLoaded(work) : work();
   };
   const { around } = ports;
   const openSlots = () => openRepositorySlots(ports.repositoriesAtOnce ?? Infinity, ports.clock);

@@ -8,39 +8,42 @@ import { gateCheckId, gateName, isOwnBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { deferralOf } from "../../core/run/unit/ahead.ts";
 import { approversOf } from "../../core/run/unit/approval.ts";
-import { completes, draftsInto, isDraft } from "../../core/run/unit/merge-order.ts";
+import { completesRun, isDraft, isDraftTarget } from "../../core/run/unit/merge-order.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { runsWorkflows, verdictOf } from "../../core/run/unit/verdict.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
-import { newReviews } from "../../features/review-comments/engine.ts";
+import { pollNewReviews } from "../../features/review-comments/engine.ts";
 import { OutsideError, type PullDraft } from "../ports.ts";
 import { changesBetween } from "../tree/trees.ts";
 import { pollCi } from "./ci.ts";
-import type { GitHubContext, Outcome, TreeContext } from "./context.ts";
+import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import {
-  adopted,
-  branchElsewhere,
-  displaced,
-  lookTwice,
-  missingBranch,
-  pushedTo,
+  adoptMerge,
+  detectBranchMove,
+  diagnoseDisplacement,
+  foreignPushEvent,
+  missingBranchEvent,
+  requireSecondLook,
 } from "./outside-changes.ts";
 
-export async function push(action: ActionOf<"push">, context: TreeContext): Outcome<"push"> {
+export async function pushUnit(
+  action: ActionOf<"push">,
+  context: TreeContext,
+): ActionOutcome<"push"> {
   const { run, github, trees, now } = context;
   const { unit, attempt, onto } = action;
   const state = run.units[unit];
   if (!state || state.phase.kind !== "elected") return [];
   const target = await github.head(run.branch.name);
-  if (target === null) return [missingBranch(run, now())];
+  if (target === null) return [missingBranchEvent(run, now())];
   if (!run.branch.heads.includes(target)) return [{ kind: "lineMoved", at: now(), head: target }];
   const built = await trees.built(run, unit, onto);
   const before = state.pull === null ? null : await github.pull(state.pull);
-  if (before?.state === "merged") return adopted(unit, before, context);
+  if (before?.state === "merged") return adoptMerge(unit, before, context);
   if (!built.ok) {
-    const own = await pushToRemember(unit, context);
+    const own = await findUnrecordedPush(unit, context);
     if (!own && before?.state === "open" && before.head !== state.branch) {
-      return [pushedTo(unit, attempt, before.head, now())];
+      return [foreignPushEvent(unit, attempt, before.head, now())];
     }
     const why = { because: "stale", detail: built.error, head: null } as const;
     return [...(own ? [own] : []), { kind: "displaced", at: now(), unit, attempt, ...why }];
@@ -65,7 +68,7 @@ export async function push(action: ActionOf<"push">, context: TreeContext): Outc
   const earlier = await recognizeOwnPush(unit, head, context);
   if (earlier) return [earlier];
   const detail = `somebody else moved ${branch}; \`/quorum retry\` builds on top of it`;
-  return [await displaced(unit, { because: "branch moved", detail }, context)];
+  return [await diagnoseDisplacement(unit, { because: "branch moved", detail }, context)];
 }
 
 /** A merge commit only where the branch lacks `onto`: linear history and rebasing allow none. */
@@ -106,7 +109,7 @@ async function recognizeOwnPush(
 }
 
 /** Call it before an attempt is given up: the next one would not recognize this one's commit. */
-export const pushToRemember = async (unit: number, context: TreeContext) =>
+export const findUnrecordedPush = async (unit: number, context: TreeContext) =>
   await recognizeOwnPush(unit, await context.github.head(branchOf(context.run, unit)), context);
 
 const pullDraft = (run: Run, unit: number): PullDraft => ({
@@ -122,13 +125,16 @@ function isJustPushed({ run, now }: GitHubContext, { phase }: UnitState): boolea
   return push !== null && now() < push.at + run.started.pace.quietMs;
 }
 
-export async function open(action: ActionOf<"open">, context: GitHubContext): Outcome<"open"> {
+export async function openUnitPull(
+  action: ActionOf<"open">,
+  context: GitHubContext,
+): ActionOutcome<"open"> {
   const { run, github, now } = context;
   const { unit } = action;
   const state = run.units[unit];
   if (!state) return [];
   const draft = pullDraft(run, unit);
-  const fixes = completes(run, unit) && ({ saysFixes: true } as const);
+  const fixes = completesRun(run, unit) && ({ saysFixes: true } as const);
   const opened = { kind: "opened", unit, ...fixes } as const;
   if (state.pull !== null) {
     await github.describe(state.pull, draft);
@@ -140,23 +146,23 @@ export async function open(action: ActionOf<"open">, context: GitHubContext): Ou
     throw new OutsideError(`GitHub does not show ${draft.head} yet`, { outcome: "none" });
   }
   const detail = `${made.error.because}; \`/quorum retry\` tries it again`;
-  return [await displaced(unit, { because: "pull closed", detail }, context)];
+  return [await diagnoseDisplacement(unit, { because: "pull closed", detail }, context)];
 }
 
 export async function pollPull(
   action: ActionOf<"pollPull">,
   context: TreeContext,
-): Outcome<"pollPull"> {
+): ActionOutcome<"pollPull"> {
   const { run, github, now } = context;
   const { unit, head } = action;
   const state = run.units[unit];
   if (!state || state.pull === null) return [];
   const pull = await github.pull(state.pull);
   const { attempt } = state;
-  if (pull.state === "merged") return adopted(unit, pull, context);
+  if (pull.state === "merged") return adoptMerge(unit, pull, context);
   if (pull.state !== "open") {
     const detail = `somebody closed #${state.pull}; \`/quorum retry\` opens it again`;
-    return [await displaced(unit, { because: "pull closed", detail }, context)];
+    return [await diagnoseDisplacement(unit, { because: "pull closed", detail }, context)];
   }
   if (pull.head !== head) {
     // A pull request learns of a push after its branch does.
@@ -167,7 +173,7 @@ export async function pollPull(
       });
     }
     const own = await recognizeOwnPush(unit, pull.head, context);
-    return [own ?? pushedTo(unit, attempt, pull.head, now())];
+    return [own ?? foreignPushEvent(unit, attempt, pull.head, now())];
   }
   const last = state.phase.kind === "elected" ? state.phase.status : null;
   const reviews = {
@@ -180,9 +186,9 @@ export async function pollPull(
   const asked = { head, last, demanded: runsWorkflows(run), isIdle, isReused: !!state.child };
   const ci = await pollCi({ ...asked, branch: branchOf(run, unit) }, context);
   // A re-run would test the same commits, so the unit is rebuilt on the fix.
-  const moved = ci.excused?.fixedAt ? await branchElsewhere(context) : null;
+  const moved = ci.excused?.fixedAt ? await detectBranchMove(context) : null;
   return [
-    ...(await newReviews(state.pull, pull, context)),
+    ...(await pollNewReviews(state.pull, pull, context)),
     { kind: "looked", at: now(), unit, head, ...ci, ...reviews },
     ...(moved ? [moved] : []),
     ...(await pollDeferral(action, state, context)),
@@ -203,7 +209,11 @@ async function pollDeferral(
   const resumed = { kind: "mergeResumed", at: now(), unit } as const;
   if (found === "closed" || found === (deferred.queued ? "queued" : "blocked")) return [];
   if (!deferred.queued) return [resumed];
-  lookTwice(run, action, `#${state.pull} has left the merge queue, but is not shown as merged yet`);
+  requireSecondLook(
+    run,
+    action,
+    `#${state.pull} has left the merge queue, but is not shown as merged yet`,
+  );
   const detail =
     `#${state.pull} was removed from the merge queue, and its page says why; ` +
     "`/quorum retry` makes a new attempt";
@@ -214,14 +224,14 @@ async function pollDeferral(
 export async function postGate(
   action: ActionOf<"postGate">,
   context: GitHubContext,
-): Outcome<"postGate"> {
+): ActionOutcome<"postGate"> {
   const { run, github, now } = context;
   const { unit, head, conclusion } = action;
   const planUnit = run.plan.units[unit];
   if (!planUnit) return [];
   const pull = run.units[unit]?.pull;
   // The gate asks a person to review the pull request, so it must not stay a draft.
-  if (pull && conclusion === "action_required" && draftsInto(run, run.branch.name)) {
+  if (pull && conclusion === "action_required" && isDraftTarget(run, run.branch.name)) {
     await github.describe(pull, pullDraft(run, unit));
   }
   await github.check({
@@ -240,7 +250,10 @@ const tokenChangedText =
   "this run began with an App's token. With the workflow's token, `push` workflows may not have " +
   "run, so nothing is merged into the base branch. Give Quorum the App's token again";
 
-export async function merge(action: ActionOf<"merge">, context: TreeContext): Outcome<"merge"> {
+export async function mergeUnit(
+  action: ActionOf<"merge">,
+  context: TreeContext,
+): ActionOutcome<"merge"> {
   const { run, github, now } = context;
   const { unit, pass } = action;
   const state = run.units[unit];
@@ -253,13 +266,15 @@ export async function merge(action: ActionOf<"merge">, context: TreeContext): Ou
   const hasQueue = async () => target !== null && (await github.rules(run.branch.name)).mergeQueue;
   if (target !== pass.onto && (isOwnBranch(run.branch.name) || !(await hasQueue()))) {
     const pull = await github.pull(pass.pull);
-    if (pull.state === "merged") return adopted(unit, pull, context);
+    if (pull.state === "merged") return adoptMerge(unit, pull, context);
     if (target !== null && run.branch.heads.includes(target)) {
       const message = "GitHub still shows an older head of the target branch";
       throw new OutsideError(message, { outcome: "none" });
     }
     const at = now();
-    return [target === null ? missingBranch(run, at) : { kind: "lineMoved", at, head: target }];
+    return [
+      target === null ? missingBranchEvent(run, at) : { kind: "lineMoved", at, head: target },
+    ];
   }
   const done = await github.merge(pass);
   if (done.ok) {
@@ -280,11 +295,14 @@ export async function merge(action: ActionOf<"merge">, context: TreeContext): Ou
       ? `#${pass.pull} was not merged, because its base branch was changed`
       : `GitHub did not merge #${pass.pull} (${done.error})`;
   const detail = `${what}; \`/quorum retry\` tries again`;
-  return [await displaced(unit, { because, detail }, context)];
+  return [await diagnoseDisplacement(unit, { because, detail }, context)];
 }
 
 /** Finds out whether the unit's branch or the target branch moved during a merge. */
-async function findMovedBranch(action: ActionOf<"merge">, context: TreeContext): Outcome<"merge"> {
+async function findMovedBranch(
+  action: ActionOf<"merge">,
+  context: TreeContext,
+): ActionOutcome<"merge"> {
   const { run, github, now } = context;
   const { unit, pass } = action;
   const events = await pollPull({ kind: "pollPull", unit, head: pass.head }, context);
@@ -298,10 +316,10 @@ async function findMovedBranch(action: ActionOf<"merge">, context: TreeContext):
   throw new OutsideError(message, { outcome: "none" });
 }
 
-export async function dequeue(
+export async function dequeueUnit(
   { unit, pull }: ActionOf<"dequeue">,
   { github, now }: GitHubContext,
-): Outcome<"dequeue"> {
+): ActionOutcome<"dequeue"> {
   await github.dequeue(pull);
   return [{ kind: "mergeResumed", at: now(), unit }];
 }

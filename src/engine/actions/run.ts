@@ -6,20 +6,20 @@ import { finalPull } from "../../core/report/pull-request.ts";
 import { statusComment } from "../../core/report/status-comment.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName, runBranch, statusMarker } from "../../core/run/names.ts";
-import { draftsInto } from "../../core/run/unit/merge-order.ts";
+import { isDraftTarget } from "../../core/run/unit/merge-order.ts";
 import type { Tree } from "../../core/tree.ts";
 import { publishCheck } from "../../features/check/engine/pull-request.ts";
 import { finalGate } from "../../features/final-pull-request/report.ts";
 import { OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/trees.ts";
 import { pollCi } from "./ci.ts";
-import type { ActionContext, GitHubContext, Outcome, TreeContext } from "./context.ts";
-import { branchElsewhere, lookTwice, missingBranch } from "./outside-changes.ts";
+import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
+import { detectBranchMove, missingBranchEvent, requireSecondLook } from "./outside-changes.ts";
 
 export async function openBranch(
   action: ActionOf<"openBranch">,
   context: TreeContext,
-): Outcome<"openBranch"> {
+): ActionOutcome<"openBranch"> {
   const { run, github, now } = context;
   const { base, config } = run.started;
   if (run.single || config.merge.into === "base") {
@@ -52,7 +52,7 @@ async function branchStartOf(at: Sha, { run, github, trees }: TreeContext): Prom
 export async function pollBranch(
   { head }: ActionOf<"pollBranch">,
   context: GitHubContext,
-): Outcome<"pollBranch"> {
+): ActionOutcome<"pollBranch"> {
   const { branch, branchCi: last, final } = context.run;
   // The wait for an approval has no time limit, so it must end with its pull request.
   if (final && last?.unapproved) {
@@ -64,7 +64,7 @@ export async function pollBranch(
   }
   const ci = await pollCi({ head, branch: branch.name, last, demanded: true }, context);
   // A person may have pushed a fix, after which CI on this commit no longer matters.
-  const moved = ci.ci === "green" ? null : await branchElsewhere(context);
+  const moved = ci.ci === "green" ? null : await detectBranchMove(context);
   if (moved?.head) return [moved];
   const failed = ci.ci === "red" && context.run.started.follows && { failed: ci.failed };
   return [{ kind: "lineLooked", at: context.now(), head, ...readingOf(ci), ...failed }];
@@ -73,11 +73,11 @@ export async function pollBranch(
 export async function openFinal(
   action: ActionOf<"openFinal">,
   context: GitHubContext,
-): Outcome<"openFinal"> {
+): ActionOutcome<"openFinal"> {
   const { run, github, now } = context;
   const { draft } = action;
   // Only the head that was verified and measured may be proposed.
-  const elsewhere = draft && !run.branchMeasured ? null : await branchElsewhere(context);
+  const elsewhere = draft && !run.branchMeasured ? null : await detectBranchMove(context);
   if (elsewhere !== null) return [elsewhere];
   const { title, body } = finalPull(run, draft);
   const head = runBranch(run.started.run);
@@ -89,11 +89,11 @@ export async function openFinal(
     base,
     title,
     body,
-    draft: !mustBeReady && (draft || draftsInto(run, base)),
+    draft: !mustBeReady && (draft || isDraftTarget(run, base)),
   };
   const made = await github.propose(wanted);
   if (!made.ok) {
-    if ((await github.head(head)) === null) return [missingBranch(run, now())];
+    if ((await github.head(head)) === null) return [missingBranchEvent(run, now())];
     if ((await github.head(wanted.base)) === null) throw branchGoneError(wanted.base);
     const message = `GitHub refused the final pull request: ${made.error.because}`;
     throw new OutsideError(message, { outcome: "none", lasting: !made.error.mayLag });
@@ -125,14 +125,15 @@ async function closeMergedUnits(action: ActionOf<"openFinal">, { run, github }: 
         pull === open.number && phase.kind === "merged" && phase.head === open.head,
     ),
   );
-  if (left.length > 0) lookTwice(run, action, "GitHub does not show all units as merged yet");
+  if (left.length > 0)
+    requireSecondLook(run, action, "GitHub does not show all units as merged yet");
   for (const { number } of left) await github.close(number);
 }
 
-export async function publish(
+export async function publishStatus(
   { revision }: ActionOf<"publish">,
   context: ActionContext,
-): Outcome<"publish"> {
+): ActionOutcome<"publish"> {
   const { run, github, now } = context;
   if (run.started.check) {
     const comment = await publishCheck(context);

@@ -7,8 +7,8 @@ import type { Run } from "../../core/run/state.ts";
 import { childView } from "../../features/child-runs/report.ts";
 import { branchOf, childRunId } from "../../features/child-runs/run/parent.ts";
 import type { PullState, Repository } from "../ports.ts";
-import type { ActionContext, Outcome, Runs } from "./context.ts";
-import { adopted } from "./outside-changes.ts";
+import type { ActionContext, ActionOutcome, Runs } from "./context.ts";
+import { adoptMerge } from "./outside-changes.ts";
 
 const marker = "<!-- quorum:upgraded -->";
 const reason =
@@ -19,10 +19,10 @@ const reason =
  * Closes the pull requests of unmerged units and ends their child runs. One that turns out merged
  * is recorded first, and the action is due again. Throws OutsideError when GitHub fails.
  */
-export async function upgrade(
+export async function upgradeRun(
   _action: ActionOf<"upgrade">,
   context: ActionContext,
-): Outcome<"upgrade"> {
+): ActionOutcome<"upgrade"> {
   const { run, runs, now } = context;
   if (run.started.repository === null) return [{ kind: "upgraded", at: now() }];
   const seen: EventOf<"childSeen">[] = [];
@@ -34,7 +34,7 @@ export async function upgrade(
     const last: EventOf<"childSeen">[] = child
       ? [{ kind: "childSeen", at: now(), unit, attempt, view: childView(child) }]
       : [];
-    if (pull?.state === "merged") return [...last, ...(await adopted(unit, pull, context))];
+    if (pull?.state === "merged") return [...last, ...(await adoptMerge(unit, pull, context))];
     seen.push(...last);
   }
   return [...seen, { kind: "upgraded", at: now() }];

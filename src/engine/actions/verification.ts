@@ -9,24 +9,24 @@ import type { Run } from "../../core/run/state.ts";
 import { commandsOf, mayUseCiAlone } from "../../core/run/test-commands.ts";
 import type { ElectedPhase } from "../../core/run/unit/state.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
-import { narrowing } from "../../core/verify/affected-tests.ts";
+import { deletionsToNarrow } from "../../core/verify/affected-tests.ts";
 import {
   commandLimitMs,
   type Sandbox,
   type SandboxOutcome,
 } from "../../core/verify/sandbox-port.ts";
 import { hasTestFiles } from "../../core/verify/trial.ts";
-import { protect } from "../../core/verify/verdict.ts";
+import { restoreProtectedFiles } from "../../core/verify/verdict.ts";
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { withUnitContracts } from "../../features/contracts/engine.ts";
-import { judgeFinal } from "../../features/final-pull-request/engine.ts";
+import { verifyFinalTree } from "../../features/final-pull-request/engine.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { explainStale } from "../../features/generated-files/engine.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
-import type { Manual } from "../../features/manual-commits/model.ts";
-import { readMeasure, type Reading } from "../../features/measurements/model.ts";
+import type { ManualChange } from "../../features/manual-commits/model.ts";
+import { readMeasure, type MeasureReading } from "../../features/measurements/model.ts";
 import { branchMeasures } from "../../features/measurements/run/run-branch.ts";
-import { measuresOf, type Measuring } from "../../features/measurements/run/unit.ts";
+import { measuresOf, type PlannedMeasurement } from "../../features/measurements/run/unit.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
 import { judgeWithProofs } from "../../features/proofs/engine.ts";
 import { hasSpentShare, type SetupAgent } from "../../features/setup-agent/engine/agent.ts";
@@ -34,18 +34,18 @@ import { Aborted } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";
 import { treeDigest, withFiles } from "../tree/trees.ts";
 import type { SetupMeans } from "../verification/find-tests.ts";
-import { judgeWithinLimit, said, type Judged } from "../verification/judge.ts";
-import { noSandbox, projectOf, runJob } from "../verification/sandbox.ts";
+import { judgeWithinLimit, testVerdict, type Judgement } from "../verification/judge.ts";
+import { noSandboxError, projectOf, runJob } from "../verification/sandbox.ts";
 import { findVerifiers } from "../verification/verifiers.ts";
-import type { ActionContext, Outcome } from "./context.ts";
-import { openCalls, replacesModels } from "./election.ts";
-import { adopted, branchElsewhere, pushedTo } from "./outside-changes.ts";
-import { pushToRemember } from "./pull-request.ts";
+import type { ActionContext, ActionOutcome } from "./context.ts";
+import { openCalls, replaceMissingModels } from "./election.ts";
+import { adoptMerge, detectBranchMove, foreignPushEvent } from "./outside-changes.ts";
+import { findUnrecordedPush } from "./pull-request.ts";
 
 export async function testBase(
   action: ActionOf<"testBase">,
   context: ActionContext,
-): Outcome<"testBase"> {
+): ActionOutcome<"testBase"> {
   const { run, trees, sandbox, now } = context;
   const { base, config, testSource, inheritedTest } = run.started;
   const project = await projectOf(run, trees, await trees.at(run, base.head));
@@ -99,7 +99,7 @@ export function setupMeansOf(
   if (parent || repository === null || sandbox === null) return undefined;
   if (!hasSetupAgent && !ports.setups) return undefined;
   async function open(box: Sandbox): Promise<SetupAgent> {
-    if (signal.aborted || replacesModels(context)) throw new Aborted();
+    if (signal.aborted || replaceMissingModels(context)) throw new Aborted();
     return {
       ...openCalls(action, context),
       seed: `${seed} ${run.started.run}`,
@@ -119,10 +119,10 @@ export function setupMeansOf(
   };
 }
 
-export async function verify(
+export async function verifyUnit(
   action: ActionOf<"verify">,
   context: ActionContext,
-): Outcome<"verify"> {
+): ActionOutcome<"verify"> {
   const judged = await judgeUnit(action, context);
   const hasFailed = judged.verdict === "failed";
   const own = hasFailed ? await findEarlierPush(action.unit, context) : [];
@@ -131,10 +131,10 @@ export async function verify(
   return change ?? [...own, { ...action, kind: "verified", at: context.now(), ...judged }];
 }
 
-export async function measure(
+export async function measureUnit(
   action: ActionOf<"measure">,
   context: ActionContext,
-): Outcome<"measure"> {
+): ActionOutcome<"measure"> {
   const measured = await readUnitMeasures(action, context);
   if (isOutdated(action.unit, context)) return [];
   return [{ ...action, kind: "measured", at: context.now(), ...measured }];
@@ -144,16 +144,16 @@ export async function measure(
 export async function measureBranch(
   { head }: ActionOf<"measureBranch">,
   context: ActionContext,
-): Outcome<"measureBranch"> {
+): ActionOutcome<"measureBranch"> {
   const { run, trees, now } = context;
-  const elsewhere = await branchElsewhere(context);
+  const elsewhere = await detectBranchMove(context);
   if (elsewhere !== null) return [elsewhere];
   const tree = await trees.at(run, head);
   const digest = treeDigest(tree);
   const known = run.units.flatMap(({ phase }) =>
     phase.kind === "merged" && phase.measured?.tree === digest ? phase.measured.found : [],
   );
-  const isKnown = ({ requirement }: Pick<Reading, "requirement">): boolean =>
+  const isKnown = ({ requirement }: Pick<MeasureReading, "requirement">): boolean =>
     known.some((one) => one.requirement === requirement);
   const missing = branchMeasures(run).filter((one) => !isKnown(one));
   const found = [...known, ...(await takeReadings(tree, missing, context))];
@@ -163,16 +163,16 @@ export async function measureBranch(
 async function judgeUnit(
   { unit, onto }: ActionOf<"verify">,
   { run, trees, sandbox, agents }: ActionContext,
-): Promise<Judged> {
+): Promise<Judgement> {
   const { phase, manual } = run.units[unit] ?? {};
-  if (phase?.kind !== "elected") return said("inconclusive", "the unit is not elected", 0);
+  if (phase?.kind !== "elected") return testVerdict("inconclusive", "the unit is not elected", 0);
   const built = await trees.built(run, unit, onto);
-  if (!built.ok) return said("failed", `the edits no longer apply: ${built.error}`, 0);
+  if (!built.ok) return testVerdict("failed", `the edits no longer apply: ${built.error}`, 0);
   const { tree, changes } = built.value;
   // An amendment completes a merge that fails or conflicts, so it can only be compared with the
   // base.
   const merges = run.amendments?.merges;
-  if (merges) return await judgeFinal(tree, merges.base, { run, trees, sandbox });
+  if (merges) return await verifyFinalTree(tree, merges.base, { run, trees, sandbox });
   // Without a starter's files, there are no tests to compare with.
   const setup = run.plan.units[unit]?.starter ? preparedFiles(run, unit) : [];
   const base = withFiles(await trees.at(run, onto), setup);
@@ -186,7 +186,7 @@ async function judgeUnit(
   const only = (wanted: readonly Path[]) =>
     wanted.length === 0 || run.findings?.test.byExitCode
       ? []
-      : narrowing({ base, tree }, wanted, outdated, commandsOf(run).test ?? "");
+      : deletionsToNarrow({ base, tree }, wanted, outdated, commandsOf(run).test ?? "");
   const affected = (await agents.affected?.(base, tree)) ?? null;
   const deletions = { unaffected: only(affected ?? []), others: only(paths) };
   const candidate = { base, prepared, tree, elected, outdated, runs, script, deletions };
@@ -198,7 +198,7 @@ async function judgeUnit(
   const planned = run.plan.units[unit];
   if (judged.verdict === "passed" && planned && phase.won?.generation && !manual) {
     const stale = await explainStale({ run, tree: base, sandbox }, planned, tree);
-    if (stale !== null) return said("failed", stale, judged.tests);
+    if (stale !== null) return testVerdict("failed", stale, judged.tests);
   }
   return await withUnitContracts(
     judged,
@@ -226,7 +226,7 @@ async function findEarlierPush(unit: number, context: ActionContext) {
   const { run } = context;
   const phase = run.units[unit]?.phase;
   if (phase?.kind !== "elected" || phase.verifiedOnto === null || isAmendment(run, unit)) return [];
-  const own = await pushToRemember(unit, context);
+  const own = await findUnrecordedPush(unit, context);
   return own ? [own] : [];
 }
 
@@ -238,9 +238,9 @@ async function findOutsideChange(unit: number, own: Sha | undefined, context: Ac
   const state = context.run.units[unit];
   if (!state || state.pull === null) return null;
   const pull = await context.github.pull(state.pull);
-  if (pull.state === "merged") return adopted(unit, pull, context);
+  if (pull.state === "merged") return adoptMerge(unit, pull, context);
   const moved = pull.state === "open" && pull.head !== state.branch && pull.head !== own;
-  return moved ? [pushedTo(unit, state.attempt, pull.head, context.now())] : null;
+  return moved ? [foreignPushEvent(unit, state.attempt, pull.head, context.now())] : null;
 }
 
 /** Whether manual commits changed the unit's tree while the sandbox ran the earlier one. */
@@ -257,7 +257,7 @@ async function readUnitMeasures({ unit: i, onto }: ActionOf<"measure">, context:
   const paths = electedTests(state.phase, built.value.changes, base, state.manual);
   const reviewed = reviewedBuildFiles(run, i, built.value.changes);
   const trusted = withChanges(withFiles(base, preparedFiles(run, i)), reviewed);
-  const { tree } = protect(trusted, built.value.tree, paths);
+  const { tree } = restoreProtectedFiles(trusted, built.value.tree, paths);
   const found = await takeReadings(tree, measuresOf(run, i), context);
   return { tree: treeDigest(tree), found };
 }
@@ -265,16 +265,16 @@ async function readUnitMeasures({ unit: i, onto }: ActionOf<"measure">, context:
 /** Runs each command on the tree and reads the number that it printed. */
 async function takeReadings(
   tree: Tree,
-  of: readonly Measuring[],
+  of: readonly PlannedMeasurement[],
   { run, ports, trees, signal }: ActionContext,
 ) {
   const { sandbox } = ports;
   if (of.length === 0) return [];
-  if (sandbox === null) throw noSandbox();
+  if (sandbox === null) throw noSandboxError();
   const { setup } = commandsOf(run);
   const project = await projectOf(run, trees, tree);
   const limitMs = commandLimitMs(run.started.config.limits);
-  const list: Reading[] = [];
+  const list: MeasureReading[] = [];
   for (const { requirement, measure: wanted, command } of of) {
     const outcome = await runJob(sandbox, { tree, project, command, setup, limitMs, signal });
     if (outcome.kind === "unavailable")
@@ -289,7 +289,7 @@ export const electedTests = (
   { won }: ElectedPhase,
   changes: readonly Change[],
   base: Tree,
-  manual?: Manual,
+  manual?: ManualChange,
 ): readonly Path[] =>
   won && !manual
     ? [
@@ -302,7 +302,7 @@ export const electedTests = (
 function readingOf(
   outcome: Exclude<SandboxOutcome, { readonly kind: "unavailable" }>,
   metric: string,
-): Pick<Reading, "value" | "because"> {
+): Pick<MeasureReading, "value" | "because"> {
   if (outcome.kind === "limit") {
     return { value: null, because: `the command was stopped at its ${outcome.which} limit` };
   }

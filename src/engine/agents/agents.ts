@@ -1,12 +1,12 @@
 // What the engine asks of agents: samples and observations. A simulation puts its own in place.
 import type { Answer, Observation } from "../../core/election/election.ts";
 import type { Image, Prompt } from "../../core/prompts/prompt.ts";
-import type { Answered } from "../../core/prompts/tools.ts";
-import type { Flagged } from "../../core/red-flags/flag.ts";
+import type { AnsweredSample } from "../../core/prompts/tools.ts";
+import type { RaisedFlag } from "../../core/red-flags/flag.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
-import type { Contract, Strength } from "../../features/contracts/model/contract.ts";
+import type { Contract, ContractStrength } from "../../features/contracts/model/contract.ts";
 import type { SavedConversation } from "../loop/conversations.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 
@@ -31,7 +31,7 @@ export interface Workplace {
 /**
  * One paid model call. Throws OutsideError, with the cause `tooLong` where the prompt did not fit.
  */
-export type Call = (prompt: Prompt) => Promise<Answered>;
+export type CallModel = (prompt: Prompt) => Promise<AnsweredSample>;
 
 export const tooLong = "the prompt exceeds the model's context";
 
@@ -39,16 +39,16 @@ export interface Agents {
   /** Names of the configured models, at least one, in the order of their indices. */
   readonly models: readonly string[];
   /** Whatever a model says becomes an answer, if a spoiled one. Lets errors of `call` through. */
-  sample(action: ActionOf<"sample">, place: Workplace, call: Call): Promise<Answer>;
+  sample(action: ActionOf<"sample">, place: Workplace, call: CallModel): Promise<Answer>;
   observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation>;
   /** The test files that the change from `base` to `tree` can touch; null for all. */
   affected?(base: Tree, tree: Tree): Promise<readonly Path[] | null>;
   /** How many mutants of its function in the tree a contract detects. */
-  strength?(sandbox: RunSandbox, tree: Tree, contract: Contract): Promise<Strength>;
+  strength?(sandbox: RunSandbox, tree: Tree, contract: Contract): Promise<ContractStrength>;
   /** The red flags on changes that people made to a unit's tree. */
   flag(
     unit: number,
     changes: readonly Change[],
     on: Omit<Workplace, "sandbox">,
-  ): readonly Flagged[];
+  ): readonly RaisedFlag[];
 }

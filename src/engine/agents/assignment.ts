@@ -1,15 +1,15 @@
 // One agent's assignment: what it is shown, and how its answers are checked.
 import { setupHeading, type Unit } from "../../core/brief/brief.ts";
 import { issueText, requirementsText, unitText } from "../../core/brief/issue.ts";
-import { excerpts } from "../../core/context/excerpts.ts";
+import { codeExcerpts } from "../../core/context/excerpts.ts";
 import type { Sources } from "../../core/context/file.ts";
 import { guideCharsMax, guidesText } from "../../core/context/guides.ts";
 import { parseRef } from "../../core/context/parts.ts";
 import { isDocument } from "../../core/context/places.ts";
-import type { Answer, Spoiled, Task } from "../../core/election/election.ts";
+import type { Answer, SpoiledAnswer, Task } from "../../core/election/election.ts";
 import type { Syntax } from "../../core/patch/edit.ts";
-import type { Asked, Section } from "../../core/prompts/question.ts";
-import { spoiled, type Handed } from "../../core/prompts/tools.ts";
+import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
+import { spoilSample, type HandedAnswer } from "../../core/prompts/tools.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
 import type { Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
@@ -19,15 +19,15 @@ import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
 import { isNewCode } from "../../features/modules/model/brief.ts";
 import { designSection, interfaceSections } from "../../features/modules/run.ts";
-import { droppedText, reasonsText } from "../../features/plan-edits/run/wishes.ts";
+import { droppedText, rejectionReasonsText } from "../../features/plan-edits/run/wishes.ts";
 import { specSection, unitSpecText } from "../../features/specification/run.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";
-import type { Draft } from "./workspace.ts";
+import type { AgentDraft } from "./workspace.ts";
 
 const prompts = openPrompts("src/engine/agents/assignment.yaml");
 
-export interface Context extends Workplace {
+export interface AgentContext extends Workplace {
   /** The unit's index in the plan; null for the run's brief. */
   readonly index: number | null;
   readonly unit: Unit | null;
@@ -38,23 +38,23 @@ export interface Context extends Workplace {
   read<Made>(tree: Tree, make: (sources: Sources) => Made): Promise<Made>;
 }
 
-export type UnitContext = Context & { readonly index: number; readonly unit: Unit };
+export type UnitContext = AgentContext & { readonly index: number; readonly unit: Unit };
 
 export type SandboxedContext = UnitContext & { readonly sandbox: RunSandbox };
 
-export interface Checked<Result = Answer> {
+export interface CheckedAnswer<Result = Answer> {
   /** The result of the sample, unless the agent hands in a better answer. */
-  readonly answer: Result | Spoiled;
+  readonly answer: Result | SpoiledAnswer;
   /** What failed, and what the agent can do about it; absent where the answer is final. */
   readonly feedback?: { readonly problem: string; readonly next: string };
   /** The reply could not be read at all. */
   readonly malformed?: true;
 }
 
-export interface Job {
+export interface AgentAssignment {
   /** With briefs, versions and findings in the order in which they are shown. */
   readonly task: Task;
-  readonly asked: Asked;
+  readonly asked: AgentQuestion;
   /** Replaces the first two messages, which are otherwise made from `asked`. */
   readonly opening?: (variant: number) => { readonly system: string; readonly user: string };
   /** The share that it gets of the answers that an agent may hand in, and of `repliesMax`. */
@@ -62,7 +62,7 @@ export interface Job {
   /** What the agent sees, where that is not the context's tree. */
   readonly tree?: () => Tree;
   /** An author's edits so far, which its tools change and its answer hands in. */
-  readonly draft?: Draft;
+  readonly draft?: AgentDraft;
   /** The agent gets no shell, which could show it more than `tree`. */
   readonly readsOnly?: true;
   /**
@@ -70,14 +70,14 @@ export interface Job {
    * the conversation, and restored in place.
    */
   readonly memory?: Readonly<Record<string, object>>;
-  check(reply: Handed): Checked | Promise<Checked>;
+  check(reply: HandedAnswer): CheckedAnswer | Promise<CheckedAnswer>;
   /** Adds what the whole conversation showed to the answer that stands. */
   readonly finish?: (answer: Answer) => Answer;
 }
 
 /** A reply that is not in the form. */
-export const malformed = (problem: string, flag = "format"): Checked<never> => ({
-  answer: spoiled(flag, problem),
+export const refuseMalformed = (problem: string, flag = "format"): CheckedAnswer<never> => ({
+  answer: spoilSample(flag, problem),
   feedback: {
     problem,
     next: "Nothing of that reply was used. Send it again, whole and in the form.",
@@ -89,7 +89,7 @@ export const malformed = (problem: string, flag = "format"): Checked<never> => (
 export const issueOf = (run: Run): string =>
   [
     issueText(run.started.issue),
-    ...reasonsText(run),
+    ...rejectionReasonsText(run),
     ...droppedText(run.planning),
     ...run.decisions.map(({ question, setup, answer }) =>
       [
@@ -127,7 +127,7 @@ export const projectSection = ({ started: { project } }: Run): Section => [
 const guidedRoles: readonly Task["role"][] = ["brief", "code", "repair", "tests", "amend"];
 
 /** The repository's instructions for the unit's files, or for the project. */
-export function guideSection({ role }: Task, { run, unit, tree, room }: Context): Section {
+export function guideSection({ role }: Task, { run, unit, tree, room }: AgentContext): Section {
   const name =
     "the repository's instructions; the one nearest to a file wins, and the issue over all";
   if (!guidedRoles.includes(role)) return [name, ""];
@@ -145,7 +145,7 @@ const unitWords = ({ run, unit, index }: UnitContext): string =>
     : unitText(unit);
 
 /** A unit with its requirements. */
-export const wordsOf = (context: UnitContext): string =>
+export const unitWithRequirements = (context: UnitContext): string =>
   `${unitWords(context)}\n${requirementsText(requirementsOf(context.run, context.index))}`;
 
 /**
@@ -166,7 +166,10 @@ export const goalsOf = (context: UnitContext): string =>
   `${unitWithoutMeans(context)}\n${requirementsText(requirementsOf(context.run, context.index))}`;
 
 /** What every agent of a unit reads first. */
-export function unitSections(context: UnitContext, words = wordsOf(context)): readonly Section[] {
+export function unitSections(
+  context: UnitContext,
+  words = unitWithRequirements(context),
+): readonly Section[] {
   const { run, index } = context;
   const others = run.plan.units.filter((_, i) => i !== index).slice(0, 40);
   return [
@@ -183,7 +186,7 @@ export function unitSections(context: UnitContext, words = wordsOf(context)): re
 }
 
 /** What ballots refused in the unit's earlier elections, also under an earlier brief. */
-export const faultsSection = ({ run, index }: Context): Section => [
+export const faultsSection = ({ run, index }: AgentContext): Section => [
   "refused in earlier solutions, unless a maintainer has asked for it since",
   (index === null ? undefined : run.units[index]?.faults?.join("\n")) ?? "",
 ];
@@ -196,21 +199,21 @@ export const evidenceSections = (context: UnitContext): readonly Section[] => [
 ];
 
 /** Whether a unit's agents get more code to read, and more replies. */
-export const isLarge = ({ lines }: Unit): boolean => lines > 40;
+export const isLargeUnit = ({ lines }: Unit): boolean => lines > 40;
 
 /**
  * Whether agents find code with a shell, which costs less than sending them guesses. Short prompts
  * are for models that cannot.
  */
-export const searchesItself = ({ sandbox, run: { started } }: Context): boolean =>
+export const searchesItself = ({ sandbox, run: { started } }: AgentContext): boolean =>
   sandbox !== null && !started.config.shortPrompts && started.config.limits.repliesMax !== 1;
 
 /** Characters of code for a first prompt: as many as wanted, if the rest still has room. */
-export const share = ({ room, run, unit }: Context, wanted: number): number =>
+export const codeCharsFor = ({ room, run, unit }: AgentContext, wanted: number): number =>
   Math.min(wanted, Math.floor(Math.max(room / 4, room * 0.72 - unitSpecText(run, unit).length)));
 
 /** What an agent that writes no code is shown first: the code that changes, without documents. */
-export function toRead({ files }: Pick<Unit, "files">): Pick<Unit, "files" | "context"> {
+export function refsToRead({ files }: Pick<Unit, "files">): Pick<Unit, "files" | "context"> {
   const code = files.filter((ref) => !isDocument(parseRef(ref)?.path ?? ""));
   return { files: code.length > 0 ? code : files, context: [] };
 }
@@ -222,9 +225,10 @@ export function codeOf(
   words: string,
   charsMax: number,
 ): string {
-  const own = excerpts(files, sources, words, charsMax);
-  if (own.length < charsMax / 2) return excerpts([...files, ...context], sources, words, charsMax);
+  const own = codeExcerpts(files, sources, words, charsMax);
+  if (own.length < charsMax / 2)
+    return codeExcerpts([...files, ...context], sources, words, charsMax);
   const left = charsMax - own.length;
   const rest = context.filter((ref) => !files.includes(ref));
-  return left < 1000 ? own : `${own}\n${excerpts(rest, sources, words, left)}`;
+  return left < 1000 ? own : `${own}\n${codeExcerpts(rest, sources, words, left)}`;
 }

@@ -6,7 +6,7 @@ import { unreachedText } from "../../core/comparison/coverage.ts";
 import { compareTrees } from "../../core/comparison/difference.ts";
 import { isDirectCall } from "../../core/comparison/pasteable-calls.ts";
 import {
-  today,
+  todayKey,
   type Answer,
   type Observation,
   type Patch,
@@ -15,37 +15,42 @@ import {
 import { assert } from "../../core/kernel.ts";
 import { diffOf, linesOf } from "../../core/patch/diff.ts";
 import type { Syntax } from "../../core/patch/edit.ts";
-import { askReview, markRepeats, numbered, readReview } from "../../core/prompts/ballot.ts";
+import {
+  askResultBallot,
+  markRepeats,
+  numberFindings,
+  readResultBallot,
+} from "../../core/prompts/ballot.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { askScript, nextScript, rowsRule } from "../../core/prompts/script.ts";
-import { fencedIn, spoiled } from "../../core/prompts/tools.ts";
+import { fencedIn, spoilSample } from "../../core/prompts/tools.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { textAt, type Tree } from "../../core/tree.ts";
 import { withContract } from "../../features/contracts/model/brief.ts";
-import { comparable } from "../../features/modules/engine.ts";
+import { comparableCells } from "../../features/modules/engine.ts";
 import { isNewCode } from "../../features/modules/model/brief.ts";
 import { provedSection } from "../../features/proofs/engine.ts";
 import { checkedSection } from "../../features/whole-program/engine/checks.ts";
 import type { Harness, ProbeJob } from "../../languages/scripts.ts";
 import { changesBetween } from "../tree/trees.ts";
-import { ran } from "../verification/sandbox.ts";
+import { requireRan } from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";
 import {
+  codeCharsFor,
   codeOf,
   goalsOf,
-  malformed,
-  share,
-  toRead,
+  refsToRead,
+  refuseMalformed,
   unitSections,
   unitWithoutMeans,
-  wordsOf,
-  type Checked,
-  type Context,
-  type Job,
+  unitWithRequirements,
+  type AgentAssignment,
+  type AgentContext,
+  type CheckedAnswer,
   type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
@@ -58,12 +63,15 @@ import {
   isSlip,
   unreachedBy,
 } from "./scripts.ts";
-import { edited, failuresIn, leavesIn, tryTests } from "./suites.ts";
+import { failuresIn, leavesIn, treeAfterEdits, tryTests } from "./suites.ts";
 
 const prompts = openPrompts("src/engine/agents/behaviour.yaml");
 
 /** @returns null where no script can call the unit's code. */
-export async function scriptJob(task: TaskOf<"script">, context: UnitContext): Promise<Job | null> {
+export async function scriptAssignment(
+  task: TaskOf<"script">,
+  context: UnitContext,
+): Promise<AgentAssignment | null> {
   const { sandbox, tree, unit, read } = context;
   const harness = harnessOf(tree, unit);
   if (sandbox === null || harness === null) return null;
@@ -73,9 +81,14 @@ export async function scriptJob(task: TaskOf<"script">, context: UnitContext): P
   const code = long
     ? ""
     : await read(tree, (sources) =>
-        codeOf(toRead(unit), sources, wordsOf(context), share(context, 5000)),
+        codeOf(
+          refsToRead(unit),
+          sources,
+          unitWithRequirements(context),
+          codeCharsFor(context, 5000),
+        ),
       );
-  const versions = task.versions.map(({ edits }) => edited(tree, edits));
+  const versions = task.versions.map(({ edits }) => treeAfterEdits(tree, edits));
   const latest: LatestScript = { usable: null, linesMax: null };
   return {
     task,
@@ -121,10 +134,12 @@ async function checkScript(
   text: string | null,
   latest: LatestScript,
   trying: ScriptContext,
-): Promise<Checked<Answer>> {
+): Promise<CheckedAnswer<Answer>> {
   const { usable, linesMax } = latest;
   if (text === null) {
-    return usable ? { answer: usable } : malformed("The reply holds no complete fenced block.");
+    return usable
+      ? { answer: usable }
+      : refuseMalformed("The reply holds no complete fenced block.");
   }
   const { harness, sandbox, version, tree } = trying;
   const runOn = (one: Tree) => runProbe({ harness, script: text }, { tree: one, sandbox });
@@ -136,7 +151,10 @@ async function checkScript(
     if (usable) return { answer: usable };
     const slip = after.rows.find(({ result }) => isSlip(result));
     const problem = `The script fails on version A:\n${slip?.result ?? ""}\n${after.noise}`;
-    return { answer: spoiled("check", problem), feedback: { problem, next: nextScript.corrected } };
+    return {
+      answer: spoilSample("check", problem),
+      feedback: { problem, next: nextScript.corrected },
+    };
   }
 
   const answer = { kind: "script", text } as const;
@@ -172,7 +190,7 @@ async function findUnreachedIn(script: string, trying: ScriptContext) {
 }
 
 const quoteUnreached = (all: Awaited<ReturnType<typeof findUnreachedIn>>): string =>
-  clipped(all.flatMap(({ place, lines }) => [place, ...lines]).join("\n"), 4000);
+  clipText(all.flatMap(({ place, lines }) => [place, ...lines]).join("\n"), 4000);
 
 /**
  * Every version under its letter. Solutions of one unit are often nearly equal, so one is shown as
@@ -181,7 +199,7 @@ const quoteUnreached = (all: Awaited<ReturnType<typeof findUnreachedIn>>): strin
 function versionSections(versions: readonly Patch[], base: Tree): readonly Section[] {
   const whole: { readonly letter: string; readonly tree: Tree }[] = [];
   return versions.map(({ edits, diff }, i): Section => {
-    const [letter, tree] = [letterOf(i), edited(base, edits)];
+    const [letter, tree] = [letterOf(i), treeAfterEdits(base, edits)];
     const [nearest] = whole
       .map((one) => ({ ...one, diff: diffOf(one.tree, changesBetween(one.tree, tree)) }))
       .toSorted((a, b) => a.diff.length - b.diff.length);
@@ -201,7 +219,7 @@ const [versionsMax, callsMax, limitMs] = [2, 8, 5000];
  * What varying the calls of today's tests shows about a unit's versions. A script's author chooses
  * among these calls, so that no input which only a machine would send divides an election.
  */
-async function variedSection(versions: readonly Tree[], context: Context): Promise<Section> {
+async function variedSection(versions: readonly Tree[], context: AgentContext): Promise<Section> {
   const name = "calls whose result a version changes, found by machine; include those of real use";
   const { run, tree: base, sandbox, syntax } = context;
   const [{ findings }, { test: command }] = [run, commandsOf(run)];
@@ -209,7 +227,7 @@ async function variedSection(versions: readonly Tree[], context: Context): Promi
   const isWorthIt = isQuick && (findings?.counts.passed ?? 0) >= testsMin;
   if (!sandbox || !command || !isWorthIt) return [name, ""];
 
-  const outputOf = async (job: ProbeJob) => ran(await sandbox.command(job, 1)).output;
+  const outputOf = async (job: ProbeJob) => requireRan(await sandbox.command(job, 1)).output;
   const lines = new Set<string>();
   let recorded: readonly string[] | null = null;
   for (const [i, tree] of versions.slice(0, versionsMax).entries()) {
@@ -223,16 +241,19 @@ async function variedSection(versions: readonly Tree[], context: Context): Promi
       suspects.map(({ call }) => ({ setup, call })),
     );
     for (const { setup, call } of calls.slice(0, callsMax)) {
-      lines.add(setup).add(`${letterOf(i)}: ${clipped(call, 300)}`);
+      lines.add(setup).add(`${letterOf(i)}: ${clipText(call, 300)}`);
     }
   }
   return [name, [...lines].join("\n")];
 }
 
 /** A ballot on results. Every other one sees the versions in reverse, so no place is favoured. */
-export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
+export function resultBallotAssignment(
+  given: TaskOf<"review">,
+  context: UnitContext,
+): AgentAssignment {
   const versions = given.n % 2 === 0 ? given.versions : given.versions.toReversed();
-  const task = { ...given, versions, findings: numbered(given.findings) };
+  const task = { ...given, versions, findings: numberFindings(given.findings) };
   // Without the results that the brief expects: where one is wrong, ballots must not inherit it.
   const requirements = requirementsOf(context.run, context.index);
   const sentences = requirementsText(
@@ -252,18 +273,18 @@ export function reviewJob(given: TaskOf<"review">, context: UnitContext): Job {
   const shown = { ...task, scripts: [setup, ...task.scripts] };
   return {
     task,
-    asked: askReview(sections, shown, isNewCode(context.unit)),
+    asked: askResultBallot(sections, shown, isNewCode(context.unit)),
     effort: 1 / 2,
     check({ body }) {
-      const marks = readReview(body, task.findings);
-      if (!marks.ok) return malformed(marks.error);
+      const marks = readResultBallot(body, task.findings);
+      if (!marks.ok) return refuseMalformed(marks.error);
       return { answer: { kind: "review", marks: markRepeats(marks.value, given.findings) } };
     },
   };
 }
 
 /** Runs the brief's examples, all scripts and each author's tests on one version. */
-export async function observe(
+export async function runOnVersion(
   action: ActionOf<"observe">,
   place: Workplace & { readonly syntax: Syntax },
 ): Promise<Observation> {
@@ -274,7 +295,7 @@ export async function observe(
   const code = version?.edits ?? [];
   const harness = isKnown ? null : harnessOf(tree, unit);
   const examples = harness ? examplesScript(harness, requirementsOf(run, action.unit)) : "";
-  const [base, after] = [{ ...place, sandbox }, edited(tree, code)];
+  const [base, after] = [{ ...place, sandbox }, treeAfterEdits(tree, code)];
   const shown = harness && cellsOf(base, harness, after, [examples, ...scripts]);
   const runs = suites.map(async ({ key, edits }) => {
     const tried = await tryTests({ ...place, sandbox }, unit, code, edits);
@@ -285,8 +306,8 @@ export async function observe(
   const [cells, tried] = await Promise.all([shown, Promise.all(runs)]);
   const unreached = harness ? await unreachedBy(base, harness, after, [...scripts, examples]) : [];
   return {
-    of: version?.key ?? today,
-    cells: cells ? comparable(cells, run, unit) : [],
+    of: version?.key ?? todayKey,
+    cells: cells ? comparableCells(cells, run, unit) : [],
     suites: tried,
     ...(unreached.length > 0 && { unreached: unreached.map(unreachedText) }),
   };

@@ -2,28 +2,28 @@
 // failed. A proposed brief is tried on today's code.
 import { pathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
 import { requirementsText, unitText } from "../../core/brief/issue.ts";
-import { briefMistakes, type Bounds } from "../../core/brief/mistakes.ts";
+import { briefMistakes, type BriefBounds } from "../../core/brief/mistakes.ts";
 import { commandIn, contractMistakes, readBrief, withTestUnits } from "../../core/brief/read.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import { installSettings, unitLinesMax } from "../../core/config/config.ts";
-import { overview } from "../../core/context/overview.ts";
+import { repositoryOverview } from "../../core/context/overview.ts";
 import { faultsOfRefusedBriefs } from "../../core/election/briefs.ts";
 import type { Answer, TaskOf } from "../../core/election/election.ts";
 import { mentionsWorkflows } from "../../core/patch/special-files.ts";
 import { askApproval, askBrief, readApproval } from "../../core/prompts/brief.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import { spoiled } from "../../core/prompts/tools.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
 import { isOffLimits, isTestPath } from "../../core/red-flags/paths.ts";
 import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { resolvePath, type Tree } from "../../core/tree.ts";
 import { isOutdated } from "../../core/verify/cases.ts";
 import { homeOf } from "../../core/verify/dependencies.ts";
-import { listed } from "../../core/verify/verdict.ts";
-import { isOthers } from "../../features/child-runs/run/unit.ts";
+import { firstTestNamesText } from "../../core/verify/verdict.ts";
+import { belongsToOthers } from "../../features/child-runs/run/unit.ts";
 import { offersContracts, tryBriefContracts } from "../../features/contracts/engine.ts";
 import { isDocumentation } from "../../features/conventions/model/documentation.ts";
 import { doubtGenerators } from "../../features/generated-files/engine.ts";
@@ -35,51 +35,54 @@ import { withWishes } from "../../features/plan-edits/run/wishes.ts";
 import {
   briefProofSection,
   proofMistakes,
-  shownRefs,
+  refsWithTheorems,
   withProofs,
 } from "../../features/proofs/engine.ts";
-import { outlineSections, scopeOf } from "../../features/specification/run.ts";
+import { outlineSections, specScopeOf } from "../../features/specification/run.ts";
 import { wholeNote } from "../../features/whole-program/prompts.ts";
 import { verifiesWhole } from "../../features/whole-program/run/units.ts";
 import { isInFolder } from "../../languages/manifests.ts";
-import { ran, type RunSandbox } from "../verification/sandbox.ts";
+import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";
 import {
+  codeCharsFor,
   codeOf,
   faultsSection,
   issueOf,
   issueSections,
   issueWithMaterial,
-  malformed,
   projectSection,
   recipeSection,
+  refsToRead,
+  refuseMalformed,
   searchesItself,
-  share,
-  toRead,
-  type Checked,
-  type Context,
-  type Job,
+  type AgentAssignment,
+  type AgentContext,
+  type CheckedAnswer,
 } from "./assignment.ts";
 import { runProbe } from "./probes.ts";
 import { examplesScript, harnessOf, isSlip } from "./scripts.ts";
-import { checksOf, reportOf } from "./suites.ts";
+import { checksSectionOf, reportOf } from "./suites.ts";
 
 const prompts = openPrompts("src/engine/agents/brief.yaml");
 
 /**
  * A requirement for the changelog could only be read, and would make the unit wait for a person.
  */
-const docsSection = ({ run }: Context): Section => [
+const docsSection = ({ run }: AgentContext): Section => [
   "done without a requirement or a unit of its own",
   run.started.conventions?.changelog ? "Each unit's authors add its changelog entry." : "",
 ];
 
-export async function briefJob(task: TaskOf<"brief">, context: Context): Promise<Job> {
+export async function briefAssignment(
+  task: TaskOf<"brief">,
+  context: AgentContext,
+): Promise<AgentAssignment> {
   const { tree, sandbox, unit, read } = context;
   const bounds = { ...boundsOf(context), ...moduleBounds(context) };
   const words = unit ? `${unitText(unit)} ${unit.files.join(" ")}` : bounds.issue;
   const { text, paths } = await read(tree, (sources) =>
-    overview(sources, words, share(context, 10_000), {
+    repositoryOverview(sources, words, codeCharsFor(context, 10_000), {
       folder: context.run.started.project?.path,
       onlyNamed: searchesItself(context),
     }),
@@ -105,7 +108,7 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
     async check({ body, mode }) {
       if (mode === "as it is" && latest.tried !== null) return { answer: latest.tried };
       const parsed = readBrief(body, bounds.given, bounds.spec);
-      if (!parsed.ok) return malformed(parsed.error);
+      if (!parsed.ok) return refuseMalformed(parsed.error);
       const again = "Send the corrected brief, whole.";
       const proposed = completeBrief(parsed.value, bounds, context.run);
       const problem = [
@@ -113,7 +116,7 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
         ...proofMistakes(proposed, context),
       ].join("\n");
       if (problem !== "")
-        return { answer: spoiled("format", problem), feedback: { problem, next: again } };
+        return { answer: spoilSample("format", problem), feedback: { problem, next: again } };
       if (proposed.kind === "holds" && sandbox) {
         const checked = await tryHolds(
           proposed.reply,
@@ -138,7 +141,7 @@ export async function briefJob(task: TaskOf<"brief">, context: Context): Promise
 }
 
 /** Adds to a brief what follows from it and from the run, so that its author need not write it. */
-function completeBrief(written: Brief, bounds: Bounds, run: Run): Brief {
+function completeBrief(written: Brief, bounds: BriefBounds, run: Run): Brief {
   const tested = withRunnableTests(withTestUnits(written, bounds.isTest), run);
   const proved = withProofs(tested, run);
   return withModules(proved, bounds.modules, bounds.issue);
@@ -156,7 +159,8 @@ const leftOutText = (contracts: boolean): string =>
     : "examples that did not run are";
 
 /** People's wishes concern the run's plan, and not the new brief of a unit that failed. */
-const wishesOf = ({ run }: Context) => (run.phase.kind === "briefing" ? run.planning : undefined);
+const wishesOf = ({ run }: AgentContext) =>
+  run.phase.kind === "briefing" ? run.planning : undefined;
 
 /**
  * What a workspace showed is no evidence, so the author's command is run again on a fresh copy.
@@ -165,18 +169,18 @@ const wishesOf = ({ run }: Context) => (run.phase.kind === "briefing" ? run.plan
 async function tryHolds(
   reply: string,
   { command, examples }: { readonly command: string; readonly examples: readonly string[] },
-  { tree, sandbox }: Context & { readonly sandbox: RunSandbox },
-): Promise<Checked> {
+  { tree, sandbox }: AgentContext & { readonly sandbox: RunSandbox },
+): Promise<CheckedAnswer> {
   const withEvidence = (evidence: string): Answer => ({
     kind: "brief",
     brief: { kind: "holds", reply: `${reply}\n\n${evidence}` },
   });
-  const withRun = (text: string): Checked => ({
+  const withRun = (text: string): CheckedAnswer => ({
     answer: withEvidence(`Run on today's code:\n\n${text.replace(/^/gmu, "    ")}`),
   });
   if (command === "" && examples.length > 0) return withRun(examples.slice(0, 10).join("\n"));
-  const outcome = command === "" ? null : ran(await sandbox.command({ tree, command }, 1));
-  const output = clipped(outcome?.output.trim() ?? "", 1500);
+  const outcome = command === "" ? null : requireRan(await sandbox.command({ tree, command }, 1));
+  const output = clipText(outcome?.output.trim() ?? "", 1500);
   if (outcome?.kind === "finished" && outcome.code === 0) return withRun(`$ ${command}\n${output}`);
   const problem = outcome ? `The command fails:\n${output}` : "No command shows that it holds.";
   const next = prompts("showCommand");
@@ -184,17 +188,20 @@ async function tryHolds(
 }
 
 /** A ballot on briefs. Every other one sees them in reverse, so that no place is favoured. */
-export async function approvalJob(task: TaskOf<"approval">, context: Context): Promise<Job> {
+export async function approvalAssignment(
+  task: TaskOf<"approval">,
+  context: AgentContext,
+): Promise<AgentAssignment> {
   const { tree, read, run } = context;
   const inShownOrder = <T>(list: readonly T[]) => (task.n % 2 === 0 ? list : list.toReversed());
   const briefs = inShownOrder(task.briefs);
   const units = briefs.flatMap((brief) => (brief.kind === "change" ? brief.units : []));
-  const refs = toRead({ files: units.flatMap((unit) => unit.files) });
-  const [words, chars] = [issueOf(run), share(context, 5000)];
+  const refs = refsToRead({ files: units.flatMap((unit) => unit.files) });
+  const [words, chars] = [issueOf(run), codeCharsFor(context, 5000)];
   const code = await read(tree, (sources) =>
     refs.files.length > 0
-      ? codeOf(shownRefs(refs, context), sources, words, chars)
-      : overview(sources, words, chars, { folder: run.started.project?.path }).text,
+      ? codeOf(refsWithTheorems(refs, context), sources, words, chars)
+      : repositoryOverview(sources, words, chars, { folder: run.started.project?.path }).text,
   );
   return {
     task: { ...task, briefs },
@@ -207,12 +214,12 @@ export async function approvalJob(task: TaskOf<"approval">, context: Context): P
       const ballot = readApproval(body, briefs.length);
       return ballot.ok
         ? { answer: { kind: "approval", briefs: inShownOrder(ballot.value) } }
-        : malformed(ballot.error);
+        : refuseMalformed(ballot.error);
     },
   };
 }
 
-function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
+function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
   const { config, parent, conventions } = run.started;
   const { unitsMax, filesPerUnitMax, runDepthMax } = config.limits;
   // A pull request to the base branch cannot become one of several into the run branch.
@@ -231,7 +238,7 @@ function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
     splits: Boolean(run.planning?.split),
     given: index === null ? (parent?.requirements ?? []) : requirementsOf(run, index),
     unitsMax: index === null ? unitsMax : free,
-    ...scopeOf(run, index === null ? null : (run.plan.units[index] ?? null)),
+    ...specScopeOf(run, index === null ? null : (run.plan.units[index] ?? null)),
     filesMax: filesPerUnitMax,
     isDocumentation: (path) => conventions !== undefined && isDocumentation(conventions, path),
     linesMax: unitLinesMax(config),
@@ -249,7 +256,7 @@ function boundsOf({ run, index, tree, sandbox }: Context): Bounds {
       resolvePath(tree, path) !== null &&
       !isOffLimits(path, [path]) &&
       !run.spec?.paths.includes(path) &&
-      !isOthers(run, path),
+      !belongsToOthers(run, path),
   };
 }
 
@@ -257,7 +264,7 @@ const unitToSplitText = (unit: Unit): string =>
   `${unitText(unit)}\nFiles: ${unit.files.join(", ")}. Tests: ${unit.tests.join(", ")}.`;
 
 /** The issue, and what is known beyond it. */
-function situationSections(context: Context): readonly Section[] {
+function situationSections(context: AgentContext): readonly Section[] {
   const { run, unit, index } = context;
   const phase = index === null ? undefined : run.units[index]?.phase;
   const failure =
@@ -270,7 +277,7 @@ function situationSections(context: Context): readonly Section[] {
     recipeSection(run),
     ...outlineSections(run, unit),
     ["test command", run.findings?.test.isBuildOnly ? "" : shownTestCommand(run)],
-    checksOf(run),
+    checksSectionOf(run),
     briefProofSection(context),
     ["what Quorum adds", index === null && verifiesWhole(run) ? wholeNote : ""],
     designSection(run),
@@ -323,7 +330,7 @@ async function tryBrief(brief: ChangeBrief, place: Workplace) {
       // Only its author can tell a mistyped call from code that throws this error.
       const unparsed = /^throws SyntaxError|^does not compile: syntax/u.test(row.result);
       if (unrun || unparsed) doubts.push(`${row.input} gives ${row.result}`);
-      if (!unrun) results.set(id, clipped(row.result, 600));
+      if (!unrun) results.set(id, clipText(row.result, 600));
     });
   }
   const contracts = await tryBriefContracts(brief, place);
@@ -374,6 +381,6 @@ async function doubtOutdatedTests(
           .filter((word) => name.includes(word))
           .join("").length;
       const nearest = names.toSorted((a, b) => shared(b) - shared(a)).slice(0, 5);
-      return `The test command runs no test named "${one}". The nearest are: ${listed(nearest)}`;
+      return `The test command runs no test named "${one}". The nearest are: ${firstTestNamesText(nearest)}`;
     });
 }

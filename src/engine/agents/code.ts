@@ -7,7 +7,7 @@ import type { Lessons, Patch, TaskOf } from "../../core/election/election.ts";
 import { moveForm } from "../../core/patch/apply.ts";
 import { mentionsWorkflows } from "../../core/patch/special-files.ts";
 import { askCode, askOnlyTests, refusedText } from "../../core/prompts/code.ts";
-import { spoiled } from "../../core/prompts/tools.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/paths.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
@@ -17,7 +17,7 @@ import { affectedTests } from "../../core/verify/affected-tests.ts";
 import { isOutdated } from "../../core/verify/cases.ts";
 import { plantedFault } from "../../core/verify/test-report.ts";
 import { newTypeErrors, typeCommand } from "../../core/verify/type-check.ts";
-import { listed } from "../../core/verify/verdict.ts";
+import { firstTestNamesText } from "../../core/verify/verdict.ts";
 import { contractTries } from "../../features/contracts/engine.ts";
 import {
   tryDocumentation,
@@ -25,54 +25,60 @@ import {
   withNamedDocuments,
 } from "../../features/conventions/engine.ts";
 import {
-  asModuleJob,
-  comparable,
+  asModuleAssignment,
+  comparableCells,
   mayRebrief,
   typesControl,
 } from "../../features/modules/engine.ts";
 import { missingExports } from "../../features/modules/model/interface.ts";
 import { importSection, settingsSection } from "../../features/new-project/prompts.ts";
-import { proofSection, shownRefs, tryProofs } from "../../features/proofs/engine.ts";
+import { proofSection, refsWithTheorems, tryProofs } from "../../features/proofs/engine.ts";
 import { onlyProves } from "../../features/proofs/run.ts";
 import { reviewedEdits } from "../../features/review-comments/engine.ts";
 import { testDuties } from "../../features/specification/run.ts";
 import { withSummary } from "../../features/summary/engine.ts";
 import { dutySections, joinPatches, tryDuty } from "../../features/whole-program/engine/checks.ts";
 import { changesBetween } from "../tree/trees.ts";
-import { ran, type RunSandbox } from "../verification/sandbox.ts";
+import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
 import {
+  codeCharsFor,
   codeOf,
   evidenceSections,
-  isLarge,
+  isLargeUnit,
   issueOf,
   searchesItself,
-  share,
   unitSections,
-  wordsOf,
-  type Checked,
-  type Job,
+  unitWithRequirements,
+  type AgentAssignment,
+  type CheckedAnswer,
   type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
-import { failed, patching } from "./patching.ts";
+import { failTry, openPatching } from "./patching.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
 import {
-  checksOf,
-  edited,
+  checksSectionOf,
   failuresIn,
   failuresText,
   leavesIn,
   reportOf,
+  treeAfterEdits,
   tryTests,
 } from "./suites.ts";
 import { testSections, trySuite } from "./tests.ts";
 
 const prompts = openPrompts("src/engine/agents/code.yaml");
 
-type LaterCheck = (checked: Checked, context: UnitContext) => Checked | Promise<Checked>;
+type LaterCheck = (
+  checked: CheckedAnswer,
+  context: UnitContext,
+) => CheckedAnswer | Promise<CheckedAnswer>;
 
 /** A repair starts from the version that it repairs. */
-export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitContext): Promise<Job> {
+export async function codeAssignment(
+  task: TaskOf<"code" | "repair">,
+  context: UnitContext,
+): Promise<AgentAssignment> {
   const { unit, read } = context;
   if (unit.onlyTests) return onlyTestsAssignment(task, context);
   const withTests = task.role === "code" && task.withTests === true;
@@ -83,7 +89,7 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const { check: tryContracts, finish, found } = contractTries(context);
   const refactors = unit.duty?.kind === "refactoring";
   const writes = withTests || refactors ? "both" : "code";
-  const patches = patching(context, writes, start, async (own, added) => {
+  const patches = openPatching(context, writes, start, async (own, added) => {
     const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
     // Each check passes on an answer that an earlier one has refused.
     const checks: readonly LaterCheck[] = [
@@ -97,10 +103,13 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     for (const check of checks) checked = await check(checked, context);
     return checked;
   });
-  const chars = share(context, !isLarge(unit) ? 20_000 : searchesItself(context) ? 32_000 : 62_000);
-  const refs = shownRefs(withNamedDocuments(unit, context.tree), context);
+  const chars = codeCharsFor(
+    context,
+    !isLargeUnit(unit) ? 20_000 : searchesItself(context) ? 32_000 : 62_000,
+  );
+  const refs = refsWithTheorems(withNamedDocuments(unit, context.tree), context);
   const code = await read(patches.tree(), (sources) =>
-    codeOf(refs, sources, wordsOf(context), chars),
+    codeOf(refs, sources, unitWithRequirements(context), chars),
   );
   const state = context.run.units[context.index];
   const red = state?.ciLog ? (state.pushedWon?.diff ?? "") : "";
@@ -116,7 +125,7 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     ...(await dutySections(context)),
     ["workflows", mentionsWorkflows(issueOf(context.run)) ? prompts("workflows") : ""],
     proofSection(context),
-    checksOf(context.run),
+    checksSectionOf(context.run),
     ["code", code],
     ...(withTests ? await testSections(context, patches.tree()) : []),
   ] as const;
@@ -129,7 +138,7 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
   const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
   const lost = missed ? prompts("failedInSuite") : red && prompts("failedInCi");
   const told = lost && start.length === 0 ? `${asked.task} ${lost}` : asked.task;
-  const effort = isLarge(unit) || withTests ? 1 : 2 / 3;
+  const effort = isLargeUnit(unit) || withTests ? 1 : 2 / 3;
   const memory = { ...patches.memory, found };
   const assignment = {
     task,
@@ -139,23 +148,26 @@ export async function codeJob(task: TaskOf<"code" | "repair">, context: UnitCont
     memory,
     finish,
   };
-  return asModuleJob(withSummary(assignment, context), context);
+  return asModuleAssignment(withSummary(assignment, context), context);
 }
 
-const failedTry = ({ diff }: Patch, cause: string) => ({ ...spoiled("check", cause), draft: diff });
+const failedTry = ({ diff }: Patch, cause: string) => ({
+  ...spoilSample("check", cause),
+  draft: diff,
+});
 
 async function tryCode(
   patch: Patch,
   lessons: Lessons,
   context: UnitContext,
   tests: Patch | undefined,
-): Promise<Checked> {
+): Promise<CheckedAnswer> {
   const { sandbox, tree, unit } = context;
   const answer = { kind: "code", ...patch } as const;
-  const after = edited(tree, patch.edits);
-  const missing = listed(missingExports(unit.interface, after, context.syntax));
+  const after = treeAfterEdits(tree, patch.edits);
+  const missing = firstTestNamesText(missingExports(unit.interface, after, context.syntax));
   if (missing !== "") {
-    return failed(
+    return failTry(
       failedTry(patch, `exports are missing: ${missing}`),
       `Declared, but not exported: ${missing}`,
     );
@@ -164,7 +176,7 @@ async function tryCode(
   const types = await findTypeErrors(sandbox, tree, after, patch);
   if (types.length > 0) {
     const cause = `the type check fails: ${types[0]?.replace(/\(\d+,\d+\)/u, "")}`;
-    return failed(failedTry(patch, cause), `New type errors:\n${types.slice(0, 10).join("\n")}`);
+    return failTry(failedTry(patch, cause), `New type errors:\n${types.slice(0, 10).join("\n")}`);
   }
   const existing = await tryExisting(patch, after, { ...context, sandbox }, tests);
   if (existing) return existing;
@@ -172,7 +184,7 @@ async function tryCode(
   if (repeated.length === 0)
     return { answer: { ...answer, ...(await markTypesOnly(patch, after, context)) } };
   const problem = `Your code gives results that were refused:\n${refusedText(repeated)}`;
-  return failed(answer, problem, "If that cannot be avoided");
+  return failTry(answer, problem, "If that cannot be avoided");
 }
 
 /**
@@ -186,7 +198,7 @@ async function tryExisting(
   after: Tree,
   context: SandboxedContext,
   tests: Patch | undefined,
-): Promise<Checked | null> {
+): Promise<CheckedAnswer | null> {
   const { unit } = context;
   const answer = { kind: "code", ...patch } as const;
   const wanted = await testFilesFor(after, tests, context);
@@ -194,7 +206,7 @@ async function tryExisting(
   const tried = await tryTests(context, unit, patch.edits, [], wanted, rewritten);
   if (context.run.findings?.test.isBuildOnly && failuresIn(tried).length > 0) {
     const problem = `The repository's checks fail with your edits:\n${tried.tail}`;
-    return failed(failedTry(patch, "the build, type check or linter fails"), problem);
+    return failTry(failedTry(patch, "the build, type check or linter fails"), problem);
   }
   if (
     unit.tests.length > 0 &&
@@ -204,12 +216,12 @@ async function tryExisting(
     const problem = `Existing tests fail with your edits:\n${failuresText(failuresIn(tried))}`;
     return tests
       ? { answer }
-      : failed(answer, problem, "If that is only because tests use the old path or name");
+      : failTry(answer, problem, "If that is only because tests use the old path or name");
   }
   if (tried.broken !== null && unit.outdated.length > 0) {
     // The authors' rewritten tests decide when the version is observed.
     const problem = `With your edits, ${tried.broken}:\n${tried.tail}`;
-    return tests ? { answer } : failed(answer, problem, "If an outdated test alone is the cause");
+    return tests ? { answer } : failTry(answer, problem, "If an outdated test alone is the cause");
   }
   const counts = (name: string): boolean => !isOutdated(name, unit.outdated);
   const failures = failuresIn({
@@ -220,17 +232,18 @@ async function tryExisting(
   });
   if (failures.length > 0) {
     const cause =
-      tried.broken ?? `existing tests fail: ${listed(failures.map(({ name }) => name))}`;
+      tried.broken ??
+      `existing tests fail: ${firstTestNamesText(failures.map(({ name }) => name))}`;
     const offer = "If they assert just what the issue calls wrong, so that they are outdated";
     const rewrites = tests !== undefined && /^-(?!--)/mu.test(tests.diff);
     const edits = rewrites ? "your code (only those named outdated may change)" : "your edits";
     const problem = `Existing tests fail with ${edits}:\n${failuresText(failures)}`;
     const objects = rewrites && mayRebrief(context);
-    return failed({ ...failedTry(patch, cause), ...(objects && { objects }) }, problem, offer);
+    return failTry({ ...failedTry(patch, cause), ...(objects && { objects }) }, problem, offer);
   }
   if (tried.objects && !tests) {
     const problem = `No test fails, but the test command does:\n${tried.tail}`;
-    return failed(answer, problem, "If that is only because the new tests are missing");
+    return failTry(answer, problem, "If that is only because the new tests are missing");
   }
   return null;
 }
@@ -273,7 +286,8 @@ async function findTypeErrors(sandbox: RunSandbox, before: Tree, after: Tree, { 
     edits.map(({ path }) => path),
   );
   if (command === null) return [];
-  const outputOf = async (tree: Tree) => ran(await sandbox.command({ tree, command }, 1)).output;
+  const outputOf = async (tree: Tree) =>
+    requireRan(await sandbox.command({ tree, command }, 1)).output;
   const output = await outputOf(after);
   if (newTypeErrors(output, "").length === 0) return [];
   // Test files are not the author's to fix.
@@ -290,7 +304,7 @@ async function findRepeatedRefusals(
   const harness = results.length > 0 ? harnessOf(tree, unit) : null;
   if (harness === null) return [];
   const all = [examplesScript(harness, requirementsOf(run, index)), ...scripts];
-  const cells = comparable(await cellsOf({ tree, sandbox }, harness, after, all), run, unit);
+  const cells = comparableCells(await cellsOf({ tree, sandbox }, harness, after, all), run, unit);
   return results.filter((one) =>
     cells.some((c) => c.script === one.script && c.input === one.input && c.result === one.result),
   );
@@ -300,11 +314,11 @@ async function findRepeatedRefusals(
 async function onlyTestsAssignment(
   task: TaskOf<"code" | "repair">,
   context: UnitContext,
-): Promise<Job> {
+): Promise<AgentAssignment> {
   const { unit, run, read } = context;
   const start = task.role === "repair" ? task.version.edits : reviewedEdits(context, "tests");
-  const patches = patching(context, "tests", start, (patch) => tryOnToday(patch, context));
-  const [words, chars] = [wordsOf(context), share(context, 10_000)];
+  const patches = openPatching(context, "tests", start, (patch) => tryOnToday(patch, context));
+  const [words, chars] = [unitWithRequirements(context), codeCharsFor(context, 10_000)];
   const shown = await read(
     patches.tree(),
     (sources) =>
@@ -317,22 +331,23 @@ async function onlyTestsAssignment(
     ...unitSections(context),
     ...evidenceSections(context),
     ["test command", shownTestCommand(run)],
-    checksOf(run),
+    checksSectionOf(run),
     ...shown,
   ] as const;
   const asked = askOnlyTests(sections, task);
   return withSummary({ task, asked, effort: 2 / 3, ...patches }, context);
 }
 
-async function tryOnToday(patch: Patch, context: UnitContext): Promise<Checked> {
+async function tryOnToday(patch: Patch, context: UnitContext): Promise<CheckedAnswer> {
   const { sandbox, unit, tree } = context;
   if (sandbox === null) return { answer: { kind: "code", ...patch, newCases: [] } };
-  const refuse = (cause: string, problem: string) => failed(failedTry(patch, cause), problem);
+  const refuse = (cause: string, problem: string) => failTry(failedTry(patch, cause), problem);
   const tried = await tryTests({ ...context, sandbox }, unit, [], patch.edits);
   const failures = failuresIn(tried);
   if (failures.length > 0) {
     return refuse(
-      tried.broken ?? `tests fail on today's code: ${listed(failures.map(({ name }) => name))}`,
+      tried.broken ??
+        `tests fail on today's code: ${firstTestNamesText(failures.map(({ name }) => name))}`,
       `With your edits, these fail on today's code:\n${failuresText(failures)}`,
     );
   }

@@ -2,27 +2,27 @@
 // model's window bound it, and it is saved at each step, so that no reply is bought twice.
 import type { Config } from "../../core/config/config.ts";
 import { lookUp } from "../../core/context/requests.ts";
-import type { Answer, Spoiled } from "../../core/election/election.ts";
+import type { Answer, SpoiledAnswer } from "../../core/election/election.ts";
 import { digest } from "../../core/kernel.ts";
-import type { About, Image, Turn } from "../../core/prompts/prompt.ts";
+import type { Image, PromptSubject, Turn } from "../../core/prompts/prompt.ts";
 import {
-  opening,
-  quoted,
-  within,
+  fitQuestion,
+  openingMessages,
+  quoteSection,
   withinWindow,
+  type OpeningTerms,
   type Section,
-  type Terms,
 } from "../../core/prompts/question.ts";
 import {
+  describeTools,
   readUses,
-  spoiled,
-  toolsOffered,
-  type Answered,
-  type Handed,
+  spoilSample,
+  type AnsweredSample,
+  type HandedAnswer,
   type ToolName,
-  type Use,
+  type ToolUse,
 } from "../../core/prompts/tools.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
 import { commandLimitMs } from "../../core/verify/sandbox-port.ts";
 import { isSectionRequest, lookUpSections } from "../../features/specification/model/outline.ts";
@@ -30,9 +30,15 @@ import { allSections } from "../../features/specification/run.ts";
 import { messagesOf } from "../budget/model-call.ts";
 import { OutsideError } from "../ports.ts";
 import { publicFingerprint } from "../tree/digest.ts";
-import { tooLong, type Call, type Workplace } from "./agents.ts";
-import { guideSection, malformed, type Checked, type Context, type Job } from "./assignment.ts";
-import { openDraft, runCommand, type Draft, type Shell, type Workspace } from "./workspace.ts";
+import { tooLong, type CallModel, type Workplace } from "./agents.ts";
+import {
+  guideSection,
+  refuseMalformed,
+  type AgentAssignment,
+  type AgentContext,
+  type CheckedAnswer,
+} from "./assignment.ts";
+import { openDraft, runCommand, type AgentDraft, type Shell, type Workspace } from "./workspace.ts";
 
 /** Answers that the author of a large unit may hand in; each costs a run of the tests. */
 const answersMax = 6;
@@ -54,8 +60,11 @@ interface AnyResult {
 }
 
 /** An assignment, whether or not it belongs to an election. */
-export interface Dialogue<Result = AnyResult> extends Omit<Job, "task" | "check" | "finish"> {
-  check(reply: Handed): Checked<Result> | Promise<Checked<Result>>;
+export interface Dialogue<Result = AnyResult> extends Omit<
+  AgentAssignment,
+  "task" | "check" | "finish"
+> {
+  check(reply: HandedAnswer): CheckedAnswer<Result> | Promise<CheckedAnswer<Result>>;
   /** The tool `try`, which the agent gets in place of `edit`. */
   tryRecipe?(text: string): Promise<{ readonly text: string; readonly hasFailed: boolean }>;
   /** Whether the next reply is the last, after so many with tools. */
@@ -64,7 +73,7 @@ export interface Dialogue<Result = AnyResult> extends Omit<Job, "task" | "check"
 
 /** What a conversation knows besides its assignment. */
 interface Surroundings extends Pick<Workplace, "saved" | "onStep"> {
-  readonly about: About;
+  readonly about: PromptSubject;
   readonly limits: Config["limits"];
   /** Characters that the whole conversation may hold. */
   readonly room: number;
@@ -74,7 +83,7 @@ interface Surroundings extends Pick<Workplace, "saved" | "onStep"> {
   lookUp(lines: readonly string[], files: Tree, charsMax: number): Promise<string>;
 }
 
-type OwnTerms = Pick<Terms, "nonce" | "variant"> & { readonly workspace: string };
+type OwnTerms = Pick<OpeningTerms, "nonce" | "variant"> & { readonly workspace: string };
 
 /** All that is saved of a conversation. */
 interface Progress {
@@ -82,7 +91,7 @@ interface Progress {
   readonly subject: string;
   turns: readonly Turn[];
   /** A reply that is paid for, and not yet carried out. */
-  pending: Answered | null;
+  pending: AnsweredSample | null;
   /** The last answer that was read, and the last one that counts. */
   last: AnyResult | null;
   usable: AnyResult | null;
@@ -92,7 +101,7 @@ interface Progress {
   /** A digest of each reply's tools and the files that it used them on. */
   used: readonly string[];
   hasRun: boolean;
-  readonly memory: NonNullable<Job["memory"]>;
+  readonly memory: NonNullable<AgentAssignment["memory"]>;
 }
 
 interface Conversation {
@@ -100,7 +109,7 @@ interface Conversation {
   readonly context: Surroundings;
   readonly nonce: string;
   readonly tools: readonly ToolName[];
-  readonly draft: Draft;
+  readonly draft: AgentDraft;
   /** Null where the agent can only read. */
   readonly workspace: Workspace | null;
   /** Characters that the turns may hold. */
@@ -114,11 +123,11 @@ interface Conversation {
  */
 export async function inShrinkingRoom<T>(
   tokens: number,
-  call: Call,
-  work: (room: number, call: Call) => Promise<T>,
+  call: CallModel,
+  work: (room: number, call: CallModel) => Promise<T>,
 ): Promise<T> {
   let sentChars = Infinity;
-  const measured: Call = (prompt) => {
+  const measured: CallModel = (prompt) => {
     sentChars = messagesOf(prompt).reduce((sum, { content }) => sum + content.length, 0);
     return call(prompt);
   };
@@ -135,10 +144,10 @@ export async function inShrinkingRoom<T>(
 
 /** The conversation of a sample in an election. */
 export function converse(
-  assignment: Job,
-  context: Context,
+  assignment: AgentAssignment,
+  context: AgentContext,
   terms: OwnTerms,
-  call: Call,
+  call: CallModel,
 ): Promise<Answer> {
   const { run, unit, tree, images = [] } = context;
   const surroundings: Surroundings = {
@@ -158,8 +167,8 @@ export async function converseIn<Result extends AnyResult>(
   assignment: Dialogue<Result>,
   context: Surroundings,
   terms: OwnTerms,
-  call: Call,
-): Promise<Result | Spoiled> {
+  call: CallModel,
+): Promise<Result | SpoiledAnswer> {
   const { prompt, ...talk } = await beginConversation(assignment, context, terms);
   const { progress, workspace } = talk;
   const save = () => context.saved?.save(JSON.stringify(progress));
@@ -172,7 +181,7 @@ export async function converseIn<Result extends AnyResult>(
         await save();
       }
       const end = await takeTurn(progress.pending, talk);
-      if (end) return end as Result | Spoiled;
+      if (end) return end as Result | SpoiledAnswer;
       progress.pending = null;
       await save();
     }
@@ -195,15 +204,18 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
   const tools: ToolName[] = mayRun ? ["shell", ...own, "answer"] : [];
   // The guides have room of their own, so that neither they nor the code are cut for the other.
   const guides = context.guides ?? ["", ""];
-  const asked = within(assignment.asked, room * 0.9);
+  const asked = fitQuestion(assignment.asked, room * 0.9);
   const first =
     assignment.opening?.(terms.variant ?? 0) ??
-    opening({ ...asked, sections: [guides, ...asked.sections] }, { ...terms, replies, tools });
+    openingMessages(
+      { ...asked, sections: [guides, ...asked.sections] },
+      { ...terms, replies, tools },
+    );
   const prompt = {
     about,
     ...first,
     ...(images.length > 0 && { images }),
-    ...(mayRun && { tools: toolsOffered(tools) }),
+    ...(mayRun && { tools: describeTools(tools) }),
     outputTokensMax,
   };
   // An author's saved draft stays valid if less code is shown after a restart, so only its task
@@ -239,7 +251,7 @@ function restoreProgress(fresh: Progress, json: string | null): Progress {
 }
 
 /** Carries out one reply and adds its turn. @returns the answer, where the conversation ends. */
-async function takeTurn(sample: Answered, talk: Conversation): Promise<AnyResult | null> {
+async function takeTurn(sample: AnsweredSample, talk: Conversation): Promise<AnyResult | null> {
   const { progress, assignment, nonce, context } = talk;
   const uses = readUses(sample, talk.tools, context.limits.outputTokensMax);
   const { results, checked } =
@@ -251,10 +263,10 @@ async function takeTurn(sample: Answered, talk: Conversation): Promise<AnyResult
   if (checked && (!checked.feedback || isRepeated || isSpent || progress.malformed > malformedMax))
     return progress.usable ?? progress.last ?? checked.answer;
 
-  const told = results.map((text) => quoted(["results", text], nonce));
+  const told = results.map((text) => quoteSection(["results", text], nonce));
   if (checked?.feedback) {
     const { problem, next } = checked.feedback;
-    told.push(`${quoted(["problem", problem], nonce)}\n${next}`);
+    told.push(`${quoteSection(["problem", problem], nonce)}\n${next}`);
   }
   const isLastChance = checked?.malformed === true && progress.malformed === malformedMax;
   if (isLastChance || assignment.mustAnswer?.(progress.used.length)) progress.repliesLeft = 1;
@@ -265,13 +277,13 @@ async function takeTurn(sample: Answered, talk: Conversation): Promise<AnyResult
   ].filter((note) => note !== "");
   // An author sends the same work again, so it must still see all of it.
   const isLost = checked?.malformed && (!assignment.draft || "kind" in uses);
-  const reply = isLost ? clipped(sample.text, 2000) : sample.text;
+  const reply = isLost ? clipText(sample.text, 2000) : sample.text;
   progress.turns = [...progress.turns, turnOf(sample, reply, told, notes)];
   return null;
 }
 
 /** Each tool call gets its result. In a reply of text, all results are the feedback. */
-function turnOf(sample: Answered, reply: string, told: string[], notes: string[]): Turn {
+function turnOf(sample: AnsweredSample, reply: string, told: string[], notes: string[]): Turn {
   if (sample.kind !== "answered" || !sample.calls?.length) {
     return { reply, feedback: [...told, ...notes].join("\n") };
   }
@@ -288,7 +300,7 @@ function repliesNote({ repliesLeft }: Progress, { limits }: Surroundings): strin
 
 /** Records a checked answer. @returns whether it is the same draft with the same failure again. */
 function countAnswer(
-  { answer, malformed: isUnread }: Checked<AnyResult>,
+  { answer, malformed: isUnread }: CheckedAnswer<AnyResult>,
   progress: Progress,
 ): boolean {
   if (isUnread) {
@@ -303,9 +315,12 @@ function countAnswer(
   return isRepeated;
 }
 
-function refuseUnusable({ flag, cause }: Spoiled, { tools }: Conversation): Checked<never> {
-  if (flag === "refusal" || flag === "filter") return { answer: spoiled(flag, cause) };
-  const checked = malformed(cause, flag);
+function refuseUnusable(
+  { flag, cause }: SpoiledAnswer,
+  { tools }: Conversation,
+): CheckedAnswer<never> {
+  if (flag === "refusal" || flag === "filter") return { answer: spoilSample(flag, cause) };
+  const checked = refuseMalformed(cause, flag);
   if (flag !== "truncation" || !tools.includes("edit")) return checked;
   const next = "Nothing of that reply was used. Send your edits in parts, one in each reply.";
   return { ...checked, feedback: { problem: cause, next } };
@@ -316,9 +331,9 @@ const timesUsed = ({ used }: Progress): number => used.filter((one) => one === u
 const isLooping = (progress: Progress): boolean => timesUsed(progress) > 1;
 
 /** Uses the tools in order, up to the first answer. That is not checked after a tool has failed. */
-async function useTools(uses: readonly Use[], talk: Conversation) {
+async function useTools(uses: readonly ToolUse[], talk: Conversation) {
   const { progress, draft, assignment, context } = talk;
-  const answer = uses.find((use): use is Handed => use.kind === "answer");
+  const answer = uses.find((use): use is HandedAnswer => use.kind === "answer");
   const others = uses.slice(0, answer ? uses.indexOf(answer) : undefined);
   const isLast = progress.repliesLeft === 1;
   if (!answer && isLast) return { results: [], checked: await withoutAnswer(talk) };
@@ -343,18 +358,18 @@ async function useTools(uses: readonly Use[], talk: Conversation) {
 }
 
 /** An author who will not stop working is asked again, and then its workspace is its answer. */
-async function withoutAnswer(talk: Conversation): Promise<Checked<AnyResult>> {
+async function withoutAnswer(talk: Conversation): Promise<CheckedAnswer<AnyResult>> {
   const { progress, assignment, draft } = talk;
   const hasWork = assignment.draft !== undefined && draft.toolUses() > 0;
   return hasWork && progress.malformed > 0
     ? assignment.check({ kind: "answer", body: "", mode: "as it is" })
-    : malformed("No more tools can be used.");
+    : refuseMalformed("No more tools can be used.");
 }
 
-async function useTool(use: Use, talk: Conversation, charsMax: number) {
+async function useTool(use: ToolUse, talk: Conversation, charsMax: number) {
   const { assignment, context, draft, workspace, progress } = talk;
   if (use.kind === "shell" && workspace) {
-    context.onStep?.(`runs ${clipped(use.command.trim().replace(/\s+/gu, " "), 80)}`);
+    context.onStep?.(`runs ${clipText(use.command.trim().replace(/\s+/gu, " "), 80)}`);
     const { hasRun } = progress;
     progress.hasRun = true;
     const bounds = { charsMax: Math.min(outputCharsMax, charsMax), hasRun };
@@ -378,7 +393,7 @@ async function useTool(use: Use, talk: Conversation, charsMax: number) {
 async function serveRequests(
   lines: readonly string[],
   files: Tree,
-  context: Context,
+  context: AgentContext,
   charsMax: number,
 ) {
   const { read, tree, run } = context;

@@ -3,14 +3,14 @@
 import type { Task } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
 import type { Draw, Effort, Prompt, Sample } from "../../core/prompts/prompt.ts";
-import { nonceOf, variants } from "../../core/prompts/question.ts";
+import { nonceOf, variantCount } from "../../core/prompts/question.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { modelForRole } from "../../core/run/models.ts";
-import { modelOf, modelsOf, roundOf, variantOf } from "../../core/run/sample-origin.ts";
+import { modelCountOf, modelOf, roundOf, variantOf } from "../../core/run/sample-origin.ts";
 import type { Run } from "../../core/run/state.ts";
 
 /** Strata that samples rotate through: models × prompt variants, at most 31. */
-export const strataOf = (models: number): number => Math.min(31, models * variants);
+export const strataOf = (models: number): number => Math.min(31, models * variantCount);
 
 /**
  * Each model cycles through these, so that its samples differ. Each round through the strata starts
@@ -37,7 +37,7 @@ const efforts: Readonly<Record<Task["role"], Effort>> = {
 /** Retries of a model at one sample after which the next model is asked for it. */
 const failuresPerModel = 2;
 
-export interface Drawn {
+export interface DrawnModel {
   readonly how: Draw;
   /** Index, among the run's models, of the one that is asked. */
   readonly model: number;
@@ -54,7 +54,7 @@ export function drawFor(
   action: ActionOf<"sample" | "testBase" | "checkPull">,
   names: readonly string[],
   conversation = "",
-): Drawn {
+): DrawnModel {
   const { started } = run;
   const nth = Number(/\d+$/.exec(conversation)?.[0] ?? 0);
   // The agents of a setup or a check explore, like the author of the first brief.
@@ -64,7 +64,7 @@ export function drawFor(
   const model = workingModel(run, key, own, names);
   const how = {
     model: names.indexOf(started.models[model]?.name ?? ""),
-    variant: variantOf(started, n) % variants,
+    variant: variantOf(started, n) % variantCount,
     temperature: temperatureOf(variantOf(started, n), roundOf(started, n)),
     seed: seedOf(`${started.seed}/${key}${conversation}`),
     effort: efforts[role],
@@ -74,7 +74,7 @@ export function drawFor(
 
 function workingModel(run: Run, key: string, own: number, names: readonly string[]): number {
   const terms = run.started;
-  const count = modelsOf(terms);
+  const count = modelCountOf(terms);
   const configured = (i: number): boolean => names.includes(terms.models[i]?.name ?? "");
   const failures = run.retries.get(key)?.model ?? 0;
   const first = own + Math.floor(failures / failuresPerModel);

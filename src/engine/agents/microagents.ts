@@ -4,34 +4,34 @@ import type { Role, Task } from "../../core/election/election.ts";
 import { assert, digest } from "../../core/kernel.ts";
 import type { Syntax } from "../../core/patch/edit.ts";
 import { conversationTokens, nonceOf } from "../../core/prompts/question.ts";
-import { spoiled } from "../../core/prompts/tools.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/paths.ts";
 import { keyOf } from "../../core/run/action.ts";
 import { variantOf } from "../../core/run/sample-origin.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { affectedTests } from "../../core/verify/affected-tests.ts";
 import { checkChange } from "../../features/check/engine/check.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
-import { measureStrength, refusedUnasked } from "../../features/contracts/engine.ts";
+import { measureStrength, refuseMistypedContracts } from "../../features/contracts/engine.ts";
 import { flagManual } from "../../features/manual-commits/engine.ts";
-import { starterJob } from "../../features/new-project/engine.ts";
+import { starterAssignment } from "../../features/new-project/engine.ts";
 import { mayStartProject } from "../../features/new-project/run.ts";
 import { withRemarks } from "../../features/review-comments/engine.ts";
-import { shortened } from "../../features/short-prompts/engine.ts";
-import { readingJob } from "../../features/specification/engine.ts";
+import { withShortPrompt } from "../../features/short-prompts/engine.ts";
+import { readingAssignment } from "../../features/specification/engine.ts";
 import { observeBranch } from "../../features/whole-program/engine/checks.ts";
-import { conformanceJob } from "../../features/whole-program/engine/conformance.ts";
+import { conformanceAssignment } from "../../features/whole-program/engine/conformance.ts";
 import { isBranchVersion } from "../../features/whole-program/model/round.ts";
-import { inTurns, openIndexes, type Indexes, type Turns } from "../tree/indexes.ts";
+import { openIndexes, parseInSlices, type Indexes, type TimeSlices } from "../tree/indexes.ts";
 import { changesBetween } from "../tree/trees.ts";
 import type { Agents } from "./agents.ts";
-import type { Context, Job } from "./assignment.ts";
-import { observe, reviewJob, scriptJob } from "./behaviour.ts";
-import { approvalJob, briefJob } from "./brief.ts";
-import { codeJob } from "./code.ts";
+import type { AgentAssignment, AgentContext } from "./assignment.ts";
+import { resultBallotAssignment, runOnVersion, scriptAssignment } from "./behaviour.ts";
+import { approvalAssignment, briefAssignment } from "./brief.ts";
+import { codeAssignment } from "./code.ts";
 import { converse, inShrinkingRoom } from "./conversation.ts";
-import { testsJob } from "./tests.ts";
+import { testsAssignment } from "./tests.ts";
 
 const prompts = openPrompts("src/engine/agents/microagents.yaml");
 
@@ -41,21 +41,23 @@ const prompts = openPrompts("src/engine/agents/microagents.yaml");
  */
 export function openAgents(
   syntax: Syntax,
-  turns: Turns,
+  turns: TimeSlices,
   models: readonly string[],
   indexes: Indexes = openIndexes(syntax, turns),
 ): Agents & Checker {
-  const read: Context["read"] = async (tree, make) => {
+  const read: AgentContext["read"] = async (tree, make) => {
     const index = await indexes.of(tree);
     const isTest = (path: string): boolean => isTestPath(path, tree);
-    return inTurns(syntax, turns, (reading) => make({ tree, syntax: reading, index, isTest }));
+    return parseInSlices(syntax, turns, (reading) =>
+      make({ tree, syntax: reading, index, isTest }),
+    );
   };
   return {
     models,
     observe: (action, place) =>
       isBranchVersion(action.observing.version?.key ?? "")
         ? observeBranch(action.observing, { ...place, read })
-        : observe(action, { ...place, syntax }),
+        : runOnVersion(action, { ...place, syntax }),
     async affected(base, tree) {
       const changed = changesBetween(base, tree).map(({ path }) => path);
       return affectedTests(await indexes.of(base), tree, changed);
@@ -78,7 +80,7 @@ export function openAgents(
       return inShrinkingRoom(tokens, call, async (room, measured) => {
         const context = { ...place, index, unit, syntax, read, room };
         const own = index !== null && unit ? { ...context, index, unit } : null;
-        const refused = own && task.role === "code" ? await refusedUnasked(own) : null;
+        const refused = own && task.role === "code" ? await refuseMistypedContracts(own) : null;
         if (refused) return refused;
         const usual = await assignmentFor(task, context);
         if (usual === null) return { kind: "script", text: "" };
@@ -90,26 +92,32 @@ export function openAgents(
   };
 }
 
-function assignmentFor(task: Task, context: Context): Job | Promise<Job | null> {
-  if (task.role === "reading") return readingJob(task, context);
+function assignmentFor(
+  task: Task,
+  context: AgentContext,
+): AgentAssignment | Promise<AgentAssignment | null> {
+  if (task.role === "reading") return readingAssignment(task, context);
   const { index, unit } = context;
   const own = index !== null && unit !== null ? { ...context, index, unit } : null;
-  if (own?.unit.duty?.kind === "conformance") return conformanceJob(task, own);
+  if (own?.unit.duty?.kind === "conformance") return conformanceAssignment(task, own);
   if (task.role === "brief")
-    return (mayStartProject(context.run) && !context.unit ? starterJob : briefJob)(task, context);
-  if (task.role === "approval") return approvalJob(task, context);
+    return (mayStartProject(context.run) && !context.unit ? starterAssignment : briefAssignment)(
+      task,
+      context,
+    );
+  if (task.role === "approval") return approvalAssignment(task, context);
   assert(own !== null, `${task.role} is asked for without a unit`);
   switch (task.role) {
     case "code":
     case "repair":
-      return codeJob(task, own).then((assignment) => shortened(assignment, task, own));
+      return codeAssignment(task, own).then((assignment) => withShortPrompt(assignment, task, own));
     case "tests":
     case "amend":
-      return testsJob(task, own);
+      return testsAssignment(task, own);
     case "script":
-      return scriptJob(task, own);
+      return scriptAssignment(task, own);
     case "review":
-      return reviewJob(task, own);
+      return resultBallotAssignment(task, own);
   }
 }
 
@@ -120,14 +128,17 @@ const wordsCharsMax = 500;
 function complaintIn(body: string): string | null {
   const words = /^[`* ]*wrong (?:environment|test command):[`* ]*(\S[^]*)/iu.exec(body.trim())?.[1];
   if (words === undefined || /^@@ /mu.test(body)) return null;
-  return clipped(words.replace(/\s+/gu, " "), wordsCharsMax);
+  return clipText(words.replace(/\s+/gu, " "), wordsCharsMax);
 }
 
 /**
  * Lets an author say that the test command or the environment is wrong, in place of its answer. A
  * brief that says so goes to a ballot; in a unit, two authors of code have to say so.
  */
-function withEnvironmentComplaint(assignment: Job, { sandbox }: Context): Job {
+function withEnvironmentComplaint(
+  assignment: AgentAssignment,
+  { sandbox }: AgentContext,
+): AgentAssignment {
   if (sandbox === null || assignment.opening || !complainingRoles.includes(assignment.task.role))
     return assignment;
   return {
@@ -140,7 +151,7 @@ function withEnvironmentComplaint(assignment: Job, { sandbox }: Context): Job {
       const text = complaintIn(reply.body);
       if (text === null) return assignment.check(reply);
       if (assignment.task.role !== "brief")
-        return { answer: { ...spoiled("declined", text), blamesEnvironment: true } };
+        return { answer: { ...spoilSample("declined", text), blamesEnvironment: true } };
       const question = { text, options: [] };
       return {
         answer: { kind: "brief", brief: { kind: "question", question, blamesEnvironment: true } },

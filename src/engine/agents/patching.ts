@@ -2,29 +2,29 @@
 import { exemptFiles, filesMaxOf, pathsOf } from "../../core/brief/brief.ts";
 import { unitText } from "../../core/brief/issue.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
-import { lint, type Answer, type Patch } from "../../core/election/election.ts";
+import { lintWarning, type Answer, type Patch } from "../../core/election/election.ts";
 import { digest } from "../../core/kernel.ts";
 import { applyEdits, movesIn, movesText, withMoves } from "../../core/patch/apply.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
 import { voteKey } from "../../core/patch/vote-key.ts";
-import { spoiled } from "../../core/prompts/tools.ts";
-import { flaggedField, linesText, type Proposed } from "../../core/red-flags/flag.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
+import { flaggedField, linesText, type ProposedChange } from "../../core/red-flags/flag.ts";
 import { flagWithGenerated } from "../../core/red-flags/judge.ts";
 import { isOffLimits, isSnapshot, isTestPath } from "../../core/red-flags/paths.ts";
 import { redFlags as allFlags } from "../../core/red-flags/table.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { withChanges, type Path } from "../../core/tree.ts";
-import { isOthers } from "../../features/child-runs/run/unit.ts";
+import { belongsToOthers } from "../../features/child-runs/run/unit.ts";
 import { isDocumentation } from "../../features/conventions/model/documentation.ts";
 import { applyStyle } from "../../features/formatting/model.ts";
 import { regenerateEdits, showGenerated } from "../../features/generated-files/engine.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
-import { allowances } from "../../features/modules/engine.ts";
+import { allowancesOf } from "../../features/modules/engine.ts";
 import { stemOf } from "../../features/modules/model/brief.ts";
 import { isModular } from "../../features/modules/run.ts";
 import { proversOf } from "../../features/proofs/model/provers.ts";
@@ -32,17 +32,17 @@ import { isRevision } from "../../features/review-comments/engine.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
 import { isReadme } from "../../features/whole-program/model/code.ts";
 import { verifiesWhole } from "../../features/whole-program/run/units.ts";
-import { ran } from "../verification/sandbox.ts";
+import { requireRan } from "../verification/sandbox.ts";
 import {
   issueWithMaterial,
-  malformed,
-  wordsOf,
-  type Checked,
-  type Job,
+  refuseMalformed,
+  unitWithRequirements,
+  type AgentAssignment,
+  type CheckedAnswer,
   type UnitContext,
 } from "./assignment.ts";
-import { edited } from "./suites.ts";
-import { openDraft, unappliedText, type Draft } from "./workspace.ts";
+import { treeAfterEdits } from "./suites.ts";
+import { openDraft, unappliedText, type AgentDraft } from "./workspace.ts";
 
 const prompts = openPrompts("src/engine/agents/patching.yaml");
 
@@ -53,7 +53,7 @@ const unchangedProblem =
   "the edits leave every file as it is (to make one executable, write `@@ path mode 755`)";
 
 /** An answer that failed its try. @param offer when the agent may let it stand as it is. */
-export function failed(answer: Answer, problem: string, offer?: string): Checked {
+export function failTry(answer: Answer, problem: string, offer?: string): CheckedAnswer {
   const further = prompts("furtherEdits");
   const next = offer ? `${further} ${offer}, reply \`ANSWER as it is\`.` : further;
   return { answer, feedback: { problem, next } };
@@ -63,25 +63,25 @@ export function failed(answer: Answer, problem: string, offer?: string): Checked
 type Writes = "code" | "tests" | "both";
 
 /** @param tests the other half of an answer that has both; `patch` is then its code. */
-type Attempt = (patch: Patch, tests?: Patch) => Promise<Checked>;
+type Attempt = (patch: Patch, tests?: Patch) => Promise<CheckedAnswer>;
 
 /**
  * The parts of an assignment whose answer is edits.
  * @param start edits that are applied before the agent's own.
  * @param attempt tries a patch that applies and carries no spoiling red flag.
  */
-export function patching(
+export function openPatching(
   context: UnitContext,
   role: Writes,
   start: readonly Edit[],
   attempt: Attempt,
-): Required<Pick<Job, "tree" | "check" | "draft" | "memory">> {
+): Required<Pick<AgentAssignment, "tree" | "check" | "draft" | "memory">> {
   const { tree, run } = context;
   const flagOn = (path: Path): string | null => {
     // A README that is the specification gets its examples appended, which `tryDuty` checks.
     const isAppended = context.unit.duty?.kind === "readme" && isReadme(path);
     if (run.spec?.paths.includes(path) && !isAppended) return "protected";
-    if (isOffLimits(path, pathsOf(context.unit)) || isOthers(run, path, context.index))
+    if (isOffLimits(path, pathsOf(context.unit)) || belongsToOthers(run, path, context.index))
       return "protected";
     // Conformance tests and their helpers are merged last, and their paths must stay free.
     const waiting = context.unit.duty?.kind === "conformance" ? [] : (run.whole?.last.suites ?? []);
@@ -90,7 +90,7 @@ export function patching(
     return role === "both" || isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
   };
   const forbidden = (path: Path) => flagOn(path) && `${path} is not yours to change.`;
-  const draft = openDraft(edited(tree, start), forbidden);
+  const draft = openDraft(treeAfterEdits(tree, start), forbidden);
   const attemptWith: Attempt = (patch, tests) => {
     const withheld = draft.withheld();
     return attempt({ ...patch, ...(withheld && { withheld }) }, tests);
@@ -106,9 +106,9 @@ export function patching(
       const stands = mode === "as it is" && (hasEdits || isRevision(context));
       if (stands && latest.tried !== null && !hasNewWork) return { answer: latest.tried };
       const read = readEdits(body, draft.tree());
-      if (!read.ok) return malformed(read.error);
+      if (!read.ok) return refuseMalformed(read.error);
       if (read.value.length === 0 && !stands && !hasNewWork)
-        return malformed("The reply holds no edit.");
+        return refuseMalformed("The reply holds no edit.");
       if (mode === "anew" && read.value.length > 0) draft.clear();
       [latest.tried, latest.toolUses] = [null, draft.toolUses()];
       const errors = draft.apply(read.value);
@@ -125,10 +125,10 @@ export function patching(
 }
 
 /** @param flag the red flag of a path that is not the agent's, if that is a cause. */
-function refuseUnapplied(errors: readonly string[], flag: string | undefined, draft: Draft) {
+function refuseUnapplied(errors: readonly string[], flag: string | undefined, draft: AgentDraft) {
   const [withheld, hasEdits] = [draft.withheld(), draft.edits().length > 0];
-  const answer = spoiled(flag ?? "format", errors[0]?.split("\n", 1)[0] ?? "");
-  return failed(
+  const answer = spoilSample(flag ?? "format", errors[0]?.split("\n", 1)[0] ?? "");
+  return failTry(
     { ...answer, ...(withheld && { draft: withheld }) },
     unappliedText(errors, hasEdits),
     flag && hasEdits ? "If the rest is complete" : undefined,
@@ -148,19 +148,19 @@ async function tryEdits(
   role: Writes,
   edits: readonly Edit[],
   attempt: Attempt,
-): Promise<Checked> {
+): Promise<CheckedAnswer> {
   const isTest = (path: Path): boolean => role === "both" && isTestPath(path, context.tree);
   const moved = edits.find((one) => one.kind === "copy" && isTest(one.from) !== isTest(one.path));
   if (moved) {
     const cause = `${moved.path} cannot be moved between code and tests; write it as a new file`;
-    return failed(spoiled("test-touched", cause), cause);
+    return failTry(spoilSample("test-touched", cause), cause);
   }
   const { main = [], tests = [] } = Object.groupBy(edits, ({ path }) =>
     isTest(path) ? "tests" : "main",
   );
   if (main.length === 0 && tests.length > 0 && !isRevision(context) && !context.unit.generate) {
     const cause = "the edits change only tests, and the unit needs its code too";
-    return failed(spoiled("format", cause), cause);
+    return failTry(spoilSample("format", cause), cause);
   }
   const mainRole = role === "tests" ? role : "code";
   const coding = { ...context, ownTests: tests };
@@ -179,7 +179,7 @@ async function tryEdits(
  * Tells the author its red flags: one more reply costs less than a new brief, or than other units
  * waiting for a person.
  */
-function withFlagsTold(checked: Checked): Checked {
+function withFlagsTold(checked: CheckedAnswer): CheckedAnswer {
   const { answer, feedback } = checked;
   if (feedback || !("flags" in answer)) return checked;
   // The plan decided the size, so the author is not asked for a shorter version.
@@ -192,7 +192,7 @@ function withFlagsTold(checked: Checked): Checked {
       .map(({ id, rule }) => `${id}: ${rule}${linesText(id, flagged)}`),
   );
   if (raised.length === 0) return checked;
-  return failed(
+  return failTry(
     answer,
     `These red flags would delay the merge:\n${raised.join("\n")}`,
     "If they cannot be avoided",
@@ -204,20 +204,26 @@ async function tryStyled(
   context: FlaggingContext,
   role: "code" | "tests",
   written: Patch,
-  attempt: (patch: Patch) => Promise<Checked>,
-): Promise<Checked> {
+  attempt: (patch: Patch) => Promise<CheckedAnswer>,
+): Promise<CheckedAnswer> {
   const { sandbox, tree: base, run } = context;
   const tools = run.findings?.style;
   if (!sandbox || !tools) return attempt(written);
   const made = regeneratedIn(written.generation);
   const own = written.edits.filter(({ path }) => !made.includes(path));
   const paths = own.map(({ path }) => path);
-  const draft = { base, tree: edited(base, written.edits), paths, isAhead: role === "tests" };
+  const draft = {
+    base,
+    tree: treeAfterEdits(base, written.edits),
+    paths,
+    isAhead: role === "tests",
+  };
   const styled = (isUnbuilt: boolean) =>
     applyStyle(
       tools,
       draft,
-      async (tree, command) => ran(await sandbox.command({ tree, command, isUnbuilt }, 1)).output,
+      async (tree, command) =>
+        requireRan(await sandbox.command({ tree, command, isUnbuilt }, 1)).output,
     );
   // The tools were probed without the build, which is often slow. It may settle a complaint.
   const quick = await styled(true);
@@ -235,16 +241,16 @@ async function tryStyled(
   if (complaints.length === 0) return attempt(patch);
   const flagged = flaggedField(
     patch.flagged,
-    lines?.map((one) => ({ id: lint, ...one })),
+    lines?.map((one) => ({ id: lintWarning, ...one })),
   );
   const { answer, feedback } = await attempt({
     ...patch,
-    warned: [...patch.warned, lint],
+    warned: [...patch.warned, lintWarning],
     ...flagged,
   });
-  const listed = clipped(complaints.slice(0, 12).join("\n"), 4000);
+  const listed = clipText(complaints.slice(0, 12).join("\n"), 4000);
   const problem = `New complaints of the linter (lines are quoted after formatting):\n${listed}`;
-  if (!feedback) return failed(answer, problem, "If they cannot be avoided");
+  if (!feedback) return failTry(answer, problem, "If they cannot be avoided");
   return { answer, feedback: { ...feedback, problem: `${feedback.problem}\n${problem}` } };
 }
 
@@ -253,27 +259,27 @@ async function patchOf(
   context: FlaggingContext,
   role: "code" | "tests",
   written: readonly Edit[],
-): Promise<Patch | Checked> {
+): Promise<Patch | CheckedAnswer> {
   const applies = applyEdits(context.tree, written);
-  if (!applies.ok) return failed(spoiled("format", applies.error), applies.error);
+  if (!applies.ok) return failTry(spoilSample("format", applies.error), applies.error);
   if (role === "tests" && !context.unit.onlyTests)
     return flagEdits(context, role, { edits: written });
   const made = await regenerateEdits(context, written);
   return made.ok
     ? flagEdits(context, role, made.value)
-    : failed(made.error.answer, made.error.problem);
+    : failTry(made.error.answer, made.error.problem);
 }
 
 function flagEdits(
   context: FlaggingContext,
   role: "code" | "tests",
   given: Pick<Patch, "edits" | "written" | "generation">,
-): Patch | Checked {
+): Patch | CheckedAnswer {
   const { edits, generation } = given;
   const { tree, syntax, unit, run } = context;
   const { limits } = run.started.config;
   const applied = applyEdits(tree, edits);
-  if (!applied.ok) return failed(spoiled("format", applied.error), applied.error);
+  if (!applied.ok) return failTry(spoilSample("format", applied.error), applied.error);
   const regenerated = new Set(regeneratedIn(generation));
   const { changes = [], made = [] } = Object.groupBy(applied.value, ({ path }) =>
     regenerated.has(path) ? "made" : "changes",
@@ -283,19 +289,19 @@ function flagEdits(
   const code = changes.filter(({ path }) => !conventions || !isDocumentation(conventions, path));
   const docs = exemptFiles(changes.length, changes.length - code.length);
   if (applied.value.length === 0 && !(edits.length === 0 && isRevision(context))) {
-    return failed(spoiled("format", unchangedProblem), unchangedProblem);
+    return failTry(spoilSample("format", unchangedProblem), unchangedProblem);
   }
   const files = changes.filter(({ path }) => !isSnapshot(path)).length - moves.size;
   const filesMax = filesMaxOf(unit, limits.filesPerUnitMax);
   if (files - docs > filesMax) {
     const cause = `the edits change ${files} files, not 1 to ${filesMax}`;
-    return failed(spoiled("format", cause), cause);
+    return failTry(spoilSample("format", cause), cause);
   }
   const ownDiff = movesText(moves) + diffOf(withMoves(tree, moves), changes);
-  const diff = clipped(ownDiff, diffCharsMax) + showGenerated(tree, made, generation);
+  const diff = clipText(ownDiff, diffCharsMax) + showGenerated(tree, made, generation);
   const lines = changedLines(withMoves(tree, moves), changes);
   const stale = generation?.stale ?? [];
-  const tested = edited(tree, withoutGenerated(context.ownTests ?? [], [...regenerated]));
+  const tested = treeAfterEdits(tree, withoutGenerated(context.ownTests ?? [], [...regenerated]));
   const isCut = ownDiff.length > diffCharsMax;
   const flags = flagWithGenerated(
     proposedIn({ ...context, tree: tested }, { role, changes, moves, stale, isCut }),
@@ -304,8 +310,8 @@ function flagEdits(
   const spoiling = flags.filter(({ severity }) => severity === "spoil");
   if (spoiling[0]) {
     const { id, detail } = spoiling[0];
-    const answer = { ...spoiled(id, `the red flag ${id} was raised: ${detail}`), draft: diff };
-    return failed(
+    const answer = { ...spoilSample(id, `the red flag ${id} was raised: ${detail}`), draft: diff };
+    return failTry(
       answer,
       spoiling.map((one) => `${one.id}: ${one.detail}${linesText(one.id, one.lines)}`).join("\n"),
     );
@@ -335,8 +341,8 @@ function flagEdits(
 /** A change as the red flags see it. */
 function proposedIn(
   context: UnitContext,
-  change: Pick<Proposed, "role" | "changes" | "moves" | "stale" | "isCut">,
-): Proposed {
+  change: Pick<ProposedChange, "role" | "changes" | "moves" | "stale" | "isCut">,
+): ProposedChange {
   const { tree, syntax, unit, run } = context;
   const { role } = change;
   // Code must not special-case conformance tests either, which are not merged yet.
@@ -348,10 +354,10 @@ function proposedIn(
   const planned = [...paths, ...paths.map(stemOf), unit.interface ?? ""].join(" ");
   return {
     ...change,
-    before: edited(tree, pending),
+    before: treeAfterEdits(tree, pending),
     syntax,
     task: unitText(unit),
-    words: `${issueWithMaterial(run)}\n${wordsOf(context)}\n${planned}\n${unitSpecText(run, unit)}`,
+    words: `${issueWithMaterial(run)}\n${unitWithRequirements(context)}\n${planned}\n${unitSpecText(run, unit)}`,
     outdated: unit.outdated,
     patchLinesMax: unitLinesMax(run.started.config),
     folder: run.started.project?.path,
@@ -359,6 +365,6 @@ function proposedIn(
     switches: change.isCut ? { ...switches, large: switches["large"] ?? "person" } : switches,
     planned: pathsOf(unit),
     testCommand: commandsOf(run).test,
-    ...allowances(context, role),
+    ...allowancesOf(context, role),
   };
 }

@@ -1,6 +1,6 @@
 // Runs probes on two versions of the code: what differs, which edit causes it, and what never ran.
 // Also makes probes without a model.
-import { markLines, type Unreached } from "../../core/comparison/coverage.ts";
+import { markLines, type UnreachedLines } from "../../core/comparison/coverage.ts";
 import {
   findDifferences,
   isRestored,
@@ -13,12 +13,12 @@ import {
   type Probe,
 } from "../../core/comparison/difference.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
-import { readRows, works, type Row } from "../../core/comparison/script-output.ts";
+import { isWorkingResult, readRows, type ScriptRow } from "../../core/comparison/script-output.ts";
 import type { Syntax } from "../../core/patch/edit.ts";
 import type { Tree } from "../../core/tree.ts";
-import type { Compared, Parser, ProbeJob } from "../../languages/scripts.ts";
+import type { ComparedChange, Parser, ProbeJob } from "../../languages/scripts.ts";
 import { supportAt } from "../../languages/table.ts";
-import { ran, type RunSandbox } from "../verification/sandbox.ts";
+import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
 
 /** A version of the code, and the sandbox that has its dependencies. */
 interface Side {
@@ -29,10 +29,14 @@ interface Side {
 /** What a probe prints. Throws OutsideError where the sandbox cannot run it. */
 export async function runProbe({ harness, script }: Probe, { tree, sandbox }: Side, time = 1) {
   const job = harness.job(tree, script);
-  const first = ran(await sandbox.command(job, time));
+  const first = requireRan(await sandbox.command(job, time));
   // The harness itself ends a row that hangs, so a job that runs out of time has a slow machine.
   const isLate = first.kind === "limit" && first.which === "wall";
-  const { output, ms, savedMs = 0 } = isLate ? ran(await sandbox.command(job, time, true)) : first;
+  const {
+    output,
+    ms,
+    savedMs = 0,
+  } = isLate ? requireRan(await sandbox.command(job, time, true)) : first;
   return { ...readRows(output), ms: ms - savedMs };
 }
 
@@ -70,17 +74,18 @@ export async function observeSteadily(probe: Probe, version: Side, base: Side) {
 /** The changed lines that none of the probes runs; none if the code fails with the markers. */
 export async function findUnreached(
   probes: readonly Probe[],
-  change: Compared,
+  change: ComparedChange,
   sandbox: Side["sandbox"],
   syntax: Syntax,
-): Promise<readonly Unreached[]> {
+): Promise<readonly UnreachedLines[]> {
   const marked = markLines(change, syntax);
-  const countValues = (rows: readonly Row[]) => rows.filter(({ result }) => works(result)).length;
+  const countValues = (rows: readonly ScriptRow[]) =>
+    rows.filter(({ result }) => isWorkingResult(result)).length;
   let outputs = "";
   for (const probe of probes) {
     if (marked.unreached(outputs).length === 0) break;
     const job = marked.watch(probe.harness.job(marked.tree, probe.script));
-    const { kind, output } = ran(await sandbox.command(job, 1));
+    const { kind, output } = requireRan(await sandbox.command(job, 1));
     const { rows } = await runProbe(probe, { tree: change.head, sandbox });
     if (kind !== "finished" || 2 * countValues(readRows(output).rows) < countValues(rows))
       return [];
@@ -117,7 +122,7 @@ export async function findCauses(
 // differs.
 
 /** One for each language of the change whose calls can be varied. */
-export const variationsOf = ({ head, lines }: Compared) =>
+export const variationsOf = ({ head, lines }: ComparedChange) =>
   [...Map.groupBy(lines.keys(), (path) => supportAt(path)?.variation)].flatMap(
     ([variation, paths]) => {
       const harness = harnessFor(head, paths);
@@ -140,12 +145,12 @@ interface VariationInputs {
 }
 
 /** The job of the tests, which then also prints their calls. */
-export const recordCalls = (tests: ProbeJob, change: Compared, syntax: Parser): ProbeJob =>
+export const recordCalls = (tests: ProbeJob, change: ComparedChange, syntax: Parser): ProbeJob =>
   variationsOf(change).reduce((job, { variation }) => variation.record(job, change, syntax), tests);
 
 /** @param run gives the output of a job. */
 export async function varyCalls(
-  change: Compared,
+  change: ComparedChange,
   { tree, recorded, syntax, limitMs }: VariationInputs,
   run: (job: ProbeJob) => Promise<string>,
 ): Promise<{ readonly calls: number; readonly probes: readonly VariedProbe[] }> {

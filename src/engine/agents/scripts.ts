@@ -1,6 +1,6 @@
 // Scripts in the sandbox: those that agents write, and the one made of a brief's examples.
 import { pathsOf, type Requirement, type Unit } from "../../core/brief/brief.ts";
-import type { Unreached } from "../../core/comparison/coverage.ts";
+import type { UnreachedLines } from "../../core/comparison/coverage.ts";
 import { compareTrees } from "../../core/comparison/difference.ts";
 import { harnessOrShellFor, shellHarness } from "../../core/comparison/harness.ts";
 import type { Cell } from "../../core/election/election.ts";
@@ -65,7 +65,7 @@ export async function unreachedBy(
   harness: Harness,
   version: Tree,
   scripts: readonly string[],
-): Promise<readonly Unreached[]> {
+): Promise<readonly UnreachedLines[]> {
   const probes = scripts.filter(Boolean).map((script) => ({ harness, script }));
   if (probes.length === 0) return [];
   const change = compareTrees(tree, version, changedSources(tree, version));

@@ -9,38 +9,43 @@ import { checksSection } from "../../core/prompts/weak-evidence.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { withChanges, type Path, type Tree } from "../../core/tree.ts";
-import { narrowing, withoutCases } from "../../core/verify/affected-tests.ts";
+import { deletionsToNarrow, withoutCases } from "../../core/verify/affected-tests.ts";
 import {
   baselineOf,
   casesOf,
   errorsOf,
+  flakySuspects,
   isOutdated,
-  maybeFlaky,
   newlyUnbuilt,
   retiredIn,
   steadyBaseline,
   tailOf,
-  type Cases,
+  type CaseChanges,
 } from "../../core/verify/cases.ts";
 import { commandLimitMs } from "../../core/verify/sandbox-port.ts";
-import { exitCode, readOutcome } from "../../core/verify/test-report.ts";
+import { exitCodeRunner, readOutcome } from "../../core/verify/test-report.ts";
 import { causeIn } from "../../core/verify/trial.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { pathIn } from "../../languages/manifests.ts";
 import { partOf } from "../verification/judge.ts";
 import { machineFault } from "../verification/machine-faults.ts";
-import { ran, withoutFiles, type RunSandbox, type Scope } from "../verification/sandbox.ts";
+import {
+  requireRan,
+  withoutFiles,
+  type RunSandbox,
+  type TestScope,
+} from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";
 
 /** The tree with edits that are known to apply, because they were applied to it before. */
-export function edited(tree: Tree, edits: readonly Edit[]): Tree {
+export function treeAfterEdits(tree: Tree, edits: readonly Edit[]): Tree {
   if (edits.length === 0) return tree;
   const changes = applyEdits(tree, edits);
   assert(changes.ok, "recorded edits apply to the tree that they were written for");
   return withChanges(tree, changes.value);
 }
 
-export const checksOf = ({ findings, started }: Run): Section =>
+export const checksSectionOf = ({ findings, started }: Run): Section =>
   checksSection(findings?.test, commandLimitMs(started.config.limits));
 
 /** The report of a tree's tests. Throws OutsideError where the sandbox cannot run them. */
@@ -48,17 +53,17 @@ export async function reportOf(
   sandbox: RunSandbox,
   tree: Tree,
   time = 1,
-  scope: Scope = "base",
+  scope: TestScope = "base",
   base = tree,
 ) {
   const tested = await sandbox.tests(tree, time, scope, base);
-  const outcome = ran(tested);
+  const outcome = requireRan(tested);
   const limit = outcome.kind === "limit" ? outcome.which : null;
   const code = outcome.kind === "finished" ? outcome.code : null;
   return { ...readOutcome(outcome, tested.byExitCode), output: outcome.output, limit, code };
 }
 
-interface TriedTests extends Pick<Cases, "fresh" | "lost"> {
+interface TriedTests extends Pick<CaseChanges, "fresh" | "lost"> {
   readonly failed: SuiteRun["failed"];
   /** Why the run says nothing about single cases, in a few words; null where it does. */
   readonly broken: string | null;
@@ -81,15 +86,20 @@ export async function tryTests(
   required: readonly Path[] = [],
 ): Promise<TriedTests> {
   const paths = tests.map(({ path }) => path);
-  const changed = edited(tree, combineEdits(code, tests));
+  const changed = treeAfterEdits(tree, combineEdits(code, tests));
   const byExitCode = run.findings?.test.byExitCode === true;
-  const change = { base: tree, tree: tests.length > 0 ? edited(tree, tests) : changed };
+  const change = { base: tree, tree: tests.length > 0 ? treeAfterEdits(tree, tests) : changed };
   const near = partOf(run, change, wanted.length > 0 ? wanted : null, required);
   const sandbox = near ? withoutFiles(given, near.deletions) : given;
   const others =
     wanted.length === 0 || byExitCode || near
       ? []
-      : narrowing({ base: tree, tree: edited(tree, tests) }, wanted, outdated, commandOf(run));
+      : deletionsToNarrow(
+          { base: tree, tree: treeAfterEdits(tree, tests) },
+          wanted,
+          outdated,
+          commandOf(run),
+        );
   const part = (of: Tree, time = 1) =>
     reportOf(sandbox, withoutCases(of, others), time, "part", tree);
   if (others.length > 0 && tests.length === 0) {
@@ -116,7 +126,7 @@ export async function tryTests(
     if (byExitCode) requireWorkingBase(again, sandbox);
     const baseline = steadyBaseline(before, again);
     // Equal answers share an outcome, so one chance failure would count against all of them.
-    if (maybeFlaky(baseline, after).some((name) => !isOutdated(name, outdated)))
+    if (flakySuspects(baseline, after).some((name) => !isOutdated(name, outdated)))
       after = await report(changed, 2);
     cases = casesOf(baseline, after, retired);
     isExcused = baseline.flaky.some((name) => after.tests.get(name) === "failed");
@@ -154,7 +164,7 @@ type SuiteReport = Awaited<ReturnType<typeof reportOf>>;
 
 /** The tests ran when the run began. If they no longer do, no author can help. */
 function requireWorkingBase(base: SuiteReport, sandbox: RunSandbox): void {
-  if (base.complete && (base.runner !== exitCode || base.code === 0)) return;
+  if (base.complete && (base.runner !== exitCodeRunner || base.code === 0)) return;
   sandbox.forget();
   throw machineFault(`no longer work: ${causeIn(base.output) || "they print nothing"}`);
 }

@@ -1,63 +1,66 @@
 // The assignment of writing or correcting tests, and the try of those that come with a solution. A
 // try on today's code tells the cases that show new behaviour from those that pass already.
 import { pathsOf } from "../../core/brief/brief.ts";
-import { signatures, testExcerpts } from "../../core/context/excerpts.ts";
+import { signaturesText, testExcerpts } from "../../core/context/excerpts.ts";
 import type { Patch, Suite, TaskOf } from "../../core/election/election.ts";
 import { moveForm } from "../../core/patch/apply.ts";
 import { askTests } from "../../core/prompts/code.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import { spoiled } from "../../core/prompts/tools.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/paths.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { findPath, type Tree } from "../../core/tree.ts";
-import { listed } from "../../core/verify/verdict.ts";
+import { firstTestNamesText } from "../../core/verify/verdict.ts";
 import { stemOf } from "../../features/modules/model/brief.ts";
 import { testsRule } from "../../features/modules/prompts.ts";
 import { importSection } from "../../features/new-project/prompts.ts";
 import { isRevision, reviewedEdits } from "../../features/review-comments/engine.ts";
-import { testDuties, untested } from "../../features/specification/run.ts";
+import { missingCitationText, testDuties } from "../../features/specification/run.ts";
 import {
+  codeCharsFor,
   evidenceSections,
   goalsOf,
-  isLarge,
-  share,
+  isLargeUnit,
   unitSections,
-  wordsOf,
-  type Checked,
-  type Job,
+  unitWithRequirements,
+  type AgentAssignment,
+  type CheckedAnswer,
   type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
-import { failed, patching } from "./patching.ts";
-import { checksOf, failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
+import { failTry, openPatching } from "./patching.ts";
+import { checksSectionOf, failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
 
 /** An author of tests sees today's signatures and never the new code. */
-export async function testsJob(
+export async function testsAssignment(
   task: TaskOf<"tests" | "amend">,
   context: UnitContext,
-): Promise<Job> {
+): Promise<AgentAssignment> {
   const { unit, sandbox, run } = context;
   const start = task.role === "amend" ? task.suite.edits : reviewedEdits(context, "tests");
-  const patches = patching(context, "tests", start, async (patch) => {
+  const patches = openPatching(context, "tests", start, async (patch) => {
     if (sandbox === null) return { answer: untriedSuite(patch) };
     const running = { ...context, sandbox };
     const amends = task.role === "amend";
     const checked = await (amends
       ? tryCorrectedTests(patch, task, running)
       : tryNewTests(patch, running));
-    const owed = amends || checked.feedback ? null : untested(run, unit, patch);
-    return owed ? failed(checked.answer, owed, "If this unit cannot show them") : checked;
+    const owed = amends || checked.feedback ? null : missingCitationText(run, unit, patch);
+    return owed ? failTry(checked.answer, owed, "If this unit cannot show them") : checked;
   });
-  const chars = task.role === "amend" ? share(context, 3000) : testChars(context);
+  const chars = task.role === "amend" ? codeCharsFor(context, 3000) : testChars(context);
   const signed = await context.read(patches.tree(), (sources) =>
-    signatures(unit.files, sources, chars / 4),
+    signaturesText(unit.files, sources, chars / 4),
   );
   const asked = askTests(
     [
-      ...unitSections(context, task.role === "amend" ? goalsOf(context) : wordsOf(context)),
+      ...unitSections(
+        context,
+        task.role === "amend" ? goalsOf(context) : unitWithRequirements(context),
+      ),
       importSection(context.run.plan),
       ...evidenceSections(context),
-      checksOf(run),
+      checksSectionOf(run),
       ["today's interface", signed],
       ...(await testSections(context, patches.tree(), chars)),
     ],
@@ -66,11 +69,14 @@ export async function testsJob(
   );
   const told = unit.interface ? { ...asked, task: `${asked.task} ${testsRule}` } : asked;
   const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
-  return { task, asked: { ...told, form }, effort: isLarge(unit) ? 1 : 2 / 3, ...patches };
+  return { task, asked: { ...told, form }, effort: isLargeUnit(unit) ? 1 : 2 / 3, ...patches };
 }
 
 const testChars = (context: UnitContext): number =>
-  share(context, isLarge(context.unit) || context.unit.outdated.length > 0 ? 10_000 : 6000);
+  codeCharsFor(
+    context,
+    isLargeUnit(context.unit) || context.unit.outdated.length > 0 ? 10_000 : 6000,
+  );
 
 /** What an author of tests is shown of the existing ones. */
 export async function testSections(
@@ -80,7 +86,7 @@ export async function testSections(
 ): Promise<readonly Section[]> {
   const { run, unit, read } = context;
   const files = await read(tree, (sources) =>
-    testExcerpts(unit.tests, sources, wordsOf(context), chars, unit),
+    testExcerpts(unit.tests, sources, unitWithRequirements(context), chars, unit),
   );
   return [
     ["test command", shownTestCommand(run)],
@@ -95,10 +101,10 @@ const untriedSuite = (patch: Patch): Suite => ({ kind: "tests", ...patch, red: f
  * The code counts even if its tests cannot be used, and ballots judge a case that keeps failing.
  */
 export async function trySuite(
-  usual: Checked,
+  usual: CheckedAnswer,
   tests: Patch | undefined,
   context: UnitContext,
-): Promise<Checked> {
+): Promise<CheckedAnswer> {
   const { answer: code, feedback } = usual;
   const { sandbox, run, unit } = context;
   if (!tests || code.kind !== "code") return usual;
@@ -111,7 +117,7 @@ export async function trySuite(
   const suite = today.answer.kind === "tests" ? today.answer : null;
   const answer = suite ? { ...code, suite } : code;
   const refuse = (problem: string, offer?: string) =>
-    failed(answer, feedback ? `${feedback.problem}\n${problem}` : problem, offer);
+    failTry(answer, feedback ? `${feedback.problem}\n${problem}` : problem, offer);
   const failures = failuresIn(own);
   if (failures.length > 0) {
     return refuse(`Your tests fail with your code:\n${failuresText(failures)}`);
@@ -121,13 +127,13 @@ export async function trySuite(
   if (today.feedback && !suite?.red) {
     return refuse(today.feedback.problem, suite ? unseenChange : undefined);
   }
-  const owed = untested(run, unit, tests);
+  const owed = missingCitationText(run, unit, tests);
   return owed ? refuse(owed, "If this unit cannot show them") : { ...usual, answer };
 }
 
 const unseenChange = "If the unit changes nothing that a test can see";
 
-async function tryNewTests(patch: Patch, context: SandboxedContext): Promise<Checked> {
+async function tryNewTests(patch: Patch, context: SandboxedContext): Promise<CheckedAnswer> {
   const tried = await tryTests(context, context.unit, [], patch.edits);
   const { broken, fresh, lost, tail } = tried;
   const red = broken !== null || tried.failed.length > 0;
@@ -137,25 +143,25 @@ async function tryNewTests(patch: Patch, context: SandboxedContext): Promise<Che
   if (broken !== null) {
     if (lacksNewName(tail, context) || needsNewFile(patch, context)) return { answer };
     const offer = "If that is only because the unit is not built yet";
-    return failed(answer, `On today's code, ${broken}:\n${tail}`, offer);
+    return failTry(answer, `On today's code, ${broken}:\n${tail}`, offer);
   }
   // A failing case may end the run before later tests; on the versions they all have to run.
   if (!red && lost.length > 0) {
-    const cause = `existing tests no longer run: ${listed(lost)}`;
-    return failed(spoiled("check", cause), `With your edits, ${cause}`);
+    const cause = `existing tests no longer run: ${firstTestNamesText(lost)}`;
+    return failTry(spoilSample("check", cause), `With your edits, ${cause}`);
   }
   // Reviewers may ask for a change that shows no new behaviour, or for none to the tests.
   if (!red && isRevision(context)) return { answer };
   if (!red && fresh.length === 0) {
     const cause = "the test command runs no new case, and no changed one fails on today's code";
-    return failed(
-      spoiled("check", cause),
+    return failTry(
+      spoilSample("check", cause),
       `With your edits, ${cause}. ${await filesRunText(context)}`,
     );
   }
   if (!red) {
     const problem = "All your cases pass on today's code, so none shows new behaviour.";
-    return failed(answer, problem, unseenChange);
+    return failTry(answer, problem, unseenChange);
   }
   const slip = /^(?:Reference|Name)Error/u;
   const slips = tried.failed.filter(
@@ -163,7 +169,7 @@ async function tryNewTests(patch: Patch, context: SandboxedContext): Promise<Che
   );
   if (slips.length === 0) return { answer };
   const problem = `These cases may fail for a mistake of their own:\n${failuresText(slips)}`;
-  return failed(answer, problem, "If they fail only because the unit is not built yet");
+  return failTry(answer, problem, "If they fail only because the unit is not built yet");
 }
 
 /** Tests of a module that does not exist cannot load, however the runner words that. */
@@ -196,20 +202,20 @@ async function filesRunText({ sandbox, tree }: SandboxedContext): Promise<string
     if (!isTestPath(path, tree) || typeof content !== "string") return [];
     return output.includes(path) || titles.some((title) => content.includes(title)) ? [path] : [];
   });
-  return files.length === 0 ? "" : `It runs these files: ${listed(files)}.`;
+  return files.length === 0 ? "" : `It runs these files: ${firstTestNamesText(files)}.`;
 }
 
 async function tryCorrectedTests(
   patch: Patch,
   { winner }: TaskOf<"amend">,
   context: SandboxedContext,
-): Promise<Checked> {
+): Promise<CheckedAnswer> {
   const tried = await tryTests(context, context.unit, winner.edits, patch.edits);
   const failures = failuresIn(tried);
   if (failures.length > 0) {
-    const cause = `they fail on the elected code: ${listed(failures.map(({ name }) => name))}`;
-    return failed(
-      spoiled("check", cause),
+    const cause = `they fail on the elected code: ${firstTestNamesText(failures.map(({ name }) => name))}`;
+    return failTry(
+      spoilSample("check", cause),
       `These fail on the accepted code:\n${failuresText(failures)}`,
     );
   }

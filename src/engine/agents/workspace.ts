@@ -5,16 +5,16 @@ import { editsBetween } from "../../core/patch/between.ts";
 import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
 import { withheldDiff } from "../../core/patch/special-files.ts";
-import { redrafted, redraftedOrAnew, withoutScratch } from "../../core/prompts/draft.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { extendEdits, extendOrRestartEdits, withoutScratch } from "../../core/prompts/draft.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
-import { ran, type RunSandbox } from "../verification/sandbox.ts";
-import { edited } from "./suites.ts";
+import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
+import { treeAfterEdits } from "./suites.ts";
 
 /** An agent's edits so far. The sandbox's folder adds only the files that Git ignores. */
-export interface Draft {
+export interface AgentDraft {
   /** The tree that the agent first saw, which its edits apply to. */
   readonly first: Tree;
   /** All of its state, which is saved and restored with the conversation. */
@@ -41,15 +41,15 @@ export interface Draft {
 export function openDraft(
   first: Tree,
   forbidden: (path: Path) => string | null = () => null,
-): Draft {
+): AgentDraft {
   const memory = { edits: [] as readonly Edit[], withheld: null as string | null, toolUses: 0 };
-  const tree = () => edited(first, memory.edits);
+  const tree = () => treeAfterEdits(first, memory.edits);
   const withhold = (edits: readonly Edit[]): void =>
     void (memory.withheld = withheldDiff(first, edits) ?? memory.withheld);
-  const apply: Draft["apply"] = (fresh) => {
+  const apply: AgentDraft["apply"] = (fresh) => {
     withhold(fresh);
     // Starting over would throw away the work of tools, which no reply repeats.
-    const redraft = memory.toolUses === 0 ? redraftedOrAnew : redrafted;
+    const redraft = memory.toolUses === 0 ? extendOrRestartEdits : extendEdits;
     const draft = redraft(first, memory.edits, fresh, forbidden);
     memory.edits = draft.edits;
     return draft.errors;
@@ -105,8 +105,8 @@ function editsAfter(first: Tree, edits: readonly Edit[], changes: readonly Chang
     if (!first.has(path) || kind === "copy" || kind === "delete") redone.add(path);
   }
   const kept = edits.filter(({ path }) => !redone.has(path));
-  const after = withChanges(edited(first, edits), changes);
-  return [...kept, ...editsBetween(edited(first, kept), after)];
+  const after = withChanges(treeAfterEdits(first, edits), changes);
+  return [...kept, ...editsBetween(treeAfterEdits(first, kept), after)];
 }
 
 /**
@@ -115,7 +115,7 @@ function editsAfter(first: Tree, edits: readonly Edit[], changes: readonly Chang
  */
 function withoutRewrites(first: Tree, edits: readonly Edit[]): readonly Edit[] {
   const hasRewrite = edits.some(({ kind, path }) => kind === "create" && first.has(path));
-  return hasRewrite ? editsBetween(first, edited(first, edits)) : edits;
+  return hasRewrite ? editsBetween(first, treeAfterEdits(first, edits)) : edits;
 }
 
 const largeAdvice = "Keep build output in /tmp, and change a huge file with an edit.";
@@ -150,7 +150,7 @@ export type Shell = Pick<RunSandbox, "shell" | "release">;
 
 export interface Workspace {
   readonly name: string;
-  readonly draft: Draft;
+  readonly draft: AgentDraft;
   readonly sandbox: Shell;
   readonly limitSeconds: number;
   /** The lines of the latest output that was cut, so that a slow command need not run again. */
@@ -174,7 +174,7 @@ export async function runCommand(
   if (result.kind === "unavailable" && result.lasting && draft.edits().length > 0) {
     return { text: `[Not run: ${result.because}]`, hasFailed: true };
   }
-  const outcome = ran(result);
+  const outcome = requireRan(result);
   const { changes = [], leftOut = [], isNew = false } = outcome.files ?? {};
   const undone = changes.length > 0 ? draft.adopt(changes) : [];
   const notes = [
@@ -205,7 +205,7 @@ const listedMax = 12;
 
 function listNote<T>(heading: string, all: readonly T[], textOf: (one: T) => string): string {
   if (all.length === 0) return "";
-  const shown = all.slice(0, listedMax).map((one) => clipped(textOf(one), 200));
+  const shown = all.slice(0, listedMax).map((one) => clipText(textOf(one), 200));
   const rest = all.length > listedMax ? `, and ${all.length - listedMax} more` : "";
   return `${heading}: ${shown.join(", ")}${rest}`;
 }
@@ -224,7 +224,7 @@ function cutOutput(output: string, charsMax: number): string {
 function readOn(lines: readonly string[] | undefined, from: number, charsMax: number): string {
   if (!lines) return "[That output is no longer kept. Run its command again.]";
   if (from < 1 || from > lines.length) return `[The output has ${lines.length} lines.]`;
-  let [text, next] = [clipped(lines[from - 1] ?? "", charsMax), from + 1];
+  let [text, next] = [clipText(lines[from - 1] ?? "", charsMax), from + 1];
   for (; next <= lines.length && text.length + (lines[next - 1] ?? "").length < charsMax; next += 1)
     text += `\n${lines[next - 1]}`;
   return next > lines.length ? text : `${text}\n${cutNote(next, lines.length)}`;

@@ -1,23 +1,23 @@
 // Budget that calls in flight may need beyond their reservations. It delays calls, never refuses.
-import type { Sum } from "../../core/run/spend.ts";
+import type { SpendSum } from "../../core/run/spend.ts";
 
 export class Headroom {
-  readonly #calls = new Set<{ readonly extra: Sum; readonly unit: number | null }>();
+  readonly #calls = new Set<{ readonly extra: SpendSum; readonly unit: number | null }>();
   readonly #waiting = new Set<() => void>();
 
   /**
    * Whether a call that may take `need` fits into `free` beside the calls in flight: all of them,
    * or those of one unit. A call that would be alone always does; only its reservation decides.
    */
-  allows(need: Sum, free: Sum, unit?: number): boolean {
+  allows(need: SpendSum, free: SpendSum, unit?: number): boolean {
     const calls = [...this.#calls].filter((one) => unit === undefined || one.unit === unit);
-    const fits = (key: keyof Sum): boolean =>
+    const fits = (key: keyof SpendSum): boolean =>
       calls.reduce((sum, one) => sum + one.extra[key], need[key]) <= free[key];
     return calls.length === 0 || (fits("microUsd") && fits("tokens"));
   }
 
   /** Counts a call as in flight. @returns what to call once it has ended. */
-  hold(extra: Sum, unit: number | null = null): () => void {
+  hold(extra: SpendSum, unit: number | null = null): () => void {
     const call = { extra, unit };
     this.#calls.add(call);
     return () => {
@@ -41,7 +41,7 @@ export class Headroom {
 }
 
 /** Adds money to money and tokens to tokens. */
-export const plus = (a: Sum, b: Sum): Sum => ({
+export const addSums = (a: SpendSum, b: SpendSum): SpendSum => ({
   microUsd: a.microUsd + b.microUsd,
   tokens: a.tokens + b.tokens,
 });

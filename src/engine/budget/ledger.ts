@@ -1,21 +1,21 @@
 // Daily spending in money and tokens, for the operator's limits and for each repository's.
 import type { Instant } from "../../core/kernel.ts";
-import type { Sum } from "../../core/run/spend.ts";
+import type { SpendSum } from "../../core/run/spend.ts";
 import { OutsideError } from "../ports.ts";
 import { dayOf, untilTomorrowMs, type DayStore } from "../stores.ts";
 
 /** Limits for one UTC day. A measure whose limit is null is not counted. */
-export type DayLimits = Readonly<Record<keyof Sum, number | null>>;
+export type DayLimits = Readonly<Record<keyof SpendSum, number | null>>;
 
 export interface Reservation {
   readonly kind: "reserved";
   /** Call once: replaces the reservation with the actual cost, on the day it was made. */
-  readonly settle: (spent: Sum) => void;
+  readonly settle: (spent: SpendSum) => void;
 }
 
 interface OverLimit {
   readonly kind: "overLimit";
-  readonly measure: keyof Sum;
+  readonly measure: keyof SpendSum;
   readonly limit: number;
   readonly retryAfterMs: number;
 }
@@ -40,7 +40,7 @@ export class DayLedger {
   /** Reservations are made one at a time, so that calls that arrive together share one block. */
   #lock: Promise<unknown> | null = null;
   /** What the reservations that wait for the lock ask for. */
-  readonly #queued = new Set<{ readonly most: Sum }>();
+  readonly #queued = new Set<{ readonly most: SpendSum }>();
   readonly #writes = new Set<Promise<unknown>>();
 
   /**
@@ -63,7 +63,7 @@ export class DayLedger {
    * Durably reserves a call's maximum cost in both measures, or in neither. `left` counts it from
    * the moment of this call.
    */
-  async reserve(most: Sum): Promise<Reservation | OverLimit> {
+  async reserve(most: SpendSum): Promise<Reservation | OverLimit> {
     const place = { most };
     this.#queued.add(place);
     while (this.#lock) await this.#lock;
@@ -74,9 +74,9 @@ export class DayLedger {
     return await reserving;
   }
 
-  async #reserve(most: Sum): Promise<Reservation | OverLimit> {
-    const held = new Map<keyof Sum, string>();
-    const settle = (spent: Sum): void => {
+  async #reserve(most: SpendSum): Promise<Reservation | OverLimit> {
+    const held = new Map<keyof SpendSum, string>();
+    const settle = (spent: SpendSum): void => {
       for (const [measure, key] of held) this.#refund(key, most[measure] - spent[measure]);
       if (!this.#holdsBlocks()) this.#returnBlocks();
     };
@@ -101,7 +101,7 @@ export class DayLedger {
   }
 
   /** What is spent or reserved today. */
-  today(measure: keyof Sum): number {
+  today(measure: keyof SpendSum): number {
     if (this.#limits[measure] === null) return 0;
     const key = this.#key(measure);
     const counted = this.#store.read(key) - (this.#unused.get(key) ?? 0);
@@ -109,8 +109,9 @@ export class DayLedger {
   }
 
   /** What can still be reserved today; Infinity without a limit. */
-  left(): Sum {
-    const left = (measure: keyof Sum) => (this.#limits[measure] ?? Infinity) - this.today(measure);
+  left(): SpendSum {
+    const left = (measure: keyof SpendSum) =>
+      (this.#limits[measure] ?? Infinity) - this.today(measure);
     return { microUsd: left("microUsd"), tokens: left("tokens") };
   }
 
@@ -171,7 +172,7 @@ export class DayLedger {
   }
 
   /** These keys are stored, so their format is fixed. */
-  #key(measure: keyof Sum): string {
+  #key(measure: keyof SpendSum): string {
     const scope = this.#repository === null ? "" : ` repository ${this.#repository}`;
     return `${dayOf(this.#now())}${scope}${measure === "tokens" ? " tokens" : ""}`;
   }

@@ -1,10 +1,10 @@
 // The budgets of a run, its units and its repository: held against what is spent and promised.
-import type { BudgetLimit, Sum } from "../../core/run/spend.ts";
+import type { BudgetLimit, SpendSum } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
 import { OutsideError, type Ports } from "../ports.ts";
-import { plus } from "./headroom.ts";
+import { addSums } from "./headroom.ts";
 import { DayLedger } from "./ledger.ts";
 
 interface Account {
@@ -23,7 +23,7 @@ interface Account {
  * Throws OutsideError if a call, already included in `promised`, could exceed the run's token
  * budget or a budget of its unit. The error is lasting only if no other call is in flight.
  */
-export function checkLimits(loaded: LoadedRun, unit: number | null, call: Sum): void {
+export function checkBudgets(loaded: LoadedRun, unit: number | null, call: SpendSum): void {
   const { run } = loaded;
   const budget = budgetOf(run);
   const tokens = (whose: string) => (limit: number, spent: number) =>
@@ -46,7 +46,10 @@ export function checkLimits(loaded: LoadedRun, unit: number | null, call: Sum): 
     promised: promised.microUsd,
     call: call.microUsd,
     unit,
-    describe: (limit, spent) => [`the unit's budget of $${usd(limit)}`, `$${usd(spent)} spent`],
+    describe: (limit, spent) => [
+      `the unit's budget of $${microUsdText(limit)}`,
+      `$${microUsdText(spent)} spent`,
+    ],
     key: "unitUsd",
   });
   requireWithinLimit({
@@ -61,20 +64,25 @@ export function checkLimits(loaded: LoadedRun, unit: number | null, call: Sum): 
 }
 
 /** Whether every budget has room for a call that may take `need`, beside the run's other calls. */
-export function hasRoom(loaded: LoadedRun, unit: number | null, need: Sum, ports: Ports): boolean {
+export function hasRoom(
+  loaded: LoadedRun,
+  unit: number | null,
+  need: SpendSum,
+  ports: Ports,
+): boolean {
   const { run, headroom } = loaded;
   const { spend } = run;
   const budget = budgetOf(run);
-  const free = (dollars: number | null, tokens: number | null, used: Sum): Sum => ({
+  const free = (dollars: number | null, tokens: number | null, used: SpendSum): SpendSum => ({
     microUsd: (dollars ?? Infinity) * 1e6 - used.microUsd,
     tokens: (tokens ?? Infinity) - used.tokens,
   });
   const spent = { microUsd: spend.spent, tokens: spend.tokens };
-  const ofRun = plus(plus(spent, spend.granted), loaded.promised);
+  const ofRun = addSums(addSums(spent, spend.granted), loaded.promised);
   if (!headroom.allows(need, free(budget.runUsd, budget.runTokens, ofRun))) return false;
   const state = unit === null ? undefined : run.units[unit];
   if (unit !== null && state) {
-    const ofUnit = plus(state.spend, loaded.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 });
+    const ofUnit = addSums(state.spend, loaded.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 });
     if (!headroom.allows(need, free(budget.unitUsd, budget.unitTokens, ofUnit), unit)) return false;
   }
   const ledger = ledgerOf(run, ports);
@@ -84,11 +92,11 @@ export function hasRoom(loaded: LoadedRun, unit: number | null, need: Sum, ports
 function requireWithinLimit({ limit, spent, promised, call, unit, describe, key }: Account): void {
   if (limit === null || spent + promised <= limit) return;
   const [name, sum] = describe(limit, spent);
-  throw overBudget(promised - call >= 1, name, sum, key, unit);
+  throw overBudgetError(promised - call >= 1, name, sum, key, unit);
 }
 
 /** Calls in flight may come out cheaper than promised: only without any is the budget used up. */
-export function overBudget(
+export function overBudgetError(
   inFlight: boolean,
   name: string,
   spent: string,
@@ -102,7 +110,7 @@ export function overBudget(
 }
 
 /** Dollars with two digits. @param microUsd millionths of a dollar. */
-export const usd = (microUsd: number): string => (microUsd / 1e6).toFixed(2);
+export const microUsdText = (microUsd: number): string => (microUsd / 1e6).toFixed(2);
 
 /**
  * Reserves a call's maximum cost in the repository's daily ledger. Its OutsideError is
@@ -111,9 +119,9 @@ export const usd = (microUsd: number): string => (microUsd / 1e6).toFixed(2);
  */
 export async function reserveDay(
   { run, promised }: LoadedRun,
-  most: Sum,
+  most: SpendSum,
   ports: Ports,
-): Promise<(taken: Sum) => void> {
+): Promise<(taken: SpendSum) => void> {
   const ledger = ledgerOf(run, ports);
   if (ledger === null) return () => {};
   // Calls that end while the store answers give their reservations back only afterwards.
@@ -121,7 +129,8 @@ export async function reserveDay(
   const result = await ledger.reserve(most);
   if (result.kind === "reserved") return result.settle;
   const { measure, limit, retryAfterMs } = result;
-  const format = (sum: number) => (measure === "tokens" ? `${sum} tokens` : `$${usd(sum)}`);
+  const format = (sum: number) =>
+    measure === "tokens" ? `${sum} tokens` : `$${microUsdText(sum)}`;
   const name = `today's budget of this repository, ${format(limit)},`;
   if (inFlight[measure] - most[measure] >= 1) {
     throw new OutsideError(`${name} is promised to calls in flight`, { outcome: "none" });

@@ -1,15 +1,15 @@
 // One model call: its maximum cost is reserved in every budget first, and settled afterwards.
 import type { Draw, Prompt, Usage } from "../../core/prompts/prompt.ts";
-import type { Answered } from "../../core/prompts/tools.ts";
+import type { AnsweredSample } from "../../core/prompts/tools.ts";
 import type { Event } from "../../core/run/event.ts";
-import type { Sum } from "../../core/run/spend.ts";
+import type { SpendSum } from "../../core/run/spend.ts";
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { tooLong } from "../agents/agents.ts";
-import type { Drawn } from "../agents/draws.ts";
-import { Aborted, promise, type LoadedRun } from "../loop/loaded-run.ts";
+import type { DrawnModel } from "../agents/draws.ts";
+import { Aborted, addPromised, type LoadedRun } from "../loop/loaded-run.ts";
 import { OutsideError, type Ports } from "../ports.ts";
-import { plus } from "./headroom.ts";
-import { checkLimits, hasRoom, overBudget, reserveDay, usd } from "./limits.ts";
+import { addSums } from "./headroom.ts";
+import { checkBudgets, hasRoom, microUsdText, overBudgetError, reserveDay } from "./limits.ts";
 
 /** How actions record reservations and costs in the journal. */
 export interface Spending {
@@ -22,23 +22,23 @@ export interface Spending {
 /** Calls that one reservation pays for, so that not every call waits for a flush. */
 const blockCalls = 32;
 
-export async function call(
+export async function callModel(
   prompt: Prompt,
-  { how, model }: Drawn,
+  { how, model }: DrawnModel,
   unit: number | null,
   loaded: LoadedRun,
   ports: Ports,
   spending: Spending,
   signal: AbortSignal,
-): Promise<Answered> {
+): Promise<AnsweredSample> {
   const most = maxCostOf(prompt, how, ports);
   const thinking = ports.model.thinking?.(how);
   const release = thinking && loaded.headroom.hold(thinking.headroom, unit);
-  promise(loaded, unit, most);
-  let taken: Sum = { microUsd: 0, tokens: 0 };
-  let settle: (taken: Sum) => void = () => {};
+  addPromised(loaded, unit, most);
+  let taken: SpendSum = { microUsd: 0, tokens: 0 };
+  let settle: (taken: SpendSum) => void = () => {};
   try {
-    checkLimits(loaded, unit, most);
+    checkBudgets(loaded, unit, most);
     if (most.microUsd > 0) reserveRunBudget(loaded, most.microUsd, spending);
     settle = await reserveDay(loaded, most, ports);
     if (most.microUsd > 0) await (loaded.covered ??= ports.journal.flush());
@@ -59,7 +59,7 @@ export async function call(
     const cause = sample.tooLong ? tooLong : undefined;
     throw new OutsideError(because, { outcome: "none", retryAfterMs, lasting, model, cause });
   } finally {
-    promise(loaded, unit, {
+    addPromised(loaded, unit, {
       microUsd: taken.microUsd - most.microUsd,
       tokens: taken.tokens - most.tokens,
     });
@@ -68,13 +68,13 @@ export async function call(
   }
 }
 
-const maxCostOf = (prompt: Prompt, how: Draw, { model }: Ports): Sum => ({
+const maxCostOf = (prompt: Prompt, how: Draw, { model }: Ports): SpendSum => ({
   microUsd: model.costMax(prompt, how),
   tokens: tokensMax(prompt) + (model.thinking?.(how).reservedTokens ?? 0),
 });
 
 /** Whether this call and those in flight could together exceed a budget by thinking. */
-export function mustWait(
+export function mustWaitForHeadroom(
   prompt: Prompt,
   how: Draw,
   unit: number | null,
@@ -83,7 +83,7 @@ export function mustWait(
 ) {
   const thinking = ports.model.thinking?.(how);
   if (!thinking) return false;
-  return !hasRoom(loaded, unit, plus(maxCostOf(prompt, how, ports), thinking.headroom), ports);
+  return !hasRoom(loaded, unit, addSums(maxCostOf(prompt, how, ports), thinking.headroom), ports);
 }
 
 /**
@@ -99,10 +99,15 @@ function reserveRunBudget(loaded: LoadedRun, cost: number, spending: Spending): 
   const left = budget - spend.granted.microUsd - spend.reserved;
   if (left < lacking) {
     const inFlight = loaded.promised.microUsd - cost >= 1;
-    const name = `the run's budget of $${usd(budget)}`;
+    const name = `the run's budget of $${microUsdText(budget)}`;
     const others = spend.granted.microUsd;
-    const granted = others === 0 ? "" : `, $${usd(others)} set aside for child runs`;
-    throw overBudget(inFlight, name, `$${usd(spend.spent)} spent${granted}`, "runUsd");
+    const granted = others === 0 ? "" : `, $${microUsdText(others)} set aside for child runs`;
+    throw overBudgetError(
+      inFlight,
+      name,
+      `$${microUsdText(spend.spent)} spent${granted}`,
+      "runUsd",
+    );
   }
   loaded.covered = null;
   spending.reserve(loaded, Math.max(lacking, Math.min(left, cost * blockCalls)));
@@ -155,7 +160,7 @@ export const tokensMax = (prompt: Prompt): number =>
   inputTokensMax(prompt) + prompt.outputTokensMax;
 
 /** A call's usage as budgets count it. */
-export const sumOf = ({ microUsd, inputTokens, outputTokens }: Usage): Sum => ({
+export const sumOf = ({ microUsd, inputTokens, outputTokens }: Usage): SpendSum => ({
   microUsd,
   tokens: inputTokens + outputTokens,
 });

@@ -5,7 +5,7 @@ import type { RunId } from "../../core/run/names.ts";
 import { OutsideError, type Journal, type Version } from "../ports.ts";
 import { NotLoaded } from "./fold.ts";
 
-export interface Head {
+export interface JournalHead {
   readonly run: RunId;
   readonly version: Version;
   readonly ended: boolean;
@@ -14,7 +14,7 @@ export interface Head {
 /** Both methods reject with OutsideError. */
 export interface Archive {
   /** Every run, newest first. */
-  heads(): Promise<readonly Head[]>;
+  heads(): Promise<readonly JournalHead[]>;
   /** @param after 0, or the number of events that earlier calls returned. */
   events(run: RunId, after: Version): Promise<readonly Event[]>;
 }
@@ -23,7 +23,7 @@ export interface Archive {
 export const parseRecord = (body: string): readonly Event[] => JSON.parse(body) as readonly Event[];
 
 /** When a person started runs after an instant, newest first. Child runs do not count. */
-export function startedBy(
+export function startTimesOf(
   journal: Pick<Journal, "all" | "read">,
   repositoryId: number,
   actorId: number,
@@ -53,12 +53,12 @@ function firstEvent(journal: Pick<Journal, "read">, id: RunId) {
 // Forgetting runs. A parent and its children are always forgotten together.
 
 /** Whose data; all of it where neither is given. */
-export interface Scope {
+export interface EraseScope {
   readonly installation?: number;
   readonly repository?: number;
 }
 
-export interface Forgotten {
+export interface ForgottenRun {
   readonly run: RunId;
   readonly hash: string;
 }
@@ -70,7 +70,7 @@ export interface RunEraser {
   /** The bodies of a run's first and last record; empty where there is none. */
   outerRecords(run: RunId): Promise<readonly [first: string, last: string]>;
   /** Deletes the events of all these runs or of none. Ids and last hashes stay. */
-  erase(runs: readonly RunId[], at: Instant): Promise<readonly Forgotten[]>;
+  erase(runs: readonly RunId[], at: Instant): Promise<readonly ForgottenRun[]>;
 }
 
 export interface Eraser extends RunEraser {
@@ -79,9 +79,9 @@ export interface Eraser extends RunEraser {
    * @param before only those that failed for good and came before this; null for all.
    * @returns how many there are.
    */
-  eraseDeliveries(scope: Scope, before: Instant | null, isDry: boolean): Promise<number>;
+  eraseDeliveries(scope: EraseScope, before: Instant | null, isDry: boolean): Promise<number>;
   /** Deletes whatever else holds text of the scope, or of these repositories in it. */
-  eraseTexts(scope: Scope, repositories: readonly NamedRepository[]): Promise<void>;
+  eraseTexts(scope: EraseScope, repositories: readonly NamedRepository[]): Promise<void>;
 }
 
 interface NamedRepository {
@@ -106,7 +106,7 @@ type Family = readonly [RunFacts, ...RunFacts[]];
 export const dayMs = 86_400_000;
 
 /** @returns a function that lists all families. It reads an ended run only once. */
-export function familiesIn(store: RunEraser): () => Promise<readonly Family[]> {
+export function openFamilies(store: RunEraser): () => Promise<readonly Family[]> {
   let known = new Map<RunId, RunFacts>();
   return async () => {
     const all = new Map<RunId, RunFacts>();
@@ -152,7 +152,7 @@ function eventsOf(body: string) {
   }
 }
 
-export const isInScope = (family: Family, { installation, repository }: Scope): boolean =>
+export const isInScope = (family: Family, { installation, repository }: EraseScope): boolean =>
   family.some(
     (one) =>
       (installation === undefined || one.installation === installation) &&

@@ -12,7 +12,7 @@ export const chainStart = "0".repeat(64);
  * The hash of one record: the JSON array of the events that were appended together.
  * @param version how many events the run has with this record.
  */
-export const chained = (previous: string, run: string, version: number, body: string): string =>
+export const recordHash = (previous: string, run: string, version: number, body: string): string =>
   hash("sha256", `${previous}\n${run}\n${version}\n${body}`);
 
 /** Events that were written without hashes, and when they got them. */
@@ -84,7 +84,7 @@ interface IntactChain {
   readonly late: readonly LateEvents[];
 }
 
-export interface Changed {
+export interface ChangedChain {
   readonly kind: "changed";
   /** The first event that cannot be trusted, counted from 1. */
   readonly event: number;
@@ -98,18 +98,18 @@ interface ForgottenChain {
   readonly hash: string;
 }
 
-export type Verdict = IntactChain | Changed | ForgottenChain;
+export type ChainVerdict = IntactChain | ChangedChain | ForgottenChain;
 
-export const changed = (event: number, because: string): Changed => ({
+export const chainChangedAt = (event: number, because: string): ChangedChain => ({
   kind: "changed",
   event,
   because,
 });
 
 /** Compares a stored run with its hash chain, and finds the first event that does not fit. */
-export function verify({ run, version, chain, records }: StoredRun): Verdict {
+export function verifyChain({ run, version, chain, records }: StoredRun): ChainVerdict {
   if (chain && chain.forgottenAt !== null) {
-    if (version > 0 || records.length > 0) return changed(1, "it is marked as forgotten");
+    if (version > 0 || records.length > 0) return chainChangedAt(1, "it is marked as forgotten");
     return { kind: "forgotten", at: chain.forgottenAt, version: chain.version, hash: chain.hash };
   }
   const end = chain ?? { version: 0, hash: chainStart, late: "" };
@@ -117,27 +117,30 @@ export function verify({ run, version, chain, records }: StoredRun): Verdict {
   let last = { version: 0, hash: chainStart };
   let lastChained = last;
   for (const record of records) {
-    const hash = chained(last.hash, run, record.version, record.body);
+    const hash = recordHash(last.hash, run, record.version, record.body);
     const isChained = record.version <= end.version;
     if (record.hash !== (isChained ? hash : "")) {
-      return changed(last.version + 1, mismatchText(last.version + 1, record.version, isChained));
+      return chainChangedAt(
+        last.version + 1,
+        mismatchText(last.version + 1, record.version, isChained),
+      );
     }
     last = { version: record.version, hash };
     hashes.push(last);
     if (isChained) lastChained = last;
   }
   if (lastChained.version !== end.version) {
-    return changed(lastChained.version + 1, `events up to ${end.version} are missing`);
+    return chainChangedAt(lastChained.version + 1, `events up to ${end.version} are missing`);
   }
   if (lastChained.hash !== end.hash) {
-    return changed(end.version, "the run's last hash is not that of its records");
+    return chainChangedAt(end.version, "the run's last hash is not that of its records");
   }
   if (last.version !== version || version === 0) {
     const because = `the run's row counts ${version} events, and its records ${last.version}`;
-    return changed(Math.min(last.version, version) + 1, because);
+    return chainChangedAt(Math.min(last.version, version) + 1, because);
   }
   const late = parseLate(run, end.late);
-  if (late === null) return changed(1, "the note of when it was chained is damaged");
+  if (late === null) return chainChangedAt(1, "the note of when it was chained is damaged");
   return { kind: "intact", hashes, chainedTo: end.version, late };
 }
 

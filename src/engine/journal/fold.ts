@@ -1,7 +1,7 @@
 // The state of a run as its journal tells it, and how far the journal could be read.
-import { blocked } from "../../core/run/control.ts";
+import { blockRun } from "../../core/run/control.ts";
 import { evolve } from "../../core/run/evolve.ts";
-import type { Stored } from "../../core/run/format1/event.ts";
+import type { StoredEvent } from "../../core/run/format1/event.ts";
 import type { RunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { OutsideError, type Journal, type Version } from "../ports.ts";
@@ -18,10 +18,14 @@ interface FoldedRun {
 }
 
 /** Sees each event with the run after it. */
-export type Visitor = (event: Stored, run: Run) => void;
+export type EventVisitor = (event: StoredEvent, run: Run) => void;
 
 /** Throws OutsideError when the store as a whole cannot be read now. */
-export function fold(journal: Pick<Journal, "read">, id: RunId, visit?: Visitor): FoldedRun {
+export function foldJournal(
+  journal: Pick<Journal, "read">,
+  id: RunId,
+  visit?: EventVisitor,
+): FoldedRun {
   let run: Run | null = null;
   let version = 0;
   try {
@@ -41,7 +45,7 @@ export function fold(journal: Pick<Journal, "read">, id: RunId, visit?: Visitor)
       `the journal of this run cannot be read beyond event ${version} (${why}). ` +
       "Quorum changed nothing in it and does nothing for this run. Start the version of Quorum " +
       "that wrote it, or restore the journal from a backup; the run then resumes automatically";
-    return { run: run === null ? null : blocked(run, unreadable), version, unreadable };
+    return { run: run === null ? null : blockRun(run, unreadable), version, unreadable };
   }
 }
 
@@ -53,15 +57,15 @@ export function openFolds(journal: Pick<Journal, "read">, isDormant: (id: RunId)
   const known = new Map<RunId, FoldedRun>();
   return {
     read(id: RunId): FoldedRun {
-      if (!isDormant(id)) return fold(journal, id);
+      if (!isDormant(id)) return foldJournal(journal, id);
       if (known.size === 0) queueMicrotask(() => known.clear());
-      const folded = known.get(id) ?? fold(journal, id);
+      const folded = known.get(id) ?? foldJournal(journal, id);
       known.set(id, folded);
       return folded;
     },
     /** For a run that is about to change. */
     take(id: RunId): FoldedRun {
-      const folded = known.get(id) ?? fold(journal, id);
+      const folded = known.get(id) ?? foldJournal(journal, id);
       known.delete(id);
       return folded;
     },
@@ -80,7 +84,7 @@ export class NotLoaded extends OutsideError {
 }
 
 /** Repeats the work until all runs that it reads are loaded, so it must be safe to repeat. */
-export async function loading<T>(work: () => T | Promise<T>): Promise<T> {
+export async function retryUntilLoaded<T>(work: () => T | Promise<T>): Promise<T> {
   for (;;) {
     try {
       return await work();

@@ -66,5 +66,5 @@ export function openRecovery(
 }
 
 /** Thrown to a caller whose fact or reservation is in no journal. */
-export const notRecorded = (): OutsideError =>
+export const notRecordedError = (): OutsideError =>
   new OutsideError("the journal could not be written; nothing was done", { outcome: "none" });

@@ -3,24 +3,24 @@
 import type { Instant } from "../../core/kernel.ts";
 
 /** At most `max` starts in any `ms` milliseconds. */
-export interface Window {
+export interface RateWindow {
   readonly max: number;
   readonly ms: number;
   /** Further starts, for repositories that have had fewer than half as many in the window. */
   readonly spare?: number;
 }
 
-export interface Rule {
+export interface LimitRule {
   readonly atOnceMax: number;
   /** Each of these two budgets starts full and refills evenly. */
   readonly requestsPerMinute?: number;
   readonly tokensPerMinute?: number;
-  readonly windows?: readonly Window[];
+  readonly windows?: readonly RateWindow[];
   /** A caller that would wait longer than this for a rate or a pause is refused instead. */
   readonly waitMsMax?: number;
 }
 
-export interface Ask {
+export interface SlotRequest {
   readonly repository?: number | undefined;
   /** The most that the call is expected to use. */
   readonly tokens?: number;
@@ -37,7 +37,7 @@ export interface Slot {
   readonly leave: (usedTokens?: number) => void;
 }
 
-export type Entry =
+export type Admission =
   | Slot
   | { readonly kind: "tooFar"; readonly waitMs: number }
   | { readonly kind: "ended"; readonly because: string };
@@ -61,7 +61,7 @@ export interface Limit {
   /** Resolves when `view` includes the pauses that other processes recorded earlier. */
   readonly known: Promise<void>;
   /** Waits for a slot. Never rejects. */
-  enter(ask: Ask): Promise<Entry>;
+  enter(ask: SlotRequest): Promise<Admission>;
   /** Nothing starts for this long, in any process. */
   pause(ms: number): void;
   view(): LimitView;
@@ -69,7 +69,7 @@ export interface Limit {
 
 export interface Limits {
   /** All who open one name share its limit. In a process, the first rule for a name applies. */
-  open(name: string, rule: Rule): Limit;
+  open(name: string, rule: LimitRule): Limit;
   views(): readonly LimitView[];
 }
 
@@ -110,12 +110,12 @@ const minuteMs = 60_000;
 /** A state at one instant. Its methods change that state. */
 export class Pace {
   readonly #state: PaceState;
-  readonly #rule: Rule;
-  readonly #windows: readonly Window[];
+  readonly #rule: LimitRule;
+  readonly #windows: readonly RateWindow[];
   readonly now: Instant;
 
   /** A clock that was set back refills nothing, and starts of its future count as starts of now. */
-  constructor(state: PaceState, rule: Rule, now: Instant) {
+  constructor(state: PaceState, rule: LimitRule, now: Instant) {
     [this.#state, this.#rule, this.#windows, this.now] = [state, rule, rule.windows ?? [], now];
     const refilled = (taken: number, perMinute = 0): number =>
       Math.max(0, taken - (Math.max(0, now - state.at) * perMinute) / minuteMs);
@@ -128,7 +128,7 @@ export class Pace {
   }
 
   /** When the next call may start, whichever repository it is for. */
-  readyAt({ tokens = 0 }: Ask): Instant {
+  readyAt({ tokens = 0 }: SlotRequest): Instant {
     const [state, rule] = [this.#state, this.#rule];
     return Math.max(
       state.pausedUntil,
@@ -139,7 +139,7 @@ export class Pace {
   }
 
   /** When this repository's next call needs no spare start, or may have one. */
-  shareAt({ repository = 0 }: Ask): Instant {
+  shareAt({ repository = 0 }: SlotRequest): Instant {
     const { starts } = this.#state;
     const ends = this.#windows.map(({ max, ms, spare = 0 }) => {
       if (spare === 0 || starts.length < max) return -Infinity;
@@ -150,7 +150,7 @@ export class Pace {
   }
 
   /** More tokens than a minute's worth count as a minute's worth. */
-  take({ tokens = 0, repository = 0 }: Ask): void {
+  take({ tokens = 0, repository = 0 }: SlotRequest): void {
     if (this.#rule.requestsPerMinute !== undefined) this.#state.requests += 1;
     this.#state.tokens += Math.min(tokens, this.#rule.tokensPerMinute ?? 0);
     if (this.#windows.length > 0) this.#state.starts.push({ at: this.now, repository });

@@ -6,21 +6,21 @@ import {
   freshPace,
   limitsOf,
   Pace,
-  type Ask,
-  type Entry,
+  type Admission,
   type Limit,
+  type LimitRule,
   type Limits,
-  type Rule,
   type Slot,
+  type SlotRequest,
 } from "./limits.ts";
-import { Turns__turns } from "./queues.ts";
+import { FairQueue } from "./queues.ts";
 
 export const localLimits = (clock: Clock): Limits =>
   limitsOf((name, rule) => localLimit(name, rule, clock));
 
-function localLimit(name: string, rule: Rule, clock: Clock): Limit {
+function localLimit(name: string, rule: LimitRule, clock: Clock): Limit {
   const state = freshPace();
-  const waiting = new Waiting();
+  const waiting = new WaitingCallers();
   const held = new Set<string>();
   let slots = 0;
   let cancelWake: (() => void) | null = null;
@@ -59,8 +59,8 @@ function localLimit(name: string, rule: Rule, clock: Clock): Limit {
   };
 }
 
-export interface Waiter extends Ask {
-  readonly resolve: (entry: Entry) => void;
+export interface Waiter extends SlotRequest {
+  readonly resolve: (entry: Admission) => void;
 }
 
 interface Decision {
@@ -72,12 +72,12 @@ interface Decision {
   againAt: Instant;
 }
 
-const stopped: Entry = { kind: "ended", because: "the call was stopped while it waited" };
+const stopped: Admission = { kind: "ended", because: "the call was stopped while it waited" };
 
 /** The callers of one process that wait for a limit. It decides which of them start. */
-export class Waiting extends Turns__turns<Waiter> {
+export class WaitingCallers extends FairQueue<Waiter> {
   /** @param changed is called when the caller has joined the queue, and if it gives up. */
-  wait(ask: Ask, now: Instant, changed: () => void): Promise<Entry> {
+  wait(ask: SlotRequest, now: Instant, changed: () => void): Promise<Admission> {
     if (ask.signal?.aborted) return Promise.resolve(stopped);
     return new Promise((resolve) => {
       const giveUp = (): void => {
@@ -97,7 +97,7 @@ export class Waiting extends Turns__turns<Waiter> {
     });
   }
 
-  dismiss(waiter: Waiter, entry: Entry): void {
+  dismiss(waiter: Waiter, entry: Admission): void {
     if (this.remove(waiter)) waiter.resolve(entry);
   }
 
@@ -110,7 +110,7 @@ export class Waiting extends Turns__turns<Waiter> {
    * @param running calls that hold a slot, in all processes.
    * @param rivalSince since when another process's next repository has waited.
    */
-  decide(rule: Rule, pace: Pace, running: number, rivalSince = Infinity): Decision {
+  decide(rule: LimitRule, pace: Pace, running: number, rivalSince = Infinity): Decision {
     const { now } = pace;
     const decision: Decision = { admitted: [], refused: [], since: null, againAt: Infinity };
     for (const { item: waiter, since } of this.inTurn(now)) {

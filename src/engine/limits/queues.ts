@@ -1,9 +1,9 @@
 // Two ways to wait by key: a lock for each key, and a queue that is fair to all keys.
 
 /** Work with the same key runs one at a time; work with different keys runs at once. */
-export type Turns = <T>(key: string, work: () => Promise<T>) => Promise<T>;
+export type KeyedLock = <T>(key: string, work: () => Promise<T>) => Promise<T>;
 
-export function makeTurns(): Turns {
+export function openKeyedLock(): KeyedLock {
   const tails = new Map<string, Promise<unknown>>();
   return (key, work) => {
     const mine = (tails.get(key) ?? Promise.resolve()).then(work);
@@ -20,7 +20,7 @@ export function makeTurns(): Turns {
 type Key = string | number | undefined;
 
 /** Serves one key after the other, and the items of one key in order. */
-export class Turns__turns<T> {
+export class FairQueue<T> {
   /** The key that is served next comes first. `since` is when it arrived or was last served. */
   readonly #lines = new Map<Key, { readonly items: Set<T>; readonly since: number }>();
   readonly #keys = new Map<T, Key>();

@@ -3,7 +3,7 @@
 import { sampleKey } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { RunId } from "../../core/run/names.ts";
-import { allDue } from "../../core/run/next.ts";
+import { allDueActions } from "../../core/run/next.ts";
 import { unitOfKey } from "../../core/run/retries.ts";
 import type { Run } from "../../core/run/state.ts";
 import { causeOf, type Log } from "../log.ts";
@@ -85,7 +85,7 @@ export function openConversations(store: ConversationStore, id: RunId, log: Log)
       if (run.started.check) return;
       const idle = [...known.keys()].filter((key) => !inFlight.has(key) && !isPaused(run, key));
       if (idle.length === 0) return;
-      const due = new Set(allDue(run).map(({ key }) => key));
+      const due = new Set(allDueActions(run).map(({ key }) => key));
       for (const key of idle) if (!due.has(key)) remove(key);
     },
     close: () => void (isOpen = false),

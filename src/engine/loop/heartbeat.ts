@@ -2,8 +2,8 @@
 import { duration } from "../../core/report/numbers.ts";
 import { activityLine, firstActivities, spentText } from "../../core/report/terminal/live.ts";
 import { actions } from "../../core/run/action.ts";
-import { allDue } from "../../core/run/next.ts";
-import type { Working } from "../interface.ts";
+import { allDueActions } from "../../core/run/next.ts";
+import type { WorkingRun } from "../interface.ts";
 import type { Log } from "../log.ts";
 import type { Clock } from "../ports.ts";
 import { redact } from "../secrets.ts";
@@ -13,7 +13,7 @@ import type { LoadedRun } from "./loaded-run.ts";
 const beatMs = 25_000;
 
 /** A run that only waits for CI or for people is not working. */
-export function listWorking(runs: Iterable<LoadedRun>): readonly Working[] {
+export function listWorking(runs: Iterable<LoadedRun>): readonly WorkingRun[] {
   return [...runs].flatMap((loaded) => {
     const { run, steps } = loaded;
     const running = [...steps]
@@ -27,13 +27,13 @@ export function listWorking(runs: Iterable<LoadedRun>): readonly Working[] {
 /** A server that is busy or down can hold all work back for minutes. */
 function awaitedRetries({ run, inFlight }: LoadedRun): readonly string[] {
   if (run.retries.size === 0) return [];
-  return allDue(run)
+  return allDueActions(run)
     .filter(({ key, due }) => run.retries.has(key) && due < Infinity && !inFlight.has(key))
     .filter(({ action }) => actions[action.kind].access === "compute")
     .map(({ action }) => activityLine(run, action, "waits to try again"));
 }
 
-export function openHeartbeat(clock: Clock, log: Log, working: () => readonly Working[]) {
+export function openHeartbeat(clock: Clock, log: Log, working: () => readonly WorkingRun[]) {
   let cancel: (() => void) | null = null;
 
   function beat(): void {

@@ -1,16 +1,16 @@
 // A run that this process has loaded: its state, which of its actions are due, and how those in
 // progress are aborted or fail.
 import type { Instant } from "../../core/kernel.ts";
-import { actions, keyOf, laneOf, type Action, type Due } from "../../core/run/action.ts";
+import { actions, keyOf, laneOf, type Action, type DueAction } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { RunId } from "../../core/run/names.ts";
-import { allDue, blockedUnits, dueIn, type Place } from "../../core/run/next.ts";
+import { allDueActions, blockedUnits, dueActionsIn, type RunPlace } from "../../core/run/next.ts";
 import { accessKey, retryAt } from "../../core/run/retries.ts";
 import { isRoutine } from "../../core/run/snapshot.ts";
-import type { Sum } from "../../core/run/spend.ts";
+import type { SpendSum } from "../../core/run/spend.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
 import { childOrders, childRunId } from "../../features/child-runs/run/parent.ts";
-import { Headroom, plus } from "../budget/headroom.ts";
+import { addSums, Headroom } from "../budget/headroom.ts";
 import type { Log } from "../log.ts";
 import { OutsideError, type Version } from "../ports.ts";
 import { redact } from "../secrets.ts";
@@ -29,9 +29,9 @@ export interface LoadedRun {
   /** The models whose output limit was raised, by index. */
   readonly raisedLimits: Set<number>;
   /** What samples may take that are in flight or not yet folded. */
-  promised: Sum;
+  promised: SpendSum;
   /** The same for each unit that has samples in progress. */
-  readonly promisedOf: Map<number, Sum>;
+  readonly promisedOf: Map<number, SpendSum>;
   readonly headroom: Headroom;
   /** Resolves once all reservations are durable; null until a call asks for that flush. */
   covered: Promise<void> | null;
@@ -39,7 +39,7 @@ export interface LoadedRun {
   noted: Event[];
   draining: boolean;
   /** Places whose actions must be asked for again. */
-  readonly dirty: Set<Place>;
+  readonly dirty: Set<RunPlace>;
   allDirty: boolean;
   /** All polls are due now, and so are the actions that GitHub refused. */
   woken: boolean;
@@ -51,7 +51,7 @@ export interface LoadedRun {
   timerAt: number;
 }
 
-export function load(run: Run, version: Version, conversations: Conversations): LoadedRun {
+export function newLoadedRun(run: Run, version: Version, conversations: Conversations): LoadedRun {
   return {
     run,
     version,
@@ -77,10 +77,10 @@ export function load(run: Run, version: Version, conversations: Conversations): 
 }
 
 /** Adds to what samples may take, of the run and of the unit that they are for. */
-export function promise(loaded: LoadedRun, unit: number | null, more: Sum): void {
-  loaded.promised = plus(loaded.promised, more);
+export function addPromised(loaded: LoadedRun, unit: number | null, more: SpendSum): void {
+  loaded.promised = addSums(loaded.promised, more);
   if (unit === null) return;
-  const sum = plus(loaded.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 }, more);
+  const sum = addSums(loaded.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 }, more);
   if (sum.microUsd === 0 && sum.tokens === 0) loaded.promisedOf.delete(unit);
   else loaded.promisedOf.set(unit, sum);
 }
@@ -89,13 +89,15 @@ export function promise(loaded: LoadedRun, unit: number | null, more: Sum): void
  * The actions that are due and not running, and when the next one will be. A requested poll is due
  * when it was asked for, but not before its retry.
  */
-export function dueNow(loaded: LoadedRun, now: Instant) {
+export function takeDueActions(loaded: LoadedRun, now: Instant) {
   const { run, woken } = loaded;
-  const places: Iterable<Place> = loaded.allDirty ? ["run" as const, ...run.active] : loaded.dirty;
-  const ready: Due[] = [];
+  const places: Iterable<RunPlace> = loaded.allDirty
+    ? ["run" as const, ...run.active]
+    : loaded.dirty;
+  const ready: DueAction[] = [];
   let soonest = Infinity;
   for (const place of places) {
-    for (const one of dueIn(run, place)) {
+    for (const one of dueActionsIn(run, place)) {
       const { action, key, due } = one;
       const pollsNow =
         woken && actions[action.kind].access === "poll" && action.kind !== "pollChild";
@@ -115,7 +117,7 @@ export function dueNow(loaded: LoadedRun, now: Instant) {
   return { ready, soonest };
 }
 
-function askedAt({ run, pollAt }: LoadedRun, { key }: Due): Instant {
+function askedAt({ run, pollAt }: LoadedRun, { key }: DueAction): Instant {
   const retry = run.retries.get(key);
   const at = pollAt.get(key) ?? Infinity;
   return retry ? Math.max(at, retryAt(retry, run.started.pace.quietMs)) : at;
@@ -124,7 +126,7 @@ function askedAt({ run, pollAt }: LoadedRun, { key }: Due): Instant {
 /** When the run has something to do that is not routine; Infinity for never. */
 export function workAt({ run, inFlight, noted, pollAt }: LoadedRun, now: Instant): Instant {
   if (inFlight.size > 0 || noted.length > 0) return now;
-  const times = allDue(run).map((one) => {
+  const times = allDueActions(run).map((one) => {
     if (!isRoutine(run, one, now)) return one.due;
     return run.retries.has(one.key) ? Infinity : (pollAt.get(one.key) ?? Infinity);
   });
@@ -134,19 +136,19 @@ export function workAt({ run, inFlight, noted, pollAt }: LoadedRun, now: Instant
 /**
  * Notes where an event may have made actions due, and releases the promised money that it spent.
  */
-export function mark(loaded: LoadedRun, event: Event, before: Run): void {
+export function markDirty(loaded: LoadedRun, event: Event, before: Run): void {
   // A failed poll is still wanted.
   if (event.kind === "faltered" && isPoll(loaded.run, event.key)) loaded.pollAt.set(event.key, 0);
   if (event.kind === "called") {
     const tokens = event.inputTokens + event.outputTokens;
-    promise(loaded, event.unit, { microUsd: -event.microUsd, tokens: -tokens });
+    addPromised(loaded, event.unit, { microUsd: -event.microUsd, tokens: -tokens });
   } else if (event.kind === "answered" && loaded.run.revision === before.revision) {
     loaded.dirty.add(event.unit ?? "run");
   } else if (event.kind !== "tested") loaded.allDirty = true;
 }
 
 const isPoll = (run: Run, key: string): boolean =>
-  allDue(run).some((one) => one.key === key && actions[one.action.kind].access === "poll");
+  allDueActions(run).some((one) => one.key === key && actions[one.action.kind].access === "poll");
 
 /** Whether a parent should see the change in its child now, and not only at its next poll. */
 export function concernsParent(event: Event, before: Run, after: Run): boolean {
@@ -160,11 +162,12 @@ export function concernsParent(event: Event, before: Run, after: Run): boolean {
 
 /** A child may have changed while its parent was not loaded. */
 export function requestChildPolls({ run, pollAt }: LoadedRun): void {
-  for (const { action, key } of allDue(run)) if (action.kind === "pollChild") pollAt.set(key, 0);
+  for (const { action, key } of allDueActions(run))
+    if (action.kind === "pollChild") pollAt.set(key, 0);
 }
 
 /** Makes the poll of this one child due. */
-export function requestPoll(parent: LoadedRun, { started }: Run): void {
+export function requestChildPoll(parent: LoadedRun, { started }: Run): void {
   const { active, units } = parent.run;
   const unit = active.find((i) => units[i]?.child?.issue === started.issue.number);
   if (unit === undefined) return;
@@ -179,7 +182,7 @@ export function requestPoll(parent: LoadedRun, { started }: Run): void {
 export class Aborted extends Error {}
 
 /** Aborts the run's queued and running model calls and sandbox jobs, but none that start later. */
-export function abort(loaded: LoadedRun): void {
+export function abortWork(loaded: LoadedRun): void {
   loaded.work.abort(new Aborted());
   loaded.work = new AbortController();
 }
@@ -188,8 +191,8 @@ export function abort(loaded: LoadedRun): void {
 export function abortIfStopped(loaded: LoadedRun, runs: ReadonlyMap<RunId, LoadedRun>): void {
   const { run } = loaded;
   if (run.phase.kind !== "stopped" && !isOver(run) && !run.retries.has(accessKey)) return;
-  abort(loaded);
-  for (const other of runs.values()) if (awaitsStop(other.run, runs)) abort(other);
+  abortWork(loaded);
+  for (const other of runs.values()) if (awaitsStop(other.run, runs)) abortWork(other);
 }
 
 /**
@@ -210,7 +213,7 @@ export function awaitsStop({ started }: Run, runs: ReadonlyMap<RunId, LoadedRun>
  * Logs an action's error and turns it into an event: an outside error is retried, a bug fails the
  * run.
  */
-export function failure(run: Run, key: string, error: unknown, at: Instant, log: Log): Event {
+export function failureEvent(run: Run, key: string, error: unknown, at: Instant, log: Log): Event {
   const id = run.started.run;
   if (error instanceof OutsideError) {
     const { message: because, outcome, retryAfterMs, lasting, model, unit, budget } = error;

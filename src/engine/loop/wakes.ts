@@ -1,8 +1,8 @@
 // When the engine wakes: the polls that webhooks ask for, and a clock that never goes back.
 import type { Instant } from "../../core/kernel.ts";
 import { actions, laneOf } from "../../core/run/action.ts";
-import { dueIn } from "../../core/run/next.ts";
-import { mayChange, placesOf, type News } from "../../core/run/snapshot.ts";
+import { dueActionsIn } from "../../core/run/next.ts";
+import { mayChangeDecision, placesOf, type GitHubNews } from "../../core/run/snapshot.ts";
 import type { Clock } from "../ports.ts";
 import type { LoadedRun } from "./loaded-run.ts";
 
@@ -20,7 +20,7 @@ const settlesPerLook = 60;
  * A burst of webhooks shares one poll, and each repository has a limited rate of polls.
  * @returns a function that sets when the polls that the news concerns are due; false for none.
  */
-export function openWakes(): (loaded: LoadedRun, news: News, now: Instant) => boolean {
+export function openWakes(): (loaded: LoadedRun, news: GitHubNews, now: Instant) => boolean {
   /** By repository: when its rate will have paid for all polls that were granted so far. */
   const paidAt = new Map<number, Instant>();
 
@@ -37,11 +37,12 @@ export function openWakes(): (loaded: LoadedRun, news: News, now: Instant) => bo
     const idOf = (check: string): string => `${news.head} ${check}`;
     for (const place of placesOf(run, news)) {
       if (news.ci?.state === "passed" && news.ci.check) passed.add(idOf(news.ci.check));
-      for (const { action, key } of dueIn(run, place)) {
+      for (const { action, key } of dueActionsIn(run, place)) {
         if (actions[action.kind].access !== "poll" || pollAt.has(key)) continue;
         // A poll in progress is about to replace the last reading, and may have missed the event.
         const isPolling = loaded.inFlight.has(laneOf(action, key));
-        if (!isPolling && !mayChange(run, place, news, (one) => passed.has(idOf(one)))) continue;
+        if (!isPolling && !mayChangeDecision(run, place, news, (one) => passed.has(idOf(one))))
+          continue;
         pollAt.set(key, nextPollAt(loaded, now));
         loaded.dirty.add(place);
       }
@@ -59,7 +60,7 @@ interface MonotonicClock extends Clock {
  * Compensates for every backward jump: a machine's clock may be set back, and no wait may grow by
  * that.
  */
-export function monotonic(clock: Clock): MonotonicClock {
+export function monotonicClock(clock: Clock): MonotonicClock {
   let ahead = 0;
   let last = Number.NEGATIVE_INFINITY;
 

@@ -81,7 +81,7 @@ export const appTreeLimits: TreeLimits = { ...treeLimits, bytesMax: 512 * 1024 *
 
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-export function decode(bytes: Uint8Array, limits: TreeLimits): Entry["content"] {
+export function decodeContent(bytes: Uint8Array, limits: TreeLimits): Entry["content"] {
   if (bytes.length > limits.textBytesMax) return new Uint8Array(bytes);
   try {
     return utf8.decode(bytes);
@@ -101,22 +101,22 @@ const mebibytes = (bytes: number): string => `${Math.ceil(bytes / 1024 / 1024)} 
 type Sizes = readonly { readonly path: string; readonly size: number }[];
 
 /** Throws a lasting OutsideError that names the largest file. */
-export function requireWithin(files: Sizes, limits: TreeLimits): void {
-  if (files.length > limits.entriesMax) throw tooLarge(`${files.length} files`, limits);
+export function requireWithinTreeLimits(files: Sizes, limits: TreeLimits): void {
+  if (files.length > limits.entriesMax) throw treeTooLargeError(`${files.length} files`, limits);
   const bytes = files.reduce((sum, { size }) => sum + size, 0);
-  if (bytes > limits.bytesMax) throw tooLarge(mebibytes(bytes) + largestOf(files), limits);
+  if (bytes > limits.bytesMax) throw treeTooLargeError(mebibytes(bytes) + largestOf(files), limits);
 }
 
 /** For a download that was stopped at the limit. @param files those that it had reached. */
-export const overBytes = (files: Sizes, limits: TreeLimits): OutsideError =>
-  tooLarge(`more than ${mebibytes(limits.bytesMax)}${largestOf(files)}`, limits);
+export const tooManyBytesError = (files: Sizes, limits: TreeLimits): OutsideError =>
+  treeTooLargeError(`more than ${mebibytes(limits.bytesMax)}${largestOf(files)}`, limits);
 
 function largestOf(files: Sizes): string {
   const { path, size } = files.reduce((a, b) => (b.size > a.size ? b : a), { path: "", size: 0 });
   return size === 0 ? "" : `, of which \`${plain(path)}\` has ${mebibytes(size)}`;
 }
 
-export function tooLarge(what: string, limits: TreeLimits): OutsideError {
+export function treeTooLargeError(what: string, limits: TreeLimits): OutsideError {
   return new OutsideError(
     `The repository is too large for Quorum: ${what}; the limits are ${limits.entriesMax} files ` +
       `and ${mebibytes(limits.bytesMax)}. Files in Git LFS or in submodules do not count.`,

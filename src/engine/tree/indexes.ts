@@ -6,8 +6,8 @@ import {
   indexOf,
   isMinified,
   wordsOf,
-  type Facts,
-  type Index,
+  type RepositoryIndex,
+  type TextFacts,
 } from "../../core/context/index.ts";
 import { isVendored } from "../../core/context/places.ts";
 import { digest } from "../../core/kernel.ts";
@@ -21,7 +21,7 @@ const bytesMaxUsual = 64 * 1024 * 1024;
 const treeCharsMax = 100_000_000;
 
 /** When to yield to the event loop. It is passed in, because the engine reads no real clock. */
-export interface Turns {
+export interface TimeSlices {
   /** True when others have waited for long, 20 ms or so. */
   due(): boolean;
   /** Resolves after everything else that waits has run. */
@@ -29,23 +29,23 @@ export interface Turns {
 }
 
 /** Where nobody else waits. */
-export const alone: Turns = { due: () => false, pass: () => Promise.resolve() };
+export const withoutPauses: TimeSlices = { due: () => false, pass: () => Promise.resolve() };
 
 /** A text that the parser gives up on takes about as long as a megabyte of ordinary code. */
 const charsGivenUp = 1_000_000;
 
 export interface Indexes {
   /** Costs about 0.3 s a megabyte that was never seen, and milliseconds where all were. */
-  of(tree: Tree): Promise<Index>;
+  of(tree: Tree): Promise<RepositoryIndex>;
 }
 
 interface FileFacts {
   readonly language: Language | null;
-  readonly facts: Facts;
+  readonly facts: TextFacts;
 }
 
 /** What is kept of a file that is not read: nothing but its path. */
-const unreadFacts: Facts = wordsOf("");
+const unreadFacts: TextFacts = wordsOf("");
 
 /**
  * @param slices when to pause for other work.
@@ -54,17 +54,17 @@ const unreadFacts: Facts = wordsOf("");
  */
 export function openIndexes(
   syntax: Syntax,
-  slices: Turns,
+  slices: TimeSlices,
   bytesMax = bytesMaxUsual,
   charsMax = treeCharsMax,
 ): Indexes {
-  const built = new WeakMap<Tree, Promise<Index>>();
+  const built = new WeakMap<Tree, Promise<RepositoryIndex>>();
   const seen = new WeakMap<Entry, FileFacts>();
-  const byBlob = new Map<string, Facts>();
+  const byBlob = new Map<string, TextFacts>();
   let bytes = 0;
 
   /** Cached by content and language, since the same text has other facts in another language. */
-  function factsAt(path: Path, entry: Entry, text: string): { facts: Facts; givenUp: boolean } {
+  function factsAt(path: Path, entry: Entry, text: string): { facts: TextFacts; givenUp: boolean } {
     const language = languageOf(path);
     const known = seen.get(entry);
     if (known?.language === language) return { facts: known.facts, givenUp: false };
@@ -88,8 +88,8 @@ export function openIndexes(
     }
   }
 
-  async function build(tree: Tree): Promise<Index> {
-    const files: (readonly [Path, Facts])[] = [];
+  async function build(tree: Tree): Promise<RepositoryIndex> {
+    const files: (readonly [Path, TextFacts])[] = [];
     let left = charsMax;
     let unread = 0;
     for (const [path, entry] of tree) {
@@ -129,9 +129,9 @@ const promptCharsMax = 4_000_000;
  * is discarded and `make` is called again afterwards. Texts beyond `charsMax` characters in total
  * count as unparsable.
  */
-export async function inTurns<Made>(
+export async function parseInSlices<Made>(
   syntax: Syntax,
-  slices: Turns,
+  slices: TimeSlices,
   make: (syntax: Syntax) => Made,
   charsMax = promptCharsMax,
 ): Promise<Made> {

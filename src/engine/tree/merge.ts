@@ -4,7 +4,7 @@ import { mergeText } from "../../core/patch/diff.ts";
 import { withChanges, type Change, type Entry, type Path, type Tree } from "../../core/tree.ts";
 import { digestOf } from "./digest.ts";
 
-export interface Merged {
+export interface MergedTree {
   /** Has `theirs` wherever the two conflict. */
   readonly tree: Tree;
   /** `isText`: both have it as a text, and only lines conflict. */
@@ -17,7 +17,7 @@ export const isSameEntry = (a: Entry | undefined, b: Entry | undefined): boolean
 
 const isFile = ({ mode }: Entry): boolean => mode === "100644" || mode === "100755";
 
-export function mergeTrees(common: Tree, ours: Tree, theirs: Tree): Merged {
+export function mergeTrees(common: Tree, ours: Tree, theirs: Tree): MergedTree {
   const changes: Change[] = [];
   const conflicts: { path: Path; isText: boolean }[] = [];
   for (const path of new Set([...common.keys(), ...ours.keys()])) {
@@ -63,7 +63,11 @@ function clashingPaths(tree: Tree, changes: readonly Change[]): readonly Path[] 
  * @param made the tree that it has now.
  * @returns the changes against `onto`; an error if a file was changed differently there.
  */
-export function rebased(base: Tree, made: Tree, onto: Tree): Result<readonly Change[], string> {
+export function rebaseChanges(
+  base: Tree,
+  made: Tree,
+  onto: Tree,
+): Result<readonly Change[], string> {
   const changes: Change[] = [];
   for (const path of new Set([...base.keys(), ...made.keys()])) {
     const [before, after, there] = [base.get(path), made.get(path), onto.get(path)];

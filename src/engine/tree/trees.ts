@@ -3,21 +3,21 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { isChild } from "../../core/brief/brief.ts";
-import type { Won } from "../../core/election/winner.ts";
+import type { Winner } from "../../core/election/winner.ts";
 import { assert, memoizeWeakly, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { Ahead } from "../../core/run/unit/state.ts";
+import type { AheadBase } from "../../core/run/unit/state.ts";
 import { pathsReplaced, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
-import type { Merge } from "../../features/final-pull-request/run/state.ts";
+import type { BaseMerge } from "../../features/final-pull-request/run/state.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
-import type { Manual } from "../../features/manual-commits/model.ts";
+import type { ManualChange } from "../../features/manual-commits/model.ts";
 import type { PreparedFile } from "../../features/new-packages/model.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
 import type { Ports } from "../ports.ts";
 import { digestOf } from "./digest.ts";
-import { isSameEntry, type Merged, mergeTrees, rebased } from "./merge.ts";
+import { isSameEntry, mergeTrees, rebaseChanges, type MergedTree } from "./merge.ts";
 
 const treesMax = 6;
 /** Each of the parts that work at the same time reads its own base and head. */
@@ -29,7 +29,7 @@ export interface Trees {
   /** The whole tree at a commit of the run's repository. */
   at(run: Run, commit: Sha): Promise<Tree>;
   /** The tree of the final pull request at `head`, merged with a commit of its base. */
-  merged(run: Run, head: Sha, merge: Merge): Promise<Merged>;
+  merged(run: Run, head: Sha, merge: BaseMerge): Promise<MergedTree>;
   /**
    * What a unit starts from: the tree at `onto`, or the merge that an amendment completes.
    * @param unit whose election it is for; one that runs ahead also gets the winners that it needs.
@@ -38,16 +38,16 @@ export interface Trees {
   /** The tree at a commit after a unit's edits, with the changes; an error when they do not fit. */
   built(run: Run, unit: number, onto: Sha): Promise<Built>;
   /** The same without manual changes: a winner's edits, or with null the child run's work. */
-  elected(run: Run, unit: number, won: Won | null, base: Tree): Promise<Built>;
+  elected(run: Run, unit: number, won: Winner | null, base: Tree): Promise<Built>;
 }
 
 /** Indexes are cached by the identity of a tree, so an amendment's samples share one. */
-const merges = new WeakMap<Tree, { readonly base: Sha; readonly merged: Merged }>();
+const merges = new WeakMap<Tree, { readonly base: Sha; readonly merged: MergedTree }>();
 
 /** The same for the samples of a unit that runs ahead. */
-const treesAhead = new WeakMap<Ahead, Tree>();
+const treesAhead = new WeakMap<AheadBase, Tree>();
 
-function withWinners(start: Tree, ahead: Ahead): Tree {
+function withWinners(start: Tree, ahead: AheadBase): Tree {
   const tree =
     treesAhead.get(ahead) ??
     ahead.winners.reduce((before, edits) => {
@@ -134,7 +134,7 @@ export function openTrees(ports: Pick<Ports, "repository">): Trees {
     const head = child?.view?.head ?? null;
     if (!child?.base || head === null) return no("its child run made nothing");
     const [before, made] = [await trees.at(run, child.base), await trees.at(run, head)];
-    return rebased(before, made, onto);
+    return rebaseChanges(before, made, onto);
   }
 
   return trees;
@@ -142,7 +142,7 @@ export function openTrees(ports: Pick<Ports, "repository">): Trees {
 
 /** The tree of a branch that people changed, merged with `onto`; an error on a conflict. */
 async function withManual(
-  manual: Manual,
+  manual: ManualChange,
   onto: Sha,
   read: (commit: Sha) => Promise<Tree>,
   elected: (base: Tree) => Promise<Built>,
@@ -154,7 +154,7 @@ async function withManual(
   const [before, after] = [await elected(base), await elected(target)];
   // Elected edits still apply to a file that changed elsewhere, so only manual changes conflict.
   const [from, to] = before.ok && after.ok ? [before.value.tree, after.value.tree] : [base, target];
-  const changes = rebased(from, made, to);
+  const changes = rebaseChanges(from, made, to);
   return changes.ok ? ok(withChanges(to, changes.value)) : changes;
 }
 

@@ -2,15 +2,15 @@
 // found earlier, detection, and at last a setup agent.
 import type { Recipe } from "../../core/recipe/recipe.ts";
 import { statedRecipe } from "../../core/recipe/workflows.ts";
-import { clipped } from "../../core/text/clip.ts";
-import { hasTestFiles, shown } from "../../core/verify/trial.ts";
-import { listed } from "../../core/verify/verdict.ts";
+import { clipText } from "../../core/text/clip.ts";
+import { hasTestFiles, shortCommandText } from "../../core/verify/trial.ts";
+import { firstTestNamesText } from "../../core/verify/verdict.ts";
 import { shortfallOf as shortfallToCi } from "../../core/verify/workflow.ts";
 import {
   findRecipe,
-  type Assignment,
   type Budget,
   type SetupAgent,
+  type SetupAssignment,
 } from "../../features/setup-agent/engine/agent.ts";
 import {
   benchFor,
@@ -18,8 +18,8 @@ import {
   inspectWith,
   recipeWith,
   withNotes,
-  type Bench,
-  type Tried,
+  type RecipeBench,
+  type TriedRecipe,
 } from "../../features/setup-agent/engine/check.ts";
 import {
   isImprovement,
@@ -28,14 +28,19 @@ import {
   setupSource,
   shortfallIn,
   workflowInputsOf,
-  type Accepted,
+  type AcceptedRecipe,
   type Setup,
 } from "../../features/setup-agent/model.ts";
-import type { Proposal } from "../../features/setup-agent/prompts.ts";
+import type { RecipeProposal } from "../../features/setup-agent/prompts.ts";
 import { subtree } from "../../languages/manifests.ts";
 import type { KnownSetups } from "../ports.ts";
 import { redact } from "../secrets.ts";
-import { inspect, isWorthRepeating, type Inspection, type Progress } from "./inspect-base.ts";
+import {
+  inspectBase,
+  isWorthRepeating,
+  type Inspection,
+  type InspectionProgress,
+} from "./inspect-base.ts";
 
 export interface SetupMeans {
   readonly known: KnownSetups;
@@ -46,11 +51,11 @@ export interface SetupMeans {
   readonly inTurn?: <T>(work: () => Promise<T>) => Promise<T>;
 }
 
-export interface SetupProgress extends Progress {
+export interface SetupProgress extends InspectionProgress {
   settingUp?(shortfall: string): void;
 }
 
-export interface AboutSetup {
+export interface SetupNotes {
   /** The agent's result that applies, for the journal. */
   readonly setup?: Setup;
   /** Why an agent would try, where there was none to ask. */
@@ -65,14 +70,14 @@ const lossMax = 0.1;
  * @param means without them, only detection is tried.
  */
 export async function findTests(
-  bench: Bench,
+  bench: RecipeBench,
   progress: SetupProgress,
   means?: SetupMeans,
-): Promise<Inspection & AboutSetup> {
+): Promise<Inspection & SetupNotes> {
   const { project, settings, sandbox } = bench;
   // A child run has its parent's environment, and so no recipe if the parent has none.
   if (settings.inheritedTest) {
-    if (!project.recipe) return inspect(project, settings, sandbox, progress);
+    if (!project.recipe) return inspectBase(project, settings, sandbox, progress);
     return (await inspectWith(project.recipe, bench, progress)).result;
   }
   const isDecided = settings.recipe !== undefined || project.install.enabled === false;
@@ -130,7 +135,7 @@ const outdatedRecipeText =
   "the recipe that an agent found earlier runs fewer of the tests than it did";
 
 /** No recipe makes tests faster, or gives them a server that the machine cannot provide. */
-const isBeyondRecipes = ({ result, lacksServices }: Tried): boolean =>
+const isBeyondRecipes = ({ result, lacksServices }: TriedRecipe): boolean =>
   lacksServices || (result.kind === "unusable" && result.isSlow === true);
 
 const isUsable = (result: Inspection): boolean =>
@@ -143,7 +148,7 @@ const budgetText = ({ runUsd, runTokens }: Budget): string => `${runUsd} ${runTo
  * agent's failure to improve usable tests under these workflows, and `accepted` the recipe to try
  * first. `fresh` is the key for a new result.
  */
-async function recallSetups({ project, settings }: Bench, { known, agent }: SetupMeans) {
+async function recallSetups({ project, settings }: RecipeBench, { known, agent }: SetupMeans) {
   const fresh = { folder: project.folder ?? "", inputs: setupInputsOf(project, settings) };
   const all = (await known.read()).filter(({ folder }) => folder === fresh.folder);
   const valid = all.filter(
@@ -155,18 +160,18 @@ async function recallSetups({ project, settings }: Bench, { known, agent }: Setu
 }
 
 /** The agent's own part of a result. Commands that were detected are detected anew. */
-function proposalOf({ recipe, test }: Accepted): Proposal {
+function proposalOf({ recipe, test }: AcceptedRecipe): RecipeProposal {
   const own = (found: typeof test.build) => (found?.source === setupSource ? found.command : null);
   return { recipe, build: own(test.build), test: own(test) };
 }
 
 /** With the same inputs, the command that was chosen then is the only one to run. */
 async function tryEarlierRecipe(
-  accepted: Accepted,
+  accepted: AcceptedRecipe,
   paid: Setup | undefined,
-  bench: Bench,
-  progress: Progress,
-): Promise<Tried> {
+  bench: RecipeBench,
+  progress: InspectionProgress,
+): Promise<TriedRecipe> {
   const { recipe, test, notes } = accepted;
   const settings = { ...bench.settings, inheritedTest: test };
   const on = paid && !paid.failure ? { ...bench, settings } : benchFor(proposalOf(accepted), bench);
@@ -175,13 +180,19 @@ async function tryEarlierRecipe(
 }
 
 /** Where neither works, the recipe's problem is the real one: detection never worked here. */
-function isEarlierBetter({ result: earlier }: Tried, { result: detected }: Tried): boolean {
+function isEarlierBetter(
+  { result: earlier }: TriedRecipe,
+  { result: detected }: TriedRecipe,
+): boolean {
   if (detected.kind !== "found") return true;
   return earlier.kind === "found" && isImprovement(earlier.findings, detected.findings);
 }
 
 /** Why a result is not enough; null if it is, or if no agent could improve it. */
-function shortfallOf({ result, hasInstallFailed, larger }: Tried, bench: Bench): string | null {
+function shortfallOf(
+  { result, hasInstallFailed, larger }: TriedRecipe,
+  bench: RecipeBench,
+): string | null {
   const { base, folder = "" } = bench.project;
   if (result.kind !== "found") return result.kind === "unusable" ? result.because : null;
   // Tests that run without their install do so only while a registry is down.
@@ -193,15 +204,16 @@ function shortfallOf({ result, hasInstallFailed, larger }: Tried, bench: Bench):
     return "no test ran, although there are test files";
   }
   if (hasInstallFailed && counts.skipped > 0) return "the install failed, and tests are skipped";
-  if (larger) return `\`${shown(larger.test)}\` runs more of the tests: ${larger.problem}`;
+  if (larger)
+    return `\`${shortCommandText(larger.test)}\` runs more of the tests: ${larger.problem}`;
   return shortfallToCi(base.tree, bench.settings, result.findings) ?? shortfallIn(counts);
 }
 
 /** Pays for the agent. @param before what is recorded besides a failure. */
 async function runSetupAgent(
   { budget: limits, open }: NonNullable<SetupMeans["agent"]>,
-  bench: Bench,
-  assignment: Assignment,
+  bench: RecipeBench,
+  assignment: SetupAssignment,
   before: Setup,
 ): Promise<Inspection & { readonly setup: Setup }> {
   const agent = await open();
@@ -234,7 +246,7 @@ function withFailure(result: Inspection, { failure, budget, workflows }: Setup):
     return withNotes(result, [`A setup agent found no better recipe. ${failure}. ${again}.`]);
   }
   // Reports show only the start of a long cause.
-  const cause = clipped(result.because, 500).replace(/\.$/u, "");
+  const cause = clipText(result.because, 500).replace(/\.$/u, "");
   const because = `${cause}. A setup agent found no recipe either. ${failure}. ${again}`;
   return { ...result, because };
 }
@@ -244,7 +256,10 @@ function withFailure(result: Inspection, { failure, budget, workflows }: Setup):
  * variables of a workflow, so they never stop tests that work without them. The findings hold the
  * recipe that worked.
  */
-export async function inspectStated(bench: Bench, progress: Progress = {}): Promise<Tried> {
+export async function inspectStated(
+  bench: RecipeBench,
+  progress: InspectionProgress = {},
+): Promise<TriedRecipe> {
   const stated = statedRecipe(bench.project.base.tree, bench.settings);
   const first = await inspectWith(stated, bench, progress);
   const failure = first.result;
@@ -271,21 +286,21 @@ export async function inspectStated(bench: Bench, progress: Progress = {}): Prom
 
 /** A variable may point to a server that is missing, or turn on tests that need a network. */
 async function tryWithoutVariables(
-  tried: Tried,
+  tried: TriedRecipe,
   { env, ...recipe }: Recipe,
-  bench: Bench,
-  progress: Progress,
-): Promise<Tried> {
+  bench: RecipeBench,
+  progress: InspectionProgress,
+): Promise<TriedRecipe> {
   const { result } = tried;
   if (!env || bench.settings.recipe?.env || !mayImprove(result, bench)) return tried;
   const plain = await inspectWith(recipe, bench, progress);
   if (!isBetterWithoutVariables(plain.result, result)) return tried;
-  const names = listed(Object.keys(env));
+  const names = firstTestNamesText(Object.keys(env));
   const warning = `Tests do better without the workflow's variables, so these are unset: ${names}.`;
   return { ...plain, result: withNotes(plain.result, [warning]) };
 }
 
-function mayImprove(result: Inspection, { settings }: Bench): boolean {
+function mayImprove(result: Inspection, { settings }: RecipeBench): boolean {
   if (result.kind !== "found")
     return result.kind === "unusable" && !result.unserved && !result.isSlow;
   // The first limit is long, so it is spent twice only on a command that a person chose.

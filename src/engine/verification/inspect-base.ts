@@ -18,15 +18,14 @@ import {
   baseLimitMs,
   commandLimitMs,
   testLimitMs,
-  type Prepared,
+  type PreparedNotes,
   type PrepareFailure,
-  type Project,
   type SandboxJob,
+  type SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
 import { withPlantedFault } from "../../core/verify/test-report.ts";
 import {
   causeIn,
-  checksOf,
   countsSoFar,
   hasTestFiles,
   isCutShort,
@@ -35,18 +34,19 @@ import {
   namesWith,
   noCommand,
   refusalOf,
-  shown,
+  shortCommandText,
+  standInChecksOf,
   trialOf,
   verboseForms,
-  type Findings,
+  type BaseTestFindings,
   type Trial,
 } from "../../core/verify/trial.ts";
 import { workflowsRunSuite } from "../../core/verify/workflow.ts";
-import { probeStyle, type Execute } from "../../features/formatting/model.ts";
+import { probeStyle, type ExecuteStyleCommand } from "../../features/formatting/model.ts";
 import { hasNoCode } from "../../features/new-project/model.ts";
 import { setupSource, shortfallIn } from "../../features/setup-agent/model.ts";
 import { inFolder, subtree } from "../../languages/manifests.ts";
-import type { Found } from "../../languages/tooling.ts";
+import type { FoundCommand } from "../../languages/tooling.ts";
 import { withoutInstall, type TrialSandbox } from "./sandbox.ts";
 
 type Unserved = Pick<PrepareFailure, "unserved">;
@@ -55,7 +55,7 @@ export type Inspection =
   /** In a repository without tests, `findings.test.isBuildOnly` is set. */
   | {
       readonly kind: "found";
-      readonly findings: Findings;
+      readonly findings: BaseTestFindings;
       readonly trial: Trial;
       /** The job that ran the tests, to run them again. */
       readonly job: SandboxJob;
@@ -72,13 +72,13 @@ export type Inspection =
   /** A retry may help. */
   | ({ readonly kind: "unavailable"; readonly because: string } & Unserved);
 
-export interface Progress {
-  prepared?(prepared: Prepared): void;
+export interface InspectionProgress {
+  prepared?(prepared: PreparedNotes): void;
   trying?(test: TestCommand): void;
   tried?(trial: Trial): void;
 }
 
-const nothingPrepared: Prepared = { lines: [], warnings: [] };
+const nothingPrepared: PreparedNotes = { lines: [], warnings: [] };
 const limitsMax = 2;
 /** A suite that took longer is not run again only to see whether a few red tests turn green. */
 const repeatMsMax = 60_000;
@@ -86,11 +86,11 @@ const repeatMsMax = 60_000;
 const partMsMax = 100_000;
 
 /** Runs each candidate once on the base and calls no model. Rejects only if the sandbox does. */
-export async function inspect(
-  project: Project,
+export async function inspectBase(
+  project: SandboxProject,
   settings: TestSettings,
   sandbox: TrialSandbox,
-  progress: Progress = {},
+  progress: InspectionProgress = {},
 ): Promise<Inspection> {
   const candidates = testCandidates(project.base.tree, settings);
   const search = { project, settings, sandbox, progress };
@@ -133,21 +133,21 @@ export async function inspect(
 }
 
 interface Search {
-  readonly project: Project;
+  readonly project: SandboxProject;
   readonly settings: TestSettings;
   readonly sandbox: TrialSandbox;
-  readonly progress: Progress;
+  readonly progress: InspectionProgress;
 }
 
-type PreparedStyle = Pick<Findings, "lines" | "warnings" | "style">;
+type PreparedStyle = Pick<BaseTestFindings, "lines" | "warnings" | "style">;
 
 /** Adds the formatters and linters. */
 async function withStyle(
-  given: Prepared,
+  given: PreparedNotes,
   { project, settings, sandbox }: Search,
 ): Promise<PreparedStyle> {
   const job = { project, setup: settings.setup, limitMs: commandLimitMs(settings.limits) };
-  const execute: Execute = async (tree, command) => {
+  const execute: ExecuteStyleCommand = async (tree, command) => {
     const probe = { ...job, tree, command };
     const outcome = await (sandbox.probe?.(probe) ?? sandbox.run(probe));
     return outcome.kind === "unavailable" ? "" : outcome.output;
@@ -165,13 +165,13 @@ async function withStyle(
   };
 }
 
-const ownTree = ({ base, folder = "" }: Project) => subtree(base.tree, folder);
+const ownTree = ({ base, folder = "" }: SandboxProject) => subtree(base.tree, folder);
 
 const hasPassingTests = ({ problem, counts }: Trial): boolean =>
   problem === null && counts.passed > 0;
 const isGreen = (trial: Trial): boolean => hasPassingTests(trial) && trial.counts.failed === 0;
 
-const suiteOf = ({ command }: TestCommand, { folder }: Project) => ({ command, folder });
+const suiteOf = ({ command }: TestCommand, { folder }: SandboxProject) => ({ command, folder });
 
 function jobOf(test: TestCommand, { project, settings }: Search): SandboxJob {
   const { tree } = project.base;
@@ -345,17 +345,20 @@ async function tryChecks(
   trials: readonly Trial[],
   search: Search,
 ): Promise<Trial | FailedInspection> {
-  const checks = checksOf(search.project.base.tree, search.settings, trials);
+  const checks = standInChecksOf(search.project.base.tree, search.settings, trials);
   const all = await tryCommand(joinChecks(checks), search);
   if ("kind" in all || isGreen(all) || checks.length === 0) return all;
-  const passing: Found[] = [];
+  const passing: FoundCommand[] = [];
   const leftOut: string[] = [];
   for (const check of checks) {
     const one =
       checks.length === 1 ? all : await tryCommand(joinChecks([...passing, check]), search);
     if ("kind" in one) return one;
     if (isGreen(one)) passing.push(check);
-    else leftOut.push(`\`${shown(check)}\` is not used, because on the base ${one.problem}`);
+    else
+      leftOut.push(
+        `\`${shortCommandText(check)}\` is not used, because on the base ${one.problem}`,
+      );
   }
   const rest = await tryCommand(joinChecks(passing), search);
   return "kind" in rest ? rest : { ...rest, warnings: leftOut };
@@ -465,11 +468,11 @@ function findingsOf(
   trial: Trial,
   [first = trial]: readonly Trial[],
   prepared: PreparedStyle,
-): Findings {
+): BaseTestFindings {
   const { test, counts, report, outcome } = trial;
   const isReplaced =
     first.problem !== null && first.test.command !== test.command && !test.isBuildOnly;
-  const replaced = `\`${shown(first.test)}\` (${first.test.source}) is not used: ${first.problem}`;
+  const replaced = `\`${shortCommandText(first.test)}\` (${first.test.source}) is not used: ${first.problem}`;
   return {
     test,
     counts,

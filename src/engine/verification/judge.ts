@@ -6,37 +6,46 @@ import { withChanges, type Change, type Path, type Tree } from "../../core/tree.
 import {
   caseFilesIn,
   partFor,
-  recordOf,
+  partRunOf,
   withoutCases,
-  type Part,
+  type SuitePart,
 } from "../../core/verify/affected-tests.ts";
 import {
   baselineOf,
   casesOf,
   errorsOf,
-  maybeFlaky,
+  flakySuspects,
   retiredIn,
   steadyBaseline,
   tailOf,
   type Baseline,
 } from "../../core/verify/cases.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
-import { exitCode, readOutcome } from "../../core/verify/test-report.ts";
+import { exitCodeRunner, readOutcome } from "../../core/verify/test-report.ts";
 import { limitText } from "../../core/verify/trial.ts";
 import {
   controlTree,
-  listed,
-  protect,
+  firstTestNamesText,
+  judgeTestReport,
+  restoreProtectedFiles,
   seesFailure,
-  verdict,
-  type Ran,
-  type Verdict,
+  type ReportVerdict,
+  type ReportWithCode,
 } from "../../core/verify/verdict.ts";
 import { hasProvers } from "../../features/proofs/run.ts";
-import { citedIn, firstCiting } from "../../features/specification/model/section.ts";
+import {
+  firstCitingTests,
+  requirementsCitedIn,
+} from "../../features/specification/model/section.ts";
 import { changesBetween } from "../tree/trees.ts";
-import { testsOn, withoutFiles, type RunSandbox, type Scope, type Tested } from "./sandbox.ts";
-import { brokenStep, type ScriptCheck } from "./test-script.ts";
+import {
+  testsOn,
+  withoutFiles,
+  type RunSandbox,
+  type TestOutcome,
+  type TestScope,
+} from "./sandbox.ts";
+import { findBrokenStep, type ScriptCheck } from "./test-script.ts";
 
 export interface Candidate {
   readonly base: Tree;
@@ -57,9 +66,9 @@ export interface Candidate {
   readonly deletions?: Readonly<Record<"unaffected" | "others", readonly Change[]>>;
 }
 
-export type Said = Pick<EventOf<"verified">, "verdict" | "because" | "tests">;
+export type TestVerdict = Pick<EventOf<"verified">, "verdict" | "because" | "tests">;
 
-export interface Judged extends Said {
+export interface Judgement extends TestVerdict {
   /** With `passed`: its own new tests, and in how many runs each of them passed. */
   readonly own?: NonNullable<EventOf<"verified">["own"]>;
   readonly red?: readonly string[];
@@ -69,24 +78,28 @@ export interface Judged extends Said {
   readonly provers?: NonNullable<EventOf<"verified">["provers"]>;
 }
 
-export const said = (verdict: Said["verdict"], because: string, tests: number): Said => ({
+export const testVerdict = (
+  verdict: TestVerdict["verdict"],
+  because: string,
+  tests: number,
+): TestVerdict => ({
   verdict,
   because: because.slice(0, 2000),
   tests,
 });
 
 /** Runs the test command on a tree, for the first time (1) or again. */
-export type Tests = (tree: Tree, time: number, scope?: Scope) => Promise<Tested>;
+export type RunTests = (tree: Tree, time: number, scope?: TestScope) => Promise<TestOutcome>;
 
 /** The same tests without some of their files; null where none is deleted. */
-const testsWithout = (tests: Tests, deletions: readonly Change[] = []): Tests | null =>
+const testsWithout = (tests: RunTests, deletions: readonly Change[] = []): RunTests | null =>
   deletions.length === 0
     ? null
     : (tree, time) => tests(withoutCases(tree, deletions), time, "part");
 
 interface SuiteRun {
   readonly kind: "ran";
-  readonly ran: Ran;
+  readonly ran: ReportWithCode;
   readonly output: string;
 }
 
@@ -95,7 +108,7 @@ type SuiteOutcome =
   | { readonly kind: "limit"; readonly because: string }
   | Extract<SandboxOutcome, { readonly kind: "unavailable" }>;
 
-async function runSuite(tests: Tests, tree: Tree, time: number): Promise<SuiteOutcome> {
+async function runSuite(tests: RunTests, tree: Tree, time: number): Promise<SuiteOutcome> {
   const outcome = await tests(tree, time);
   switch (outcome.kind) {
     case "unavailable":
@@ -122,13 +135,18 @@ interface ComparedRuns {
  * report must change when failing tests are added. Last, the rest of the test script must pass as
  * it does on the base.
  */
-export async function judge(candidate: Candidate, given: Tests): Promise<Judged> {
+export async function judgeCandidate(candidate: Candidate, given: RunTests): Promise<Judgement> {
   const { base, prepared = [], deletions } = candidate;
   const trusted = prepared.length === 0 ? base : withChanges(base, prepared);
-  const { tree, restored } = protect(trusted, candidate.tree, candidate.elected.paths);
-  const tests: Tests = (of, time) => given(of, time, of === base ? "base" : "change");
+  const { tree, restored } = restoreProtectedFiles(
+    trusted,
+    candidate.tree,
+    candidate.elected.paths,
+  );
+  const tests: RunTests = (of, time) => given(of, time, of === base ? "base" : "change");
   const before = await runSuite(tests, base, 1);
-  if (before.kind !== "ran") return said("inconclusive", `on the base, ${before.because}`, 0);
+  if (before.kind !== "ran")
+    return testVerdict("inconclusive", `on the base, ${before.because}`, 0);
   const unaffected = restored.length > 0 ? [] : (deletions?.unaffected ?? []);
   // The affected tests run twice, here and as the control, which saves nothing if they are most of
   // the suite.
@@ -137,7 +155,7 @@ export async function judge(candidate: Candidate, given: Tests): Promise<Judged>
   const early = near && (await findEarlyFailure(candidate, tree, before, near));
   if (early) return early;
   const runs = await compareWithBase(candidate, tree, before, tests);
-  const missed = (judged: Said): Judged =>
+  const missed = (judged: TestVerdict): Judgement =>
     unaffected.length > 0 && judged.verdict === "failed" ? { ...judged, missed: true } : judged;
   if ("verdict" in runs) return missed(runs);
   const { after, baseline, result } = runs;
@@ -151,13 +169,13 @@ export async function judge(candidate: Candidate, given: Tests): Promise<Judged>
   if (unsteady)
     return { ...unsteady, tests: unsteady.verdict === "failed" ? after.ran.tests.size : 0 };
   const control = runControl(base, tree, runs, tests, near && { near, unaffected });
-  const script = candidate.script && brokenStep(candidate.script, base, tree);
+  const script = candidate.script && findBrokenStep(candidate.script, base, tree);
   // They run side by side. Both end before one decides, so that no job outlives the verification.
   await Promise.allSettled([control, script]);
   const all = await control;
   if (all.verdict !== "passed") return all;
   const broken = await script;
-  if (broken) return said("failed", broken, all.tests);
+  if (broken) return testVerdict("failed", broken, all.tests);
   const red = [...after.ran.tests.keys()].filter((name) =>
     [baseline, after.ran].every((report) => report.tests.get(name) === "failed"),
   );
@@ -178,13 +196,13 @@ async function judgeWithoutTests(
   { before, after }: ComparedRuns,
 ) {
   if (!candidate.mayLackTests)
-    return said("inconclusive", "`test:` runs no tests, and this change brings none", 0);
+    return testVerdict("inconclusive", "`test:` runs no tests, and this change brings none", 0);
   if (after.ran.code !== 0 && after.ran.code !== before.ran.code) {
     const because = `the test command ends with exit code ${after.ran.code}`;
-    return said("failed", `${because}\n${tailOf(after.output, 1200)}`, 0);
+    return testVerdict("failed", `${because}\n${tailOf(after.output, 1200)}`, 0);
   }
-  const broken = candidate.script && (await brokenStep(candidate.script, candidate.base, tree));
-  return broken ? said("failed", broken, 0) : said("passed", "no test ran", 0);
+  const broken = candidate.script && (await findBrokenStep(candidate.script, candidate.base, tree));
+  return broken ? testVerdict("failed", broken, 0) : testVerdict("passed", "no test ran", 0);
 }
 
 /** If the comparison fails, the base is run again to exclude flaky tests. */
@@ -192,16 +210,16 @@ async function compareWithBase(
   candidate: Candidate,
   tree: Tree,
   before: SuiteRun,
-  tests: Tests,
-): Promise<Said | (ComparedRuns & { readonly result: Verdict })> {
+  tests: RunTests,
+): Promise<TestVerdict | (ComparedRuns & { readonly result: ReportVerdict })> {
   const after = await runSuite(tests, tree, 1);
-  if (after.kind === "limit") return said("failed", after.because, 0);
-  if (after.kind === "unavailable") return said("inconclusive", after.because, 0);
+  if (after.kind === "limit") return testVerdict("failed", after.because, 0);
+  if (after.kind === "unavailable") return testVerdict("inconclusive", after.because, 0);
   const first = { before, after, baseline: baselineOf(before.ran) };
   const result = verdictAgainst(candidate, first.baseline, after);
   if (result.kind === "passed" || !before.ran.complete) return { ...first, result };
   const again = await runSuite(tests, candidate.base, 2);
-  if (again.kind !== "ran") return said("inconclusive", `on the base, ${again.because}`, 0);
+  if (again.kind !== "ran") return testVerdict("inconclusive", `on the base, ${again.because}`, 0);
   const steady = { ...first, baseline: steadyBaseline(before.ran, again.ran) };
   const baseline = await excuseFlakyTests(candidate.base, tree, steady, tests);
   if ("verdict" in baseline) return baseline;
@@ -209,9 +227,9 @@ async function compareWithBase(
 }
 
 /** Refuses a change that breaks a test which passes on the base, with and without the others. */
-async function findEarlyFailure(candidate: Candidate, tree: Tree, whole: SuiteRun, near: Tests) {
+async function findEarlyFailure(candidate: Candidate, tree: Tree, whole: SuiteRun, near: RunTests) {
   const first = await runSuite(near, tree, 1);
-  const breaks = ({ tests }: Ran, { ran }: SuiteRun): boolean =>
+  const breaks = ({ tests }: ReportWithCode, { ran }: SuiteRun): boolean =>
     [...ran.tests].some(([name, is]) => is === "failed" && tests.get(name) === "passed");
   if (first.kind !== "ran" || !breaks(whole.ran, first)) return null;
   const before = await runSuite(near, candidate.base, 1);
@@ -227,19 +245,24 @@ async function repeatNewTests(
   { runs }: Candidate,
   tree: Tree,
   fresh: readonly string[],
-  whole: Tests,
-  own: Tests | null,
-): Promise<Said | null> {
+  whole: RunTests,
+  own: RunTests | null,
+): Promise<TestVerdict | null> {
   if (fresh.length === 0 || runs < 2) return null;
   const failingIn = ({ ran }: SuiteRun) => fresh.filter((name) => ran.tests.get(name) !== "passed");
   const alone = own && (await runSuite(own, tree, 1));
   const tests = own && alone?.kind === "ran" && failingIn(alone).length === 0 ? own : whole;
   for (let time = 2; time <= runs; time += 1) {
     const next = await runSuite(tests, tree, time);
-    if (next.kind !== "ran") return said("inconclusive", `in run ${time}, ${next.because}`, 0);
-    const differing = listed(failingIn(next));
+    if (next.kind !== "ran")
+      return testVerdict("inconclusive", `in run ${time}, ${next.because}`, 0);
+    const differing = firstTestNamesText(failingIn(next));
     if (differing !== "")
-      return said("failed", `runs of the same tree differ in its own tests: ${differing}`, 0);
+      return testVerdict(
+        "failed",
+        `runs of the same tree differ in its own tests: ${differing}`,
+        0,
+      );
   }
   return null;
 }
@@ -255,10 +278,10 @@ async function excuseFlakyTests(
   base: Tree,
   tree: Tree,
   runs: ComparedRuns,
-  tests: Tests,
-): Promise<Baseline | Said> {
+  tests: RunTests,
+): Promise<Baseline | TestVerdict> {
   let { baseline } = runs;
-  const suspects = maybeFlaky(baseline, runs.after.ran);
+  const suspects = flakySuspects(baseline, runs.after.ran);
   const passIn = async (time: number): Promise<boolean> => {
     const next = await runSuite(tests, tree, time);
     return next.kind === "ran" && suspects.every((name) => next.ran.tests.get(name) === "passed");
@@ -268,43 +291,48 @@ async function excuseFlakyTests(
     const next = await runSuite(tests, base, time);
     if (next.kind !== "ran" || !next.ran.complete) break;
     baseline = steadyBaseline(baseline, next.ran);
-    if (maybeFlaky(baseline, runs.after.ran).length === 0) return baseline;
+    if (flakySuspects(baseline, runs.after.ran).length === 0) return baseline;
   }
   for (const time of [3, 4, 5]) if (!(await passIn(time))) return baseline;
-  return said("inconclusive", `failed in one of five runs: ${listed(suspects)}`, 0);
+  return testVerdict(
+    "inconclusive",
+    `failed in one of five runs: ${firstTestNamesText(suspects)}`,
+    0,
+  );
 }
 
 const namesMax = 60;
 
 /** Limits the names, but keeps one for each requirement that a name cites at its end. */
 const limitNames = (names: readonly string[]): readonly string[] =>
-  [...new Set([...names.slice(0, namesMax), ...firstCiting(names).slice(0, 500)])].map((name) =>
-    citedIn(name).length > citedIn(name.slice(0, 200)).length
-      ? `…${name.slice(-199)}`
-      : name.slice(0, 200),
+  [...new Set([...names.slice(0, namesMax), ...firstCitingTests(names).slice(0, 500)])].map(
+    (name) =>
+      requirementsCitedIn(name).length > requirementsCitedIn(name.slice(0, 200)).length
+        ? `…${name.slice(-199)}`
+        : name.slice(0, 200),
   );
 
 function verdictAgainst(
   { elected, outdated }: Candidate,
   base: Baseline,
   { ran }: SuiteRun,
-): Verdict {
+): ReportVerdict {
   const retired = elected.paths.length === 0 ? [] : retiredIn(base, ran, outdated);
-  return verdict(base, ran, elected.names, retired);
+  return judgeTestReport(base, ran, elected.names, retired);
 }
 
 const flakyNote = ({ flaky }: Baseline): string =>
   flaky.length === 0
     ? ""
-    : `; not counted, because two runs of the base differ in them: ${listed(flaky)}`;
+    : `; not counted, because two runs of the base differ in them: ${firstTestNamesText(flaky)}`;
 
-type Refusal = Exclude<Verdict, { readonly kind: "passed" }>;
+type Refusal = Exclude<ReportVerdict, { readonly kind: "passed" }>;
 
-function explainRefusal(result: Refusal, base: Baseline, after: SuiteRun): Said {
+function explainRefusal(result: Refusal, base: Baseline, after: SuiteRun): TestVerdict {
   const because = result.because + flakyNote(base);
   return result.kind === "failed"
-    ? said("failed", `${because}\n${failureText(base, after)}`, after.ran.tests.size)
-    : said("inconclusive", because, after.ran.tests.size);
+    ? testVerdict("failed", `${because}\n${failureText(base, after)}`, after.ran.tests.size)
+    : testVerdict("inconclusive", because, after.ran.tests.size);
 }
 
 /** The end of the output, unless that may be about a test which fails on the base too. */
@@ -315,15 +343,19 @@ function failureText(base: Baseline, { ran, output }: SuiteRun): string {
 }
 
 /** A change of protected files never passes, because what was tested is not what is pushed. */
-function refuseProtectedFiles(restored: readonly Path[], result: Verdict, { ran }: SuiteRun): Said {
+function refuseProtectedFiles(
+  restored: readonly Path[],
+  result: ReportVerdict,
+  { ran }: SuiteRun,
+): TestVerdict {
   const so = result.kind === "passed" ? "it passed" : result.because;
-  const because = `the change writes protected files (${listed(restored)}); without that, ${so}`;
-  return said("failed", because, ran.tests.size);
+  const because = `the change writes protected files (${firstTestNamesText(restored)}); without that, ${so}`;
+  return testVerdict("failed", because, ran.tests.size);
 }
 
 /** The tests that a change can touch, and the deletions that leave only those. */
 interface Affected {
-  readonly near: Tests;
+  readonly near: RunTests;
   readonly unaffected: readonly Change[];
 }
 
@@ -332,28 +364,28 @@ async function runControl(
   base: Tree,
   tree: Tree,
   runs: ComparedRuns,
-  tests: Tests,
+  tests: RunTests,
   affected: Affected | null,
-): Promise<Said> {
+): Promise<TestVerdict> {
   const { before, after, baseline } = runs;
   const size = [...after.ran.tests.values()].filter((status) => status !== "skipped").length;
   const passed =
-    after.ran.runner === exitCode
-      ? said("passed", "the test command exited with 0", 0)
-      : said("passed", `${many(size, "named test")}${flakyNote(baseline)}`, size);
+    after.ran.runner === exitCodeRunner
+      ? testVerdict("passed", "the test command exited with 0", 0)
+      : testVerdict("passed", `${many(size, "named test")}${flakyNote(baseline)}`, size);
   if (affected && (await isControlledIn(affected, tree, after))) return passed;
   const control = controlTree(tree);
   if (control === null) return passed;
   const own = await runSuite(tests, control, 1);
-  if (own.kind === "unavailable") return said("inconclusive", own.because, 0);
+  if (own.kind === "unavailable") return testVerdict("inconclusive", own.because, 0);
   if (own.kind === "limit" || seesFailure(after.ran, own.ran)) return passed;
   // The test command may not run the files that were added to: then the base shows the same.
   const baseControl = controlTree(base);
   const other = baseControl === null ? null : await runSuite(tests, baseControl, 1);
-  if (other?.kind === "unavailable") return said("inconclusive", other.because, 0);
+  if (other?.kind === "unavailable") return testVerdict("inconclusive", other.because, 0);
   if (other?.kind === "ran" && !seesFailure(before.ran, other.ran)) return passed;
   const because = "its report is the same when failing tests are added: it does not come from them";
-  return said("failed", because, size);
+  return testVerdict("failed", because, size);
 }
 
 /**
@@ -385,7 +417,7 @@ export function partOf(
   { base, tree }: { readonly base: Tree; readonly tree: Tree },
   affected: readonly string[] | null,
   required: readonly Path[] = [],
-): Part | null {
+): SuitePart | null {
   if (!findings?.test.part) return null;
   const changed = [...changesBetween(base, tree).map(({ path }) => path), ...required];
   const { command, part } = findings.test;
@@ -402,15 +434,15 @@ export async function judgeWithinLimit(
   given: Candidate,
   sandbox: RunSandbox,
   affected: readonly string[] | null = null,
-): Promise<Judged> {
+): Promise<Judgement> {
   const candidate = {
     ...given,
     mayLackTests: run.findings?.test.time !== undefined && !hasProvers(run.started),
   };
   const part = partOf(run, candidate, affected);
-  if (part === null) return judge(candidate, testsOn(sandbox, candidate.base));
+  if (part === null) return judgeCandidate(candidate, testsOn(sandbox, candidate.base));
   const deletions = { unaffected: [], others: candidate.deletions?.others ?? [] };
   const tests = testsOn(withoutFiles(sandbox, part.deletions), candidate.base);
-  const judged = await judge({ ...candidate, deletions }, tests);
-  return judged.verdict === "passed" ? { ...judged, part: recordOf(part) } : judged;
+  const judged = await judgeCandidate({ ...candidate, deletions }, tests);
+  return judged.verdict === "passed" ? { ...judged, part: partRunOf(part) } : judged;
 }

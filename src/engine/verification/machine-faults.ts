@@ -1,9 +1,13 @@
 // Tells a run of the tests that the machine spoiled from one that the change did.
 import { errorsOf } from "../../core/verify/cases.ts";
-import { patience, slowerMax, type SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import {
+  slowerMax,
+  slowMachineFactor,
+  type SandboxOutcome,
+} from "../../core/verify/sandbox-port.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
 import { causeIn } from "../../core/verify/trial.ts";
-import { listed } from "../../core/verify/verdict.ts";
+import { firstTestNamesText } from "../../core/verify/verdict.ts";
 import { OutsideError } from "../ports.ts";
 
 type EndedOutcome = Exclude<SandboxOutcome, { readonly kind: "unavailable" }>;
@@ -40,7 +44,7 @@ export async function withoutMachineFaults(doubted: DoubtedRun): Promise<Sandbox
   const { outcome, limitMs, byExitCode, base } = doubted;
   if (outcome.kind === "unavailable" || (outcome.kind === "finished" && outcome.code === 0))
     return outcome;
-  const longMs = patience * limitMs;
+  const longMs = slowMachineFactor * limitMs;
   if (base === null) {
     if (strainIn(outcome, outcome, byExitCode) === null) return outcome;
     const again = await doubted.again(longMs);
@@ -66,7 +70,7 @@ export async function withoutMachineFaults(doubted: DoubtedRun): Promise<Sandbox
 function strainIn(outcome: EndedOutcome, known: EndedOutcome, byExitCode: boolean): string | null {
   if (outcome.kind === "limit") {
     return outcome.which === "wall"
-      ? `did not end in ${patience} times their time limit`
+      ? `did not end in ${slowMachineFactor} times their time limit`
       : `hit the sandbox's ${outcome.which} limit`;
   }
   const { code, output } = outcome;
@@ -85,7 +89,9 @@ function strainIn(outcome: EndedOutcome, known: EndedOutcome, byExitCode: boolea
         timeoutTestName.test(name) || timedOut.test(error) || exhausted.test(error),
     )
     .map(({ name }) => name);
-  return starved.length === 0 ? null : `ran out of time or resources in ${listed(starved)}`;
+  return starved.length === 0
+    ? null
+    : `ran out of time or resources in ${firstTestNamesText(starved)}`;
 }
 
 /** @param cause continues "the tests". */

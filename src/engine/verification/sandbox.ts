@@ -10,12 +10,12 @@ import { samplePart } from "../../core/verify/affected-tests.ts";
 import {
   baseLimitMs,
   commandLimitMs,
-  patience,
+  slowMachineFactor,
   testLimitMs,
-  type Project,
   type Sandbox,
   type SandboxJob,
   type SandboxOutcome,
+  type SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
 import type { GeneratorJob } from "../../features/generated-files/model.ts";
 import { Aborted } from "../loop/loaded-run.ts";
@@ -25,10 +25,10 @@ import { manifestsFor, treeDigest, type Trees } from "../tree/trees.ts";
 import { withoutMachineFaults } from "./machine-faults.ts";
 
 /** The whole suite on a commit or on a change of it, or a part of the suite on either. */
-export type Scope = "base" | "change" | "part";
+export type TestScope = "base" | "change" | "part";
 
 interface JobUse extends Pick<KeptOutcome, "owner"> {
-  readonly scope: Scope;
+  readonly scope: TestScope;
   readonly tested: () => void;
 }
 
@@ -42,12 +42,12 @@ interface Suite {
 }
 
 /** A run of the test command, with the kind of evidence that it gives. */
-export type Tested = SandboxOutcome & { readonly byExitCode?: boolean };
+export type TestOutcome = SandboxOutcome & { readonly byExitCode?: boolean };
 
 /** `time` counts the runs of the same thing from 1. Both throw OutsideError without a sandbox. */
 export interface RunSandbox {
   /** @param base with it, a fault of the machine is retried, or thrown as an OutsideError. */
-  tests(tree: Tree, time: number, scope?: Scope, base?: Tree): Promise<Tested>;
+  tests(tree: Tree, time: number, scope?: TestScope, base?: Tree): Promise<TestOutcome>;
   /**
    * A command of Quorum's own: a script's, or a type check.
    * @param job `isUnbuilt` says whether it runs without the detected build step. By default, it is
@@ -98,7 +98,7 @@ export interface ActionSandbox extends RunSandbox {
  */
 export function openRunSandboxes(
   sandbox: Sandbox | null,
-  projectOf?: (run: Run, tree: Tree) => Promise<Project>,
+  projectOf?: (run: Run, tree: Tree) => Promise<SandboxProject>,
 ): (run: Run, tested: () => void, signal?: AbortSignal) => ActionSandbox {
   const outcomes = openOutcomes();
 
@@ -111,7 +111,7 @@ export function openRunSandboxes(
     use: JobUse,
     start = runJob,
   ): Promise<SandboxOutcome> {
-    if (sandbox === null) return Promise.reject(noSandbox());
+    if (sandbox === null) return Promise.reject(noSandboxError());
     if (job.signal?.aborted) return Promise.reject(new Aborted());
     const [key, isBase] = [`${time} ${ownKey(job)}`, use.scope === "base"];
     const known = outcomes.find(key, isBase);
@@ -146,7 +146,7 @@ export function openRunSandboxes(
         });
       const isFirstOfBase = time === 1 && ownKey(job) === ownKey(base);
       return withoutMachineFaults({
-        outcome: await again((slow.has(use.owner) ? patience : 1) * usualMs),
+        outcome: await again((slow.has(use.owner) ? slowMachineFactor : 1) * usualMs),
         limitMs: usualMs,
         byExitCode,
         again: isFirstOfBase ? baseAgain : again,
@@ -157,7 +157,7 @@ export function openRunSandboxes(
 
   return (run, tested, signal) => {
     const owner = run.started.repository?.id ?? null;
-    const of = (scope: Scope): JobUse => ({ owner, scope, tested });
+    const of = (scope: TestScope): JobUse => ({ owner, scope, tested });
     const { test: command, setup } = commandsOf(run);
     const { limits } = run.started.config;
     const test = run.findings?.test;
@@ -172,7 +172,7 @@ export function openRunSandboxes(
     });
     return {
       async tests(tree, time, scope = "change", base) {
-        if (command === null) throw noSandbox();
+        if (command === null) throw noSandboxError();
         const jobOn = async (one: Tree) => ({
           ...(await shared(scope === "part" ? one : withSampledSuite(one, run))),
           command,
@@ -192,7 +192,7 @@ export function openRunSandboxes(
       },
       async command({ isUnbuilt, ...job }, time, isPatient) {
         const usualMs = limits.scriptSeconds * 1000 + 2 * (run.findings?.buildMs ?? 0);
-        const limitMs = isPatient ? patience * usualMs : usualMs;
+        const limitMs = isPatient ? slowMachineFactor * usualMs : usualMs;
         const unbuilt = isUnbuilt && { setup: run.started.config.setup };
         const terms = {
           ...unbuilt,
@@ -216,7 +216,7 @@ export function openRunSandboxes(
         return runFairly(suite, time, of("part"));
       },
       async shell(name, tree, text, start) {
-        if (sandbox === null) throw noSandbox();
+        if (sandbox === null) throw noSandboxError();
         const job = { ...(await shared(tree)), command: text, workspace: { name, start } };
         return runJob(sandbox, { ...job, limitMs: commandMs });
       },
@@ -254,7 +254,7 @@ export const withoutFiles = (sandbox: RunSandbox, deletions: readonly Change[]):
 
 /** The tests of changes to a base, without faults of the machine. */
 export const testsOn =
-  (sandbox: RunSandbox, base: Tree) => (tree: Tree, time: number, scope?: Scope) =>
+  (sandbox: RunSandbox, base: Tree) => (tree: Tree, time: number, scope?: TestScope) =>
     sandbox.tests(tree, time, scope, base);
 
 /** Equal for jobs that run the same thing. */
@@ -283,11 +283,13 @@ export async function runJob(sandbox: Sandbox, job: SandboxJob): Promise<Sandbox
 }
 
 /** What is thrown where something has to be run and nothing may be. */
-export const noSandbox = (): OutsideError =>
+export const noSandboxError = (): OutsideError =>
   new OutsideError("no sandbox is configured", { outcome: "none", lasting: true });
 
 /** The outcome of a job that ran. Throws OutsideError where the sandbox could not run it. */
-export function ran(outcome: SandboxOutcome): Exclude<SandboxOutcome, { kind: "unavailable" }> {
+export function requireRan(
+  outcome: SandboxOutcome,
+): Exclude<SandboxOutcome, { kind: "unavailable" }> {
   if (outcome.kind !== "unavailable") return outcome;
   throw new OutsideError(outcome.because, { outcome: "none", lasting: outcome.lasting ?? false });
 }
@@ -354,7 +356,7 @@ function openOutcomes() {
 }
 
 /** The project of every job that a run starts on a tree. */
-export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<Project> {
+export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<SandboxProject> {
   const { repository, base, config, project: chosen } = run.started;
   assert(repository !== null, "a run with a sandbox has a repository");
   // A pull request that is kept up to date needs the dependencies of the base that it has.
@@ -377,15 +379,15 @@ export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<Proje
 /** A project that installs from its base commit. */
 export function baseProject(
   { owner, name }: NonNullable<Started["repository"]>,
-  base: Project["base"],
+  base: SandboxProject["base"],
   config: Config,
   folder?: string,
-): Project {
+): SandboxProject {
   const [id, install] = [`${owner}/${name}`, installSettings(config)];
   return { id, base, manifests: base.tree, install, ...(folder !== undefined && { folder }) };
 }
 
-export const withoutInstall = (project: Project): Project => ({
+export const withoutInstall = (project: SandboxProject): SandboxProject => ({
   ...project,
   install: { ...project.install, enabled: false },
 });

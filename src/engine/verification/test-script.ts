@@ -2,10 +2,10 @@
 import type { Tree } from "../../core/tree.ts";
 import { tailOf } from "../../core/verify/cases.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
-import { shown } from "../../core/verify/trial.ts";
-import type { Found, TestScript } from "../../languages/tooling.ts";
+import { shortCommandText } from "../../core/verify/trial.ts";
+import type { FoundCommand, TestScript } from "../../languages/tooling.ts";
 import { changesBetween } from "../tree/trees.ts";
-import { ran } from "./sandbox.ts";
+import { requireRan } from "./sandbox.ts";
 
 export interface ScriptCheck extends TestScript {
   /** Runs a command on a tree, for the first time (1) or again; see `RunSandbox.tests`. */
@@ -19,7 +19,7 @@ const hasSucceeded = (outcome: SandboxOutcome): boolean =>
  * Throws OutsideError if the sandbox cannot run them.
  * @returns what passes on the base and fails with the change, or null.
  */
-export async function brokenStep(
+export async function findBrokenStep(
   script: ScriptCheck,
   base: Tree,
   tree: Tree,
@@ -38,15 +38,16 @@ export async function brokenStep(
 /** The whole decides if it passes on either tree; otherwise each step does. */
 async function findFirstBroken({ whole, steps, run }: ScriptCheck, base: Tree, tree: Tree) {
   for (const step of whole ? [whole, ...steps] : steps) {
-    let after = ran(await run(step.command, tree, 1));
-    if (!hasSucceeded(after) && !hasSucceeded(ran(await run(step.command, base, 1)))) continue;
+    let after = requireRan(await run(step.command, tree, 1));
+    if (!hasSucceeded(after) && !hasSucceeded(requireRan(await run(step.command, base, 1))))
+      continue;
     // The script includes the tests, of which one may be flaky.
-    if (!hasSucceeded(after)) after = ran(await run(step.command, tree, 2, base));
+    if (!hasSucceeded(after)) after = requireRan(await run(step.command, tree, 2, base));
     if (!hasSucceeded(after)) return brokenStepText(step, after.output);
     if (step === whole) break;
   }
   return null;
 }
 
-const brokenStepText = (step: Found, output: string): string =>
-  `\`${shown(step)}\` passes on the base and fails with the change\n${tailOf(output, 1200)}`;
+const brokenStepText = (step: FoundCommand, output: string): string =>
+  `\`${shortCommandText(step)}\` passes on the base and fails with the change\n${tailOf(output, 1200)}`;

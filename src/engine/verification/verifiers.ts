@@ -1,11 +1,11 @@
 // Finds out what verifies a repository's changes: its provers, its tests, or both.
 import type { TestSettings } from "../../core/verify/candidates.ts";
-import type { Project, SandboxJob } from "../../core/verify/sandbox-port.ts";
+import type { SandboxJob, SandboxProject } from "../../core/verify/sandbox-port.ts";
 import { noCommand } from "../../core/verify/trial.ts";
 import { inspectProvers } from "../../features/proofs/engine.ts";
 import { proversOf } from "../../features/proofs/model/provers.ts";
 import { OutsideError } from "../ports.ts";
-import { findTests, type AboutSetup, type SetupMeans, type SetupProgress } from "./find-tests.ts";
+import { findTests, type SetupMeans, type SetupNotes, type SetupProgress } from "./find-tests.ts";
 import type { Inspection } from "./inspect-base.ts";
 import type { TrialSandbox } from "./sandbox.ts";
 
@@ -16,12 +16,12 @@ export type Verifiers =
 
 /** Like `findTests`, after trying each prover. `proving` gets a line for each one that works. */
 export async function findVerifiers(
-  project: Project,
+  project: SandboxProject,
   settings: TestSettings,
   sandbox: TrialSandbox,
   progress: SetupProgress & { proving?(lines: readonly string[]): void } = {},
   means?: SetupMeans,
-): Promise<Verifiers & AboutSetup> {
+): Promise<Verifiers & SetupNotes> {
   const bench = { project, settings, sandbox };
   const provers = proversOf(settings);
   if (provers.length === 0) return findTests(bench, progress, means);

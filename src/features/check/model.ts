@@ -1,8 +1,8 @@
 // The result of checking a change. It is plain data, which `quorum check --json` prints.
-import type { Unreached } from "../../core/comparison/coverage.ts";
+import type { UnreachedLines } from "../../core/comparison/coverage.ts";
 
 /** A call whose result differs between the base and the change, twice on each side. */
-export interface Finding {
+export interface CheckFinding {
   /** A `difference` is one that nobody judged. */
   readonly kind: "regression" | "difference" | "asked" | "harmless";
   /** What the call is written in, such as `Python` or `shell`. */
@@ -22,13 +22,13 @@ export interface Finding {
   /** How many more calls differ for the same cause. */
   readonly others: number;
   /** Some of those, shortened, if nobody judged them. */
-  readonly similar?: readonly Pick<Finding, "call" | "before" | "after">[];
+  readonly similar?: readonly Pick<CheckFinding, "call" | "before" | "after">[];
 }
 
-export const needsAttention = ({ kind }: Pick<Finding, "kind">): boolean =>
+export const needsAttention = ({ kind }: Pick<CheckFinding, "kind">): boolean =>
   kind === "regression" || kind === "difference";
 
-export interface Flag {
+export interface CheckFlag {
   readonly id: string;
   readonly path: string;
   readonly line: number | null;
@@ -39,7 +39,7 @@ export interface Flag {
 export interface Coverage {
   readonly lines: number;
   readonly ran: number;
-  readonly unreached: readonly Unreached[];
+  readonly unreached: readonly UnreachedLines[];
 }
 
 /** An agent's script, or one with varied calls. */
@@ -53,12 +53,12 @@ export interface CheckResult {
   /** Why the change could not be judged, and what can help. */
   readonly because: string | null;
   /** Regressions first. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly CheckFinding[];
   /** Tests that pass on the base and fail with the change. Each is a regression. */
   readonly brokenTests: readonly string[];
   /** New tests that also pass without the change. */
   readonly idleTests: readonly string[];
-  readonly flags: readonly Flag[];
+  readonly flags: readonly CheckFlag[];
   /** Null where it could not be measured. */
   readonly coverage: Coverage | null;
   readonly comparedCalls: number;

@@ -1,15 +1,18 @@
 // What the agents of a check are asked, and how their answers are read.
-import { escaped } from "../../core/comparison/script-output.ts";
+import { escapeInvisible } from "../../core/comparison/script-output.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import type { Asked, Section } from "../../core/prompts/question.ts";
-import { around } from "../../core/text/clip.ts";
+import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
+import { clipAroundDifferences } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Harness } from "../../languages/scripts.ts";
-import type { Finding } from "./model.ts";
+import type { CheckFinding } from "./model.ts";
 
 const prompts = openPrompts("src/features/check/prompts.yaml");
 
-export const askProbe = (sections: readonly Section[], harnesses: readonly Harness[]): Asked => ({
+export const askProbe = (
+  sections: readonly Section[],
+  harnesses: readonly Harness[],
+): AgentQuestion => ({
   task: prompts("probeTask"),
   sections,
   form: [
@@ -31,17 +34,17 @@ export function readProbes(answer: string, harnesses: readonly Harness[]) {
   });
 }
 
-type ShownDifference = Pick<Finding, "call" | "before" | "after">;
+type ShownDifference = Pick<CheckFinding, "call" | "before" | "after">;
 
 export const differenceText = ({ call, before, after }: ShownDifference): string =>
-  escaped(
-    `${call}\n  before: ${around(before, [after], 300)}\n  after: ${around(after, [before], 300)}`,
+  escapeInvisible(
+    `${call}\n  before: ${clipAroundDifferences(before, [after], 300)}\n  after: ${clipAroundDifferences(after, [before], 300)}`,
   );
 
 export const askBallot = (
   sections: readonly Section[],
-  differences: readonly (ShownDifference & Pick<Finding, "setup">)[],
-): Asked => ({
+  differences: readonly (ShownDifference & Pick<CheckFinding, "setup">)[],
+): AgentQuestion => ({
   task: prompts("ballotTask"),
   form: prompts("ballotForm"),
   sections: [
@@ -52,8 +55,8 @@ export const askBallot = (
 });
 
 /** A ballot's verdict on differences with one cause. */
-export interface Ruling {
-  readonly kind: Finding["kind"];
+export interface CheckRuling {
+  readonly kind: CheckFinding["kind"];
   /** Indices of differences, the clearest first. */
   readonly about: readonly number[];
   readonly place: { readonly path: string; readonly line: number } | null;
@@ -63,9 +66,9 @@ export interface Ruling {
 /** A number that has several verdicts gets the first of these. */
 const verdicts = ["regression", "asked", "harmless"] as const;
 
-export function readBallot(answer: string, count: number): Result<readonly Ruling[], string> {
+export function readBallot(answer: string, count: number): Result<readonly CheckRuling[], string> {
   const left = new Set(Array.from({ length: count }, (_, i) => i));
-  const rulings: Ruling[] = [];
+  const rulings: CheckRuling[] = [];
   for (const kind of verdicts) {
     const pattern = new RegExp(`^[-* ]{0,4}${kind}[*:]{1,3} (.*)`, "gimu");
     for (const [, text = ""] of answer.matchAll(pattern)) {

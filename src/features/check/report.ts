@@ -1,10 +1,18 @@
 // The result of a check for people: in the terminal, in Markdown, and as annotations.
 import { unreachedText } from "../../core/comparison/coverage.ts";
-import { code, fenced, fit, flat, folded, neutral, visible } from "../../core/report/markdown.ts";
+import {
+  code,
+  fenced,
+  fitLines,
+  flat,
+  folded,
+  neutral,
+  visible,
+} from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
-import { around } from "../../core/text/clip.ts";
+import { clipAroundDifferences } from "../../core/text/clip.ts";
 import { redactShapes } from "../../core/text/redact.ts";
-import { needsAttention, type CheckResult, type Finding } from "./model.ts";
+import { needsAttention, type CheckFinding, type CheckResult } from "./model.ts";
 
 /** How text that others wrote is shown: names and code, and sentences. */
 interface Quoting {
@@ -15,7 +23,7 @@ interface Quoting {
 const inMarkdown: Quoting = { code, prose: neutral };
 const inTerminal: Quoting = { code: flat, prose: flat };
 
-const headings: Readonly<Record<Finding["kind"], string>> = {
+const headings: Readonly<Record<CheckFinding["kind"], string>> = {
   regression: "Regression",
   difference: "Different result",
   asked: "Asked for",
@@ -24,7 +32,7 @@ const headings: Readonly<Record<Finding["kind"], string>> = {
 
 export function checkTitle({ verdict, findings, brokenTests }: CheckResult): string {
   if (verdict === "unjudged") return "Could not judge the change";
-  const count = (kind: Finding["kind"]) => findings.filter((one) => one.kind === kind).length;
+  const count = (kind: CheckFinding["kind"]) => findings.filter((one) => one.kind === kind).length;
   const parts = [
     verdict === "passed" && "No regression found",
     count("regression") > 0 && many(count("regression"), "regression"),
@@ -34,7 +42,7 @@ export function checkTitle({ verdict, findings, brokenTests }: CheckResult): str
   return parts.filter(Boolean).join(", ");
 }
 
-function headingOf({ kind, cause }: Finding, quoting: Quoting): string {
+function headingOf({ kind, cause }: CheckFinding, quoting: Quoting): string {
   if (cause === null) return headings[kind];
   const place = quoting.code(`${cause.path}:${cause.line}`, 200);
   return `${headings[kind]}${cause.isProved ? "" : ", probably"} at ${place}`;
@@ -42,16 +50,16 @@ function headingOf({ kind, cause }: Finding, quoting: Quoting): string {
 
 const similarMax = 4;
 
-const proofOf = ({ setup, call, before, after, similar = [] }: Finding): string =>
+const proofOf = ({ setup, call, before, after, similar = [] }: CheckFinding): string =>
   [
     ...(setup === "" ? [] : [setup]),
     call,
-    `  before: ${around(before, [after], 300)}`,
-    `  after:  ${around(after, [before], 300)}`,
+    `  before: ${clipAroundDifferences(before, [after], 300)}`,
+    `  after:  ${clipAroundDifferences(after, [before], 300)}`,
     ...similar.slice(0, similarMax).map((one) => `${one.call}\n  ${one.before} → ${one.after}`),
   ].join("\n");
 
-function reasonOf({ reason, others, similar = [] }: Finding, quoting: Quoting): string {
+function reasonOf({ reason, others, similar = [] }: CheckFinding, quoting: Quoting): string {
   const left = others - Math.min(similar.length, similarMax);
   const more = left > 0 ? `(${many(left, "more call")} like this)` : "";
   return `${quoting.prose(reason, 600)} ${more}`.trim();
@@ -104,7 +112,7 @@ export function checkText(result: CheckResult): string {
   return visible(redactShapes(paragraphs([...open, remarks, verdict])));
 }
 
-export const findingMarkdown = (finding: Finding, number = ""): string =>
+export const findingMarkdown = (finding: CheckFinding, number = ""): string =>
   paragraphs([
     `**${number}${headingOf(finding, inMarkdown)}**`,
     fenced(proofOf(finding), 9000),
@@ -117,13 +125,13 @@ export function checkMarkdown(result: CheckResult): string {
     const texts = result.findings.flatMap((one, i) =>
       needsAttention(one) === isOpen ? findingMarkdown(one, `${i + 1}. `) : [],
     );
-    return paragraphs(fit(texts, charsMax, (left) => `${left} more did not fit.`));
+    return paragraphs(fitLines(texts, charsMax, (left) => `${left} more did not fit.`));
   };
   const accepted = show(false, 10_000);
   const remarks = remarksOf(result, inMarkdown).map((line) => `- ${line}`);
   return paragraphs([
     show(true, 25_000),
-    fit(remarks, 8000, (left) => `- and ${left} more`).join("\n"),
+    fitLines(remarks, 8000, (left) => `- and ${left} more`).join("\n"),
     accepted && folded("Differences that are asked for or harmless", accepted),
     evidenceOf(result, inMarkdown),
   ]);

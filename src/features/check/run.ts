@@ -1,9 +1,9 @@
 // The check of a pull request as a run. Each commit gets its own, whose issue is the pull request
 // and whose base is the merge base. It compares once, publishes the result and ends.
-import type { Timed } from "../../core/run/action.ts";
+import type { TimedAction } from "../../core/run/action.ts";
 import { publishAt } from "../../core/run/schedule.ts";
 import type { Run } from "../../core/run/state.ts";
-import { revised } from "../../core/run/unit/plan.ts";
+import { markStatusStale } from "../../core/run/unit/plan.ts";
 import type { CheckResult } from "./model.ts";
 
 /** Null for a commit that was replaced, or whose pull request was closed, before its result. */
@@ -11,13 +11,13 @@ export function recordResult(run: Run, result: CheckResult | null): Run {
   if (run.phase.kind === "done") return run;
   const done: Run = { ...run, phase: { kind: "done" }, checked: result };
   // A check that is stopped or blocked has its conclusion already.
-  return result === null && run.phase.kind !== "checking" ? done : revised(done);
+  return result === null && run.phase.kind !== "checking" ? done : markStatusStale(done);
 }
 
 /** The check run is posted first, so that nothing is spent on a result that cannot be shown. */
-export function checkActions(run: Run): Timed[] {
+export function checkActions(run: Run): TimedAction[] {
   const { phase, published, revision } = run;
-  const list: Timed[] = [];
+  const list: TimedAction[] = [];
   if (phase.kind === "checking" && published !== null) list.push([{ kind: "checkPull" }, 0]);
   if ((published?.revision ?? 0) < revision) {
     list.push([{ kind: "publish", revision }, publishAt(run)]);

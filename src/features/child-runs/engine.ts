@@ -5,17 +5,17 @@ import type { ActionOf } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
 import { budgetLimits } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { ActionContext, Outcome } from "../../engine/actions/context.ts";
+import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
 import { childClosing, childIssue, childView } from "./report.ts";
 import { budgetOf, childBudget } from "./run/budget.ts";
-import type { Child, ChildView } from "./run/event.ts";
+import type { ChildRun, ChildView } from "./run/event.ts";
 import { childRunId, childStart } from "./run/parent.ts";
 import { issuesBefore } from "./run/unit.ts";
 
 export async function openChild(
   { unit, attempt }: ActionOf<"openChild">,
   { run, loaded, github, now }: ActionContext,
-): Outcome<"openChild"> {
+): ActionOutcome<"openChild"> {
   if (run.units[unit]?.attempt !== attempt) return [];
   const { title, body, marker } = childIssue(run, unit);
   const { at: since, issue: parent } = run.started;
@@ -28,7 +28,7 @@ export async function openChild(
 export async function startChild(
   { unit, attempt }: ActionOf<"startChild">,
   { run, runs, now }: ActionContext,
-): Outcome<"startChild"> {
+): ActionOutcome<"startChild"> {
   const state = run.units[unit];
   if (state?.attempt !== attempt || state.child === null) return [];
   const { title, text: body } = childIssue(run, unit);
@@ -42,7 +42,7 @@ export async function startChild(
 export async function pollChild(
   { unit, attempt }: ActionOf<"pollChild">,
   context: ActionContext,
-): Outcome<"pollChild"> {
+): ActionOutcome<"pollChild"> {
   const state = context.run.units[unit];
   if (state?.attempt !== attempt || !state.child?.run) return [];
   await passBudget(state.child, context);
@@ -60,7 +60,7 @@ export async function pollChild(
 export async function tellChild(
   { unit, attempt, order }: ActionOf<"tellChild">,
   { run, runs, now }: ActionContext,
-): Outcome<"tellChild"> {
+): ActionOutcome<"tellChild"> {
   if (run.units[unit]?.attempt !== attempt) return [];
   await runs.tell(childRunId(run, unit, attempt), orderOf(run, order, now()));
   return [{ kind: "childTold", at: now(), unit, attempt, order }];
@@ -70,7 +70,7 @@ export async function tellChild(
 export async function closeChild(
   { unit, attempt, pull }: ActionOf<"closeChild">,
   { run, github, now }: ActionContext,
-): Outcome<"closeChild"> {
+): ActionOutcome<"closeChild"> {
   const dropped = run.units[unit]?.dropped.find((one) => one.pull === pull);
   if (dropped === undefined) return [];
   // If a person merged or closed it, the comment would be wrong.
@@ -83,7 +83,7 @@ export async function closeChild(
 }
 
 /** Raises each limit of a child that is below what its parent grants it now. */
-async function passBudget({ run: id, grant }: Child, { run, runs, now }: ActionContext) {
+async function passBudget({ run: id, grant }: ChildRun, { run, runs, now }: ActionContext) {
   const child = id && runs.read(id);
   if (!child) return;
   for (const limit of budgetLimits) {

@@ -5,24 +5,24 @@ import { requirementsText, unitText } from "../../core/brief/issue.ts";
 import { assert } from "../../core/kernel.ts";
 import { blockingBudget } from "../../core/report/blocked.ts";
 import { canRetry } from "../../core/report/command-replies.ts";
-import { headline, waitsBelow } from "../../core/report/headline.ts";
-import { fenced, fit, flat, neutral, plain, sentence } from "../../core/report/markdown.ts";
+import { headlineOf, waitsBelow } from "../../core/report/headline.ts";
+import { fenced, fitLines, flat, neutral, plain, sentence } from "../../core/report/markdown.ts";
 import { dollars, many } from "../../core/report/numbers.ts";
 import { unitWait } from "../../core/report/waits.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allQuestions } from "../../core/run/question.ts";
-import { actualSpend, allInterrupted, type Sum } from "../../core/run/spend.ts";
+import { actualSpend, allInterrupted, type SpendSum } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { changedContracts } from "../contracts/run/edits.ts";
-import { hasManual, manualCommits } from "../manual-commits/run.ts";
+import { hasManualCommits, manualCommits } from "../manual-commits/run.ts";
 import { replacedDesign, revisionsFor } from "../modules/run.ts";
 import { coverageOf } from "../specification/run.ts";
 import { isFundable, shortfallOf } from "./run/budget.ts";
 import { liveChildren } from "./run/commands.ts";
-import type { ChildView, Dropped, PartRow } from "./run/event.ts";
+import type { ChildView, DroppedPull, PartRow } from "./run/event.ts";
 import { childIssues, progressOf, topOf } from "./run/parent.ts";
-import { isNews, scopeOf } from "./run/unit.ts";
+import { hasChildNews, partScopeOf } from "./run/unit.ts";
 
 /** Below the length at which a run refuses its issue. */
 const textMax = 31_000;
@@ -71,7 +71,7 @@ export function childIssue(run: Run, i: number): ChildIssue {
 export function childClosing(
   run: Run,
   i: number,
-  { attempt, because }: Dropped,
+  { attempt, because }: DroppedPull,
 ): { readonly marker: string; readonly body: string } {
   const { issue, run: id } = run.started;
   const unit = neutral(run.plan.units[i]?.id ?? "", 12);
@@ -94,9 +94,9 @@ function fenceWithinLimit(text: string): string {
 function childIssueText(run: Run, i: number): string {
   const { plan } = run;
   const unit = plan.units[i];
-  const { owns, taken } = scopeOf(run, i);
+  const { owns, taken } = partScopeOf(run, i);
   const top = topOf(run);
-  const others = fit(taken, 1000, (left) => `and ${left} more`).join(", ");
+  const others = fitLines(taken, 1000, (left) => `and ${left} more`).join(", ");
   const from = Math.max(0, i - neighboursMax / 2);
   const neighbours = plan.units.filter((_, j) => j !== i).slice(from, from + neighboursMax);
   const lines = [
@@ -125,10 +125,10 @@ const needsMax = 5;
 
 /** @param run the child, as it stands. */
 export function childView(run: Run): ChildView {
-  const { state, doing, merged, units } = headline(run);
+  const { state, doing, merged, units } = headlineOf(run);
   const { spend, final, branch } = run;
   const budget = blockingBudget(run);
-  const manual = run.units.filter(hasManual);
+  const manual = run.units.filter(hasManualCommits);
   const touched = branch.foreign.length > 0;
   const interrupted = allInterrupted(spend);
   const shortfall = shortfallOf(run);
@@ -170,7 +170,7 @@ function waitsOf(run: Run) {
     return wait("the brief is ready", `Follow the instructions in #${started.issue.number}.`);
   }
   if (phase.kind === "stopped") {
-    const waits = wait(headline(run).doing, "Comment `/quorum retry`.");
+    const waits = wait(headlineOf(run).doing, "Comment `/quorum retry`.");
     return phase.by === "" ? waits : waits.map((one) => ({ ...one, isStopped: true as const }));
   }
   if (phase.kind === "blocked" && !phase.question && !phase.budget) {
@@ -192,7 +192,7 @@ export function areChildrenIdle(run: Run, read: (id: RunId) => Run | null): bool
     const child = known.run && read(known.run);
     if (!child) return true;
     if (known.view?.standing !== "waiting" || known.outbox?.length) return false;
-    if (isFundable(run, known) || isNews(known.view, childView(child))) return false;
+    if (isFundable(run, known) || hasChildNews(known.view, childView(child))) return false;
     return areChildrenIdle(child, read);
   });
 }
@@ -237,7 +237,7 @@ function partRows(run: Run, which: "active" | "all"): readonly PartRow[] {
 function totalsText(run: Run): string {
   const { merged, units, unsplit, ...done } = progressOf(run);
   const { spent, tokens, children } = actualSpend(run.spend);
-  const used: Sum = { microUsd: spent + children.microUsd, tokens: tokens + children.tokens };
+  const used: SpendSum = { microUsd: spent + children.microUsd, tokens: tokens + children.tokens };
   const measure = used.microUsd > 0 ? "microUsd" : "tokens";
   const shown = (sum: number): string =>
     measure === "microUsd" ? dollars(sum) : `${Math.round(sum).toLocaleString("en-US")} tokens`;
@@ -258,7 +258,7 @@ function partLines(run: Run, charsMax: number, escaped: typeof flat): readonly s
     ({ depth, issue, title, facts }) =>
       `${"  ".repeat(depth)}- ${issue === null ? "" : `#${issue} `}${escaped(title, 60)}: ${facts}`,
   );
-  return fit(lines, charsMax, (left) => `- … and ${many(left, "more part")}`);
+  return fitLines(lines, charsMax, (left) => `- … and ${many(left, "more part")}`);
 }
 
 /** One block of about 6,000 characters at most; none for a run without parts. */

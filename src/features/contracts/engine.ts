@@ -5,27 +5,50 @@ import { harnessFor } from "../../core/comparison/harness.ts";
 import type { Answer, Breach } from "../../core/election/election.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import type { Syntax } from "../../core/patch/edit.ts";
-import { spoiled } from "../../core/prompts/tools.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
 import { textAt, type Tree } from "../../core/tree.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import type { ActionContext } from "../../engine/actions/context.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
-import type { Checked, UnitContext } from "../../engine/agents/assignment.ts";
-import { failed } from "../../engine/agents/patching.ts";
-import { edited, failuresIn, tryTests } from "../../engine/agents/suites.ts";
+import type { CheckedAnswer, UnitContext } from "../../engine/agents/assignment.ts";
+import { failTry } from "../../engine/agents/patching.ts";
+import { failuresIn, treeAfterEdits, tryTests } from "../../engine/agents/suites.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import { said, type Judged } from "../../engine/verification/judge.ts";
-import { ran, type RunSandbox } from "../../engine/verification/sandbox.ts";
-import { breachCause, wasAsked } from "./model/breaches.ts";
-import { counterText, isMistyped, statesRule, triedToday, withContract } from "./model/brief.ts";
-import type { Contract, ContractResult, NotRun, Strength } from "./model/contract.ts";
+import { testVerdict, type Judgement } from "../../engine/verification/judge.ts";
+import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
+import { breachCause, wasProblemAsked } from "./model/breaches.ts";
+import {
+  assessContractToday,
+  counterExampleText,
+  isMistyped,
+  statesRule,
+  withContract,
+} from "./model/brief.ts";
+import type {
+  Contract,
+  ContractNotRun,
+  ContractResult,
+  ContractStrength,
+} from "./model/contract.ts";
 import type { ContractsChecked } from "./model/event.ts";
-import { contractJob, defaultSeed, placeOf, readResult, whyUnsupported } from "./model/job.ts";
+import {
+  contractJob,
+  defaultSeed,
+  locateContract,
+  readContractResult,
+  whyUnsupported,
+} from "./model/job.ts";
 import { mutantsFor, strengthOf } from "./model/mutants.ts";
 import { resultText } from "./model/text.ts";
 import { breachOffer, breachText } from "./prompts.ts";
-import { isByPerson } from "./run/edits.ts";
-import { caughtIn, contractKey, contractsOf, hasContract, type Contracted } from "./run/record.ts";
+import { isContractByPerson } from "./run/edits.ts";
+import {
+  breachesCaughtIn,
+  contractKey,
+  contractsOf,
+  hasContract,
+  type ContractedRequirement,
+} from "./run/record.ts";
 
 /**
  * One job for each contract, so each has the whole time limit and is not run twice on a tree.
@@ -39,14 +62,14 @@ export const checkContracts = (
 ): Promise<readonly ContractResult[]> =>
   Promise.all(
     contracts.map(async (contract) => {
-      const place = placeOf(tree, contract);
+      const place = locateContract(tree, contract);
       if (!place.ok) return place.error;
       const { runner, path } = place.value;
       const job = contractJob(tree, runner, [{ contract, path }], seed);
       const resultOf = async (time: number) => {
-        const outcome = ran(await sandbox.command(job, time));
+        const outcome = requireRan(await sandbox.command(job, time));
         const isWhole = outcome.kind === "finished" && outcome.code === 0;
-        return (isWhole ? readResult(outcome.output, 0) : null) ?? missingResultOf(outcome);
+        return (isWhole ? readContractResult(outcome.output, 0) : null) ?? missingResultOf(outcome);
       };
       const first = await resultOf(1);
       return isOutage(first) ? await resultOf(2) : first;
@@ -54,11 +77,13 @@ export const checkContracts = (
   );
 
 /** Whether a result says nothing about the contract or the code, and may differ later. */
-const isOutage = (result: ContractResult): result is NotRun & { cause: "registry" } =>
+const isOutage = (result: ContractResult): result is ContractNotRun & { cause: "registry" } =>
   result.kind === "not run" && result.cause === "registry";
 
 /** Why a job has no result. */
-function missingResultOf(outcome: Exclude<SandboxOutcome, { kind: "unavailable" }>): NotRun {
+function missingResultOf(
+  outcome: Exclude<SandboxOutcome, { kind: "unavailable" }>,
+): ContractNotRun {
   const limits = { wall: "time (`limits.scriptSeconds`)", memory: "memory", output: "output" };
   const last = outcome.output.trim().slice(-400).toWellFormed().replace(/\s+/gu, " ");
   const because =
@@ -79,8 +104,8 @@ export async function measureStrength(
   tree: Tree,
   contract: Contract,
   seed = defaultSeed,
-): Promise<Strength> {
-  const place = placeOf(tree, contract);
+): Promise<ContractStrength> {
+  const place = locateContract(tree, contract);
   if (!place.ok) return { kind: "not measured", because: place.error.because };
   const { runner, path } = place.value;
   const text = textAt(tree, path) ?? "";
@@ -90,15 +115,15 @@ export async function measureStrength(
     { contract, path },
     ...mutants.value.map((mutant) => ({ contract, path, mutant })),
   ];
-  const outcome = ran(await sandbox.command(contractJob(tree, runner, trials, seed), 1));
-  const own = readResult(outcome.output, 0) ?? missingResultOf(outcome);
+  const outcome = requireRan(await sandbox.command(contractJob(tree, runner, trials, seed), 1));
+  const own = readContractResult(outcome.output, 0) ?? missingResultOf(outcome);
   if (own.kind !== "holds") {
     const because = `The contract does not hold on the code itself. ${resultText(own)}`;
     return { kind: "not measured", because };
   }
   const results = mutants.value.map((mutant, index) => ({
     mutant,
-    result: readResult(outcome.output, index + 1),
+    result: readContractResult(outcome.output, index + 1),
   }));
   return strengthOf(path, text, results);
 }
@@ -125,7 +150,7 @@ export async function tryBriefContracts(
     requirements.map(async (one) => {
       if (!hasContract(one)) return { requirement: one, doubts: [] };
       const [result] = sandbox ? await checkContracts(sandbox, tree, [one.contract]) : [];
-      if (result) return triedToday(one, result, units, new Set(tree.keys()));
+      if (result) return assessContractToday(one, result, units, new Set(tree.keys()));
       const note = "A contract was left out: nothing can be run here.";
       return { requirement: withContract(one, null, note), doubts: [] };
     }),
@@ -140,16 +165,20 @@ export async function tryBriefContracts(
  * Runs people's contracts on the unit's base, so that a typo in one costs no code from a model.
  * @returns the answer in place of that code; null if all can run, or a person has kept them.
  */
-export async function refusedUnasked(context: UnitContext): Promise<Answer | null> {
+export async function refuseMistypedContracts(context: UnitContext): Promise<Answer | null> {
   const { run, index, tree, sandbox } = context;
   if (sandbox === null) return null;
-  const { broken } = await checkAll(sandbox, tree, contractsOf(run, index).filter(isByPerson));
+  const { broken } = await checkAllContracts(
+    sandbox,
+    tree,
+    contractsOf(run, index).filter(isContractByPerson),
+  );
   for (const { of, result } of broken) {
-    if (result.kind !== "not run" || wasAsked(run.decisions, result.because)) continue;
+    if (result.kind !== "not run" || wasProblemAsked(run.decisions, result.because)) continue;
     if (!isMistyped(of.contract, result, run.plan.units, new Set(tree.keys()))) continue;
     const about = { requirement: of.id, contract: contractKey(of), problem: result.because };
     const breach = { ...about, ran: false, key: "", passedTests: false, edits: [] };
-    return { ...spoiled("check", breachCause(breach)), breaches: [breach] };
+    return { ...spoilSample("check", breachCause(breach)), breaches: [breach] };
   }
   return null;
 }
@@ -161,10 +190,14 @@ export function contractTries(context: UnitContext) {
   return {
     found,
     /** @param usual the try so far. No answer counts that a contract has not passed. */
-    check: async (usual: Checked): Promise<Checked> => {
+    check: async (usual: CheckedAnswer): Promise<CheckedAnswer> => {
       const [{ answer, feedback }, contracts] = [usual, contractsOf(run, index)];
       if (answer.kind !== "code" || sandbox === null || contracts.length === 0) return usual;
-      const { broken } = await checkAll(sandbox, edited(tree, answer.edits), contracts);
+      const { broken } = await checkAllContracts(
+        sandbox,
+        treeAfterEdits(tree, answer.edits),
+        contracts,
+      );
       const [first] = broken;
       if (!first) return usual;
       const { of, result } = first;
@@ -173,19 +206,19 @@ export function contractTries(context: UnitContext) {
         requirement: of.id,
         contract: contractKey(of),
         ran,
-        problem: ran ? counterText(result) : result.because,
+        problem: ran ? counterExampleText(result) : result.because,
         key: answer.key,
         passedTests: !feedback,
         edits: ran && !feedback ? answer.edits : [],
       };
       found.breaches = [...found.breaches.filter(({ key }) => key !== answer.key), breach];
-      const out = { ...spoiled("check", breachCause(breach)), draft: answer.diff };
+      const out = { ...spoilSample("check", breachCause(breach)), draft: answer.diff };
       // No edit can install the missing library, so the author gets no feedback.
       if (!ran && result.cause === "library") return { answer: out };
       const problems = broken
         .slice(0, 3)
         .map((one) => breachText(one.of.id, one.of.contract, one.result));
-      return failed(
+      return failTry(
         out,
         [...(feedback ? [feedback.problem] : []), ...problems].join("\n\n"),
         breachOffer,
@@ -206,7 +239,11 @@ type VerificationContext = Pick<ActionContext, "run" | "sandbox" | "agents">;
 const retestedMax = 6;
 
 /** Counter-examples come first in `broken`. Throws OutsideError if sandbox or registry fail. */
-export async function checkAll(sandbox: RunSandbox, tree: Tree, all: readonly Contracted[]) {
+export async function checkAllContracts(
+  sandbox: RunSandbox,
+  tree: Tree,
+  all: readonly ContractedRequirement[],
+) {
   const results = await checkContracts(
     sandbox,
     tree,
@@ -227,15 +264,15 @@ export async function checkAll(sandbox: RunSandbox, tree: Tree, all: readonly Co
 
 /** The verdict of the tests, or a failure if they passed and a contract does not hold. */
 export async function withContracts(
-  judged: Judged,
+  judged: Judgement,
   sandbox: RunSandbox,
   tree: Tree,
-  all: readonly Contracted[],
-): Promise<Judged> {
+  all: readonly ContractedRequirement[],
+): Promise<Judgement> {
   if (judged.verdict !== "passed" || all.length === 0) return judged;
-  const { held, broken } = await checkAll(sandbox, tree, all);
+  const { held, broken } = await checkAllContracts(sandbox, tree, all);
   const lines = broken.map(({ of, result }) => `the contract of ${of.id}: ${resultText(result)}`);
-  if (lines.length > 0) return said("failed", lines.join("\n"), judged.tests);
+  if (lines.length > 0) return testVerdict("failed", lines.join("\n"), judged.tests);
   const results = held.map(({ of, result }) => ({ contract: contractKey(of), result }));
   return { ...judged, contracts: { held: results, retested: [] } };
 }
@@ -245,11 +282,11 @@ export async function withContracts(
  * once, when its code first passes.
  */
 export async function withUnitContracts(
-  tested: Judged,
+  tested: Judgement,
   unit: number,
   { base, tree }: { readonly base: Tree; readonly tree: Tree },
   context: VerificationContext,
-): Promise<Judged> {
+): Promise<Judgement> {
   const { run, sandbox, agents } = context;
   const [all, phase] = [contractsOf(run, unit), run.units[unit]?.phase];
   const judged = await withContracts(tested, sandbox, tree, all);
@@ -282,7 +319,7 @@ async function retestRefused(
   const [unit, phase] = [run.plan.units[i], run.units[i]?.phase];
   const tests = phase?.kind === "elected" ? (phase.won?.tests ?? []) : [];
   if (!unit || tests.length === 0) return [];
-  const drafts = [...new Map(caughtIn(run, i).map((one) => [one.key, one])).values()]
+  const drafts = [...new Map(breachesCaughtIn(run, i).map((one) => [one.key, one])).values()]
     .filter(({ edits }) => applyEdits(tree, [...edits, ...tests]).ok)
     .slice(0, retestedMax);
   return await Promise.all(

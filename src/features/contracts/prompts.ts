@@ -1,6 +1,6 @@
 // What agents are told about contracts: how to propose one, and that their code breaks one.
 import { openPrompts } from "../../core/text/templates.ts";
-import type { Contract, CounterExample, NotRun } from "./model/contract.ts";
+import type { Contract, ContractNotRun, CounterExample } from "./model/contract.ts";
 import { contractText } from "./model/text.ts";
 
 const prompts = openPrompts("src/features/contracts/prompts.yaml");
@@ -15,7 +15,7 @@ export const contractRule = prompts("contractRule", { contractInstructions });
 export function breachText(
   id: string,
   contract: Contract,
-  result: CounterExample | NotRun,
+  result: CounterExample | ContractNotRun,
 ): string {
   const found =
     result.kind === "not run"

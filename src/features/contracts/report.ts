@@ -4,7 +4,7 @@ import {
   code,
   exact,
   fenced,
-  fit,
+  fitLines,
   flat,
   folded,
   neutral,
@@ -12,7 +12,7 @@ import {
 } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { Strength } from "./model/contract.ts";
+import type { ContractStrength } from "./model/contract.ts";
 import { contractText, resultText } from "./model/text.ts";
 import { catchesOf, contractKey, contractsOf, hasContract } from "./run/record.ts";
 
@@ -53,8 +53,8 @@ const terminal: Medium = { words: flat, code: (text, max) => exact(text).slice(0
 /** A block for the pull request of unit `i`, or of the whole run; none without contracts. */
 export function contractsMarkdown(run: Run, i?: number): readonly string[] {
   const lines = linesOf(run, i, markdown);
-  const missed = fit(survivorLines(run, i), 3000, (left) => `- … and ${left} more`);
-  const shown = fit(lines, 5000, (left) => `- … and ${many(left, "more line")}`);
+  const missed = fitLines(survivorLines(run, i), 3000, (left) => `- … and ${left} more`);
+  const shown = fitLines(lines, 5000, (left) => `- … and ${many(left, "more line")}`);
   const title = `**Contracts** ${caveat}`;
   const summary = "Changes that weak contracts do not notice; some may be harmless";
   return [
@@ -96,7 +96,7 @@ function linesOf(run: Run, i: number | undefined, medium: Medium): readonly stri
   return [...lines, ...catchesLine(run, unitsOf(run, i)).map((line) => `- ${line}`)];
 }
 
-function strengthText(strength: Strength, medium: Medium): string {
+function strengthText(strength: ContractStrength, medium: Medium): string {
   if (strength.kind === "not measured") {
     return `Its strength was not measured. ${medium.words(strength.because, 300)}`;
   }

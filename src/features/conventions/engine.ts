@@ -3,32 +3,32 @@ import { codePathsOf, type Unit } from "../../core/brief/brief.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import { isDocument } from "../../core/context/places.ts";
 import { digest } from "../../core/kernel.ts";
-import type { Asked } from "../../core/prompts/question.ts";
-import { spoiled } from "../../core/prompts/tools.ts";
-import { isTestPath, protectedPath } from "../../core/red-flags/paths.ts";
+import type { AgentQuestion } from "../../core/prompts/question.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
+import { isProtectedPath, isTestPath } from "../../core/red-flags/paths.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts";
-import type { Checked, UnitContext } from "../../engine/agents/assignment.ts";
-import { failed } from "../../engine/agents/patching.ts";
+import type { CheckedAnswer, UnitContext } from "../../engine/agents/assignment.ts";
+import { failTry } from "../../engine/agents/patching.ts";
 import { runProbe } from "../../engine/agents/probes.ts";
-import { edited } from "../../engine/agents/suites.ts";
+import { treeAfterEdits } from "../../engine/agents/suites.ts";
 import { supportAt } from "../../languages/table.ts";
-import { isOthers } from "../child-runs/run/unit.ts";
+import { belongsToOthers } from "../child-runs/run/unit.ts";
 import { isAmendment } from "../final-pull-request/run/begin.ts";
-import { typeOf } from "./model/conventions.ts";
+import { changeTypeOf } from "./model/conventions.ts";
 import {
-  documentationIn,
+  assessDocumentation,
+  exampleFaultsIn,
   examplesOnlyIn,
-  expectedOf,
+  expectedDocumentation,
   exportsOf,
-  faultsIn,
   waivesReadme,
-  type Documenting,
-  type Example,
-  type Fault,
+  type DocExample,
+  type DocumentationContext,
+  type ExampleFault,
 } from "./model/documentation.ts";
 import { documentationRule } from "./prompts.ts";
-import { describedBy } from "./run.ts";
+import { describeChange } from "./run.ts";
 
 const examplesMax = 8;
 
@@ -41,12 +41,12 @@ function documentationContextOf({
   index,
   tree,
   syntax,
-}: UnitContext): Documenting | null {
+}: UnitContext): DocumentationContext | null {
   const { conventions, issue, run: id } = run.started;
   if (!conventions || unit.duty) return null;
   const words = unit.title.toLowerCase().match(/[a-z\d]+/gu) ?? [];
   const slug = [...words.slice(0, 4), digest(`${id}/${unit.id}`).slice(0, 6)].join("-");
-  const isInternal = ["refactor", "test"].includes(typeOf(describedBy(run, index)));
+  const isInternal = ["refactor", "test"].includes(changeTypeOf(describeChange(run, index)));
   const isKept = (path: string) => run.spec?.paths.some((one) => one === path) === true;
   const namesReadme = (one: Unit) => codePathsOf(one).some(isReadme);
   const isLeftToOthers = run.plan.units.slice(index + 1).some(namesReadme);
@@ -59,7 +59,8 @@ function documentationContextOf({
     naming: { issue: conventions.local ? null : issue.number, slug, index },
     isVisible: !isInternal && requirementsOf(run, index).some(({ kind }) => kind === "must"),
     waivesReadme: !namesReadme(unit) && (isLeftToOthers || said.some(waivesReadme)),
-    mayWrite: (path) => !protectedPath(path) && !isOthers(run, path, index) && !isKept(path),
+    mayWrite: (path) =>
+      !isProtectedPath(path) && !belongsToOthers(run, path, index) && !isKept(path),
   };
 }
 
@@ -77,9 +78,9 @@ export function withNamedDocuments(unit: Unit, tree: Tree): Unit {
 }
 
 /** The question for code, with what the repository expects. */
-export function withDocumentation(asked: Asked, context: UnitContext): Asked {
+export function withDocumentation(asked: AgentQuestion, context: UnitContext): AgentQuestion {
   const given = documentationContextOf(context);
-  const expected = given ? expectedOf(given, plannedPaths(context)) : [];
+  const expected = given ? expectedDocumentation(given, plannedPaths(context)) : [];
   if (expected.length === 0) return asked;
   const section = ["documentation", expected.join("\n")] as const;
   return {
@@ -93,21 +94,24 @@ export function withDocumentation(asked: Asked, context: UnitContext): Asked {
  * Continues the try of code. A wrong entry or example spoils the answer. An answer that only lacks
  * documentation still counts, but complete ones are preferred.
  */
-export async function tryDocumentation(usual: Checked, context: UnitContext): Promise<Checked> {
+export async function tryDocumentation(
+  usual: CheckedAnswer,
+  context: UnitContext,
+): Promise<CheckedAnswer> {
   const { answer: patch, feedback } = usual;
   const given = documentationContextOf(context);
   if (!given || patch.kind !== "code") return usual;
-  const after = edited(context.tree, patch.edits);
+  const after = treeAfterEdits(context.tree, patch.edits);
   const changed = [...new Set(patch.edits.map(({ path }) => path))];
-  const { docs, missing, malformed } = documentationIn(given, after, changed);
+  const { docs, missing, malformed } = assessDocumentation(given, after, changed);
   const runs = given.conventions.docs ? await runExamples(after, changed, context) : [];
-  const texts = (kind: Fault["kind"]) =>
+  const texts = (kind: ExampleFault["kind"]) =>
     runs.flat().flatMap((one) => (one.kind === kind ? [one.text] : []));
   const told = feedback ? [feedback.problem] : [];
   const wrong = [...(malformed === "" ? [] : [malformed]), ...texts("wrong")];
   if (wrong[0] !== undefined) {
-    const out = { ...spoiled("check", wrong[0]), draft: patch.diff };
-    return failed(out, [...told, ...wrong, ...texts("throws"), ...missing].join("\n"));
+    const out = { ...spoilSample("check", wrong[0]), draft: patch.diff };
+    return failTry(out, [...told, ...wrong, ...texts("throws"), ...missing].join("\n"));
   }
   const ran = runs.filter((faults) => faults.length === 0).length;
   const open = [...docs.lacks, ...(texts("throws").length > 0 ? ["examples"] : [])];
@@ -117,13 +121,17 @@ export async function tryDocumentation(usual: Checked, context: UnitContext): Pr
   if (open.length === 0) return { ...usual, answer };
   const problem = [...told, ...missing, ...texts("throws")].join("\n");
   if (feedback) return { answer, feedback: { ...feedback, problem } };
-  return failed(answer, problem, "If users cannot see that change, or the sandbox lacks something");
+  return failTry(
+    answer,
+    problem,
+    "If users cannot see that change, or the sandbox lacks something",
+  );
 }
 
 /** The faults of each new or changed example. */
 async function runExamples(after: Tree, changed: readonly Path[], context: UnitContext) {
   const { tree } = context;
-  const run = (example: Example, on: Tree) => runExample(example, on, changed, context);
+  const run = (example: DocExample, on: Tree) => runExample(example, on, changed, context);
   const runs = examplesOnlyIn(after, tree, changed).map(async (example, n) => {
     const faults = n < examplesMax ? await run(example, after) : [notRun];
     if (faults.every(({ kind }) => kind === "unrunnable")) return faults;
@@ -131,9 +139,9 @@ async function runExamples(after: Tree, changed: readonly Path[], context: UnitC
     const old = (await Promise.all(replaced.map((one) => run(one, tree)))).flat();
     const again = await runExample(example, after, changed, context, 2);
     // What fails on today's code too, or differs between two runs, is not this answer's fault.
-    const isOwn = ({ call, text }: Fault): boolean =>
+    const isOwn = ({ call, text }: ExampleFault): boolean =>
       !old.some((one) => one.call === call) && again.some((one) => one.text === text);
-    return faults.map((fault): Fault => {
+    return faults.map((fault): ExampleFault => {
       const text = `An example in ${example.path} fails: ${fault.text}`;
       return isOwn(fault) ? { ...fault, text } : notRun;
     });
@@ -141,15 +149,15 @@ async function runExamples(after: Tree, changed: readonly Path[], context: UnitC
   return await Promise.all(runs);
 }
 
-const notRun: Fault = { kind: "unrunnable", call: "", text: "" };
+const notRun: ExampleFault = { kind: "unrunnable", call: "", text: "" };
 
 async function runExample(
-  { path, code, support }: Example,
+  { path, code, support }: DocExample,
   tree: Tree,
   changed: readonly Path[],
   context: UnitContext,
   time = 1,
-): Promise<readonly Fault[]> {
+): Promise<readonly ExampleFault[]> {
   const { sandbox, syntax } = context;
   const files = [path, ...changed, ...plannedPaths(context)].filter(
     (one) => supportAt(one) === support && tree.has(one),
@@ -164,7 +172,7 @@ async function runExample(
   if (!sandbox || !harness || !support.examples) return [notRun];
   const about = { path: file, names: namesIn(file) };
   const { script, stated } = support.examples.scripted(code, harness, about);
-  return faultsIn(
+  return exampleFaultsIn(
     await runProbe({ harness, script }, { tree, sandbox }, time),
     stated,
     support.examples,

@@ -1,16 +1,16 @@
 // Fills in a repository's pull request template, without closing another issue or mentioning
 // anybody, and lists the documentation that came with a change.
 import type { Unit } from "../../core/brief/brief.ts";
-import type { DocPart, Docs } from "../../core/election/election.ts";
-import { regression } from "../../core/election/winner.ts";
-import { code, fit, prose, sentence } from "../../core/report/markdown.ts";
+import type { DocPart, DocsStatus } from "../../core/election/election.ts";
+import { regressionFlag } from "../../core/election/winner.ts";
+import { code, fitLines, prose, sentence } from "../../core/report/markdown.ts";
 import { many, winnerOf } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
-import type { Proof } from "../../core/run/unit/state.ts";
+import type { TestEvidence } from "../../core/run/unit/state.ts";
 import { summaryOf } from "../summary/report.ts";
-import { typeOf, type ChangeType } from "./model/conventions.ts";
-import { describedBy } from "./run.ts";
+import { changeTypeOf, type ChangeType } from "./model/conventions.ts";
+import { describeChange } from "./run.ts";
 
 const topics = [
   ["type", /\b(?:types?|kind) of\b|\b(?:change|pr) type/iu],
@@ -73,7 +73,7 @@ function fillPullTemplate(run: Run, reference: string, i?: number): string {
       if ((answer !== "" || topic === "issue") && instruction.test(line)) return [];
       const [, marker, claim = ""] = box.exec(line) ?? [];
       if (marker === undefined) return [defuseMentions(line)];
-      const tick = isProven(claim, shown, topic === "type") ? "x" : " ";
+      const tick = isClaimShown(claim, shown, topic === "type") ? "x" : " ";
       return [`${marker}[${tick}]${defuseMentions(claim)}`];
     });
     return [defuseMentions(heading), answer, kept.join("\n")].join("\n\n");
@@ -87,7 +87,7 @@ function fillPullTemplate(run: Run, reference: string, i?: number): string {
 /** Of a folder of templates, the one for this type of change, or else a general one. */
 function templateFor(run: Run, i?: number): string {
   const all = run.started.conventions?.templates ?? [];
-  const type = typeOf(describedBy(run, i));
+  const type = changeTypeOf(describeChange(run, i));
   const names = [type === "fix" ? /bug|fix/iu : new RegExp(type.slice(0, 3), "iu"), general];
   const named = names.flatMap((one) => all.filter(({ name }) => one.test(name)));
   return (named[0] ?? (all.length === 1 ? all[0] : undefined))?.text ?? "";
@@ -116,9 +116,9 @@ const defuseMentions = (line: string): string =>
     found.length === 1 ? `${found}&#8203;` : found,
   );
 
-function answersOf(run: Run, shown: Shown): Record<Exclude<Topic, "issue">, string> {
+function answersOf(run: Run, shown: ShownFacts): Record<Exclude<Topic, "issue">, string> {
   const list = (lines: readonly string[]): string =>
-    fit(lines, 2000, (left) => `- … and ${left} more`).join("\n");
+    fitLines(lines, 2000, (left) => `- … and ${left} more`).join("\n");
   const { units, proofs } = shown;
   const [only] = units.length === 1 ? units : [];
   const state = only && run.units[run.plan.units.indexOf(only)];
@@ -142,18 +142,18 @@ function answersOf(run: Run, shown: Shown): Record<Exclude<Topic, "issue">, stri
 // Which checkboxes of a template Quorum ticks: only whole claims that the run has shown to be true.
 
 /** What a run has shown of some of its units. */
-export interface Shown {
+export interface ShownFacts {
   readonly units: readonly Unit[];
   readonly type: ChangeType;
   /** One for each unit, or none. */
-  readonly proofs: readonly Proof[];
-  readonly docs: readonly Docs[];
+  readonly proofs: readonly TestEvidence[];
+  readonly docs: readonly DocsStatus[];
   readonly mayBreak: boolean;
   readonly command: string;
 }
 
 /** Of unit `i`, or of the whole run. */
-function factsShownBy(run: Run, i?: number): Shown {
+function factsShownBy(run: Run, i?: number): ShownFacts {
   const isMeant = (_: unknown, j: number) => (i ?? j) === j && !run.units[j]?.skipped;
   const states = run.units.filter(isMeant);
   const proofs = states.flatMap(({ phase }) => ("proof" in phase && phase.proof) || []);
@@ -161,10 +161,10 @@ function factsShownBy(run: Run, i?: number): Shown {
   const flags = winners.flatMap((won) => won.flags.concat(won.warned));
   return {
     units: run.plan.units.filter(isMeant),
-    type: typeOf(describedBy(run, i)),
+    type: changeTypeOf(describeChange(run, i)),
     proofs: proofs.length === states.length ? proofs : [],
     docs: winners.flatMap(({ docs }) => docs ?? []),
-    mayBreak: flags.includes("api-broken") || flags.includes(regression),
+    mayBreak: flags.includes("api-broken") || flags.includes(regressionFlag),
     command: shownTestCommand(run),
   };
 }
@@ -189,11 +189,11 @@ function doneClaimPattern(thing: string): RegExp {
   return new RegExp(`^(?:${active}|${passive})${purpose}$`, "u");
 }
 
-const bringsDocs = ({ docs }: Shown, ...parts: Docs["brought"]): boolean =>
+const bringsDocs = ({ docs }: ShownFacts, ...parts: DocsStatus["brought"]): boolean =>
   docs.some(({ brought }) => parts.some((part) => brought.includes(part))) &&
   docs.every(({ lacks }) => !parts.some((part) => lacks.includes(part)));
 
-const claims: readonly (readonly [RegExp, (shown: Shown) => boolean])[] = [
+const claims: readonly (readonly [RegExp, (shown: ShownFacts) => boolean])[] = [
   [doneClaimPattern("tests?(?: cases)?"), ({ proofs }) => proofs.some(({ own }) => own.length > 0)],
   [
     /^(?:(?:all|the|new|and|existing|unit) )*tests pass(?:ed)?(?: locally)?(?: with my changes)?$/u,
@@ -231,7 +231,7 @@ export function withTicksOf(old: string, body: string): string {
 }
 
 /** @param isType the box stands in a list of types of change. */
-export function isProven(claim: string, shown: Shown, isType: boolean): boolean {
+export function isClaimShown(claim: string, shown: ShownFacts, isType: boolean): boolean {
   if (attests.test(claim)) return false;
   const commands = [...claim.matchAll(/`([^`]+ [^`]+)`/gu)].map(([, command]) => command);
   if (commands.some((command) => command !== shown.command)) return false;

@@ -1,11 +1,14 @@
 // What a unit or a whole run changes, for its title, and the trailers of the run's commits.
 import type { Run } from "../../core/run/state.ts";
-import { titleIn, type Described } from "./model/conventions.ts";
+import { formatTitle, type ChangeDescription } from "./model/conventions.ts";
 
 /**
  * Describes unit `i`, or the whole run without its amendments, so that its title stays the same.
  */
-export function describedBy({ plan, units, started, amendments }: Run, i?: number): Described {
+export function describeChange(
+  { plan, units, started, amendments }: Run,
+  i?: number,
+): ChangeDescription {
   const own = plan.units.flatMap((unit, j) => {
     const phase = units[j]?.phase;
     const won = phase?.kind === "elected" || phase?.kind === "merged" ? phase.won : null;
@@ -20,9 +23,14 @@ export function describedBy({ plan, units, started, amendments }: Run, i?: numbe
 }
 
 /** A subject in the repository's form; null where it has none. */
-export function formedTitle(run: Run, subject: string, i?: number, suffix = ""): string | null {
+export function conventionalTitleOf(
+  run: Run,
+  subject: string,
+  i?: number,
+  suffix = "",
+): string | null {
   const form = run.started.conventions?.titles;
-  return form ? titleIn(form, subject, describedBy(run, i), suffix) : null;
+  return form ? formatTitle(form, subject, describeChange(run, i), suffix) : null;
 }
 
 /** The last lines of every commit that a run makes. */

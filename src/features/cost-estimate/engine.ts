@@ -1,7 +1,7 @@
 // Statistics of the newest finished runs; each journal is read once.
 import type { RunId } from "../../core/run/names.ts";
 import type { Journal } from "../../engine/ports.ts";
-import { noPast, pastOf, together, type Past } from "./run/past-runs.ts";
+import { joinPastRuns, noPast, pastOf, type PastRuns } from "./run/past-runs.ts";
 
 /** Older runs say little about today's models, and reading them costs time. */
 const runsMax = 200;
@@ -9,11 +9,11 @@ const runsMax = 200;
 const endedMax = 10 * runsMax;
 
 /** @returns a function that reads what was added since it was called last. Throws OutsideError. */
-export function openHistory(journal: Pick<Journal, "all" | "live" | "read">): () => Past {
-  let known = new Map<RunId, Past>();
+export function openHistory(journal: Pick<Journal, "all" | "live" | "read">): () => PastRuns {
+  let known = new Map<RunId, PastRuns>();
   return () => {
     const live = new Set(journal.live());
-    const newest = new Map<RunId, Past>();
+    const newest = new Map<RunId, PastRuns>();
     let past = noPast;
     for (const id of journal.all({ countMax: live.size + endedMax })) {
       if (past.length >= runsMax) break;
@@ -21,7 +21,7 @@ export function openHistory(journal: Pick<Journal, "all" | "live" | "read">): ()
       const one = known.get(id) ?? pastOf(journal.read(id));
       known.set(id, one);
       newest.set(id, one);
-      past = together(past, one);
+      past = joinPastRuns(past, one);
     }
     known = newest;
     return past;

@@ -1,6 +1,11 @@
 // What a run is expected to cost and what it did cost, its brief and child runs included.
 import { dollars, interruptedCost, many } from "../../core/report/numbers.ts";
-import { actualSpend, allInterrupted, type RunForecast, type Sum } from "../../core/run/spend.ts";
+import {
+  actualSpend,
+  allInterrupted,
+  type RunForecast,
+  type SpendSum,
+} from "../../core/run/spend.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
 import { budgetOf } from "../child-runs/run/budget.ts";
 
@@ -52,7 +57,7 @@ function forecastText(forecast: RunForecast): string {
 
 function budgetWarnings(run: Run, forecast: RunForecast): readonly string[] {
   const { runUsd, runTokens } = budgetOf(run);
-  const above = (key: keyof Sum, limit: number | null, shown: typeof dollars) => {
+  const above = (key: keyof SpendSum, limit: number | null, shown: typeof dollars) => {
     const [cost, lost] = [forecast[key], allInterrupted(run.spend)[key]];
     if (cost === null || limit === null || cost.p90 + lost <= limit) return [];
     const verb = cost.median + lost > limit ? "will probably" : "may";

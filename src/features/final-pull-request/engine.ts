@@ -1,19 +1,19 @@
 // The actions that poll the final pull request and keep it up to date, verified and open.
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { diffOf } from "../../core/patch/diff.ts";
-import { isTestPath, protectedPath } from "../../core/red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../../core/red-flags/paths.ts";
 import { commitMessage, finalPull, unitPull } from "../../core/report/pull-request.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { isUndecodable, parseStoredPath, type Tree } from "../../core/tree.ts";
 import { pollCi } from "../../engine/actions/ci.ts";
 import type {
   ActionContext,
+  ActionOutcome,
   GitHubContext,
-  Outcome,
   TreeContext,
 } from "../../engine/actions/context.ts";
 import {
@@ -22,17 +22,17 @@ import {
   type PullDraft,
   type PullState,
 } from "../../engine/ports.ts";
-import type { Merged } from "../../engine/tree/merge.ts";
+import type { MergedTree } from "../../engine/tree/merge.ts";
 import { changesBetween, withFiles } from "../../engine/tree/trees.ts";
-import { judgeWithinLimit, type Judged } from "../../engine/verification/judge.ts";
+import { judgeWithinLimit, type Judgement } from "../../engine/verification/judge.ts";
 import { withContracts } from "../contracts/engine.ts";
 import { hasContract } from "../contracts/run/record.ts";
 import { preparedFiles } from "../new-packages/run.ts";
 import { judgeWithProofs } from "../proofs/engine.ts";
 import { hasProvers } from "../proofs/run.ts";
-import { newReviews } from "../review-comments/engine.ts";
-import { reviewGate, updateMessage } from "./report.ts";
-import type { BaseReading, Conflict, Found } from "./run/state.ts";
+import { pollNewReviews } from "../review-comments/engine.ts";
+import { readyFinalGate, updateMessage } from "./report.ts";
+import type { BaseReading, Conflict, FinalReading } from "./run/state.ts";
 
 /** How often an inconclusive verification is repeated before it counts as the result. */
 const repeatsMax = 2;
@@ -40,7 +40,7 @@ const repeatsMax = 2;
 export async function verifyFinal(
   action: ActionOf<"verifyFinal">,
   context: ActionContext,
-): Outcome<"verifyFinal"> {
+): ActionOutcome<"verifyFinal"> {
   const { run, trees, now } = context;
   const { head, merge } = action;
   const event = { kind: "finalVerified", head, base: merge.base } as const;
@@ -48,7 +48,7 @@ export async function verifyFinal(
   const found = await conflictsOf(merged, action, context);
   if (found) return [{ ...event, at: now(), verdict: "failed", ...found }];
   if (!usesSandbox(run)) return [{ ...event, at: now(), verdict: "passed", because: "no sandbox" }];
-  const { verdict, because, provers } = await judgeFinal(merged.tree, merge.base, context);
+  const { verdict, because, provers } = await verifyFinalTree(merged.tree, merge.base, context);
   if (verdict === "inconclusive" && (run.retries.get(keyOf(action))?.times ?? 0) < repeatsMax) {
     throw new OutsideError(because, { outcome: "none" });
   }
@@ -59,7 +59,7 @@ export async function verifyFinal(
 
 /** Null where the merge is clean. */
 async function conflictsOf(
-  merged: Merged,
+  merged: MergedTree,
   { head, merge }: ActionOf<"verifyFinal">,
   { run, github, trees }: TreeContext,
 ): Promise<{ readonly conflicts?: readonly Conflict[]; readonly because: string } | null> {
@@ -72,7 +72,7 @@ async function conflictsOf(
   const conflicts = [
     ...merged.conflicts.map(({ path, isText }): Conflict => {
       // Agents do not rewrite what a person may have written.
-      if (!isText || protectedPath(path) || commits.length > 0) return { path, by: "person" };
+      if (!isText || isProtectedPath(path) || commits.length > 0) return { path, by: "person" };
       return { path, by: isTestPath(path, own) ? "tests" : "code" };
     }),
     ...lost.map((path): Conflict => ({ path, by: "person" })),
@@ -80,14 +80,14 @@ async function conflictsOf(
   const changes = changesBetween(common, own).filter((change) =>
     conflicts.some(({ path }) => path === change.path),
   );
-  const diff = clipped(diffOf(common, changes), 8000);
+  const diff = clipText(diffOf(common, changes), 8000);
   return { conflicts, because: `What the change for the issue did there before:\n${diff}` };
 }
 
 export async function pushFinal(
   action: ActionOf<"pushFinal">,
   context: TreeContext,
-): Outcome<"pushFinal"> {
+): ActionOutcome<"pushFinal"> {
   const { run, github, trees, now } = context;
   const { head, merge, unit } = action;
   const tree = await treeToPush(action, context);
@@ -142,7 +142,7 @@ const pullDraft = (run: Run): PullDraft => ({
 export async function gateFinal(
   { pull, head, gate }: ActionOf<"gateFinal">,
   { run, github, now }: GitHubContext,
-): Outcome<"gateFinal"> {
+): ActionOutcome<"gateFinal"> {
   const [from, described] = [run.review?.described ?? 0, run.merged];
   const isAmended = run.units.slice(from, described).some(({ skipped }) => !skipped);
   if (isAmended) await github.describe(pull, pullDraft(run));
@@ -151,14 +151,14 @@ export async function gateFinal(
     (run.single && run.plan.units[0]?.id) || "final",
     head,
   );
-  await github.check({ head, name: gateName, externalId, ...reviewGate(run) });
+  await github.check({ head, name: gateName, externalId, ...readyFinalGate(run) });
   return [{ kind: "finalGated", at: now(), gate, described }];
 }
 
 export async function reopenFinal(
   { head }: ActionOf<"reopenFinal">,
   { run, github, now }: GitHubContext,
-): Outcome<"reopenFinal"> {
+): ActionOutcome<"reopenFinal"> {
   // If the branch exists at another commit, a person pushed to it, which the next poll finds.
   await github.createBranch(run.branch.name, head);
   const made = await github.propose(pullDraft(run));
@@ -171,7 +171,7 @@ export async function reopenFinal(
 export async function pollFinal(
   { pull: number }: ActionOf<"pollFinal">,
   context: GitHubContext,
-): Outcome<"pollFinal"> {
+): ActionOutcome<"pollFinal"> {
   const { run, github, now } = context;
   const { review, branch, started } = run;
   const pull = await github.pull(number);
@@ -189,7 +189,7 @@ export async function pollFinal(
     if (isOld || (await github.head(branch.name)) !== head) throw lagError(number);
   }
   const found = await readOpenPull(pull, context);
-  const reviews = await newReviews(number, pull, context);
+  const reviews = await pollNewReviews(number, pull, context);
   return [...reviews, { ...looked, at: now(), ...(found && { found }) }];
 }
 
@@ -205,7 +205,7 @@ const isPushing = ({ phase, review, active, units }: Run): boolean =>
   (phase.kind === "units" && active.some((i) => units[i]?.phase.kind === "elected"));
 
 /** Null where the base branch is gone, with which GitHub closes the pull request. */
-async function readOpenPull(pull: PullState, context: GitHubContext): Promise<Found | null> {
+async function readOpenPull(pull: PullState, context: GitHubContext): Promise<FinalReading | null> {
   const { run, github } = context;
   const { review, branch, branchCi: last, started } = run;
   const { head, approvedBy, changesRequestedBy, blocksMerge = false } = pull;
@@ -232,11 +232,11 @@ async function compareWithBase(base: Sha, head: Sha, { github }: GitHubContext) 
  * protected files are taken as they are: each came with a verified unit, or from a person, whose
  * commits leave the gate neutral. Throws OutsideError without a sandbox.
  */
-export async function judgeFinal(
+export async function verifyFinalTree(
   tree: Tree,
   onto: Sha,
   { run, trees, sandbox }: Pick<ActionContext, "run" | "trees" | "sandbox">,
-): Promise<Judged> {
+): Promise<Judgement> {
   // Without a starter's files, there are no tests to compare with.
   const setup = run.plan.units.flatMap((unit, i) => (unit.starter ? preparedFiles(run, i) : []));
   const base = withFiles(await trees.at(run, onto), setup);
@@ -245,7 +245,7 @@ export async function judgeFinal(
   const candidate = {
     base,
     tree,
-    prepared: changes.filter(({ path }) => protectedPath(path)),
+    prepared: changes.filter(({ path }) => isProtectedPath(path)),
     elected: { paths, names: [] },
     outdated: run.plan.units.flatMap(({ outdated }) => outdated),
     runs: 1,

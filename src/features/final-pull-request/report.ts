@@ -9,17 +9,17 @@ import type { Run } from "../../core/run/state.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
 import { creditsOf } from "../conventions/run.ts";
 import type { Feature } from "../feature.ts";
-import { hasProvers, hasUngatedUnit, lacksReport } from "../proofs/run.ts";
+import { hasProvers, hasUngatedUnit, lacksProverReport } from "../proofs/run.ts";
 import { finalExcuseAsks } from "../red-ci/report.ts";
 import { isAmendment } from "./run/begin.ts";
 import {
   amendmentFlags,
   amendmentWeakness,
   approvalsMissing,
+  finalStandingOf,
   isFirstGate,
-  standingOf,
 } from "./run/next.ts";
-import type { ReviewEvent } from "./run/state.ts";
+import type { FinalPullEvent } from "./run/state.ts";
 
 const pullOf = ({ final }: Run): string => `#${final?.pull ?? ""}`;
 
@@ -27,12 +27,12 @@ const unapprovedCiOf = ({ branchCi, branch }: Run) =>
   branchCi?.head === branch.head ? branchCi?.unapproved : undefined;
 
 /** The headline of the phase `review`. */
-export function reviewState(run: Run) {
+export function finalHeadline(run: Run) {
   const pull = `pull request ${pullOf(run)}`;
   if (run.watch?.isClosed) return { state: "working", doing: `reopening ${pull}` } as const;
   const [excuse] = finalExcuseAsks(run);
   if (excuse) return { state: "needs a person", doing: `on ${pull}, ${excuse.because}` } as const;
-  if (!isFirstGate(run) && standingOf(run) === "waiting") {
+  if (!isFirstGate(run) && finalStandingOf(run) === "waiting") {
     return {
       state: "working",
       doing: `${pull} has changed; waiting for ${awaitedCheckOf(run)}`,
@@ -43,7 +43,7 @@ export function reviewState(run: Run) {
 }
 
 /** The progress to show while the final pull request is open, when no unit counts as merged yet. */
-export function reviewProgress(run: Run): string | null {
+export function finalProgress(run: Run): string | null {
   if (!run.review || run.final?.merged) return null;
   return `${many(run.amendments?.from ?? run.units.length, "unit")} in ${pullOf(run)}`;
 }
@@ -51,8 +51,8 @@ export function reviewProgress(run: Run): string | null {
 const awaitedCheckOf = ({ review, branch }: Run): string =>
   review?.verified.head === branch.head ? "CI" : "the sandbox";
 
-export function reviewAsks(run: Run): readonly { because?: string; ask: string }[] {
-  if (reviewState(run).state === "working") return [];
+export function finalAsks(run: Run): readonly { because?: string; ask: string }[] {
+  if (finalHeadline(run).state === "working") return [];
   if (finalExcuseAsks(run).length > 0) return finalExcuseAsks(run);
   const unapproved = unapprovedCiOf(run);
   const because = `The change is not in ${run.started.base.branch} yet.`;
@@ -84,10 +84,10 @@ export function haltAsk(run: Run): string | null {
 }
 
 /** The gate once the pull request is ready: for a newer head, or one that has failed since. */
-export function reviewGate(run: Run) {
+export function readyFinalGate(run: Run) {
   const status = "completed";
   const unapproved = unapprovedCiOf(run);
-  const standing = standingOf(run);
+  const standing = finalStandingOf(run);
   if (standing === "unreviewed") return unreviewedGate(run);
   if (standing === "failed") {
     const because = run.problem?.because ?? `CI is red: ${run.branchCi?.because ?? ""}`;
@@ -165,7 +165,7 @@ export const updateMessage = (run: Run): string =>
   [`Quorum-Run: ${run.started.run}`, ...creditsOf(run)].join("\n");
 
 /** The line for a terminal or a workflow job's log; null where there is nothing to tell. */
-export function reviewLine(event: ReviewEvent, run: Run): string | null {
+export function finalEventLine(event: FinalPullEvent, run: Run): string | null {
   const pull = `pull request ${pullOf(run)}`;
   switch (event.kind) {
     case "finalLooked":
@@ -192,7 +192,7 @@ export function finalGate(run: Run, draft: boolean) {
   if (draft) return waitingGate(run, wholeCi);
   if (run.started.parent)
     return waitingGate(run, `the gate of the run in #${run.started.parent.issue}`);
-  if (lacksReport(run)) return waitingGate(run, "the prover's report on this commit");
+  if (lacksProverReport(run)) return waitingGate(run, "the prover's report on this commit");
   if (approvalsMissing(run) > 0) return unreviewedGate(run);
   const status = "completed";
   const unverified = unverifiedPart(run);

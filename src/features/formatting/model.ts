@@ -1,9 +1,9 @@
 // Finds a repository's formatters and linters, and runs them on the files of a change. What the
 // base already gets wrong is left alone.
-import { rewrite } from "../../core/patch/between.ts";
+import { editsForText } from "../../core/patch/between.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { writtenLines, type FlaggedLine } from "../../core/red-flags/flag.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { redactShapes } from "../../core/text/redact.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
@@ -18,7 +18,7 @@ import {
   type Section,
 } from "../../languages/manifests.ts";
 import { usedTools, type StyleCommands } from "../../languages/style.ts";
-import { supportAt, supported } from "../../languages/table.ts";
+import { supportAt, supportedLanguages } from "../../languages/table.ts";
 
 interface Draft {
   readonly base: Tree;
@@ -45,7 +45,7 @@ const untouched: StyleResult = { edits: [], complaints: [] };
 export async function applyStyle(
   all: readonly StyleTool[],
   { base, tree, paths: changed, isAhead }: Draft,
-  execute: Execute,
+  execute: ExecuteStyleCommand,
 ): Promise<StyleResult> {
   const paths = [...new Set(changed)]
     .filter((path) => textAt(tree, path) !== null && all.some((tool) => readsFile(tool, path)))
@@ -56,7 +56,7 @@ export async function applyStyle(
   if (after === null) return untouched;
   const editsOf = (of: Tree, { texts }: typeof after, path: Path): readonly Edit[] => {
     const text = texts.get(path);
-    return text === undefined ? [] : rewrite(of, path, text);
+    return text === undefined ? [] : editsForText(of, path, text);
   };
   const edits = paths.flatMap((path) => editsOf(tree, after, path));
   if (edits.length === 0 && !after.linted.some(hasComplained)) return untouched;
@@ -97,7 +97,7 @@ async function runTools(
   tools: readonly StyleTool[],
   tree: Tree,
   paths: readonly Path[],
-  execute: Execute,
+  execute: ExecuteStyleCommand,
 ) {
   const word = (path: string): string => shellWord(`./${path}`);
   const calls = (step: "format" | "lint"): readonly string[] =>
@@ -160,9 +160,9 @@ interface StyleSettings {
 type Step = "format" | "lint";
 
 /** Runs a command in the sandbox and returns its output. */
-export type Execute = (tree: Tree, command: string) => Promise<string>;
+export type ExecuteStyleCommand = (tree: Tree, command: string) => Promise<string>;
 
-const styleRows = () => supported.flatMap(({ style = [] }) => style);
+const styleRows = () => supportedLanguages.flatMap(({ style = [] }) => style);
 
 const readsFile = (
   { extensions, folder = "" }: Pick<StyleTool, "extensions" | "folder">,
@@ -172,7 +172,7 @@ const readsFile = (
   (extensions?.split(" ").some((one) => path.endsWith(`.${one}`)) ?? true);
 
 /** False for the warning about a tool that reads none of these files. */
-export function concerns(warning: string, paths: readonly string[]): boolean {
+export function warningConcerns(warning: string, paths: readonly string[]): boolean {
   const row = styleRows().find(({ name }) => warning.startsWith(`${name} (from `));
   return !row || paths.some((path) => readsFile(row, path));
 }
@@ -211,7 +211,7 @@ function toolsAt(tree: Tree, settings: StyleSettings): readonly StyleTool[] {
     if (!command) return [];
     const program = /^[\w./-]+(?= |$)/u.exec(command)?.[0] ?? "sh";
     const probe = `type ${shellWord(program)}`;
-    const about = { name: clipped(command, 60), source: "the settings", extensions: null, probe };
+    const about = { name: clipText(command, 60), source: "the settings", extensions: null, probe };
     return [{ ...about, [step]: command.replaceAll("{files}", () => '"$@"') }];
   });
   return [...set, ...found.filter(({ format, lint }) => format ?? lint)];
@@ -224,7 +224,7 @@ function toolsAt(tree: Tree, settings: StyleSettings): readonly StyleTool[] {
 export async function probeStyle(
   tree: Tree,
   settings: StyleSettings,
-  execute: Execute,
+  execute: ExecuteStyleCommand,
   causeIn: (output: string) => string,
 ) {
   const all = styleTools(tree, settings);

@@ -1,36 +1,41 @@
 // The generators of a unit, in an answer's try and in the verification of the winner.
 import { pathsOf, type Unit } from "../../core/brief/brief.ts";
-import type { Patch, Spoiled } from "../../core/election/election.ts";
+import type { Patch, SpoiledAnswer } from "../../core/election/election.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
 import type { Generation } from "../../core/patch/special-files.ts";
-import { spoiled } from "../../core/prompts/tools.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
 import { isRepositoryCommand, isTestPath } from "../../core/red-flags/paths.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { isSameEntry, type Change, type Tree } from "../../core/tree.ts";
-import { listed } from "../../core/verify/verdict.ts";
+import { firstTestNamesText } from "../../core/verify/verdict.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
 import type { UnitContext } from "../../engine/agents/assignment.ts";
-import { edited } from "../../engine/agents/suites.ts";
-import { ran, type RunSandbox } from "../../engine/verification/sandbox.ts";
-import { isOthers } from "../child-runs/run/unit.ts";
+import { treeAfterEdits } from "../../engine/agents/suites.ts";
+import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
+import { belongsToOthers } from "../child-runs/run/unit.ts";
 import {
-  findStale,
+  findStaleGenerated,
   probeGenerator,
   regenerate,
   regeneratedIn,
-  type Generating,
   type Generator,
+  type GeneratorContext,
 } from "./model.ts";
 
 const shownCharsMax = 12_000;
 
-function generatorContextOf(run: Run, unit: Unit, base: Tree, sandbox: RunSandbox): Generating {
+function generatorContextOf(
+  run: Run,
+  unit: Unit,
+  base: Tree,
+  sandbox: RunSandbox,
+): GeneratorContext {
   const { setup } = commandsOf(run);
   const generators: Generator[] = [];
   if (setup !== null)
@@ -45,18 +50,19 @@ function generatorContextOf(run: Run, unit: Unit, base: Tree, sandbox: RunSandbo
     generators,
     planned: pathsOf(unit),
     isProtected: (path, { isImprovised }) =>
-      run.spec?.paths.includes(path) === true || (isImprovised && isOthers(run, path, index)),
-    execute: async (job) => ran(await sandbox.generate(job)),
+      run.spec?.paths.includes(path) === true ||
+      (isImprovised && belongsToOthers(run, path, index)),
+    execute: async (job) => requireRan(await sandbox.generate(job)),
   };
 }
 
 interface Refusal {
-  readonly answer: Spoiled;
+  readonly answer: SpoiledAnswer;
   readonly problem: string;
 }
 
 const refuse = (cause: string, more: string) =>
-  no({ answer: spoiled("check", cause), problem: `${cause}${more}` });
+  no({ answer: spoilSample("check", cause), problem: `${cause}${more}` });
 
 /** The edits with what the unit's generators make of them; unchanged where it has none. */
 export async function regenerateEdits(
@@ -67,7 +73,7 @@ export async function regenerateEdits(
   if (!given?.generators.length) return ok({ edits });
   // Tests among the edits of code are what a generator made of an earlier version.
   const own = unit.onlyTests ? edits : edits.filter(({ path }) => !isTestPath(path, tree));
-  const written = edited(tree, own);
+  const written = treeAfterEdits(tree, own);
   const hasFailedBefore = Boolean(run.units[index]?.evidence.length);
   const result = await regenerate(given, written, hasFailedBefore);
   if (!result.ok) {
@@ -79,17 +85,17 @@ export async function regenerateEdits(
   const { tree: after, undone, ...generation } = result.value;
   if (undone.length > 0) {
     const advice = ". Change what it is generated from, or take that edit back.";
-    return refuse(`the generator undoes the edit of ${listed(undone)}`, advice);
+    return refuse(`the generator undoes the edit of ${firstTestNamesText(undone)}`, advice);
   }
   // An author's edit of a file that stays as it is would only conflict when the base moves.
   const needed = own.filter(({ path }) => !isSameEntry(tree.get(path), after.get(path)));
   const kept = applyEdits(tree, needed).ok ? needed : own;
-  const added = editsBetween(edited(tree, kept), after);
+  const added = editsBetween(treeAfterEdits(tree, kept), after);
   if (JSON.stringify(added).length <= editCharsMax) {
     const count = added.length > 0 && { written: kept.length };
     return ok({ edits: [...kept, ...added], generation, ...count });
   }
-  const paths = listed(regeneratedIn(generation));
+  const paths = firstTestNamesText(regeneratedIn(generation));
   return refuse(`the generated changes have more than ${editCharsMax} characters`, `: ${paths}`);
 }
 
@@ -103,14 +109,14 @@ export function showGenerated(
 ): string {
   if (made.length === 0) return "";
   const heads = (generation?.regenerated ?? []).map(
-    ({ command, paths }) => `# Written by \`${command}\`: ${listed(paths)}`,
+    ({ command, paths }) => `# Written by \`${command}\`: ${firstTestNamesText(paths)}`,
   );
   const isTest = ({ path }: Change) => Number(isTestPath(path, tree));
   const diff = diffOf(
     tree,
     made.toSorted((a, b) => isTest(b) - isTest(a)),
   );
-  return `\n${heads.join("\n")}\n${clipped(diff, shownCharsMax)}`;
+  return `\n${heads.join("\n")}\n${clipText(diff, shownCharsMax)}`;
 }
 
 /** For the author of a brief: the generators that do not run on today's code. */
@@ -139,8 +145,8 @@ export async function explainStale(
   tree: Tree,
 ): Promise<string | null> {
   const given = generatorContextOf(run, unit, base, sandbox);
-  const stale = await findStale(given, tree);
+  const stale = await findStaleGenerated(given, tree);
   if (stale.length === 0) return null;
   const commands = given.generators.map(({ command }) => `\`${command}\``).join(" and ");
-  return `generated files are out of date: running ${commands} changes ${listed(stale)}`;
+  return `generated files are out of date: running ${commands} changes ${firstTestNamesText(stale)}`;
 }

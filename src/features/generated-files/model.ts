@@ -1,11 +1,11 @@
 // Runs a repository's generators on a change, so that the committed files which they write are
 // part of it. What a generator also changes on the untouched base is not the change's.
-import { owns } from "../../core/brief/brief.ts";
+import { ownsPath } from "../../core/brief/brief.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { changedLines } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { isMarkedGenerated, type Generation } from "../../core/patch/special-files.ts";
-import { isTestPath, protectedPath } from "../../core/red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../../core/red-flags/paths.ts";
 import {
   isSameEntry,
   textAt,
@@ -37,7 +37,7 @@ export interface GeneratorJob extends Pick<Generator, "command" | "setup"> {
   readonly time?: number;
 }
 
-export interface Generating {
+export interface GeneratorContext {
   readonly base: Tree;
   readonly generators: readonly Generator[];
   /** The files and folders that the brief names. */
@@ -89,7 +89,7 @@ const markedFiles = new WeakMap<Tree, readonly Path[]>();
 function markedFilesIn(tree: Tree): readonly Path[] {
   const paths =
     markedFiles.get(tree) ??
-    [...tree.keys()].filter((path) => isMarkedGenerated(tree, path) && !protectedPath(path));
+    [...tree.keys()].filter((path) => isMarkedGenerated(tree, path) && !isProtectedPath(path));
   markedFiles.set(tree, paths);
   return paths;
 }
@@ -107,7 +107,7 @@ function touchCommand(old: readonly Path[], fresh: readonly Path[]): string {
 
 /** Costs one job for each base. */
 export async function probeGenerator(
-  { base, execute }: Pick<Generating, "base" | "execute">,
+  { base, execute }: Pick<GeneratorContext, "base" | "execute">,
   generator: Generator,
 ): Promise<GeneratorProbe> {
   const marked = markedFilesIn(base);
@@ -149,7 +149,7 @@ export async function probeGenerator(
  * A planned command is kept even if it fails on the base, as it may need the change. A build that
  * fails there is left out.
  */
-async function probeAll(given: Generating): Promise<readonly GeneratorProbe[]> {
+async function probeAll(given: GeneratorContext): Promise<readonly GeneratorProbe[]> {
   const probes = await Promise.all(given.generators.map((one) => probeGenerator(given, one)));
   return probes.filter(({ generator, failure }) => generator.isPlanned || failure === null);
 }
@@ -165,7 +165,7 @@ const changedPaths = (before: Tree, after: Tree): readonly Path[] =>
  * @param isThorough runs even a build that wrote no committed file on the base.
  */
 export async function regenerate(
-  given: Generating,
+  given: GeneratorContext,
   written: Tree,
   isThorough: boolean,
 ): Promise<Result<RegeneratedTree, GeneratorFailure>> {
@@ -219,7 +219,10 @@ export async function regenerate(
  * For a verification: the committed files of a tree that a generator would change, in the same way
  * in two runs. The tests themselves show whether their recorded results are out of date.
  */
-export async function findStale(given: Generating, tree: Tree): Promise<readonly Path[]> {
+export async function findStaleGenerated(
+  given: GeneratorContext,
+  tree: Tree,
+): Promise<readonly Path[]> {
   const probes = await probeAll(given);
   const inputs = changedPaths(given.base, tree).filter((path) => !isMarkedGenerated(tree, path));
   const first = await runGenerators(given, probes, tree, inputs);
@@ -243,7 +246,7 @@ interface GeneratorPass extends Pick<Generation, "stale" | "drifting"> {
 }
 
 async function runGenerators(
-  given: Generating,
+  given: GeneratorContext,
   probes: readonly GeneratorProbe[],
   start: Tree,
   inputs: readonly Path[],
@@ -270,11 +273,11 @@ async function runGenerators(
       made.set(path, entry);
       // A folder in the brief stands for its files only where the brief names the generator too.
       const isPlanned = generator.isPlanned
-        ? owns(given.planned, path)
+        ? ownsPath(given.planned, path)
         : given.planned.includes(path);
       if (!isPlanned && !tree.has(path) && isBuildOutput(path)) continue;
       const cause = causeOf(change, probe, given.base);
-      if (protectedPath(path) || given.isProtected(path, generator)) {
+      if (isProtectedPath(path) || given.isProtected(path, generator)) {
         if (cause === "change") stale.add(path);
       } else if (cause === "change" || isPlanned) {
         taken.push(change);

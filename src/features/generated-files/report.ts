@@ -1,5 +1,5 @@
 // The files of a change that generators wrote, for its pull request and for a terminal.
-import { code, fit, flat } from "../../core/report/markdown.ts";
+import { code, fitLines, flat } from "../../core/report/markdown.ts";
 import { winnerOf } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Feature } from "../feature.ts";
@@ -22,7 +22,7 @@ function listFiles(
   );
   const line = (head: string, paths: readonly string[]): readonly string[] => {
     const names = [...new Set(paths)].map((path) => quote(path, 160));
-    const shown = fit(names, 600, (left) => `and ${left} more`).join(", ");
+    const shown = fitLines(names, 600, (left) => `and ${left} more`).join(", ");
     return names.length === 0 ? [] : [`- ${head}: ${shown}`];
   };
   const byCommand = Map.groupBy(
@@ -45,7 +45,7 @@ function listFiles(
       ),
     ),
   ];
-  const shown = fit(lines, 3000, (left) => `- … and ${left} more`);
+  const shown = fitLines(lines, 3000, (left) => `- … and ${left} more`);
   return lines.length === 0 ? [] : [[title, ...shown].join("\n")];
 }
 

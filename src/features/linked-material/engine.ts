@@ -23,7 +23,7 @@ import {
   materialLimits as limits,
   type Material,
   type StoredImage,
-  type Unread,
+  type UnreadReference,
 } from "./model/material.ts";
 import {
   assetIdOf,
@@ -44,7 +44,7 @@ type Text = Material["texts"][number];
 type Finding =
   | ({ readonly kind: "text" } & Text)
   | { readonly kind: "image"; readonly image: StoredImage; readonly bytes: Uint8Array }
-  | ({ readonly kind: "unread" } & Unread)
+  | ({ readonly kind: "unread" } & UnreadReference)
   /** What an issue that was read refers to in turn. */
   | ({ readonly kind: "mention" } & Mention);
 
@@ -198,7 +198,7 @@ async function followFile(
 
 /** Texts share the room, images are taken in their order, and what is left out is named. */
 function withinLimits(findings: readonly Finding[], { local }: Sources): Material {
-  const missing: Unread[] = findings.filter((one) => one.kind === "unread");
+  const missing: UnreadReference[] = findings.filter((one) => one.kind === "unread");
   const whole = findings.filter((one) => one.kind === "text");
   const lengths = whole.map(({ text }) => text.length);
   const shares = sharesOf(lengths, limits.chars);
@@ -322,13 +322,13 @@ async function readCode(
 // hashes, so each process reads them again and keeps the latest in memory.
 
 /** Throws OutsideError when it has to be tried again. `lost` has the hashes of those now gone. */
-export type Images = (
+export type LoadImages = (
   run: Run,
 ) => Promise<{ readonly images: readonly Image[]; readonly lost: readonly string[] }>;
 
 const keptCharsMax = 64_000_000;
 
-export function openImages(ports: Pick<Ports, "repository">): Images {
+export function openImages(ports: Pick<Ports, "repository">): LoadImages {
   /** The least recently used first. */
   const kept = new Map<string, { readonly base64: Promise<string | null>; chars: number }>();
 

@@ -1,7 +1,7 @@
 // Tells people which of the things that their issue refers to reached the agents, and which not.
-import { code, fit, flat, neutral } from "../../core/report/markdown.ts";
+import { code, fitLines, flat, neutral } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { Unread } from "./model/material.ts";
+import type { UnreadReference } from "./model/material.ts";
 
 /** A child run works from the same material, so it tells only what went missing since. */
 function accountOf({ started: { material, parent }, unseenImages }: Run) {
@@ -11,7 +11,7 @@ function accountOf({ started: { material, parent }, unseenImages }: Run) {
     models.length === 1
       ? `the model ${models.join()} takes no images`
       : `the models ${models.join(", ")} take no images`;
-  const unseen = images.flatMap(({ name, sha256 }): Unread | [] => {
+  const unseen = images.flatMap(({ name, sha256 }): UnreadReference | [] => {
     if (lost.includes(sha256)) return { name, because: "it was deleted or changed during the run" };
     return models.length > 0 ? { name, because: takesNone } : [];
   });
@@ -24,7 +24,7 @@ function accountOf({ started: { material, parent }, unseenImages }: Run) {
 /** Blocks for the status comment; none if the issue refers to nothing. */
 export function materialNotes(run: Run): readonly string[] {
   const { read, unread, moreUnread } = accountOf(run);
-  const names = fit(
+  const names = fitLines(
     read.map((name) => code(name)),
     1500,
     (left) => `and ${left} more`,
@@ -32,7 +32,9 @@ export function materialNotes(run: Run): readonly string[] {
   const lines = unread.map(({ name, because }) => `- ${code(name)}: ${neutral(because, 300)}.`);
   const rest = (left: number): string => `- … and ${left} more`;
   const all = moreUnread > 0 ? [...lines, rest(moreUnread)] : lines;
-  const shown = fit(all, 4000, (left) => rest(left - (all.length - lines.length) + moreUnread));
+  const shown = fitLines(all, 4000, (left) =>
+    rest(left - (all.length - lines.length) + moreUnread),
+  );
   return [
     ...(read.length > 0 ? [`**Read with the issue:** ${names.join(", ")}.`] : []),
     ...(shown.length > 0 ? [["**Not read by the agents:**", ...shown].join("\n")] : []),

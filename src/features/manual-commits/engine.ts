@@ -11,8 +11,8 @@ import { isTestPath } from "../../core/red-flags/paths.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { isUndecodable, parseStoredPath, withChanges } from "../../core/tree.ts";
-import type { ActionContext, Outcome } from "../../engine/actions/context.ts";
-import { adopted, branchElsewhere } from "../../engine/actions/outside-changes.ts";
+import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
+import { adoptMerge, detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import type { Agents } from "../../engine/agents/agents.ts";
 import { issueWithMaterial } from "../../engine/agents/assignment.ts";
 import { OutsideError } from "../../engine/ports.ts";
@@ -20,13 +20,13 @@ import { changesBetween } from "../../engine/tree/trees.ts";
 import { branchOf } from "../child-runs/run/parent.ts";
 import { proversOf } from "../proofs/model/provers.ts";
 import { unitSpecText } from "../specification/run.ts";
-import type { Manual } from "./model.ts";
+import type { ManualChange } from "./model.ts";
 
 /** Writes nothing and calls no model. Throws OutsideError when GitHub fails. */
-export async function takeOver(
+export async function readManualCommits(
   action: ActionOf<"takeOver">,
   context: ActionContext,
-): Outcome<"takeOver"> {
+): ActionOutcome<"takeOver"> {
   const { run, github, now } = context;
   const { unit, attempt } = action;
   const state = run.units[unit];
@@ -37,13 +37,13 @@ export async function takeOver(
   };
   const pull = state.pull === null ? null : await github.pull(state.pull);
   if (pull?.state === "merged") {
-    return [await taken(pull.head), ...(await adopted(unit, pull, context))];
+    return [await taken(pull.head), ...(await adoptMerge(unit, pull, context))];
   }
   const head = await github.head(branchOf(run, unit));
   if (pull?.state === "open" && pull.head !== head) {
     throw new OutsideError("GitHub does not show the branch's new head yet", { outcome: "none" });
   }
-  return [(await branchElsewhere(context)) ?? (await taken(head))];
+  return [(await detectBranchMove(context)) ?? (await taken(head))];
 }
 
 /**
@@ -53,7 +53,7 @@ async function manualChangeAt(
   head: Sha,
   { unit, onto }: ActionOf<"takeOver">,
   { run, github, trees, agents }: ActionContext,
-): Promise<Manual | null> {
+): Promise<ManualChange | null> {
   const { base, commits, paths } = await github.compare(onto, head);
   const unreadable =
     paths.find((path) => parseStoredPath(path) === null || isUndecodable(path)) ?? null;

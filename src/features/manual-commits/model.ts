@@ -11,7 +11,7 @@ export interface ManualCommit {
 }
 
 /** A branch that people changed. The unit's change is the difference from `base` to `head`. */
-export interface Manual {
+export interface ManualChange {
   readonly head: Sha;
   /** The merge base of `head` and the target branch. */
   readonly base: Sha;
@@ -26,7 +26,7 @@ export interface Manual {
 }
 
 /** After a retry, the unit continues from where its branch stands. */
-export interface TakenOver {
+export interface ManualCommitsRead {
   readonly kind: "takenOver";
   readonly at: Instant;
   readonly unit: number;
@@ -34,5 +34,5 @@ export interface TakenOver {
   /** Null: somebody deleted the branch. */
   readonly head: Sha | null;
   /** Null: the branch holds only Quorum's own change. */
-  readonly manual: Manual | null;
+  readonly manual: ManualChange | null;
 }

@@ -1,6 +1,6 @@
 // The commits that people pushed to units' branches, each with its author.
 import { shortSha } from "../../core/kernel.ts";
-import { fit, neutral } from "../../core/report/markdown.ts";
+import { fitLines, neutral } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Feature } from "../feature.ts";
 import { manualCommits } from "./run.ts";
@@ -8,7 +8,7 @@ import { manualCommits } from "./run.ts";
 const title = "**Manual commits** (votes and behavior comparisons do not cover them)";
 
 /** One block of Markdown for the run or for unit `only`; none without such commits. */
-export function manualList(run: Run, only?: number): readonly string[] {
+export function manualCommitList(run: Run, only?: number): readonly string[] {
   const lines = run.units.flatMap((state, i) =>
     (i === (only ?? i) ? manualCommits(state) : []).map(({ sha, by, subject }) => {
       const id = neutral(run.plan.units[i]?.id ?? "", 12);
@@ -21,8 +21,8 @@ export function manualList(run: Run, only?: number): readonly string[] {
     if (!known.has(sha))
       lines.push(`- ${shortSha(sha)} by ${neutral(by, 60)}: ${neutral(subject, 100)}`);
   }
-  const shown = fit(lines, 1200, (left) => `- … and ${left} more`);
+  const shown = fitLines(lines, 1200, (left) => `- … and ${left} more`);
   return lines.length === 0 ? [] : [[title, ...shown].join("\n")];
 }
 
-export const manualCommitsFeature: Feature = { pullRequestLines: manualList };
+export const manualCommitsFeature: Feature = { pullRequestLines: manualCommitList };

@@ -1,9 +1,9 @@
 // The transitions of a unit after people pushed to its branch; no election replaces their changes.
 import { blockedPhase, electedPhase, type UnitState } from "../../core/run/unit/state.ts";
-import type { ManualCommit, TakenOver } from "./model.ts";
+import type { ManualCommit, ManualCommitsRead } from "./model.ts";
 
 /** Whether the unit's work, or that of its child run, includes changes by people. */
-export const hasManual = ({ manual, child }: UnitState): boolean =>
+export const hasManualCommits = ({ manual, child }: UnitState): boolean =>
   manual !== undefined || child?.view?.manual !== undefined;
 
 /** The commits by people in a unit, those of its child run included. */
@@ -13,13 +13,13 @@ export function manualCommits({ manual, child }: UnitState): readonly ManualComm
 }
 
 /** Blocks the unit; after a retry, its branch is read before anything else is done. */
-export function awaitingTakeover(state: UnitState, cause: string): UnitState {
+export function blockUntilBranchRead(state: UnitState, cause: string): UnitState {
   const won = state.phase.kind === "elected" ? state.phase.won : null;
   return { ...state, takeover: { won }, phase: blockedPhase(cause) };
 }
 
 /** A blocked unit's branch is not watched, so a retry reads it before any model is called. */
-export function rereading(state: UnitState): UnitState {
+export function requestBranchRead(state: UnitState): UnitState {
   if (state.takeover) return state;
   if (state.manual) return { ...state, takeover: { won: null } };
   if (!state.pushedWon || state.branch === null) return state;
@@ -27,7 +27,10 @@ export function rereading(state: UnitState): UnitState {
 }
 
 /** The unit is verified and described again; without its branch, the retry starts afresh. */
-export function takenOver(state: UnitState, { attempt, head, manual }: TakenOver): UnitState {
+export function adoptManualCommits(
+  state: UnitState,
+  { attempt, head, manual }: ManualCommitsRead,
+): UnitState {
   const { takeover, manual: _before, pushedWon, ...rest } = state;
   const { kind } = state.phase;
   if (!takeover || attempt !== state.attempt || kind === "blocked" || kind === "merged")

@@ -3,7 +3,7 @@ import type { Measure } from "../../core/brief/brief.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 
 /** What one run of a measure came to. */
-export interface Reading {
+export interface MeasureReading {
   /** `R2`. */
   readonly requirement: string;
   /** Null where no number was read; `because` says why. */
@@ -43,7 +43,7 @@ export function readMeasure(
 }
 
 /** Whether a reading is at least as near to the bar as an earlier one; null: no number was read. */
-export function unworsened(value: number | null, before: number | null, { op }: Measure): boolean {
+export function isNoWorse(value: number | null, before: number | null, { op }: Measure): boolean {
   if (value === null || before === null) return value === before;
   switch (op) {
     case "<=":
@@ -58,7 +58,7 @@ export function unworsened(value: number | null, before: number | null, { op }: 
 }
 
 /** Whether a number reaches the bar. */
-export function reaches(value: number, { op, value: bar }: Measure): boolean {
+export function reachesBar(value: number, { op, value: bar }: Measure): boolean {
   switch (op) {
     case "<=":
       return value <= bar;

@@ -1,16 +1,16 @@
 // What differs for the agents of a plan of modules: their bounds, red flags and tries.
-import { codePathsOf, owns, type Unit } from "../../core/brief/brief.ts";
-import type { Bounds } from "../../core/brief/mistakes.ts";
+import { codePathsOf, ownsPath, type Unit } from "../../core/brief/brief.ts";
+import type { BriefBounds } from "../../core/brief/mistakes.ts";
 import { isDocument } from "../../core/context/places.ts";
 import type { Cell, Patch } from "../../core/election/election.ts";
 import { parsedAt } from "../../core/patch/edit.ts";
-import { spoiled } from "../../core/prompts/tools.ts";
-import type { Proposed } from "../../core/red-flags/flag.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
+import type { ProposedChange } from "../../core/red-flags/flag.ts";
 import type { Run } from "../../core/run/state.ts";
 import { blocksOf } from "../../core/text/sanitize.ts";
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { languagesIn } from "../../core/verify/candidates.ts";
-import type { Context, Job, UnitContext } from "../../engine/agents/assignment.ts";
+import type { AgentAssignment, AgentContext, UnitContext } from "../../engine/agents/assignment.ts";
 import { isSlip } from "../../engine/agents/scripts.ts";
 import { supportAt } from "../../languages/table.ts";
 import { verifiesWhole } from "../whole-program/run/units.ts";
@@ -22,7 +22,7 @@ import { isCreated, isModular, providedBy } from "./run.ts";
 const longIssueChars = 4000;
 
 /** Empty for an ordinary issue. */
-export function moduleBounds({ run, tree, unit }: Context): Pick<Bounds, "modules"> {
+export function moduleBounds({ run, tree, unit }: AgentContext): Pick<BriefBounds, "modules"> {
   const continues = isModular(run) && (unit !== null || run.started.parent !== undefined);
   const prose = blocksOf(run.started.issue.body).filter(({ kind }) => kind === "prose");
   const isLong = prose.reduce((sum, { text }) => sum + text.length, 0) > longIssueChars;
@@ -32,7 +32,8 @@ export function moduleBounds({ run, tree, unit }: Context): Pick<Bounds, "module
     continues,
     needsEntry: unit === null && run.merged === 0 && verifiesWhole(run),
     tokensMax: run.started.config.limits.outputTokensMax,
-    isNew: (path: string) => isCreated(run, path) || ![...tree.keys()].some((p) => owns([path], p)),
+    isNew: (path: string) =>
+      isCreated(run, path) || ![...tree.keys()].some((p) => ownsPath([path], p)),
   };
   return { modules };
 }
@@ -42,7 +43,10 @@ export const mayRebrief = ({ run, index }: UnitContext): boolean =>
   run.started.config.vote.replan && !run.units[index]?.rebriefed;
 
 /** A module's author may object to an interface while a new brief is possible. */
-export function asModuleJob(assignment: Job, context: UnitContext): Job {
+export function asModuleAssignment(
+  assignment: AgentAssignment,
+  context: UnitContext,
+): AgentAssignment {
   const { unit } = context;
   if (!unit.interface && !unit.creates) return assignment;
   const mayObject = assignment.task.role === "code" && mayRebrief(context);
@@ -55,13 +59,18 @@ export function asModuleJob(assignment: Job, context: UnitContext): Job {
     check(reply) {
       const reason = mayObject ? objectionIn(reply.body) : null;
       if (reason === null) return assignment.check(reply);
-      return { answer: { ...spoiled("check", `an interface is wrong: ${reason}`), objects: true } };
+      return {
+        answer: { ...spoilSample("check", `an interface is wrong: ${reason}`), objects: true },
+      };
     },
   };
 }
 
 /** What the plan allows. A severity that the repository sets still applies. */
-export function allowances({ run, unit }: UnitContext, role: Proposed["role"]): Partial<Proposed> {
+export function allowancesOf(
+  { run, unit }: UnitContext,
+  role: ProposedChange["role"],
+): Partial<ProposedChange> {
   if (!isModular(run)) return {};
   const { redFlags } = run.started.config;
   return {
@@ -71,7 +80,7 @@ export function allowances({ run, unit }: UnitContext, role: Proposed["role"]): 
 }
 
 /** Independent authors word errors differently. In new code, only tests compare the wording. */
-export function comparable(cells: readonly Cell[], run: Run, unit: Unit): readonly Cell[] {
+export function comparableCells(cells: readonly Cell[], run: Run, unit: Unit): readonly Cell[] {
   // A refactoring changes only files of this run, also those that no plan of modules names.
   const isNew =
     unit.duty?.kind === "refactoring" || codePathsOf(unit).every((path) => isCreated(run, path));

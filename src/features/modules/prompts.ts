@@ -1,12 +1,12 @@
 // What agents are told in addition where the work is divided into modules.
-import type { Bounds } from "../../core/brief/mistakes.ts";
+import type { BriefBounds } from "../../core/brief/mistakes.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { ModuleBounds } from "./model/brief.ts";
 
 const prompts = openPrompts("src/features/modules/prompts.yaml");
 
 /** How a brief divides large work. */
-export function modulesRule(bounds: Bounds, modules: ModuleBounds): string {
+export function modulesRule(bounds: BriefBounds, modules: ModuleBounds): string {
   const { linesMax, filesMax, unitsMax, parts } = bounds;
   return [
     prompts("divide", { linesMax }),
@@ -44,4 +44,4 @@ export const scriptTask = prompts("scriptTask", { callable: prompts("callable") 
 
 export const scriptAngles = [prompts("angleValid"), prompts("angleInvalid")] as const;
 
-export const reviewForm = prompts("ballotForm");
+export const newCodeBallotForm = prompts("ballotForm");

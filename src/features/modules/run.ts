@@ -1,11 +1,11 @@
 // The interfaces and design notes that bind a unit's agents, and how a revision of either enters
 // the plan and reaches other parts.
-import { codePathsOf, owns, type Plan, type Unit } from "../../core/brief/brief.ts";
+import { codePathsOf, ownsPath, type Plan, type Unit } from "../../core/brief/brief.ts";
 import { ancestorsOf } from "../../core/brief/unit-graph.ts";
 import { openingTokens } from "../../core/context/view.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { ChildView, Parent } from "../child-runs/run/event.ts";
+import type { ChildView, ParentRun } from "../child-runs/run/event.ts";
 import {
   designText,
   interfaceText,
@@ -21,8 +21,8 @@ export const isModular = ({ plan, started }: Run): boolean =>
 
 /** Whether this run or one above it plans the file as a new one. */
 export const isCreated = ({ plan, started }: Run, path: string): boolean =>
-  owns(started.parent?.interfaces?.created ?? [], path) ||
-  plan.units.some(({ creates = [] }) => owns(creates, path));
+  ownsPath(started.parent?.interfaces?.created ?? [], path) ||
+  plan.units.some(({ creates = [] }) => ownsPath(creates, path));
 
 /** The units that one depends on, nearest first. */
 function upstreamOf({ units }: Plan, unit: Unit): readonly Unit[] {
@@ -80,7 +80,7 @@ export const interfaceSections = (run: Run, unit: Unit | null): readonly Section
 ];
 
 /** What the child run of part `i` is told. */
-export function interfacesFor(run: Run, i: number): Pick<Parent, "interfaces"> {
+export function interfacesFor(run: Run, i: number): Pick<ParentRun, "interfaces"> {
   const unit = run.plan.units[i];
   if (!unit || !isModular(run)) return {};
   const uses = usedText(run, unit);

@@ -3,14 +3,19 @@ import { no, ok, type Result } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { parsePath, textAt, withChanges, type Path, type Tree } from "../../core/tree.ts";
 import { homeOf } from "../../core/verify/dependencies.ts";
-import type { Project, Sandbox } from "../../core/verify/sandbox-port.ts";
+import type { Sandbox, SandboxProject } from "../../core/verify/sandbox-port.ts";
 import { causeIn } from "../../core/verify/trial.ts";
-import type { ActionContext, Outcome } from "../../engine/actions/context.ts";
+import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
 import { OutsideError, type Repository } from "../../engine/ports.ts";
 import { changesBetween, digestAt } from "../../engine/tree/trees.ts";
-import { noSandbox, projectOf, ran, runJob } from "../../engine/verification/sandbox.ts";
+import {
+  noSandboxError,
+  projectOf,
+  requireRan,
+  runJob,
+} from "../../engine/verification/sandbox.ts";
 import { inSections, readSections, shellWord } from "../../languages/manifests.ts";
-import { packageText, type Package } from "../../languages/packages.ts";
+import { formatPackage, type Package } from "../../languages/packages.ts";
 import { tryStarter } from "../new-project/engine.ts";
 import { starterOf, withStarter } from "../new-project/model.ts";
 import { additionOf, advisoryQuery, type AdvisoryCheck, type PreparedFile } from "./model.ts";
@@ -20,8 +25,8 @@ const limitMs = 600_000;
 export async function prepareFiles(
   action: ActionOf<"prepareFiles">,
   { run, trees, ports, sandbox, github, signal, now }: ActionContext,
-): Outcome<"prepareFiles"> {
-  if (ports.sandbox === null) throw noSandbox();
+): ActionOutcome<"prepareFiles"> {
+  if (ports.sandbox === null) throw noSandboxError();
   const tree = await trees.at(run, action.onto);
   const place = { sandbox: ports.sandbox, project: await projectOf(run, trees, tree), signal };
   const { starter, packages = [] } = run.plan.units[action.unit] ?? {};
@@ -51,7 +56,7 @@ const filesBetween = (before: Tree, after: Tree): readonly PreparedFile[] =>
 
 interface InstallContext {
   readonly sandbox: Sandbox;
-  readonly project: Project;
+  readonly project: SandboxProject;
   readonly signal?: AbortSignal;
 }
 
@@ -106,7 +111,7 @@ async function withPackages(
   if (ended.kind === "unavailable" && ended.lasting) {
     return no(`${additions.map(({ name }) => name).join(", ")} cannot be added: ${ended.because}`);
   }
-  const outcome = ran(ended);
+  const outcome = requireRan(ended);
   const sections = readSections(outcome.output, commands.length);
   if (sections === null) {
     const cause = outcome.kind === "limit" ? `${outcome.which} limit` : causeIn(outcome.output);
@@ -150,7 +155,7 @@ export async function checkAdvisories(
 ): Promise<readonly AdvisoryCheck[]> {
   const check = async (one: Package): Promise<AdvisoryCheck> => {
     const query = advisoryQuery(one, before, files);
-    const about = { package: packageText(one), versions: query?.versions ?? [], found: [] };
+    const about = { package: formatPackage(one), versions: query?.versions ?? [], found: [] };
     if (!advisories) return { ...about, unchecked: "a local run does not ask GitHub" };
     if (query === null) return { ...about, unchecked: "its version is not fixed" };
     try {

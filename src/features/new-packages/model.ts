@@ -1,13 +1,13 @@
 // Which packages a brief may ask for, how they are added, and the files that are prepared for them.
 import { no, ok, type Instant, type Result, type Sha } from "../../core/kernel.ts";
 import { parsePath, textAt, type Mode, type Path, type Tree } from "../../core/tree.ts";
-import type { Findings } from "../../core/verify/trial.ts";
+import type { BaseTestFindings } from "../../core/verify/trial.ts";
 import { inFolder, isInFolder, pathIn, readText, subtree } from "../../languages/manifests.ts";
 import type { Addition, Advisory, AdvisoryQuery, Package } from "../../languages/packages.ts";
-import { supported } from "../../languages/table.ts";
+import { supportedLanguages } from "../../languages/table.ts";
 
 export const packagingOf = (path: Path) =>
-  supported.find(({ packaging }) => packaging?.manifests.test(path))?.packaging;
+  supportedLanguages.find(({ packaging }) => packaging?.manifests.test(path))?.packaging;
 
 /** The manifests of supported package managers, those nearest to the top first. */
 export const manifestsIn = (tree: Tree): readonly Path[] =>
@@ -108,7 +108,7 @@ export interface FilesPrepared {
   readonly onto: Sha;
   readonly files: readonly PreparedFile[];
   /** For a starter: its test command, which verifies the rest of the run. */
-  readonly findings?: Findings;
+  readonly findings?: BaseTestFindings;
   /** One for each new package. */
   readonly advisories?: readonly AdvisoryCheck[];
   /** Why they could not be made; null on success. */

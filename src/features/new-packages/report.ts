@@ -1,18 +1,18 @@
 // What people read about new packages. Names are parsed, so they are safe in Markdown code.
-import { code, fit, neutral } from "../../core/report/markdown.ts";
+import { code, fitLines, neutral } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
-import { packageText, type Package } from "../../languages/packages.ts";
+import { formatPackage, type Package } from "../../languages/packages.ts";
 import type { Feature } from "../feature.ts";
 import type { AdvisoryCheck } from "./model.ts";
-import { advisoryChecks, approvable, approverOf, awaited } from "./run.ts";
+import { advisoryChecks, approvablePackages, approverOf, awaitedPackages } from "./run.ts";
 
-export const namesOf = (packages: readonly Package[]): readonly string[] => [
+export const packageNamesOf = (packages: readonly Package[]): readonly string[] => [
   ...new Set(packages.map(({ name }) => name)),
 ];
 
 /** How packages are approved or rejected on GitHub. */
 export function packagesAsk(packages: readonly Package[]): string {
-  const names = namesOf(packages).slice(0, 10);
+  const names = packageNamesOf(packages).slice(0, 10);
   return (
     "A model chose each name, so check it in the registry. Then comment " +
     `\`/quorum approve ${names.join(" ")}\`, or \`/quorum reject ${names[0]}\` and the reason.`
@@ -21,7 +21,7 @@ export function packagesAsk(packages: readonly Package[]): string {
 
 /** Why an approval of these names does not apply; null if it does. */
 export function approvalProblem(run: Run, names: readonly string[]): string | null {
-  const open = namesOf(approvable(run));
+  const open = packageNamesOf(approvablePackages(run));
   if (names.every((name) => open.includes(name))) return null;
   if (open.length === 0) {
     const next = run.phase.kind === "approval" ? " `/quorum approve` accepts the brief." : "";
@@ -33,7 +33,9 @@ export function approvalProblem(run: Run, names: readonly string[]): string | nu
 
 /** Continues "the run …" where a command lacks the name of a package; null if none is awaited. */
 export const unnamedPackages = (run: Run): string | null =>
-  awaited(run).length === 0 ? null : `needs the package's name. ${packagesAsk(awaited(run))}`;
+  awaitedPackages(run).length === 0
+    ? null
+    : `needs the package's name. ${packagesAsk(awaitedPackages(run))}`;
 
 /** The packages of one unit, or of all, with who approved them; no block if there are none. */
 function packageList(run: Run, unit?: number): readonly string[] {
@@ -44,10 +46,10 @@ function packageList(run: Run, unit?: number): readonly string[] {
     .flatMap(({ one, i }) => {
       const by = approverOf(run, one);
       const state = by === undefined ? "not approved yet" : `approved by ${neutral(by, 40)}`;
-      const check = advisoryChecks(run.units[i]).find((its) => its.package === packageText(one));
-      return [`- ${code(packageText(one), 300)}, ${state}`, ...(check ? checkLines(check) : [])];
+      const check = advisoryChecks(run.units[i]).find((its) => its.package === formatPackage(one));
+      return [`- ${code(formatPackage(one), 300)}, ${state}`, ...(check ? checkLines(check) : [])];
     });
-  const shown = fit(lines, 3000, (left) => `- … and ${left} more`);
+  const shown = fitLines(lines, 3000, (left) => `- … and ${left} more`);
   return lines.length === 0 ? [] : [["**New packages**", ...shown].join("\n")];
 }
 

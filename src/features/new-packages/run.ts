@@ -2,29 +2,29 @@
 // lockfiles, then for its files.
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
-import { revised, withUnitRevised } from "../../core/run/unit/plan.ts";
+import { markStatusStale, withUnitAndStatus } from "../../core/run/unit/plan.ts";
 import { electedPhase, type UnitState } from "../../core/run/unit/state.ts";
-import { impossible } from "../../core/run/unit/transitions.ts";
-import { packageText, type Package } from "../../languages/packages.ts";
+import { rebriefOrBlock } from "../../core/run/unit/transitions.ts";
+import { formatPackage, type Package } from "../../languages/packages.ts";
 import type { AdvisoryCheck, FilesPrepared, PreparedFile } from "./model.ts";
 
 /** The login of whoever approved the package; undefined if nobody has. */
 export const approverOf = (run: Run, one: Package): string | undefined =>
-  run.approvedPackages?.find(({ text }) => text === packageText(one))?.by;
+  run.approvedPackages?.find(({ text }) => text === formatPackage(one))?.by;
 
-export const unapproved = (run: Run, i: number): readonly Package[] =>
+export const unapprovedPackages = (run: Run, i: number): readonly Package[] =>
   (run.plan.units[i]?.packages ?? []).filter((one) => approverOf(run, one) === undefined);
 
 /** The packages that can be approved now, also ahead of their unit. */
-export const approvable = (run: Run): readonly Package[] =>
+export const approvablePackages = (run: Run): readonly Package[] =>
   run.phase.kind === "approval" || run.phase.kind === "units"
-    ? run.plan.units.flatMap((_, i) => unapproved(run, i))
+    ? run.plan.units.flatMap((_, i) => unapprovedPackages(run, i))
     : [];
 
 /** The packages that a unit is waiting for now. */
-export const awaited = (run: Run): readonly Package[] =>
+export const awaitedPackages = (run: Run): readonly Package[] =>
   run.phase.kind === "units"
-    ? run.active.flatMap((i) => (isUnprepared(run, i) ? unapproved(run, i) : []))
+    ? run.active.flatMap((i) => (isUnprepared(run, i) ? unapprovedPackages(run, i) : []))
     : [];
 
 const needsFiles = (run: Run, i: number): boolean =>
@@ -45,20 +45,20 @@ export function isUnprepared(run: Run, i: number): boolean {
  * The unit that may change the lockfiles. They cannot be merged, so only one unit at a time is
  * between preparing its files and its merge.
  */
-export const preparingTurn = (run: Run): number | undefined =>
+export const lockfileHolder = (run: Run): number | undefined =>
   run.active.find((i) => preparedFiles(run, i).length > 0) ??
-  run.active.find((i) => isUnprepared(run, i) && unapproved(run, i).length === 0);
+  run.active.find((i) => isUnprepared(run, i) && unapprovedPackages(run, i).length === 0);
 
 export const mayPrepare = (run: Run, i: number): boolean =>
-  isUnprepared(run, i) && unapproved(run, i).length === 0 && preparingTurn(run) === i;
+  isUnprepared(run, i) && unapprovedPackages(run, i).length === 0 && lockfileHolder(run) === i;
 
 /** The election starts on the commit that the files were made from; a starter needs none. */
-export function filesPrepared(run: Run, event: FilesPrepared): Run {
+export function recordPreparedFiles(run: Run, event: FilesPrepared): Run {
   const { unit, attempt, onto, because, findings } = event;
   if (!mayPrepare(run, unit) || onto !== run.branch.head) return run;
-  const after = withUnitRevised(run, unit, (state, context) => {
+  const after = withUnitAndStatus(run, unit, (state, context) => {
     if (state.attempt !== attempt || state.phase.kind !== "voting") return state;
-    if (because !== null) return impossible(state, because, context);
+    if (because !== null) return rebriefOrBlock(state, because, context);
     const phase = context.unit.starter ? electedPhase(null) : { ...state.phase, onto };
     return { ...state, prepared: event, phase };
   });
@@ -66,30 +66,33 @@ export function filesPrepared(run: Run, event: FilesPrepared): Run {
 }
 
 /** Approves the named packages as the plan has them now. */
-export function packagesApproved(run: Run, { by, packages = [] }: EventOf<"approved">): Run {
-  const named = approvable(run).filter(({ name }) => packages.includes(name));
+export function approvePackages(run: Run, { by, packages = [] }: EventOf<"approved">): Run {
+  const named = approvablePackages(run).filter(({ name }) => packages.includes(name));
   if (named.length === 0) return run;
-  const more = named.map((one) => ({ text: packageText(one), by: by.login }));
-  return revised({ ...run, approvedPackages: [...(run.approvedPackages ?? []), ...more] });
+  const more = named.map((one) => ({ text: formatPackage(one), by: by.login }));
+  return markStatusStale({ ...run, approvedPackages: [...(run.approvedPackages ?? []), ...more] });
 }
 
 /** The awaited package that a rejection starts with. */
-export function rejectedName(run: Run, because: string): string | undefined {
+export function rejectedPackageName(run: Run, because: string): string | undefined {
   const word = /^`?(\S+?)`?[.,:;]?(?:\s|$)/u.exec(because)?.[1];
-  return awaited(run).find(({ name }) => name === word)?.name;
+  return awaitedPackages(run).find(({ name }) => name === word)?.name;
 }
 
 /** Every unit that waits for the package gets a new brief, and all later agents read why. */
-export function packageRejected(run: Run, { by, because }: EventOf<"rejected">): Run {
-  const name = rejectedName(run, because);
+export function rejectPackage(run: Run, { by, because }: EventOf<"rejected">): Run {
+  const name = rejectedPackageName(run, because);
   if (name === undefined) return run;
   const answer = ["No.", ...because.split(/\s+/u).slice(1)].join(" ");
   const decision = { by: by.login, question: `May the package ${name} be added?`, answer };
   const cause = `${by.login} rejected the package ${name}`;
   let after: Run = { ...run, decisions: [...run.decisions, decision] };
   for (const i of run.active) {
-    if (!isUnprepared(run, i) || !unapproved(run, i).some((one) => one.name === name)) continue;
-    after = withUnitRevised(after, i, (s, c) => impossible({ ...s, rebriefed: false }, cause, c));
+    if (!isUnprepared(run, i) || !unapprovedPackages(run, i).some((one) => one.name === name))
+      continue;
+    after = withUnitAndStatus(after, i, (s, c) =>
+      rebriefOrBlock({ ...s, rebriefed: false }, cause, c),
+    );
   }
   return after;
 }

@@ -3,32 +3,39 @@
 import { isChild, pathsOf, type Unit } from "../../core/brief/brief.ts";
 import type { TaskOf } from "../../core/election/election.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import { spoiled } from "../../core/prompts/tools.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
 import { mayUseCiAlone } from "../../core/run/test-commands.ts";
 import type { TestSettings } from "../../core/verify/candidates.ts";
-import type { Project } from "../../core/verify/sandbox-port.ts";
-import { shown, trialOf, type Findings } from "../../core/verify/trial.ts";
+import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
+import { shortCommandText, trialOf, type BaseTestFindings } from "../../core/verify/trial.ts";
 import { controlTree } from "../../core/verify/verdict.ts";
-import type { Checked, Context, Job } from "../../engine/agents/assignment.ts";
-import { briefJob } from "../../engine/agents/brief.ts";
+import type {
+  AgentAssignment,
+  AgentContext,
+  CheckedAnswer,
+} from "../../engine/agents/assignment.ts";
+import { briefAssignment } from "../../engine/agents/brief.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { inspectStated } from "../../engine/verification/find-tests.ts";
-import { ran, type TrialSandbox } from "../../engine/verification/sandbox.ts";
+import { requireRan, type TrialSandbox } from "../../engine/verification/sandbox.ts";
 import { languageOf } from "../../languages/table.ts";
 import type { Starter } from "../../languages/tooling.ts";
-import { afterSetup, readSetup, starterMissing, withoutStarterLines } from "./model.ts";
+import { placeAfterSetup, readSetupUnit, starterMissing, withoutStarterLines } from "./model.ts";
 import { starterRule } from "./prompts.ts";
 
-export async function starterJob(task: TaskOf<"brief">, context: Context): Promise<Job> {
+export async function starterAssignment(
+  task: TaskOf<"brief">,
+  context: AgentContext,
+): Promise<AgentAssignment> {
   // There is nothing to run examples or tests on.
-  const job = await briefJob(task, { ...context, sandbox: null });
-  const starter = { setup: readSetup("") };
+  const job = await briefAssignment(task, { ...context, sandbox: null });
+  const starter = { setup: readSetupUnit("") };
   return {
     ...job,
     memory: { ...job.memory, starter },
     asked: { ...job.asked, form: `${job.asked.form}\n${starterRule}` },
     async check(reply) {
-      if (reply.mode !== "as it is") starter.setup = readSetup(reply.body);
+      if (reply.mode !== "as it is") starter.setup = readSetupUnit(reply.body);
       const { setup } = starter;
       const checked = await job.check({ ...reply, body: withoutStarterLines(reply.body) });
       const { answer } = checked;
@@ -39,7 +46,7 @@ export async function starterJob(task: TaskOf<"brief">, context: Context): Promi
         const isUnverified = brief.units.some(isProgram) && !mayUseCiAlone(context.run.started);
         return isUnverified ? refuseBrief(starterMissing) : checked;
       }
-      const units = afterSetup(setup.value, brief.units);
+      const units = placeAfterSetup(setup.value, brief.units);
       if (!units.ok) return refuseBrief(units.error);
       return { ...checked, answer: { ...answer, brief: { ...brief, units: units.value } } };
     },
@@ -49,8 +56,8 @@ export async function starterJob(task: TaskOf<"brief">, context: Context): Promi
 const isProgram = (unit: Unit): boolean =>
   isChild(unit) || pathsOf(unit).some((path) => languageOf(path) !== null);
 
-const refuseBrief = (problem: string): Checked => ({
-  answer: spoiled("format", problem),
+const refuseBrief = (problem: string): CheckedAnswer => ({
+  answer: spoilSample("format", problem),
   feedback: { problem, next: "Send the corrected brief, whole." },
 });
 
@@ -61,10 +68,10 @@ const refuseBrief = (problem: string): Checked => ({
  */
 export async function tryStarter(
   starter: Starter,
-  project: Project,
+  project: SandboxProject,
   settings: TestSettings,
   sandbox: TrialSandbox,
-): Promise<Result<Findings, string>> {
+): Promise<Result<BaseTestFindings, string>> {
   const test = { ...starter.test, source: `the ${starter.id} starter`, build: null };
   const { result } = await inspectStated({
     project,
@@ -75,8 +82,10 @@ export async function tryStarter(
   if (result.kind !== "found") return no(result.because);
   const { findings, job } = result;
   const control = await sandbox.run({ ...job, tree: controlTree(job.tree) ?? job.tree });
-  const { counts } = trialOf(test, ran(control));
+  const { counts } = trialOf(test, requireRan(control));
   return findings.counts.passed > 0 && counts.failed > findings.counts.failed
     ? ok(findings)
-    : no(`\`${shown(test)}\` does not report passing and failing tests in the new project`);
+    : no(
+        `\`${shortCommandText(test)}\` does not report passing and failing tests in the new project`,
+      );
 }

@@ -6,13 +6,13 @@ import { isProse } from "../../core/red-flags/paths.ts";
 import { parsePath, withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { readText } from "../../languages/manifests.ts";
 import { parsePackage, type Package } from "../../languages/packages.ts";
-import { supported } from "../../languages/table.ts";
+import { supportedLanguages } from "../../languages/table.ts";
 import { parseProjectName, type Starter } from "../../languages/tooling.ts";
 import { additionOf, manifestsIn } from "../new-packages/model.ts";
 
 type Choice = NonNullable<Unit["starter"]>;
 
-export const starters: readonly Starter[] = supported.flatMap((one) => one.starters ?? []);
+export const starters: readonly Starter[] = supportedLanguages.flatMap((one) => one.starters ?? []);
 
 export function starterOf({ id }: Choice): Starter {
   const starter = starters.find((one) => one.id === id);
@@ -45,7 +45,7 @@ export const starterMissing =
 export const withoutStarterLines = (text: string): string => text.replace(ownLine, "");
 
 /** The unit that sets up the project with all packages of a brief; null if it names no starter. */
-export function readSetup(text: string): Result<Unit | null, string> {
+export function readSetupUnit(text: string): Result<Unit | null, string> {
   const valuesOf = (key: string) =>
     [...text.matchAll(ownLine)]
       .flatMap(([, name, value = ""]) => (name?.toLowerCase() === key ? value : []))
@@ -90,7 +90,10 @@ function packagesOf(choice: Choice, extra: readonly string[]): Result<readonly P
 }
 
 /** The units behind the setup; an error if the starter's command would not run a unit's tests. */
-export function afterSetup(setup: Unit, units: readonly Unit[]): Result<readonly Unit[], string> {
+export function placeAfterSetup(
+  setup: Unit,
+  units: readonly Unit[],
+): Result<readonly Unit[], string> {
   assert(setup.starter !== undefined, "the setup has a starter");
   const { testPaths } = starterOf(setup.starter);
   // A part may name a folder, with or without a slash.

@@ -1,7 +1,7 @@
 // What people read about a new project. All names are parsed, so they are safe in commands.
 import { fenced, flat, folded } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
-import { packageText } from "../../languages/packages.ts";
+import { formatPackage } from "../../languages/packages.ts";
 import type { Feature } from "../feature.ts";
 import { starterOf } from "./model.ts";
 import { projectNames } from "./run.ts";
@@ -24,7 +24,7 @@ export function projectText({ plan: { units } }: Run): string {
     `language: ${language}`,
     `layout: ${layout(starter.name)}`,
     `test runner: ${runner}`,
-    ...packages.map((one, i) => `package: ${packageText(one)}${i < own.length ? "" : caution}`),
+    ...packages.map((one, i) => `package: ${formatPackage(one)}${i < own.length ? "" : caution}`),
     ...units.map(({ id, title }) => `${id} ${flat(title, 100)}`),
   ].join("\n  ");
 }

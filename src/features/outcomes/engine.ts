@@ -1,26 +1,26 @@
 // Reads what became of a repository's units, from its journals and its base branches. Nothing is
 // stored, so runs of earlier versions count too, and a run costs no more than before.
 import type { Instant } from "../../core/kernel.ts";
-import type { Row } from "../../core/patch/diff.ts";
+import type { DiffRow } from "../../core/patch/diff.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import type { ChangedFile } from "../risk/model.ts";
-import { outcomesOf, subjectsOf, type Outcome, type Outcomes } from "./run/counts.ts";
+import { outcomesOf, subjectsOf, type Outcomes, type UnitOutcome } from "./run/counts.ts";
 import {
+  commitsWorthReading,
+  commitTitleOf,
   fateOf,
-  recordOf,
   rowsBetween,
-  titleOf,
-  worthReading,
-  type Commit,
+  runRecordOf,
+  type BaseCommit,
   type Diff,
   type RunRecord,
-  type Subject,
+  type UnitWithRuns,
 } from "./run/record.ts";
 
-export type LoggedCommit = Commit & { readonly files: readonly ChangedFile[] };
+export type LoggedCommit = BaseCommit & { readonly files: readonly ChangedFile[] };
 
 /** The history of a repository. Both methods reject with OutsideError. */
 export interface CommitLog {
@@ -69,7 +69,7 @@ export async function readOutcomes(
     ...(journals.length > runsMax ? [`Only the newest ${runsMax} runs were read.`] : []),
     ...(damaged > 0 ? [`${many(damaged, "run")} cannot be read; \`quorum replay\` says why.`] : []),
   ];
-  const outcomes: Outcome[] = [];
+  const outcomes: UnitOutcome[] = [];
   // The newest run knows the current name and installation.
   const repository = runs[0]?.repository;
   const log = repository ? logs(repository) : null;
@@ -97,7 +97,7 @@ async function readRecord(read: RunReader): Promise<readonly RunRecord[] | null>
     const events = await read();
     // The check of a pull request has no unit, and its cost is no unit's.
     if (events[0]?.kind === "started" && events[0].check) return [];
-    const record = recordOf(events);
+    const record = runRecordOf(events);
     return record && [record];
   } catch (error) {
     const isStore = error instanceof OutsideError && !(error.cause instanceof SyntaxError);
@@ -106,21 +106,26 @@ async function readRecord(read: RunReader): Promise<readonly RunRecord[] | null>
   }
 }
 
-async function readHistory(log: CommitLog | null, branch: string, all: Subject[], pause: Pause) {
+async function readHistory(
+  log: CommitLog | null,
+  branch: string,
+  all: UnitWithRuns[],
+  pause: Pause,
+) {
   if (log === null) throw new OutsideError("Give a checkout with --repo.", { outcome: "none" });
   const since = all.reduce((first, { run }) => Math.min(first, run.startedAt), Infinity);
   const paths = new Set(all.flatMap(({ unit }) => [...unit.diff.keys()]));
   const commits = await log.commits(branch, since - slackMs, paths);
-  const titled = commits.filter((one) => one.files.length > 0 && titleOf(one) !== "");
+  const titled = commits.filter((one) => one.files.length > 0 && commitTitleOf(one) !== "");
   const wanted = new Set<ChangedFile>();
   for (const subject of all) {
     await pause();
-    const files = worthReading(subject, titled).flatMap((one) => one.files);
+    const files = commitsWorthReading(subject, titled).flatMap((one) => one.files);
     for (const file of files) if (subject.unit.diff.has(file.path)) wanted.add(file);
   }
   const ids = [...wanted].flatMap(({ before, after }) => [before ?? [], after ?? []].flat());
   const texts = await log.texts([...new Set(ids)]);
-  const diffs = new Map<string, Map<string, readonly Row[]>>();
+  const diffs = new Map<string, Map<string, readonly DiffRow[]>>();
   let rowsLeft = rowsMax;
   for (const { sha, files } of titled) {
     for (const { path, before, after } of files.filter((one) => wanted.has(one))) {
@@ -131,7 +136,7 @@ async function readHistory(log: CommitLog | null, branch: string, all: Subject[]
       if ((rowsLeft -= rows.length) < 0) {
         throw new OutsideError("Its commits change too many lines.", { outcome: "none" });
       }
-      diffs.set(sha, (diffs.get(sha) ?? new Map<string, readonly Row[]>()).set(path, rows));
+      diffs.set(sha, (diffs.get(sha) ?? new Map<string, readonly DiffRow[]>()).set(path, rows));
     }
   }
   return { commits, diffs };

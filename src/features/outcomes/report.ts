@@ -5,13 +5,13 @@ import { dollars, many } from "../../core/report/numbers.ts";
 import {
   judgedMin,
   stopsPerCatch,
-  type Counts,
   type FlagCost,
-  type Group,
-  type Mistake,
+  type OutcomeCounts,
+  type OutcomeGroup,
   type Outcomes,
+  type WrongUnit,
 } from "./run/counts.ts";
-import { windowDays } from "./run/record.ts";
+import { outcomeWindowDays } from "./run/record.ts";
 
 /** Plain text; names come from journals. The first column names a row. */
 interface OutcomeTable {
@@ -26,16 +26,16 @@ const percent = (share: number): string =>
     ? "<0.1%"
     : `${(100 * share).toFixed(share > 0 && share < 0.1 ? 1 : 0)}%`;
 
-export const promisedText = ({ judged, promised }: Counts): string =>
+export const promisedErrorsText = ({ judged, promised }: OutcomeCounts): string =>
   judged === 0 ? "-" : percent(promised / judged);
 
-export const realText = ({ judged, wrong }: Counts): string =>
+export const realErrorsText = ({ judged, wrong }: OutcomeCounts): string =>
   judged === 0 ? "-" : `${wrong} of ${judged}`;
 
-export const intervalText = ({ interval }: Counts): string =>
+export const intervalText = ({ interval }: OutcomeCounts): string =>
   interval ? `${Math.floor(100 * interval.low)}–${Math.ceil(100 * interval.high)}%` : "-";
 
-const verdictText = ({ verdict, judged, tooEarly }: Counts): string =>
+const verdictText = ({ verdict, judged, tooEarly }: OutcomeCounts): string =>
   judged === 0 && tooEarly > 0 ? "too early" : verdict;
 
 /** What became of all units, and whether the votes kept their promise. */
@@ -48,12 +48,12 @@ export function outcomeSummary({ runs, all, p }: Outcomes): readonly string[] {
       `Of the merged: ${reverted} reverted, ${fixed} fixed later, ` +
         `${corrected} corrected before the merge.`,
     tooEarly > 0 &&
-      `Too early to tell for ${many(tooEarly, "unit")}, merged less than ${windowDays} days ago.`,
+      `Too early to tell for ${many(tooEarly, "unit")}, merged less than ${outcomeWindowDays} days ago.`,
     unchecked > 0 &&
       `Not judged: ${many(unchecked, "merged unit")} that the history which was read lacks.`,
     judged > 0 &&
-      `The votes promised ${promisedText(all)} wrong (p = ${p.toFixed(3)}). ` +
-        `Really wrong: ${realText(all)}, 95% interval ${intervalText(all)}: ` +
+      `The votes promised ${promisedErrorsText(all)} wrong (p = ${p.toFixed(3)}). ` +
+        `Really wrong: ${realErrorsText(all)}, 95% interval ${intervalText(all)}: ` +
         `${all.verdict === "too few" ? few : all.verdict}.`,
   ].filter((line) => line !== false);
 }
@@ -85,7 +85,7 @@ const countColumns = ["Units", "Asked", "Merged", "Reverted", "Fixed", "Correcte
 const groupTable = (
   title: string,
   first: string,
-  groups: readonly Group[],
+  groups: readonly OutcomeGroup[],
   notes: readonly string[],
 ): OutcomeTable => ({
   title,
@@ -93,7 +93,7 @@ const groupTable = (
   rows: groups.map((one) => [
     flat(one.name, 60),
     ...[one.units, one.asked, one.merged, one.reverted, one.fixed, one.corrected].map(String),
-    ...[promisedText, realText, intervalText, verdictText].map((text) => text(one)),
+    ...[promisedErrorsText, realErrorsText, intervalText, verdictText].map((text) => text(one)),
   ]),
   notes,
 });
@@ -114,7 +114,7 @@ const costTable = (costs: readonly FlagCost[]): OutcomeTable => ({
 });
 
 /** A paragraph for each flag that costs more than it catches. */
-export const costlyFlags = ({ flagCosts }: Outcomes): readonly string[] =>
+export const costlyFlagParagraphs = ({ flagCosts }: Outcomes): readonly string[] =>
   flagCosts
     .filter(({ verdict }) => verdict === "costly")
     .map(({ flag, needless, caught, lowerTo }) => {
@@ -128,7 +128,7 @@ export const costlyFlags = ({ flagCosts }: Outcomes): readonly string[] =>
         : `${evidence} To lower it, set ${setting} in .github/quorum.yml.`;
     });
 
-export function mistakeText({ kind, commit }: Mistake): string {
+export function mistakeText({ kind, commit }: WrongUnit): string {
   if (commit) return `${kind} by ${shortSha(commit.sha)} ${flat(commit.title, 80)}`;
   return `corrected ${kind === "a person's commit" ? "by" : "after"} ${kind}`;
 }
@@ -148,7 +148,7 @@ export function outcomesText(outcomes: Outcomes): string {
   const more = mistakes.length - listed.length;
   return [
     [...outcomeSummary(outcomes), ...gaps.map((gap) => flat(gap, 600))],
-    costlyFlags(outcomes),
+    costlyFlagParagraphs(outcomes),
     ...outcomeTables(outcomes).map(tableLines),
     listed.length > 0
       ? ["Wrong units", ...listed, ...(more > 0 ? [`  ${more} more in --json`] : [])]

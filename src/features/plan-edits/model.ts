@@ -8,12 +8,12 @@ import {
   type Requirement,
   type Unit,
 } from "../../core/brief/brief.ts";
-import { ancestorsOf, overlap, splitInPlace } from "../../core/brief/unit-graph.ts";
+import { ancestorsOf, pathsOverlap, splitInPlace } from "../../core/brief/unit-graph.ts";
 import { no, ok, type Instant, type Result } from "../../core/kernel.ts";
 import type { Material } from "../linked-material/model/material.ts";
 
 /** `error` says why not, as the rest of a sentence. */
-export type Edited = Result<readonly Unit[], string>;
+export type EditedUnits = Result<readonly Unit[], string>;
 
 const unique = <T>(list: readonly T[]): T[] => [...new Set(list)];
 const idsOf = (units: readonly Unit[]): string => units.map(({ id }) => id).join(", ");
@@ -50,7 +50,7 @@ function arrangeUnits(units: readonly Unit[], chain: readonly string[] = []): re
     buildsOn(unit).concat(before(unit)).forEach(visit);
     const wanted = unit.needs.concat(before(unit));
     const earlier = sorted
-      .filter((one) => wanted.includes(one.id) || overlap(pathsOf(one), pathsOf(unit)))
+      .filter((one) => wanted.includes(one.id) || pathsOverlap(pathsOf(one), pathsOf(unit)))
       .map((one) => one.id);
     const setup = buildsOn(unit).length > 0 ? [] : sorted.filter((one) => one.starter);
     sorted.push(
@@ -61,7 +61,7 @@ function arrangeUnits(units: readonly Unit[], chain: readonly string[] = []): re
   return sorted;
 }
 
-export function dropped(units: readonly Unit[], named: readonly Unit[]): Edited {
+export function dropUnits(units: readonly Unit[], named: readonly Unit[]): EditedUnits {
   const left = units.filter((one) => !named.includes(one));
   if (left.every(({ starter }) => starter)) {
     return no("no unit would be left. `/quorum reject` rejects the whole brief");
@@ -85,7 +85,11 @@ export function dropped(units: readonly Unit[], named: readonly Unit[]): Edited 
 }
 
 /** The merged unit has the id and the place of the first of them in the plan. */
-export function merged(units: readonly Unit[], named: readonly Unit[], filesMax: number): Edited {
+export function mergeUnits(
+  units: readonly Unit[],
+  named: readonly Unit[],
+  filesMax: number,
+): EditedUnits {
   const parts = units.filter((one) => named.includes(one));
   const [first] = parts;
   if (!first || parts.length < 2) return no("it takes at least two units to merge");
@@ -157,7 +161,7 @@ function joinUnits(first: Unit, parts: readonly Unit[]): Unit {
 }
 
 /** Each of the named units starts when the one before it is merged. */
-export function reordered(units: readonly Unit[], named: readonly Unit[]): Edited {
+export function reorderUnits(units: readonly Unit[], named: readonly Unit[]): EditedUnits {
   if (named.length < 2) return no("it takes at least two units to reorder");
   const below = foundationsIn(units);
   for (const [i, unit] of named.entries()) {
@@ -171,7 +175,7 @@ export function reordered(units: readonly Unit[], named: readonly Unit[]): Edite
 }
 
 /** @param inner the agents' units for unit `i`, each of which needs only earlier ones. */
-export function divided(units: readonly Unit[], i: number, inner: readonly Unit[]) {
+export function divideUnit(units: readonly Unit[], i: number, inner: readonly Unit[]) {
   const old = units[i];
   const after = splitInPlace({ units }, i, inner).units;
   const pieces = [...after.slice(i, i + 1), ...after.slice(units.length)];

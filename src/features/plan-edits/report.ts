@@ -1,11 +1,11 @@
 // What people read about a rejected or edited brief, about edits of the issue, and about models
 // that were replaced.
-import { code, fit, neutral, prose, sentence } from "../../core/report/markdown.ts";
+import { code, fitLines, neutral, prose, sentence } from "../../core/report/markdown.ts";
 import type { CommandEvent } from "../../core/run/event.ts";
 import { unmetRoles } from "../../core/run/models.ts";
 import type { Run } from "../../core/run/state.ts";
 import { untrustedEditsMax } from "./run/edits.ts";
-import { isUnseen } from "./run/wishes.ts";
+import { isBriefUnseen } from "./run/wishes.ts";
 
 const restartAdvice = "comment `/quorum stop`, then `/quorum run`";
 
@@ -54,7 +54,7 @@ export function droppedList({ planning }: Run): readonly string[] {
     ...requirements.map(({ says }) => `  - ${sentence(says, 200)}`),
     ...(sections.length > 0 ? [`  - Sections ${neutral(sections.join(", "), 200)}`] : []),
   ]);
-  const shown = fit(lines, 1500, () => "- …");
+  const shown = fitLines(lines, 1500, () => "- …");
   return lines.length === 0
     ? []
     : [["**Dropped, and not part of this work**", ...shown].join("\n")];
@@ -73,14 +73,14 @@ export function unseenProblem(run: Run, event: CommandEvent): string | null {
       "Quorum comments when the new brief is ready."
     );
   }
-  return isUnseen(run, event)
+  return isBriefUnseen(run, event)
     ? "Nothing was done: the brief changed, and this command was written before the status " +
         "comment showed that. Read the brief there, then repeat the command."
     : null;
 }
 
 /** Says which models took over; null for a run that still has its own. */
-export function replacementText(run: Run, show: (name: string) => string): string | null {
+export function replacedModelsText(run: Run, show: (name: string) => string): string | null {
   if (!run.formerModels) return null;
   const former = run.formerModels.filter((name) => name !== "").map(show);
   const now = run.started.models.map(({ name }) => show(name)).join(", ");
@@ -90,7 +90,7 @@ export function replacementText(run: Run, show: (name: string) => string): strin
 
 /** Notes on models that were replaced, and on roles whose model is not there. */
 export function modelNotes(run: Run): readonly string[] {
-  const replaced = replacementText(run, (name) => code(name, 100));
+  const replaced = replacedModelsText(run, (name) => code(name, 100));
   return [...(replaced === null ? [] : [`**Note:** ${replaced}.`]), ...rolesNote(run)];
 }
 

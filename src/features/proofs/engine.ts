@@ -1,39 +1,45 @@
 // Provers at work: what agents are told about them, and how they check tries, changes and the base.
 import { codePathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import { spoiled } from "../../core/prompts/tools.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
 import { isProse } from "../../core/red-flags/paths.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { parseStoredPath, type Tree } from "../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
-import type { Checked, Context, UnitContext } from "../../engine/agents/assignment.ts";
-import { failed } from "../../engine/agents/patching.ts";
-import { edited } from "../../engine/agents/suites.ts";
+import type { AgentContext, CheckedAnswer, UnitContext } from "../../engine/agents/assignment.ts";
+import { failTry } from "../../engine/agents/patching.ts";
+import { treeAfterEdits } from "../../engine/agents/suites.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/trees.ts";
-import { said, type Judged } from "../../engine/verification/judge.ts";
-import { ran, type RunSandbox } from "../../engine/verification/sandbox.ts";
-import { proverJob, reads, secondsOf, type Prover, type Theorem } from "./model/prover.ts";
+import { testVerdict, type Judgement } from "../../engine/verification/judge.ts";
+import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
+import {
+  isReadByProver,
+  proverJob,
+  proverSecondsOf,
+  type Prover,
+  type Theorem,
+} from "./model/prover.ts";
 import { holdsProofs, proversOf } from "./model/provers.ts";
 import {
+  findFrozenChange,
+  findNewEscape,
   goalMistakes,
-  newEscape,
   proofVerdict,
   theoremsNamed,
-  unfrozen,
-  withLines,
-  type Checked as ProverResult,
-  type Refused,
+  withTheoremLines,
+  type ProofRefusal,
+  type ProverResult,
 } from "./model/verdict.ts";
 import { hasProvers, isProofUnit, onlyProves, provedBy } from "./run.ts";
 
 const prompts = openPrompts("src/features/proofs/engine.yaml");
 
 /** For those who write and approve briefs. */
-export function briefProofSection({ run, tree }: Context): Section {
+export function briefProofSection({ run, tree }: AgentContext): Section {
   if (!hasProvers(run.started)) return ["proofs", ""];
   const unfinished = proversOf(run.started.config).flatMap((prover) =>
     prover
@@ -41,7 +47,8 @@ export function briefProofSection({ run, tree }: Context): Section {
       .filter(({ body }) => body.trim() === "" || prover.escapes(body).length > 0)
       .map(({ path, name }) => `${path}#${name.slice(name.lastIndexOf(".") + 1)}`),
   );
-  const list = unfinished.length > 0 ? `\nUnfinished: ${clipped(unfinished.join(", "), 2000)}` : "";
+  const list =
+    unfinished.length > 0 ? `\nUnfinished: ${clipText(unfinished.join(", "), 2000)}` : "";
   const untested = onlyProves(run) ? ` ${prompts("briefWithoutTests")}` : "";
   return ["proofs", prompts("brief") + untested + list];
 }
@@ -58,14 +65,14 @@ export function withProofs(brief: Brief, run: Run): Brief {
 /** One sentence for each file or theorem of a brief that no agent could write. */
 export function proofMistakes(
   brief: Brief,
-  { run, tree }: Pick<Context, "run" | "tree">,
+  { run, tree }: Pick<AgentContext, "run" | "tree">,
 ): readonly string[] {
   if (brief.kind !== "change" || !hasProvers(run.started)) return [];
   const provers = proversOf(run.started.config);
   const mayWrite = (text: string): boolean => {
     const path = parseStoredPath(text);
     if (holdsProofs(provers, text)) return path !== null && tree.has(path);
-    return !provers.some((one) => reads(one, text)) && (!onlyProves(run) || isProse(text));
+    return !provers.some((one) => isReadByProver(one, text)) && (!onlyProves(run) || isProse(text));
   };
   const units = brief.units.filter(({ child }) => !child);
   const frozen = units.flatMap(codePathsOf).filter((path) => !mayWrite(path));
@@ -77,8 +84,12 @@ export function proofMistakes(
 }
 
 /** References to code in a form that also shows the theorems among them. */
-export function shownRefs(refs: Pick<Unit, "files" | "context">, { run, tree }: Context) {
-  const located = (list: readonly string[]) => withLines(proversOf(run.started.config), tree, list);
+export function refsWithTheorems(
+  refs: Pick<Unit, "files" | "context">,
+  { run, tree }: AgentContext,
+) {
+  const located = (list: readonly string[]) =>
+    withTheoremLines(proversOf(run.started.config), tree, list);
   return { files: located(refs.files), context: located(refs.context) };
 }
 
@@ -100,11 +111,14 @@ export const provedSection = ({ run, unit }: UnitContext): Section => [
 ];
 
 /** Runs the provers on an answer that passed so far. Throws OutsideError if they cannot judge. */
-export async function tryProofs(tried: Checked, context: UnitContext): Promise<Checked> {
+export async function tryProofs(
+  tried: CheckedAnswer,
+  context: UnitContext,
+): Promise<CheckedAnswer> {
   const { run, tree: base, unit, sandbox } = context;
   const { answer } = tried;
   if (answer.kind !== "code" || sandbox === null || !hasProvers(run.started)) return tried;
-  const change = { base, tree: edited(base, answer.edits), refs: unit.files };
+  const change = { base, tree: treeAfterEdits(base, answer.edits), refs: unit.files };
   const result = await checkProofs(run, change, sandbox);
   if (result.kind === "inconclusive") {
     sandbox.forget();
@@ -114,9 +128,9 @@ export async function tryProofs(tried: Checked, context: UnitContext): Promise<C
     const { because, log = "", flag = "check" } = result;
     // Answers that fail in different ways must not end the election as one common cause.
     const error = log.slice(Math.max(0, log.lastIndexOf("Error"))).replace(/\s+/gu, " ");
-    const cause = clipped(error === "" ? because : `${because}: ${error}`, 300);
-    const out = { ...spoiled(flag, cause), draft: answer.diff };
-    return failed(out, `${because}\n${log.slice(-4000)}`.trim());
+    const cause = clipText(error === "" ? because : `${because}: ${error}`, 300);
+    const out = { ...spoilSample(flag, cause), draft: answer.diff };
+    return failTry(out, `${because}\n${log.slice(-4000)}`.trim());
   }
   const provers = proversOf(run.started.config);
   const proves = result.checked.flatMap(({ proved }) => proved.map(({ name }) => name));
@@ -137,10 +151,10 @@ interface ProofChange {
 
 /** The report, or which limit stopped the prover. Throws OutsideError if the job cannot run. */
 async function reportOn(prover: Prover, tree: Tree, asked: readonly Theorem[], execute: Execute) {
-  const outcome = ran(await execute(proverJob(prover, tree, asked)));
+  const outcome = requireRan(await execute(proverJob(prover, tree, asked)));
   if (outcome.kind === "finished") return prover.read(outcome.output, asked);
   return outcome.which === "wall"
-    ? `the job took longer than provers.${prover.name}.seconds (${secondsOf(prover)})`
+    ? `the job took longer than provers.${prover.name}.seconds (${proverSecondsOf(prover)})`
     : `${prover.name} was stopped at the sandbox's ${outcome.which} limit`;
 }
 
@@ -152,7 +166,8 @@ function textRefusal(
 ): string | null {
   for (const { path } of changesBetween(base, tree)) {
     const [problem] = provers.flatMap(
-      (one) => newEscape(one, base, tree, path) ?? unfrozen(one, base, tree, path) ?? [],
+      (one) =>
+        findNewEscape(one, base, tree, path) ?? findFrozenChange(one, base, tree, path) ?? [],
     );
     if (problem) return `only proofs may change, but in ${path}, ${problem}`;
     if (onlyProves(run) && !holdsProofs(provers, path) && !isProse(path))
@@ -166,7 +181,7 @@ async function checkProofs(
   run: Run,
   change: ProofChange,
   sandbox: RunSandbox,
-): Promise<Refused | { readonly kind: "passed"; readonly checked: readonly ProverResult[] }> {
+): Promise<ProofRefusal | { readonly kind: "passed"; readonly checked: readonly ProverResult[] }> {
   const { base, tree, refs } = change;
   const provers = proversOf(run.started.config);
   const because = textRefusal(run, provers, change);
@@ -196,13 +211,17 @@ export async function judgeWithProofs(
   run: Run,
   change: ProofChange,
   sandbox: RunSandbox,
-  judgeTests: () => Promise<Judged>,
-): Promise<Judged> {
+  judgeTests: () => Promise<Judgement>,
+): Promise<Judgement> {
   if (!hasProvers(run.started)) return judgeTests();
   const result = await checkProofs(run, change, sandbox);
   if (result.kind !== "passed")
-    return said(result.kind, `${result.because}\n${result.log?.slice(-1200) ?? ""}`.trim(), 0);
-  const judged = onlyProves(run) ? said("passed", "proofs checked", 0) : await judgeTests();
+    return testVerdict(
+      result.kind,
+      `${result.because}\n${result.log?.slice(-1200) ?? ""}`.trim(),
+      0,
+    );
+  const judged = onlyProves(run) ? testVerdict("passed", "proofs checked", 0) : await judgeTests();
   return { ...judged, provers: result.checked };
 }
 
@@ -214,7 +233,7 @@ export async function inspectProvers(provers: readonly Prover[], tree: Tree, exe
   const lines: string[] = [];
   const refused = ({ name }: Prover, why: string) => ({
     lines,
-    because: `the prover ${name} cannot verify changes: ${clipped(why, 900)}`,
+    because: `the prover ${name} cannot verify changes: ${clipText(why, 900)}`,
   });
   for (const prover of provers) {
     const { canary } = prover.settings;
@@ -230,7 +249,7 @@ export async function inspectProvers(provers: readonly Prover[], tree: Tree, exe
       return refused(prover, [verdict.because, verdict.log?.slice(-700) ?? []].flat().join(": "));
     const { tool, kept, open, openCount } = verdict;
     const rest =
-      openCount > 0 ? `, ${openCount} not proved (${clipped(open.join(", "), 200)})` : "";
+      openCount > 0 ? `, ${openCount} not proved (${clipText(open.join(", "), 200)})` : "";
     lines.push(`prover: ${tool} rejects the canary; ${many(kept, "theorem")} proved${rest}`);
   }
   return { lines, because: null };

@@ -1,20 +1,20 @@
 // What was proved, about what, and under which assumptions. It rests on provers' reports alone.
-import { code, fenced, fit, flat, neutral } from "../../core/report/markdown.ts";
+import { code, fenced, fitLines, flat, neutral } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Feature } from "../feature.ts";
-import type { Checked, Proved } from "./model/verdict.ts";
-import { checkedIn } from "./run.ts";
+import type { ProvedTheorem, ProverResult } from "./model/verdict.ts";
+import { proverResultsOf } from "./run.ts";
 
 const scopeCaveat =
   "A proof shows its statement about the definitions in the prover's files, and nothing more. " +
   "If those are a model of other code, that code is not proved.";
 
 /** For each prover, the counts of the last unit and what all of them proved. */
-function resultsOf(run: Run, i?: number): readonly Checked[] {
+function resultsOf(run: Run, i?: number): readonly ProverResult[] {
   const all = run.units
     .filter((state, j) => (i === undefined ? state.phase.kind === "merged" : j === i))
-    .flatMap(checkedIn)
+    .flatMap(proverResultsOf)
     // Units are not merged in the plan's order, and none leaves more unproved than it found.
     .toSorted((a, b) => b.openCount - a.openCount);
   return [...Map.groupBy(all, ({ prover }) => prover).values()].flatMap((list) =>
@@ -28,15 +28,18 @@ function resultsOf(run: Run, i?: number): readonly Checked[] {
 
 type Quote = (text: string, max: number) => string;
 
-const axiomsText = ({ axioms }: Proved, quote: Quote): string =>
+const axiomsText = ({ axioms }: ProvedTheorem, quote: Quote): string =>
   axioms.length === 0
     ? "no axioms reported"
     : `assuming ${axioms.map((one) => quote(one, 120)).join(", ")}`;
 
-const claimText = (one: Proved, quote: Quote): string =>
+const claimText = (one: ProvedTheorem, quote: Quote): string =>
   `${quote(one.name, 200)}${one.path && ` in ${quote(one.path, 200)}`}, ${axiomsText(one, quote)}`;
 
-function otherTheoremLines({ kept, open, openCount }: Checked, quote: Quote): readonly string[] {
+function otherTheoremLines(
+  { kept, open, openCount }: ProverResult,
+  quote: Quote,
+): readonly string[] {
   const names = open.map((name) => quote(name, 120)).join(", ");
   const more = openCount > open.length ? ` and ${openCount - open.length} more` : "";
   return [
@@ -45,7 +48,7 @@ function otherTheoremLines({ kept, open, openCount }: Checked, quote: Quote): re
   ];
 }
 
-const leadText = ({ tool, proved }: Checked, quote: Quote): string =>
+const leadText = ({ tool, proved }: ProverResult, quote: Quote): string =>
   `${quote(tool, 60)} rejected the canary and accepted ` +
   (proved.length === 0
     ? "the files, with no new proof."
@@ -56,7 +59,7 @@ function proofsMarkdown(run: Run, i?: number): readonly string[] {
   const results = resultsOf(run, i);
   const parts = results.flatMap((result) => [
     leadText(result, neutral),
-    ...fit(
+    ...fitLines(
       result.proved.map(
         (one) => `${claimText(one, code)}${one.statement && `\n${fenced(one.statement, 1200)}`}`,
       ),

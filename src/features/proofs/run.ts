@@ -1,11 +1,11 @@
 // What provers mean for a run: which units only write proofs, and what has been proved.
 import { codePathsOf, type Unit } from "../../core/brief/brief.ts";
-import type { Rules } from "../../core/election/decide.ts";
+import type { ElectionRules } from "../../core/election/decide.ts";
 import type { Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { holdsProofs, proversOf } from "./model/provers.ts";
-import { goalRefs, type Checked } from "./model/verdict.ts";
+import { goalRefs, type ProverResult } from "./model/verdict.ts";
 
 export const hasProvers = ({ config }: Started): boolean =>
   Object.keys(config.provers ?? {}).length > 0;
@@ -25,7 +25,7 @@ export const isDecidedByProver = (started: Started, unit: Unit): boolean =>
   isProofUnit(started, unit) && goalRefs(proversOf(started.config), unit.files).length > 0;
 
 /** How the election of a unit of proofs differs; nothing for other units. */
-export function proofRules({ started, rule }: Run, unit: Unit): Partial<Rules> {
+export function proofRules({ started, rule }: Run, unit: Unit): Partial<ElectionRules> {
   if (!isProofUnit(started, unit)) return {};
   const first = { ...rule, unanimous: 1, lead: 1, strataMin: 1, weighted: false };
   return {
@@ -37,14 +37,14 @@ export function proofRules({ started, rule }: Run, unit: Unit): Partial<Rules> {
 }
 
 /** The provers' results on a unit's verified tree. */
-export const checkedIn = ({ phase }: UnitState): readonly Checked[] =>
+export const proverResultsOf = ({ phase }: UnitState): readonly ProverResult[] =>
   ("proof" in phase && phase.proof?.provers) || [];
 
 /** The names of the theorems that the run's merged units have proved. */
 export const provedBy = ({ units }: Run): readonly string[] =>
   units
     .filter(({ phase }) => phase.kind === "merged")
-    .flatMap(checkedIn)
+    .flatMap(proverResultsOf)
     .flatMap(({ proved }) => proved.map(({ name }) => name));
 
 /** A unit that a person merged before the gate had passed it. Amendments have no gate. */
@@ -57,5 +57,5 @@ export const hasUngatedUnit = ({ units, amendments }: Run): boolean =>
     );
 
 /** People have changed the run branch, so the units' reports say nothing about its head. */
-export const lacksReport = (run: Run): boolean =>
+export const lacksProverReport = (run: Run): boolean =>
   hasProvers(run.started) && (run.branch.foreign.length > 0 || hasUngatedUnit(run));

@@ -26,7 +26,7 @@ const prover = z.strictObject({
   seconds: z.int().min(1).max(3600).optional(),
 });
 
-export const provers = z
+export const proversSchema = z
   .record(z.string().regex(/^[a-z][\w-]{0,39}$/, "not the name of a prover"), prover.nullable())
   .superRefine((table, context) => {
     for (const [name, given] of Object.entries(table)) {

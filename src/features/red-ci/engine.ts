@@ -5,22 +5,22 @@ import {
   hasFailed,
   type Check,
   type Checks,
+  type CiExcuse,
   type CiReading,
-  type Excuse,
   type WorkflowAttempt,
 } from "../../core/gate/checks.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { isUndecodable, parseStoredPath } from "../../core/tree.ts";
-import type { GitHubContext, Outcome, TreeContext } from "../../engine/actions/context.ts";
-import { branchElsewhere } from "../../engine/actions/outside-changes.ts";
+import type { ActionOutcome, GitHubContext, TreeContext } from "../../engine/actions/context.ts";
+import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/trees.ts";
 import { updateMessage } from "../final-pull-request/report.ts";
 import { readJobLog } from "./model.ts";
-import { rerunsLeft } from "./run.ts";
+import { hasRerunsLeft } from "./run.ts";
 
-export type Polled = CiReading & { readonly failed: Checks };
+export type PolledCi = CiReading & { readonly failed: Checks };
 
 interface RedHead {
   readonly head: Sha;
@@ -32,14 +32,14 @@ const logsMax = 3;
 const interruptions = ["cancelled", "startup_failure", "stale"];
 
 /** Throws OutsideError when GitHub cannot be read. */
-export async function triage(
+export async function triageRedCi(
   failed: Checks,
   red: RedHead,
   context: GitHubContext,
-): Promise<Polled> {
+): Promise<PolledCi> {
   const of = failed.map(({ name, job, conclusion }) => `${name} ${job ?? conclusion}`).join();
   const before = red.last?.excused?.of === of ? red.last : null;
-  const excused = (kind: Excuse["kind"], because: string, fixedAt?: Sha): Polled => ({
+  const excused = (kind: CiExcuse["kind"], because: string, fixedAt?: Sha): PolledCi => ({
     ...pendingCi(because),
     excused: { kind, of, ...(fixedAt && { fixedAt }) },
   });
@@ -68,7 +68,7 @@ export async function triage(
   return excused("interrupted", `CI did not get to test the change: ${ends.join(", ")}`);
 }
 
-const pendingCi = (because: string): Polled => ({ ci: "pending", because, failed: [] });
+const pendingCi = (because: string): PolledCi => ({ ci: "pending", because, failed: [] });
 const isInterrupted = ({ conclusion }: Check): boolean => interruptions.includes(conclusion ?? "");
 const namesOf = (checks: Checks): string => [...new Set(checks.map(({ name }) => name))].join(", ");
 const endOf = (check: Check): string =>
@@ -116,7 +116,7 @@ async function planRerun(failed: Checks, { head, last }: RedHead, context: GitHu
   const { run, github, now } = context;
   const { jobs } = github;
   const areJobs = failed.length > 0 && failed.every(({ job }) => job !== undefined);
-  if (!jobs || !areJobs || !rerunsLeft(run, 1) || !(await jobs.mayRerun())) return null;
+  if (!jobs || !areJobs || !hasRerunsLeft(run, 1) || !(await jobs.mayRerun())) return null;
   const all = await jobs.workflowRuns(head);
   const runs = all.filter(({ suite }) => failed.some((one) => one.suite === suite));
   const said = namesOf(failed);
@@ -132,7 +132,7 @@ async function planRerun(failed: Checks, { head, last }: RedHead, context: GitHu
   // A re-run may have ended between the two reads.
   const checks = runs.some(({ attempt }) => attempt > 1) ? await github.checks(head) : failed;
   if (!failed.every(({ job }) => checks.some((one) => one.job === job))) return running;
-  if (!runs.every(({ attempt, wasHeld }) => rerunsLeft(run, wasHeld ? attempt - 1 : attempt)))
+  if (!runs.every(({ attempt, wasHeld }) => hasRerunsLeft(run, wasHeld ? attempt - 1 : attempt)))
     return null;
   const attempts = runs.map(({ id, attempt }): WorkflowAttempt => ({ id, attempt }));
   return { ...running, rerun: { checks: failed.map(({ name }) => name), attempts } };
@@ -143,7 +143,7 @@ async function planRerun(failed: Checks, { head, last }: RedHead, context: GitHu
 export async function rerunJobs(
   { head, id, attempt }: ActionOf<"rerunJobs">,
   { github: { jobs }, now }: GitHubContext,
-): Outcome<"rerunJobs"> {
+): ActionOutcome<"rerunJobs"> {
   const found = (await jobs?.workflowRuns(head))?.find((one) => one.id === id);
   const isDone = found !== undefined && (found.attempt > attempt || !found.isOver);
   const isRefused = !isDone && !((await jobs?.mayRerun()) && (await jobs?.rerun(id)));
@@ -153,7 +153,7 @@ export async function rerunJobs(
 export async function mergeBase(
   { head, base }: ActionOf<"mergeBase">,
   context: TreeContext,
-): Outcome<"mergeBase"> {
+): ActionOutcome<"mergeBase"> {
   const { run, github, trees, now } = context;
   const [branch, from] = [run.branch.name, run.started.base.branch];
   const { base: common, paths } = await github.compare(base, head);
@@ -172,7 +172,7 @@ export async function mergeBase(
         expected: head,
       });
   if (pushed?.ok) return [{ kind: "lineMoved", at: now(), head: pushed.value, own: true }];
-  const moved = await branchElsewhere(context);
+  const moved = await detectBranchMove(context);
   if (moved) return [moved];
   const message =
     `CI needs the fix on ${from}, which Quorum cannot merge into ${branch}: ` +

@@ -1,7 +1,7 @@
 // Finds the part of a workflow job's log that tells why it failed, and describes re-runs of jobs.
 import type { Checks, WorkflowAttempt } from "../../core/gate/checks.ts";
 import type { Instant, Sha } from "../../core/kernel.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 
 interface JobFailure {
   /** The failing step's command and output, at most `excerptMax` characters. */
@@ -36,7 +36,7 @@ const networkFailure = new RegExp(
 export function readJobLog(log: string): JobFailure {
   const lines = log
     .split("\n")
-    .map((line) => clipped(line.replace(stamp, "").replace(escapes, ""), lineMax));
+    .map((line) => clipText(line.replace(stamp, "").replace(escapes, ""), lineMax));
   const step = failingStep(lines);
   const errors = step.filter((line) => line.startsWith(errorMark));
   const shown = step.map((line) => line.replace(/^##\[(?:group|error|warning)\]/u, ""));
@@ -93,7 +93,7 @@ function excerptOf(lines: readonly string[]): string {
 }
 
 /** The logs of failed checks as agents read them; empty where none was read. */
-export const logsOf = (failed: Checks): string =>
+export const ciLogsOf = (failed: Checks): string =>
   failed.flatMap(({ name, log }) => (log ? [`Job ${name}:\n${log}`] : [])).join("\n\n");
 
 // What the journal and the run keep of failed jobs that are run again.

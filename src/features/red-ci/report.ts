@@ -1,8 +1,8 @@
 // What the status comment says about red CI: the attempts that it caused, and flaky checks.
-import type { Excuse } from "../../core/gate/checks.ts";
+import type { CiExcuse } from "../../core/gate/checks.ts";
 import { shortSha } from "../../core/kernel.ts";
-import { readable } from "../../core/report/blocked.ts";
-import { fit, neutral, sentence } from "../../core/report/markdown.ts";
+import { readableCause } from "../../core/report/blocked.ts";
+import { fitLines, neutral, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { isAmendment } from "../final-pull-request/run/begin.ts";
@@ -14,7 +14,7 @@ export function ciNotes(run: Run): readonly string[] {
     const id = neutral(run.plan.units[i]?.id ?? "", 12);
     const causes = evidence.filter((one) => ciEvidence.includes(one));
     const lead = isAmendment(run, i) ? "is a new attempt" : "needed another attempt";
-    return causes.map((one) => `- ${id} ${lead}: ${sentence(readable(one), 300)}`);
+    return causes.map((one) => `- ${id} ${lead}: ${sentence(readableCause(one), 300)}`);
   });
   const flaky = (run.reruns ?? [])
     .filter(({ state }) => state === "passed")
@@ -24,11 +24,17 @@ export function ciNotes(run: Run): readonly string[] {
     });
   const lines = [...new Set([...attempts, ...flaky])];
   if (lines.length === 0) return [];
-  return [["**CI:**", ...fit(lines, 2000, (left) => `- … ${many(left, "more line")}`)].join("\n")];
+  return [
+    ["**CI:**", ...fitLines(lines, 2000, (left) => `- … ${many(left, "more line")}`)].join("\n"),
+  ];
 }
 
 /** What a person can do about a failure that is not the change's own; null if Quorum does it. */
-export function excuseAsk(run: Run, { kind, fixedAt }: Excuse, pull: number | null): string | null {
+export function excuseAsk(
+  run: Run,
+  { kind, fixedAt }: CiExcuse,
+  pull: number | null,
+): string | null {
   const { config, rules, base } = run.started;
   const [name, place] = [neutral(base.branch, 120), `#${pull ?? ""}`];
   const isManual = run.review && (config.pulls?.update === "never" || rules?.own.linearHistory);

@@ -2,7 +2,7 @@
 // and merges a fix from the base branch.
 import type { CiReading } from "../../core/gate/checks.ts";
 import type { Sha } from "../../core/kernel.ts";
-import type { Timed } from "../../core/run/action.ts";
+import type { TimedAction } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -11,7 +11,7 @@ import type { Rerun } from "./model.ts";
 const rerunsByDefault = 1;
 
 /** Whether a workflow run that failed so many times is run again. A refusal ends all re-runs. */
-export const rerunsLeft = ({ started, reruns = [] }: Run, failures: number): boolean =>
+export const hasRerunsLeft = ({ started, reruns = [] }: Run, failures: number): boolean =>
   failures <= (started.config.checks.reruns ?? rerunsByDefault) &&
   !reruns.some(({ state }) => state === "refused");
 
@@ -29,7 +29,7 @@ export function withReruns(run: Run, { head, ci, rerun }: CiReading & { readonly
   return asked.length === 0 ? run : { ...run, reruns: [...known, ...asked] };
 }
 
-export function jobsRerun(run: Run, { id, attempt, refused }: EventOf<"jobsRerun">): Run {
+export function recordRerun(run: Run, { id, attempt, refused }: EventOf<"jobsRerun">): Run {
   const state = refused ? "refused" : "started";
   const reruns = (run.reruns ?? []).map((one): Rerun =>
     one.id === id && one.attempt === attempt ? { ...one, state } : one,
@@ -37,7 +37,7 @@ export function jobsRerun(run: Run, { id, attempt, refused }: EventOf<"jobsRerun
   return { ...run, reruns };
 }
 
-export const rerunActions = ({ phase, reruns = [] }: Run): Timed[] =>
+export const rerunActions = ({ phase, reruns = [] }: Run): TimedAction[] =>
   reruns
     .filter(({ state }) => state === "due" && !["stopped", "done", "failed"].includes(phase.kind))
     .map(({ head, id, attempt }) => [{ kind: "rerunJobs", head, id, attempt }, 0]);
@@ -47,7 +47,7 @@ export const rerunActions = ({ phase, reruns = [] }: Run): Timed[] =>
  * This is not needed for a final pull request that is ready, which has its own updates, or for
  * units that go straight to the base branch, which are rebuilt.
  */
-export function fixedBaseActions(run: Run): Timed[] {
+export function fixedBaseActions(run: Run): TimedAction[] {
   const { branch, branchCi, phase, started } = run;
   const { head } = branch;
   const isBuilding = (phase.kind === "units" || phase.kind === "closing") && !run.review;

@@ -6,9 +6,9 @@ import type { Edit } from "../../core/patch/edit.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
-import { clipped } from "../../core/text/clip.ts";
-import type { GitHubContext, Outcome } from "../../engine/actions/context.ts";
-import type { Job, UnitContext } from "../../engine/agents/assignment.ts";
+import { clipText } from "../../core/text/clip.ts";
+import type { ActionOutcome, GitHubContext } from "../../engine/actions/context.ts";
+import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
 import type { PullState } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/trees.ts";
 import {
@@ -19,13 +19,13 @@ import {
   revisionRule,
   type Remark,
 } from "./prompts.ts";
-import { replyMarker, replyTo } from "./report.ts";
-import { isOpen, openRounds } from "./run/remarks.ts";
+import { remarkReply, replyMarker } from "./report.ts";
+import { isRoundOpen, openRounds } from "./run/remarks.ts";
 
 export async function readRemarks(
   { pull }: ActionOf<"readRemarks">,
   { run, github, now }: GitHubContext,
-): Outcome<"readRemarks"> {
+): ActionOutcome<"readRemarks"> {
   const { seen = [], gathering = [] } = run.remarks ?? {};
   const waiting = gathering.find((one) => one.pull === pull)?.reviews ?? [];
   const { reviews: all = [], state } = await github.pull(pull);
@@ -38,11 +38,11 @@ export async function readRemarks(
 export async function answerRemark(
   { round, nth }: ActionOf<"answerRemark">,
   { run, github, now }: GitHubContext,
-): Outcome<"answerRemark"> {
+): ActionOutcome<"answerRemark"> {
   const { pull = 0, remarks = [], outcome } = run.remarks?.rounds[round] ?? {};
   const remark = remarks[nth];
   if (!remark || !outcome) return [];
-  const [marker, body] = [replyMarker(remark), replyTo(remark, outcome)];
+  const [marker, body] = [replyMarker(remark), remarkReply(remark, outcome)];
   if (body !== null) {
     await (remark.thread
       ? github.remarks?.reply(pull, remark.thread.id, marker, body)
@@ -55,7 +55,7 @@ export async function answerRemark(
  * The part of a poll that notices reviews. It reads their comments only when there is a new review.
  * Throws OutsideError when GitHub cannot be read.
  */
-export async function newReviews(
+export async function pollNewReviews(
   pull: number,
   { reviews = [] }: PullState,
   { run, github, now }: GitHubContext,
@@ -82,11 +82,11 @@ export function reviewedEdits({ run, index, tree }: UnitContext, role: "code" | 
 }
 
 /** Adds the remarks and asks authors for notes on them. Changes nothing in a unit without any. */
-export function withRemarks(job: Job, context: UnitContext): Job {
+export function withRemarks(job: AgentAssignment, context: UnitContext): AgentAssignment {
   const rounds = context.run.remarks?.rounds.filter(({ unit }) => unit === context.index) ?? [];
   if (rounds.length === 0) return job;
-  const remarks = rounds.filter(isOpen).flatMap((one) => one.remarks);
-  const earlier = rounds.filter((one) => !isOpen(one)).flatMap((one) => one.remarks);
+  const remarks = rounds.filter(isRoundOpen).flatMap((one) => one.remarks);
+  const earlier = rounds.filter((one) => !isRoundOpen(one)).flatMap((one) => one.remarks);
   const { role } = job.task;
   const answers = remarks.length > 0 && ["code", "repair", "tests", "amend"].includes(role);
   const sections: readonly Section[] = [
@@ -107,16 +107,19 @@ export function withRemarks(job: Job, context: UnitContext): Job {
 
 function reviewedChange({ run, index, tree, base }: UnitContext): string {
   const own = run.units[index]?.pushedWon?.diff;
-  return clipped(own ?? (base ? diffOf(base, changesBetween(base, tree)) : ""), changeMax);
+  return clipText(own ?? (base ? diffOf(base, changesBetween(base, tree)) : ""), changeMax);
 }
 
 /** An author of code who leaves a comment without a note is asked for it once. */
-function collectNotes(job: Job, remarks: readonly Remark[]): Pick<Job, "check" | "memory"> {
+function collectNotes(
+  job: AgentAssignment,
+  remarks: readonly Remark[],
+): Pick<AgentAssignment, "check" | "memory"> {
   const noted = {
     notes: {} as Readonly<Record<string, string>>,
     mayAsk: job.task.role === "code" || job.task.role === "repair",
   };
-  const check: Job["check"] = async (reply) => {
+  const check: AgentAssignment["check"] = async (reply) => {
     noted.notes = { ...noted.notes, ...readNotes(reply.body, remarks) };
     const { notes, mayAsk } = noted;
     const checked = await job.check(reply);

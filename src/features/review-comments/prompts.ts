@@ -1,5 +1,5 @@
 // What agents are told of reviewers' remarks, and the notes with which authors answer them.
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 
 const prompts = openPrompts("src/features/review-comments/prompts.yaml");
@@ -52,7 +52,7 @@ export function readNotes(body: string, remarks: readonly Remark[]): Record<stri
   return Object.fromEntries(
     [...lines].flatMap(([, n, note = ""]) => {
       const remark = remarks[Number(n) - 1];
-      return remark ? [[remark.key, clipped(note.trim(), noteMax)]] : [];
+      return remark ? [[remark.key, clipText(note.trim(), noteMax)]] : [];
     }),
   );
 }

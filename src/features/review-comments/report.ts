@@ -4,13 +4,13 @@ import { code, neutral, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Remark } from "./prompts.ts";
-import type { Outcome, RemarkEvent } from "./run/remarks.ts";
+import type { RemarkEvent, RoundOutcome } from "./run/remarks.ts";
 import { fixablePulls } from "./run/rounds.ts";
 
 export const replyMarker = ({ key }: Pick<Remark, "key">): string => `<!-- quorum:reply ${key} -->`;
 
 /** The winner's note on the remark, then what its edits show. Null where no reply is due. */
-export function replyTo(remark: Remark, outcome: Outcome): string | null {
+export function remarkReply(remark: Remark, outcome: RoundOutcome): string | null {
   // The status comment shows the effect of a command.
   if (remark.commandOn !== undefined && ["pushed", "blocked"].includes(outcome.kind)) return null;
   const note = outcome.notes[remark.key];
@@ -23,7 +23,7 @@ export function replyTo(remark: Remark, outcome: Outcome): string | null {
   return [replyMarker(remark), ...parts].filter(Boolean).join("\n\n");
 }
 
-function outcomeText({ thread, key }: Remark, outcome: Outcome): string {
+function outcomeText({ thread, key }: Remark, outcome: RoundOutcome): string {
   switch (outcome.kind) {
     case "pushed": {
       const { head, paths } = outcome;
@@ -55,7 +55,7 @@ export function remarkList({ remarks }: Run): readonly string[] {
   return lines.length === 0 ? [] : [["**Reviews:**", ...lines].join("\n")];
 }
 
-function roundStateText(outcome: Outcome | undefined): string {
+function roundStateText(outcome: RoundOutcome | undefined): string {
   if (!outcome) return "a new attempt is in progress";
   return outcome.kind === "pushed" ? `new commit ${shortSha(outcome.head)}` : "nothing was changed";
 }

@@ -2,17 +2,17 @@
 import type { Instant, Sha } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { decodeUtf8 } from "../../core/text/encoding.ts";
-import type { ActionContext, Outcome } from "../../engine/actions/context.ts";
+import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
 import { Aborted } from "../../engine/loop/loaded-run.ts";
 import type { Clock, PastReader, Ports } from "../../engine/ports.ts";
 import { dayOf } from "../../engine/stores.ts";
 import {
-  learn,
   openTracer,
-  textsOf,
-  unavailable,
-  type Landed,
-  type Mined,
+  riskFromHistory,
+  textIdsOf,
+  unavailableRisk,
+  type LandedCommit,
+  type MinedHistory,
   type PastChange,
   type Risk,
 } from "./model.ts";
@@ -30,12 +30,14 @@ const keptMs = 24 * 3_600_000;
 export async function learnRisk(
   _action: ActionOf<"learnRisk">,
   context: ActionContext,
-): Outcome<"learnRisk"> {
+): ActionOutcome<"learnRisk"> {
   const { ports, signal, now } = context;
   const memory = memories.get(ports) ?? { known: new Map(), queue: Promise.resolve() };
   memories.set(ports, memory);
   // Histories are arbitrary input, so any error means that this one cannot be read.
-  const mining = memory.queue.then(() => recallOrLearn(memory, context)).catch(() => unavailable);
+  const mining = memory.queue
+    .then(() => recallOrLearn(memory, context))
+    .catch(() => unavailableRisk);
   memory.queue = mining;
   const risk = await unlessAborted(signal, () => mining);
   if (risk === null) throw new Aborted();
@@ -49,9 +51,9 @@ async function recallOrLearn({ known }: Memory, context: ActionContext): Promise
   const key = `${repository?.id}/${base.branch}`;
   const kept = known.get(key);
   if (kept) return kept.risk;
-  if (!github.past) return unavailable;
-  const mined = await mine(github.past, base.head, { clock: ports.clock, stop: signal });
-  const risk = learn(mined, dayOf);
+  if (!github.past) return unavailableRisk;
+  const mined = await mineHistory(github.past, base.head, { clock: ports.clock, stop: signal });
+  const risk = riskFromHistory(mined, dayOf);
   known.set(key, { risk, until: now() + keptMs });
   return risk;
 }
@@ -74,12 +76,12 @@ export const miningLimits = {
  * Reads a history from its newest commit backwards, so that a limit only costs the oldest commits.
  * Throws what `past` throws, and Aborted as soon as `stop` is aborted.
  */
-export async function mine(
+export async function mineHistory(
   past: PastReader,
   head: Sha,
   { clock, stop }: { readonly clock: Clock; readonly stop: AbortSignal },
   limits = miningLimits,
-): Promise<Mined> {
+): Promise<MinedHistory> {
   const late = new AbortController();
   const cancel = clock.at(clock.now() + limits.ms, () => late.abort());
   const signal = AbortSignal.any([stop, late.signal]);
@@ -120,10 +122,10 @@ const pause = (clock: Clock): Promise<void> =>
   new Promise((resolve) => clock.at(clock.now(), resolve));
 
 /** Consecutive commits that need at most `filesMax` texts together, or a single commit. */
-function batchesOf(commits: readonly Landed[], filesMax: number) {
-  const all: { readonly ids: Set<string>; readonly batch: Landed[] }[] = [];
+function batchesOf(commits: readonly LandedCommit[], filesMax: number) {
+  const all: { readonly ids: Set<string>; readonly batch: LandedCommit[] }[] = [];
   for (const commit of commits) {
-    const [ids, last] = [textsOf(commit), all.at(-1)];
+    const [ids, last] = [textIdsOf(commit), all.at(-1)];
     if (last && last.ids.size + ids.length <= filesMax) {
       last.batch.push(commit);
       for (const id of ids) last.ids.add(id);

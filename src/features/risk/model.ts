@@ -15,7 +15,7 @@ const outcomesMin = 10;
 const fixMs = fixDays * 86_400_000;
 
 /** How well size ranked the newer half of the changes. */
-export interface Quality {
+export interface RankingQuality {
   /** The share of pairs of a fixed change and another in which the fixed one is larger. */
   readonly auc: number;
   readonly changes: number;
@@ -31,23 +31,23 @@ export interface RiskModel {
   readonly kind: "model";
   /** Ascending. */
   readonly sizes: readonly SizeRow[];
-  readonly quality: Quality;
+  readonly quality: RankingQuality;
 }
 
 /** Why the history that was read ends before the first commit. */
-export type Cut = "shallow" | "limit";
+export type HistoryCut = "shallow" | "limit";
 
 export type NoModel = { readonly kind: "none" } & (
-  | { readonly cause: Cut | "unavailable" | "short" }
+  | { readonly cause: HistoryCut | "unavailable" | "short" }
   | { readonly cause: "few changes"; readonly changes: number }
   | { readonly cause: "few outcomes"; readonly changes: number; readonly fixed: number }
-  | { readonly cause: "weak"; readonly quality: Quality }
+  | { readonly cause: "weak"; readonly quality: RankingQuality }
 );
 
 /** Journals store this, so its fields are never renamed. */
 export type Risk = RiskModel | NoModel;
 
-export const unavailable: Risk = { kind: "none", cause: "unavailable" };
+export const unavailableRisk: Risk = { kind: "none", cause: "unavailable" };
 
 export interface RiskLearned {
   readonly kind: "riskLearned";
@@ -55,20 +55,20 @@ export interface RiskLearned {
   readonly risk: Risk;
 }
 
-export interface Mined {
+export interface MinedHistory {
   /** Newest first. */
   readonly changes: readonly PastChange[];
   /** The time of the newest commit. */
   readonly newestAt: Instant;
-  readonly cut: Cut | null;
+  readonly cut: HistoryCut | null;
 }
 
 /** The changes that are old enough for their outcome to be known, newest first. */
-export const settled = ({ changes, newestAt }: Mined): readonly PastChange[] =>
+export const settledChanges = ({ changes, newestAt }: MinedHistory): readonly PastChange[] =>
   changes.filter(({ at }) => at + fixMs <= newestAt);
 
-export function learn(mined: Mined, dayOf: (at: Instant) => string): Risk {
-  const all = settled(mined);
+export function riskFromHistory(mined: MinedHistory, dayOf: (at: Instant) => string): Risk {
+  const all = settledChanges(mined);
   if (all.length < changesMin) {
     if (mined.cut) return { kind: "none", cause: mined.cut };
     return { kind: "none", cause: "few changes", changes: all.length };
@@ -149,7 +149,7 @@ export interface ChangedFile {
 }
 
 /** A commit against its first parent, so that a merged pull request is one change. */
-export interface Landed {
+export interface LandedCommit {
   /** When it was committed. */
   readonly at: Instant;
   readonly message: string;
@@ -172,7 +172,7 @@ const noDefect = /\b(?:typos?|spelling|lint\w{0,3}|formatting|docs?|docstrings?|
 const otherType = /^(?:build|chore|feat|perf|refactor|style|tests?)[(:!]/i;
 
 /** By the subject, and for the merge of a pull request also by its title. */
-export function isFix(message: string): boolean {
+export function isFixMessage(message: string): boolean {
   const [subject = "", , title = ""] = message.split("\n", 3);
   const isMerge = subject.startsWith("Merge pull request ");
   const words = isMerge ? `${title} ${subject}` : subject;
@@ -180,7 +180,7 @@ export function isFix(message: string): boolean {
 }
 
 /** The source files of a commit: those that were only renamed, and the others. */
-function sourcesOf({ files }: Landed) {
+function sourcesOf({ files }: LandedCommit) {
   const sources = files.filter(({ path, before, after }) => before !== after && isSource(path));
   const deleted = Map.groupBy(
     sources.filter(({ after }) => after === null),
@@ -196,7 +196,7 @@ function sourcesOf({ files }: Landed) {
 }
 
 /** The ids of the texts that tracing a commit reads. */
-export const textsOf = (commit: Landed): readonly string[] =>
+export const textIdsOf = (commit: LandedCommit): readonly string[] =>
   sourcesOf(commit).edited.flatMap(({ before, after }) =>
     [before, after].flatMap((id) => id ?? []),
   );
@@ -219,7 +219,7 @@ export function openTracer() {
     suspects.get(path)?.delete(text);
     return at;
   };
-  return (commit: Landed, texts: ReadonlyMap<string, string>): PastChange | null => {
+  return (commit: LandedCommit, texts: ReadonlyMap<string, string>): PastChange | null => {
     const { renames, edited } = sourcesOf(commit);
     for (const { from, to } of renames) {
       suspects.set(from.path, suspects.get(to.path) ?? new Map<string, Instant>());
@@ -241,7 +241,7 @@ export function openTracer() {
     const carried = moved.map(({ from, to }) => ({ from, at: take(to) }));
     for (const { from, at } of carried) if (at !== null) suspect(from, at);
     if (Math.max(added.length, removed.length) > bulk.lines) return null;
-    if (isFix(commit.message)) {
+    if (isFixMessage(commit.message)) {
       for (const line of removed) if (line.isUnique) suspect(line, commit.at);
     }
     if (added.length === 0) return null;
@@ -326,7 +326,7 @@ function surplusLines(
 }
 
 /** The lines of code that edits add, counted as those of a past change are. */
-export function sizeOf(edits: readonly Edit[]): number {
+export function addedLinesOf(edits: readonly Edit[]): number {
   const rewrites = edits.flatMap((edit) => {
     const { path } = edit;
     if (!isSource(path)) return [];

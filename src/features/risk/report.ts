@@ -1,21 +1,21 @@
 // What a person should review first, and why. It orders reviews and never opens the gate.
-import type { Won } from "../../core/election/winner.ts";
+import type { Winner } from "../../core/election/winner.ts";
 import { unreachable } from "../../core/kernel.ts";
-import { isAdded, withAdded } from "../../core/report/behaviour-changes.ts";
+import { isNewCodeRow, withNewCodeMarked } from "../../core/report/behaviour-changes.ts";
 import { many, winnerOf } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { usesSandbox } from "../../core/run/unit/plan.ts";
-import { hasManual } from "../manual-commits/run.ts";
+import { hasManualCommits } from "../manual-commits/run.ts";
 import {
+  addedLinesOf,
   aucMin,
   bandsOf,
   changesMin,
   fixDays,
   percentileOf,
   similarTo,
-  sizeOf,
   type NoModel,
-  type Quality,
+  type RankingQuality,
   type Risk,
   type RiskModel,
 } from "./model.ts";
@@ -46,7 +46,7 @@ function historyText(run: Run): string {
   const risk = riskOf(run);
   if (risk === undefined) return "no model, because this run did not read the history.";
   if (risk === "due") return "no model, because the history was still being read.";
-  if (risk.kind === "none") return `no model, because ${causeText(risk)}.`;
+  if (risk.kind === "none") return `no model, because ${noModelText(risk)}.`;
   if (hasParts(run)) return "no percentile for the whole; each part's pull request has its own.";
   const size = sizeOfRun(run);
   if (size === 0) return "no percentile, because the agents' change adds no lines of code.";
@@ -64,10 +64,10 @@ const hasParts = (run: Run): boolean => run.units.some(({ child }) => child !== 
 /**
  * Cached, because lists of runs are redrawn after every event, and a run has hundreds of winners.
  */
-const sizes = new WeakMap<Won, number>();
+const sizes = new WeakMap<Winner, number>();
 
-function sizeOfWinner(won: Won | null): number {
-  if (won && !sizes.has(won)) sizes.set(won, sizeOf(won.code));
+function sizeOfWinner(won: Winner | null): number {
+  if (won && !sizes.has(won)) sizes.set(won, addedLinesOf(won.code));
   return (won && sizes.get(won)) ?? 0;
 }
 
@@ -81,14 +81,14 @@ export function runPercentile(run: Run): number | null {
   return model && size > 0 ? percentileOf(model, size) : null;
 }
 
-export interface Ranked {
+export interface RankedUnit {
   /** Index into the plan's units. */
   readonly unit: number;
   readonly risk: string;
 }
 
 /** The units to read first come first: child runs, then by size. Null without a model. */
-export function reviewOrder(run: Run): readonly Ranked[] | null {
+export function reviewOrder(run: Run): readonly RankedUnit[] | null {
   const model = modelOf(run);
   if (model === null) return null;
   const all = run.units.map((state, unit) => {
@@ -102,10 +102,10 @@ export function reviewOrder(run: Run): readonly Ranked[] | null {
 function reasonsOf(run: Run): readonly string[] {
   const winners = run.units.flatMap((state, i) => {
     const won = winnerOf(state);
-    return won ? withAdded(won, run, i) : [];
+    return won ? withNewCodeMarked(won, run, i) : [];
   });
-  const isUnasked = ({ changed }: Won) =>
-    changed.some((row) => row.kind !== "asked" && !isAdded(row));
+  const isUnasked = ({ changed }: Winner) =>
+    changed.some((row) => row.kind !== "asked" && !isNewCodeRow(row));
   const reasons: readonly (readonly [boolean, string])[] = [
     [hasParts(run), "the work of several runs"],
     [winners.some((won) => won.flags.length > 0), "a red flag needs a decision"],
@@ -115,7 +115,7 @@ function reasonsOf(run: Run): readonly string[] {
       : [true, "some of it was not run in the sandbox"],
     [winners.some((won) => won.runnerUp > 0), "agents disagreed"],
     [run.plan.units.some(({ packages }) => packages !== undefined), "new packages"],
-    [run.units.some(hasManual), "manual commits"],
+    [run.units.some(hasManualCommits), "manual commits"],
   ];
   return reasons.flatMap(([holds, words]) => (holds ? words : []));
 }
@@ -142,7 +142,7 @@ function comparisonText(model: RiskModel, size: number): string {
   );
 }
 
-const qualityText = ({ auc, changes, fixed, until }: Quality): string =>
+const qualityText = ({ auc, changes, fixed, until }: RankingQuality): string =>
   `Of the newest ${changes} changes up to ${until}, ${fixed} needed a fix. Size ranked such a ` +
   `change above one that needed none ${percent(auc)} of the time ` +
   `(AUC ${auc.toFixed(2)}; chance is 0.50).`;
@@ -150,7 +150,7 @@ const qualityText = ({ auc, changes, fixed, until }: Quality): string =>
 /** For `odds --repo`. */
 export function historySection(risk: Risk): string {
   const title = "Review risk, from the history";
-  if (risk.kind === "none") return `${title}: no model, because ${causeText(risk)}.`;
+  if (risk.kind === "none") return `${title}: no model, because ${noModelText(risk)}.`;
   const row = (size: string, changes: string, fixed: string): string =>
     `  ${size.padEnd(20)}${changes.padStart(8)}  ${fixed}`;
   const rows = bandsOf(risk).map(({ from, to, changes, fixed }) =>
@@ -165,7 +165,7 @@ export function historySection(risk: Risk): string {
 }
 
 /** A clause that follows "no model, because". */
-export function causeText(none: NoModel): string {
+export function noModelText(none: NoModel): string {
   const needed = `it takes ${changesMin} changes to code that are at least ${fixDays} days old`;
   switch (none.cause) {
     case "short":

@@ -1,5 +1,5 @@
 // When a run reads its repository's history. Nothing waits for it, and only reports use it.
-import type { Timed } from "../../core/run/action.ts";
+import type { TimedAction } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Risk } from "./model.ts";
 
@@ -8,5 +8,5 @@ export const riskOf = (run: Run): Risk | "due" | undefined => run.risk ?? run.st
 
 const working: readonly Run["phase"]["kind"][] = ["briefing", "approval", "units", "closing"];
 
-export const riskActions = (run: Run): readonly Timed[] =>
+export const riskActions = (run: Run): readonly TimedAction[] =>
   riskOf(run) === "due" && working.includes(run.phase.kind) ? [[{ kind: "learnRisk" }, 0]] : [];

@@ -3,11 +3,11 @@
 import { z } from "zod";
 import { digest } from "../../core/kernel.ts";
 import { recipeShape, type RecipeFields } from "../../core/recipe/recipe.ts";
-import { protectedPath } from "../../core/red-flags/paths.ts";
+import { isProtectedPath } from "../../core/red-flags/paths.ts";
 import type { TestCommand, TestSettings } from "../../core/verify/candidates.ts";
 import { installsOf } from "../../core/verify/dependencies.ts";
-import type { Project } from "../../core/verify/sandbox-port.ts";
-import type { Findings } from "../../core/verify/trial.ts";
+import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
+import type { BaseTestFindings } from "../../core/verify/trial.ts";
 
 /** The source of the recipes and commands that the agent writes. */
 export const setupSource = "a setup agent";
@@ -19,7 +19,7 @@ export interface Setup {
   /** The digest of the files and settings that it depends on. */
   readonly inputs: string;
   /** The newest recipe that passed the check, for these inputs or for earlier ones. */
-  readonly accepted?: Accepted;
+  readonly accepted?: AcceptedRecipe;
   /** Why the agent found no recipe for these inputs. It may quote the agent. */
   readonly failure?: string;
   /** The budget that ended the agent's work early. Under another one, an agent tries again. */
@@ -28,7 +28,7 @@ export interface Setup {
   readonly workflows?: string;
 }
 
-export interface Accepted {
+export interface AcceptedRecipe {
   /** Each field replaces the one that the repository states, so the others follow its changes. */
   readonly recipe: RecipeFields;
   /** With its build step. */
@@ -74,21 +74,21 @@ const unrelated = [
 ];
 
 /** The digest of manifests, lockfiles, workflows, container files and the settings about tests. */
-export function setupInputsOf(project: Project, settings: TestSettings): string {
+export function setupInputsOf(project: SandboxProject, settings: TestSettings): string {
   const installed = new Set<string>(installsOf(project).flatMap(({ inputs }) => inputs));
   const decides = (path: string): boolean =>
-    installed.has(path) || (protectedPath(path) && !unrelated.some((shape) => shape.test(path)));
+    installed.has(path) || (isProtectedPath(path) && !unrelated.some((shape) => shape.test(path)));
   return digestOf(project, settings, decides);
 }
 
 /** The same without manifests, lockfiles and container files, which change far more often. */
-export const workflowInputsOf = (project: Project, settings: TestSettings): string =>
+export const workflowInputsOf = (project: SandboxProject, settings: TestSettings): string =>
   digestOf(project, settings, (path) =>
     /^\.github\/(?:workflows\/|actions\/|quorum\.)/u.test(path),
   );
 
 function digestOf(
-  project: Project,
+  project: SandboxProject,
   { test, setup, limits }: TestSettings,
   decides: (path: string) => boolean,
 ): string {
@@ -100,8 +100,8 @@ function digestOf(
   return digest(JSON.stringify([test, setup, limits.testSeconds, files.sort()]));
 }
 
-type Results = Pick<Findings, "test" | "counts">;
-type Counts = Findings["counts"];
+type Results = Pick<BaseTestFindings, "test" | "counts">;
+type Counts = BaseTestFindings["counts"];
 
 export const totalOf = ({ passed, failed, skipped }: Counts): number => passed + failed + skipped;
 

@@ -3,7 +3,7 @@ import { parseDocument, stringify } from "yaml";
 import { z } from "zod";
 import { messageOf, yamlMessage } from "../../core/config/parse.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import type { Asked, Section } from "../../core/prompts/question.ts";
+import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { fencedIn } from "../../core/prompts/tools.ts";
 import {
   commandShape,
@@ -12,15 +12,21 @@ import {
   type RecipeFields,
 } from "../../core/recipe/recipe.ts";
 import { rewritingIn, testJobsIn } from "../../core/recipe/workflows.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
 import { errorsOf } from "../../core/verify/cases.ts";
-import { causeIn, namesWith, resultText, shown, type Trial } from "../../core/verify/trial.ts";
-import { listed } from "../../core/verify/verdict.ts";
+import {
+  causeIn,
+  namesWith,
+  resultText,
+  shortCommandText,
+  type Trial,
+} from "../../core/verify/trial.ts";
+import { firstTestNamesText } from "../../core/verify/verdict.ts";
 import { isInFolder } from "../../languages/manifests.ts";
-import type { Found } from "../../languages/tooling.ts";
+import type { FoundCommand } from "../../languages/tooling.ts";
 
 const prompts = openPrompts("src/features/setup-agent/prompts.yaml");
 
@@ -30,10 +36,10 @@ interface Detected {
   readonly shortfall: string;
   readonly recipe: Recipe;
   /** What the agent's own `install` would replace. */
-  readonly installs: readonly Found[];
+  readonly installs: readonly FoundCommand[];
   readonly shellLimitMs: number;
   /** A recipe that worked before, if that is what was run. */
-  readonly earlier: Proposal | null;
+  readonly earlier: RecipeProposal | null;
   /** What was installed and run, with the results. */
   readonly report: string;
   /** The test command that a person chose, which a recipe cannot replace. */
@@ -41,7 +47,7 @@ interface Detected {
 }
 
 /** @param folder that of a monorepo's project; "" for the whole repository. */
-export function setupQuestion(tree: Tree, folder: string, detected: Detected): Asked {
+export function setupQuestion(tree: Tree, folder: string, detected: Detected): AgentQuestion {
   const { source, ...fields } = detected.recipe;
   const { recipe, ...commands } = detected.earlier ?? {};
   const yamlOf = (value: object) =>
@@ -51,7 +57,7 @@ export function setupQuestion(tree: Tree, folder: string, detected: Detected): A
     ["the detected recipe", yamlOf(fields)],
     [
       "the detected installs",
-      detected.installs.map((one) => `${one.source}: ${shown(one)}`).join("\n"),
+      detected.installs.map((one) => `${one.source}: ${shortCommandText(one)}`).join("\n"),
     ],
     ["your last recipe, which worked for an earlier commit", yamlOf({ ...recipe, ...commands })],
     ["what was run", detected.report],
@@ -126,7 +132,7 @@ export function endOf(output: string, charsMax: number): string {
 export function trialText(trial: Trial): string {
   const { test, outcome, report, problem } = trial;
   const commands = [["build", test.build] as const, ["test", test] as const].flatMap(
-    ([name, one]) => (one ? `${name}: ${clipped(one.shown ?? one.command, 1000)}` : []),
+    ([name, one]) => (one ? `${name}: ${clipText(one.shown ?? one.command, 1000)}` : []),
   );
   const failed = errorsOf(report, outcome.output, namesWith(report, "failed").slice(0, 200));
   const causes = Map.groupBy(failed, ({ error }) => causeIn(error).replace(/\d+/gu, ""));
@@ -137,28 +143,28 @@ export function trialText(trial: Trial): string {
       const more = others.length > 0 ? ` and ${others.length} more like it` : "";
       const { name = "", error = "" } = first ?? {};
       // Python names the cause at the end of a traceback, other languages at its start.
-      const text = error.length > 800 ? `${clipped(error, 400)}\n${endOf(error, 400)}` : error;
-      return `failed: ${clipped(name, 200)}${more}\n${text}`;
+      const text = error.length > 800 ? `${clipText(error, 400)}\n${endOf(error, 400)}` : error;
+      return `failed: ${clipText(name, 200)}${more}\n${text}`;
     });
-  const skipped = namesWith(report, "skipped").map((name) => clipped(name, 150));
+  const skipped = namesWith(report, "skipped").map((name) => clipText(name, 150));
   return [
     ...commands,
     `result after ${Math.ceil(outcome.ms / 1000)} s: ${problem ?? resultText(trial)}`,
     ...examples,
-    ...(skipped.length > 0 ? [`skipped: ${listed(skipped)}`] : []),
+    ...(skipped.length > 0 ? [`skipped: ${firstTestNamesText(skipped)}`] : []),
     ...(problem !== null && examples.length === 0 ? [endOf(outcome.output, 2500)] : []),
   ].join("\n");
 }
 
 /** A recipe as the agent writes it. Without commands, the detected ones are used. */
-export interface Proposal {
+export interface RecipeProposal {
   readonly recipe: RecipeFields;
   readonly build: string | null;
   readonly test: string | null;
 }
 
 type ProposedAnswer =
-  | { readonly kind: "recipe"; readonly proposal: Proposal; readonly note: string }
+  | { readonly kind: "recipe"; readonly proposal: RecipeProposal; readonly note: string }
   | { readonly kind: "given up"; readonly note: string };
 
 const proposedShape = recipeShape.extend({
@@ -167,7 +173,7 @@ const proposedShape = recipeShape.extend({
   note: z.string().optional(),
 });
 
-const noteOf = (text: string): string => clipped(text.replace(/\s+/gu, " ").trim(), 500);
+const noteOf = (text: string): string => clipText(text.replace(/\s+/gu, " ").trim(), 500);
 
 /** Never throws. Fails with the problem of a text that is no recipe. */
 export function readProposed(text: string): Result<ProposedAnswer, string> {

@@ -6,12 +6,12 @@ import { parsedAt } from "../../core/patch/edit.ts";
 import { writeEdits } from "../../core/patch/format.ts";
 import { refusedText } from "../../core/prompts/code.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
 import {
   evidenceSections,
-  malformed,
-  type Job,
+  refuseMalformed,
+  type AgentAssignment,
   type UnitContext,
 } from "../../engine/agents/assignment.ts";
 import { isRevision } from "../review-comments/engine.ts";
@@ -19,18 +19,18 @@ import { declarationEdits, declarationsIn } from "./model.ts";
 import { codeIn, shortForm, shortOpening, shortWanted } from "./prompts.ts";
 
 /** Changes nothing unless `shortPrompts` is set and the unit rewrites declarations of one file. */
-export function shortened(
-  assignment: Job,
+export function withShortPrompt(
+  assignment: AgentAssignment,
   task: TaskOf<"code" | "repair">,
   context: UnitContext,
-): Job {
+): AgentAssignment {
   const { run, unit, index, syntax } = context;
   if (run.started.config.shortPrompts !== true || isRevision(context)) return assignment;
   const target = targetOf(context, assignment.tree?.() ?? context.tree);
   if (target === null) return assignment;
   const musts = requirementsOf(run, index).filter(({ kind }) => kind === "must");
   const failures = [refusedText(task.refused), ...evidenceSections(context).map(([, t]) => t)];
-  const known = clipped(failures.filter((text) => text !== "").join("\n"), 1000);
+  const known = clipText(failures.filter((text) => text !== "").join("\n"), 1000);
   const question = {
     code: target.wanted.map(({ text }) => text).join("\n\n"),
     extension: target.path.split(".").at(-1) ?? "",
@@ -43,7 +43,7 @@ export function shortened(
     opening: (variant) => shortOpening(question, variant),
     async check({ body }) {
       const edits = declarationEdits(codeIn(body), target, target.wanted, syntax);
-      if (!edits.ok) return malformed(edits.error);
+      if (!edits.ok) return refuseMalformed(edits.error);
       const checked = await assignment.check({
         kind: "answer",
         body: writeEdits(edits.value),

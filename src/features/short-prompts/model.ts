@@ -1,8 +1,8 @@
 // Plain code as an answer: its declarations replace those of the same name in one file.
 import { no, ok, type Result } from "../../core/kernel.ts";
-import { rewrite } from "../../core/patch/between.ts";
+import { editsForText } from "../../core/patch/between.ts";
 import { endingOf } from "../../core/patch/diff.ts";
-import { spliced, type Edit, type ParsedText, type Syntax } from "../../core/patch/edit.ts";
+import { applySplices, type Edit, type ParsedText, type Syntax } from "../../core/patch/edit.ts";
 import type { Path, Tree } from "../../core/tree.ts";
 import { isComment, type SymbolSpan } from "../../languages/syntax.ts";
 import { rulesOf } from "../../languages/table.ts";
@@ -65,8 +65,8 @@ export function declarationEdits(
     ...added.map((text) => ({ start: place, end: place, text: `${text}\n\n` })),
     ...pairs.map(({ old: { start, end }, text }) => ({ start, end, text })),
   ];
-  const now = spliced(parsed.text, splices, endingOf(parsed.text));
-  const edits = rewrite(tree, path, now);
+  const now = applySplices(parsed.text, splices, endingOf(parsed.text));
+  const edits = editsForText(tree, path, now);
   return edits.length > 0 ? ok(edits) : no("The code is the same as before.");
 }
 

@@ -1,7 +1,7 @@
 // The prompt for code from a small model: a few lines, no look-ups, and plain code as the answer.
 import type { Requirement } from "../../core/brief/brief.ts";
 import { fencedIn } from "../../core/prompts/tools.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 
 const prompts = openPrompts("src/features/short-prompts/prompts.yaml");
@@ -38,7 +38,7 @@ export function shortOpening({ code, extension, wanted }: ShortQuestion, variant
 /** What a unit does, with the examples of what must hold. */
 export function shortWanted(does: string, requirements: readonly Pick<Requirement, "example">[]) {
   const examples = requirements.flatMap(({ example }) =>
-    example?.expected ? [`${example.call} gives ${clipped(example.expected, 200)}`] : [],
+    example?.expected ? [`${example.call} gives ${clipText(example.expected, 200)}`] : [],
   );
   return examples.length === 0 ? does : `${does} For example, ${examples.join("; ")}.`;
 }

@@ -1,17 +1,22 @@
 // Loads the documents that the issue points to, and gives agents their sections to read.
 import type { TaskOf } from "../../core/election/election.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import type { ActionContext, Outcome } from "../../engine/actions/context.ts";
-import { issueOf, malformed, type Context, type Job } from "../../engine/agents/assignment.ts";
+import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
+import {
+  issueOf,
+  refuseMalformed,
+  type AgentAssignment,
+  type AgentContext,
+} from "../../engine/agents/assignment.ts";
 import { specificationIn } from "./model/find.ts";
-import { specLimits, type Readings } from "./model/section.ts";
+import { specLimits, type SectionReadings } from "./model/section.ts";
 import { askReading, readReadings } from "./prompts.ts";
 import { pointersOf } from "./run.ts";
 
 export async function loadSpec(
   _action: ActionOf<"loadSpec">,
   { run, trees, now }: ActionContext,
-): Outcome<"loadSpec"> {
+): ActionOutcome<"loadSpec"> {
   const { base, config } = run.started;
   const tree = await trees.at(run, base.head);
   const found = specificationIn(tree, pointersOf(run), specLimits(config).section);
@@ -21,9 +26,9 @@ export async function loadSpec(
 }
 
 /** Reads one batch of sections. A second reply repeats only those that were wrong or missing. */
-export function readingJob(task: TaskOf<"reading">, { run }: Context): Job {
+export function readingAssignment(task: TaskOf<"reading">, { run }: AgentContext): AgentAssignment {
   const sections = (run.spec?.sections ?? []).filter(({ id }) => task.ids.includes(id));
-  const read = new Map<string, Readings[number]>();
+  const read = new Map<string, SectionReadings[number]>();
   return {
     task,
     asked: askReading(issueOf(run), sections),
@@ -31,7 +36,8 @@ export function readingJob(task: TaskOf<"reading">, { run }: Context): Job {
     readsOnly: true,
     check({ body }) {
       const { readings, problems } = readReadings(body, sections);
-      if (readings.length === 0) return malformed("No line `section:` names a section shown.");
+      if (readings.length === 0)
+        return refuseMalformed("No line `section:` names a section shown.");
       for (const one of readings) read.set(one.id, one);
       const answer = { kind: "reading", sections: [...read.values()] } as const;
       const missing = task.ids.filter((id) => !read.has(id)).map((id) => `§${id} is missing`);

@@ -1,23 +1,23 @@
 // The question for a batch of sections, how its answer is read, and the rule for test authors.
 import { firstLine, readFields, type Field } from "../../core/brief/fields.ts";
 import { isQuoted } from "../../core/brief/issue.ts";
-import type { Asked } from "../../core/prompts/question.ts";
-import { clipped } from "../../core/text/clip.ts";
+import type { AgentQuestion } from "../../core/prompts/question.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import {
   sectionsText,
-  type Readings,
   type SectionReading,
+  type SectionReadings,
   type SpecSection,
 } from "./model/section.ts";
 
 const prompts = openPrompts("src/features/specification/prompts.yaml");
 
-export const askReading = (issue: string, sections: readonly SpecSection[]): Asked => ({
+export const askReading = (issue: string, sections: readonly SpecSection[]): AgentQuestion => ({
   task: prompts("readingTask"),
   form: prompts("readingForm"),
   sections: [
-    ["issue", clipped(issue, 3000)],
+    ["issue", clipText(issue, 3000)],
     ["sections", sectionsText(sections)],
   ],
 });
@@ -46,7 +46,7 @@ export function readReadings(text: string, sections: readonly SpecSection[]) {
     else groups.set(/\w+(?:\.\w+)*/u.exec(field.value)?.[0] ?? "", (open = []));
   }
   const problems: string[] = [];
-  const readings: Readings = sections.flatMap(({ id, text: source }) => {
+  const readings: SectionReadings = sections.flatMap(({ id, text: source }) => {
     const fields = groups.get(id);
     if (!fields) return [];
     const line = (key: string) => firstLine(fields.find((one) => one.key === key)?.value ?? "");
@@ -54,17 +54,17 @@ export function readReadings(text: string, sections: readonly SpecSection[]) {
       const next = fields[i + 1];
       const quote = next?.key === "quote" ? firstLine(next.value) : "";
       const isMust = key === "must" && !/^\(?(?:none|-)?\)?\.?$/iu.test(value);
-      return isMust ? [{ says: clipped(value.replace(/\s+/gu, " "), 300), quote }] : [];
+      return isMust ? [{ says: clipText(value.replace(/\s+/gu, " "), 300), quote }] : [];
     });
     const wrong = musts.filter(({ quote }) => !isQuoted(quote, source));
     problems.push(...wrong.map(({ says }) => `§${id} does not contain the quote for "${says}"`));
     const kept = musts.filter((one) => !wrong.includes(one)).slice(0, mustsMax);
     const requirements = [
-      ...kept.map(({ says, quote }) => ({ says, quote: clipped(quote, 200) })),
+      ...kept.map(({ says, quote }) => ({ says, quote: clipText(quote, 200) })),
       ...(kept.length < musts.length ? [whole] : []),
       ...(/^yes/iu.test(line("examples")) ? [examples] : []),
     ].map((one, i) => ({ id: id + String.fromCharCode(97 + i), ...one }));
-    return [{ id, summary: clipped(line("summary"), 200), requirements }];
+    return [{ id, summary: clipText(line("summary"), 200), requirements }];
   });
   return { readings, problems };
 }

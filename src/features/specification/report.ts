@@ -1,5 +1,5 @@
 // The specification as people follow it: section, requirement, unit, test and pull request.
-import { fit, folded, neutral } from "../../core/report/markdown.ts";
+import { fitLines, folded, neutral } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { isNormative, requirementsIn } from "./model/section.ts";
@@ -22,14 +22,14 @@ export function specSummary({ spec }: Run): readonly string[] {
   const lines = unassigned.map(
     (one) => `- Left out: ${neutral(`${one.sections.join(", ")}: ${one.because}`, 400)}`,
   );
-  return [[head, ...fit(lines, 1500, (left) => `- … and ${left} more`)].join("\n")];
+  return [[head, ...fitLines(lines, 1500, (left) => `- … and ${left} more`)].join("\n")];
 }
 
 /** The totals and the folded table, in about `charsMax` characters, if there are rows. */
 export function coverageMarkdown(run: Run, charsMax: number): readonly string[] {
   const rows = run.spec ? coverageRows(run) : [];
   if (rows.length === 0) return [];
-  const lines = fit(
+  const lines = fitLines(
     rows.map((row) => lineOf(row, false)),
     charsMax - 500,
     (left) => `| … | ${many(left, "more requirement")} | | | |`,

@@ -1,22 +1,22 @@
 // A specification in a run: how it is loaded and read in batches before the brief, what agents are
 // shown of it, and which tests cover it.
 import type { Unit } from "../../core/brief/brief.ts";
-import type { Patch, Sampled } from "../../core/election/election.ts";
+import type { DrawnSample, Patch } from "../../core/election/election.ts";
 import { failuresMax } from "../../core/election/samples.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import type { Timed } from "../../core/run/action.ts";
+import type { TimedAction } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
-import { revised } from "../../core/run/unit/plan.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { markStatusStale } from "../../core/run/unit/plan.ts";
+import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
-import { dueSections, type Scope } from "./model/brief.ts";
+import { dueSections, type SpecScope } from "./model/brief.ts";
 import { sectionsIn } from "./model/cut.ts";
-import { pointersIn, type Pointer } from "./model/find.ts";
+import { pointersIn, type SpecPointer } from "./model/find.ts";
 import { outlineText } from "./model/outline.ts";
 import {
   batchesOf,
   charsIn,
-  citedIn,
+  requirementsCitedIn,
   requirementsIn,
   sectionsFor,
   sectionsNamed,
@@ -27,14 +27,14 @@ import {
   type SpecLoaded,
   type SpecRequirement,
   type SpecSection,
-  type Work,
+  type SpecWork,
 } from "./model/section.ts";
 import { citationRule, wholeReading } from "./prompts.ts";
 
 export const pointersOf = ({
   started: { issue, repository },
   withoutCode,
-}: Run): readonly Pointer[] =>
+}: Run): readonly SpecPointer[] =>
   repository
     ? pointersIn(
         [issue.title, issue.body, ...(issue.comments ?? []).map(({ body }) => body)],
@@ -54,18 +54,18 @@ export const mustLoadSpec = (run: Run): boolean =>
   run.spend.calls + run.spend.samples === 0 &&
   pointersOf(run).length > 0;
 
-export function specLoaded(run: Run, { spec }: SpecLoaded): Run {
+export function recordLoadedSpec(run: Run, { spec }: SpecLoaded): Run {
   if (run.specLoaded) return run;
   if (spec === null) return { ...run, specLoaded: true };
   const batches = batchesOf(spec.sections, specLimits(run.started.config).batch);
   const unread = batches.map((all, batch) => ({ batch, ids: all.map(({ id }) => id), tries: 0 }));
-  return revised({ ...run, specLoaded: true, spec: { ...spec, unread } });
+  return markStatusStale({ ...run, specLoaded: true, spec: { ...spec, unread } });
 }
 
 const batchesInFlightMax = 16;
 
 /** The samples that the brief waits for. A batch's number is their round. */
-export const readingActions = ({ spec, started }: Run): Timed[] =>
+export const readingActions = ({ spec, started }: Run): TimedAction[] =>
   (spec?.unread ?? []).slice(0, batchesInFlightMax).map(({ batch, ids, tries }) => {
     const task = { role: "reading", round: batch, n: tries, ids } as const;
     return [{ kind: "sample", unit: null, attempt: 1, onto: started.base.head, task }, 0];
@@ -75,7 +75,7 @@ export const readingActions = ({ spec, started }: Run): Timed[] =>
  * Sections that the answer lacks are asked for again. After the last try, each of them counts as
  * one requirement.
  */
-export function batchRead(run: Run, { round, n, answer }: Sampled): Run {
+export function recordBatchReading(run: Run, { round, n, answer }: DrawnSample): Run {
   const { spec } = run;
   const batch = spec?.unread?.find((one) => one.batch === round && one.tries === n);
   if (!spec?.unread || !batch) return run;
@@ -90,7 +90,7 @@ export function batchRead(run: Run, { round, n, answer }: Sampled): Run {
   const ids = isLast ? [] : batch.ids.filter((id) => !read.has(id));
   const again = ids.length > 0 ? [{ ...batch, ids, tries: n + 1 }] : [];
   const unread = spec.unread.flatMap((one) => (one === batch ? again : [one]));
-  return revised({ ...run, spec: { ...spec, sections, unread } });
+  return markStatusStale({ ...run, spec: { ...spec, sections, unread } });
 }
 
 /** What the child run of a part gets: its sections, read already. */
@@ -114,7 +114,10 @@ export const specSection = (run: Run, unit: Unit): Section => [
 ];
 
 /** @param unit the one that the brief replaces, if any. */
-export function scopeOf({ spec, started }: Run, unit: Unit | null): { readonly spec?: Scope } {
+export function specScopeOf(
+  { spec, started }: Run,
+  unit: Unit | null,
+): { readonly spec?: SpecScope } {
   if (!spec?.sections.length || (unit && !unit.sections)) return {};
   const unitCharsMax = specLimits(started.config).unit;
   return { spec: { all: spec.sections, inherited: unit?.sections ?? null, unitCharsMax } };
@@ -122,7 +125,7 @@ export function scopeOf({ spec, started }: Run, unit: Unit | null): { readonly s
 
 /** For authors and ballots of briefs: the outline, and the text as well if it is short. */
 export function outlineSections(run: Run, unit: Unit | null): readonly Section[] {
-  const { spec: scope } = scopeOf(run, unit);
+  const { spec: scope } = specScopeOf(run, unit);
   if (!scope) return [];
   const [due, charsMax] = [dueSections(scope), scope.unitCharsMax / 2];
   return [
@@ -149,7 +152,7 @@ export function testDuties(run: Run, unit: Unit) {
   if (id === undefined) return null;
   const { config } = run.started;
   const list = requirements.map((one) => `${one.id} ${one.says}`).join("\n");
-  const section: Section = ["requirements to cite", clipped(list, specLimits(config).unit / 3)];
+  const section: Section = ["requirements to cite", clipText(list, specLimits(config).unit / 3)];
   return { rule: citationRule(id), section };
 }
 
@@ -157,9 +160,9 @@ export function testDuties(run: Run, unit: Unit) {
  * What is missing from new tests, which must cite at least one requirement, and all examples that
  * no other unit has. Null if nothing is.
  */
-export function untested(run: Run, unit: Unit, { diff }: Patch): string | null {
+export function missingCitationText(run: Run, unit: Unit, { diff }: Patch): string | null {
   const own = sectionsOf(run, unit);
-  const cited = new Set(citedIn(diff));
+  const cited = new Set(requirementsCitedIn(diff));
   // A title may be built from a table that holds the id.
   const isCited = ({ id }: { readonly id: string }) =>
     cited.has(id.toLowerCase()) || diff.includes(id);
@@ -187,7 +190,7 @@ export function coverageOf(run: Run): Coverage {
       return { ...inner, work: inner.work.map((one) => ({ ...one, unit: `${id}/${one.unit}` })) };
     }
     const proof = phase?.kind === "merged" || phase?.kind === "elected" ? phase.proof : null;
-    const tests = (proof?.own ?? []).filter((name) => citedIn(name).length > 0);
+    const tests = (proof?.own ?? []).filter((name) => requirementsCitedIn(name).length > 0);
     return { work: [{ unit: id, sections, pull, tests }], unassigned: [] };
   });
   return {
@@ -199,7 +202,7 @@ export function coverageOf(run: Run): Coverage {
 export interface CoverageRow {
   readonly section: SpecSection;
   readonly requirement: SpecRequirement;
-  readonly work: readonly Work[];
+  readonly work: readonly SpecWork[];
   readonly tests: readonly string[];
   /** Why a brief gave the section to no unit; empty if none says. */
   readonly because: string;
@@ -214,7 +217,9 @@ export function coverageRows(run: Run): readonly CoverageRow[] {
     ({ id }) => id,
   );
   const cited = Map.groupBy(
-    work.flatMap((by) => by.tests.flatMap((name) => citedIn(name).map((id) => ({ id, by, name })))),
+    work.flatMap((by) =>
+      by.tests.flatMap((name) => requirementsCitedIn(name).map((id) => ({ id, by, name }))),
+    ),
     ({ id }) => id,
   );
   const reasons = new Map(

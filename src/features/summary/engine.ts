@@ -1,11 +1,14 @@
 // Asks an author of code for a summary and its choices, and keeps them with the answer.
-import type { Job, UnitContext } from "../../engine/agents/assignment.ts";
+import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
 import { openRounds } from "../review-comments/run/remarks.ts";
 import { features } from "../table.ts";
 import { accountOf, accountText, keepAccountRule, readAccount } from "./prompts.ts";
 
 /** A repair and an answer to a review start from the account of the change that they continue. */
-export function withSummary(assignment: Job, { run, index }: UnitContext): Job {
+export function withSummary(
+  assignment: AgentAssignment,
+  { run, index }: UnitContext,
+): AgentAssignment {
   const { task, asked } = assignment;
   const before = task.role === "repair" ? task.version : openRounds(run, index)[0]?.before?.won;
   const account = { ...accountOf(before ?? {}) };

@@ -1,6 +1,6 @@
 // What an author of code tells the maintainer: a summary, and the choices that the issue left open.
 import type { Patch } from "../../core/election/election.ts";
-import { clipped } from "../../core/text/clip.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 
 const prompts = openPrompts("src/features/summary/prompts.yaml");
@@ -70,13 +70,13 @@ export function readAccount(
   const stated = names
     .filter((name) => !summaryFields.some((one) => one.name === name))
     .flatMap((name) =>
-      textsOf(name).map((text) => [name, clipped(text, summaryCharsMax)] as const),
+      textsOf(name).map((text) => [name, clipText(text, summaryCharsMax)] as const),
     );
   const account = {
     ...(stated.length > 0 && { stated: Object.fromEntries(stated) }),
-    ...(summary !== undefined && { summary: clipped(summary, summaryCharsMax) }),
+    ...(summary !== undefined && { summary: clipText(summary, summaryCharsMax) }),
     ...(fields.some(({ name }) => name === "choice") && {
-      choices: choices.map((one) => clipped(one, choiceCharsMax)),
+      choices: choices.map((one) => clipText(one, choiceCharsMax)),
     }),
   };
   return { account, rest: [...others, ...lines.slice(head.length)].join("\n") };

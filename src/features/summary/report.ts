@@ -1,7 +1,7 @@
 // The opening of a result: what was wrong and what the change does, in its authors' words.
 import type { Unit } from "../../core/brief/brief.ts";
-import type { Won } from "../../core/election/winner.ts";
-import { fit, flat, sentence } from "../../core/report/markdown.ts";
+import type { Winner } from "../../core/election/winner.ts";
+import { fitLines, flat, sentence } from "../../core/report/markdown.ts";
 import { many, winnerOf } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Feature } from "../feature.ts";
@@ -16,7 +16,7 @@ const charsMax = 1000;
  * The author's summary, or else what the brief says of the unit. The brief was written before the
  * code, so once ballots have refused a result, only the unit's title is known to be true.
  */
-export function summaryOf(unit: Unit, won: Won | null): string {
+export function summaryOf(unit: Unit, won: Winner | null): string {
   if (won?.summary) return won.summary;
   const isOverruled = won !== null && (won.repaired || won.departs || won.caught.length > 0);
   return isOverruled || unit.duty || unit.child ? unit.title : unit.does || unit.title;
@@ -38,7 +38,7 @@ function summariesOf(run: Run, i?: number): readonly string[] {
 function listSummaries(texts: readonly string[]): readonly string[] {
   if (texts.length < 2) return texts;
   const lines = texts.map((text) => `- ${text}`);
-  return [fit(lines, 4000, (left) => `- … and ${many(left, "more unit")}`).join("\n")];
+  return [fitLines(lines, 4000, (left) => `- … and ${many(left, "more unit")}`).join("\n")];
 }
 
 /** One block for the pull request of unit `i`, or of the whole run; none before any result. */

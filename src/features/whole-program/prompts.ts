@@ -20,7 +20,7 @@ export const writeTask = (group: string, cites: boolean): string =>
 export const leadTask = (authors: number): string =>
   prompts("writeHelpers", { others: authors - 1 });
 
-export const amendTask = prompts("correctTests");
+export const correctionTask = prompts("correctTests");
 
 export const ballotTask = prompts("ballotTask");
 

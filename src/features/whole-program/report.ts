@@ -1,10 +1,10 @@
 // What verifying the whole program showed, for pull requests and the terminal.
-import { fenced, fit, flat, folded, neutral } from "../../core/report/markdown.ts";
+import { fenced, fitLines, flat, folded, neutral } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { leftoverText } from "./model/code.ts";
 import type { JudgedCase } from "./model/round.ts";
-import { measurements, runsScripts, unverified } from "./run/units.ts";
+import { measurementsOf, runsScripts, unverifiedLines } from "./run/units.ts";
 
 const heading = "The whole program";
 
@@ -31,7 +31,7 @@ function resultParagraphs(
   if (!run.whole) return [];
   const list = (title: string, items: readonly string[]): readonly string[] => {
     const lines = items.map((one) => `- ${safe(one, 200)}`);
-    const shown = fit(lines, 900, (left) => `- … and ${left} more`);
+    const shown = fitLines(lines, 900, (left) => `- … and ${left} more`);
     return items.length === 0 ? [] : [[titled(`${title} (${items.length})`), ...shown].join("\n")];
   };
   const { last, upheld, rejected } = run.whole;
@@ -52,7 +52,7 @@ function resultParagraphs(
   ];
   return [
     summary.join("\n"),
-    ...list("Not verified", [...last.upheld.map(caseText), ...unverified(run)]),
+    ...list("Not verified", [...last.upheld.map(caseText), ...unverifiedLines(run)]),
     ...list(
       "Upheld at first, then judged wrong",
       rejected.filter((one) => isIn(upheld, one)).map(caseText),
@@ -66,7 +66,7 @@ function resultParagraphs(
     ...list("Remaining repeated helpers and dead code", leftovers.map(leftoverText)),
     ...list(
       "Measurements",
-      measurements(run).map(({ id, text }) => `${id} ${text}`),
+      measurementsOf(run).map(({ id, text }) => `${id} ${text}`),
     ),
   ];
 }

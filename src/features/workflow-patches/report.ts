@@ -1,6 +1,6 @@
 // The patch of a workflow file that a winning answer proposed, for a person to apply.
 import { withheldCharsMax } from "../../core/patch/special-files.ts";
-import { fenced, fit } from "../../core/report/markdown.ts";
+import { fenced, fitLines } from "../../core/report/markdown.ts";
 import { winnerOf } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Feature } from "../feature.ts";
@@ -17,7 +17,7 @@ function withheldPatches(run: Run, unit?: number): readonly string[] {
   );
   const blocks = [...new Set(diffs)].map((diff) => fenced(diff, withheldCharsMax, "diff"));
   const more = (left: number) => `${left} more are in the units' pull requests.`;
-  return blocks.length === 0 ? [] : [heading, ...fit(blocks, withheldCharsMax + 500, more)];
+  return blocks.length === 0 ? [] : [heading, ...fitLines(blocks, withheldCharsMax + 500, more)];
 }
 
 export const workflowPatchesFeature: Feature = { pullRequestLines: withheldPatches };

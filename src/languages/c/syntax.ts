@@ -2,33 +2,33 @@
 // names.
 import { packageText } from "../../core/package-files.ts";
 import {
-  anyPath,
-  imported,
-  plain,
-  textsOf,
-  type Found,
+  hasPathWhere,
+  importNamed,
+  normalizePackageName,
+  textsOfFilesLike,
+  type ImportedName,
   type ImportPlace,
+  type ImportResolution,
   type Modules,
-  type Named,
 } from "../modules.ts";
 import { wordSet } from "../red-flags.ts";
 import {
   braced,
   childAt,
   laterBranch,
-  matches,
+  matchesSelector,
   partsOf,
   statement,
   textOf,
   visit,
   withText,
-  type Declared,
-  type Declaring,
+  type Declaration,
+  type DeclarationFinder,
   type Marking,
-  type Place,
-  type Rules,
+  type NodePlace,
   type SymbolSpan,
   type SyntaxNode,
+  type SyntaxRules,
   type SyntaxTree,
 } from "../syntax.ts";
 
@@ -82,7 +82,7 @@ const containers = new RegExp(
     "(?:class|struct)_specifier|(?:field_)?declaration_list)$",
 );
 
-export const rules: Rules = {
+export const rules: SyntaxRules = {
   dropped,
   verbatim: new Set(["string_literal", "raw_string_literal", "char_literal", "preproc_arg"]),
   importKind,
@@ -92,7 +92,7 @@ export const rules: Rules = {
   lineComment: "//",
   blankLines: 1,
   containers,
-  unclosed,
+  unclosed: findUnclosed,
   frames: {
     top: ["§ {}\n", "§;", "§ = 0;", "§"],
     member: [
@@ -119,7 +119,7 @@ const wrappers = new Set([
 ]);
 const types = new Set(["class_specifier", "enum_specifier", "struct_specifier", "union_specifier"]);
 
-export const declarations: Declaring = {
+export const declarations: DeclarationFinder = {
   // The node of a directive includes its line ending.
   endOf: (last, text) =>
     last.type.startsWith("preproc") ? last.start + textOf(last, text).trimEnd().length : last.end,
@@ -129,16 +129,16 @@ export const declarations: Declaring = {
 };
 
 /** A prototype is no symbol of its own where the function is defined. */
-function withoutRedundantPrototypes(list: readonly Declared[]): readonly Declared[] {
+function withoutRedundantPrototypes(list: readonly Declaration[]): readonly Declaration[] {
   const bodies = new Set(list.filter((d) => !isPrototype(d)).map((d) => d.name));
   return list.filter((d) => !isPrototype(d) || !bodies.has(d.name));
 }
 
-const isPrototype = ({ kind, bodyStart, last }: Declared): boolean =>
+const isPrototype = ({ kind, bodyStart, last }: Declaration): boolean =>
   (kind === "function" || kind === "method") && bodyStart === last.end;
 
-function declaredIn(body: SyntaxNode, text: string, member: boolean): readonly Declared[] {
-  return body.children.flatMap((node): readonly Declared[] => {
+function declaredIn(body: SyntaxNode, text: string, member: boolean): readonly Declaration[] {
+  return body.children.flatMap((node): readonly Declaration[] => {
     const anonymous = node.type === "namespace_definition" && !childAt(node, "name");
     if (wrappers.has(node.type) || anonymous) return declaredIn(node, text, member);
     const declared = fromStatement(node, node, text, member);
@@ -151,10 +151,14 @@ function fromStatement(
   whole: SyntaxNode,
   text: string,
   member: boolean,
-): readonly Declared[] {
+): readonly Declaration[] {
   const exported = node.children.every((child) => textOf(child, text) !== "static");
   const place = { first: whole, last: whole, exported };
-  const named = (name: string, kind: SymbolSpan["kind"], own?: SyntaxNode): readonly Declared[] => {
+  const named = (
+    name: string,
+    kind: SymbolSpan["kind"],
+    own?: SyntaxNode,
+  ): readonly Declaration[] => {
     const members = kind === "class" || node.type === "namespace_definition";
     const bodyStart = own?.start ?? node.end;
     return name === ""
@@ -197,10 +201,10 @@ function fromStatement(
   }
 }
 
-type Position = Pick<Declared, "first" | "last" | "exported">;
+type Position = Pick<Declaration, "first" | "last" | "exported">;
 
 /** `struct S { … } s;` declares a type too. */
-function typeIn(node: SyntaxNode, place: Position, text: string): readonly Declared[] {
+function typeIn(node: SyntaxNode, place: Position, text: string): readonly Declaration[] {
   const type = childAt(node, "type");
   const body = type && types.has(type.type) ? childAt(type, "body") : undefined;
   const name = type ? textOf(childAt(type, "name"), text) : "";
@@ -219,8 +223,8 @@ function variablesIn(
   place: Position,
   text: string,
   member: boolean,
-): readonly Declared[] {
-  return node.children.flatMap((child, n): readonly Declared[] => {
+): readonly Declaration[] {
+  return node.children.flatMap((child, n): readonly Declaration[] => {
     if (child.field !== "declarator") return [];
     const name = nameOf(child, text);
     if (name === "") return [];
@@ -261,21 +265,21 @@ function nameOf(node: SyntaxNode | undefined, text: string): string {
 
 const conditionals = "preproc_if preproc_ifdef preproc_elif preproc_elifdef preproc_else";
 
-const isInBlock = ({ parent }: Place): boolean =>
-  matches(parent, "compound_statement case_statement") ||
-  (matches(parent, conditionals) && matches(parent, isInBlock));
+const isInBlock = ({ parent }: NodePlace): boolean =>
+  matchesSelector(parent, "compound_statement case_statement") ||
+  (matchesSelector(parent, conditionals) && matchesSelector(parent, isInBlock));
 
 /** A `#pragma`, or a macro such as `FOR_EACH(x)`, belongs to the statement after it. */
-const isBound = ({ previous }: Place): boolean =>
+const isBound = ({ previous }: NodePlace): boolean =>
   /^(?:preproc_call|ERROR)$/u.test(previous?.type ?? "") ||
   previous?.children.at(-1)?.type === "MISSING";
 
-const onlyDeclares = ({ node, text }: Place): boolean =>
+const onlyDeclares = ({ node, text }: NodePlace): boolean =>
   node.type === "declaration" &&
   (/^(?:static|constexpr)\b/u.test(text) ||
     !node.children.some(({ type }) => type === "init_declarator"));
 
-const isStatement = (place: Place): boolean =>
+const isStatement = (place: NodePlace): boolean =>
   /_statement$|^for_range_loop$/u.test(place.node.type) && isInBlock(place);
 
 /**
@@ -297,7 +301,10 @@ export const marking: Marking = {
     [isBound, "header"],
     ["labeled_statement>declaration", "header"],
     // C89 allows no statement before a declaration.
-    [(place) => matches(place, "declaration") && isInBlock(place), { before: "DECLARE_@; " }],
+    [
+      (place) => matchesSelector(place, "declaration") && isInBlock(place),
+      { before: "DECLARE_@; " },
+    ],
     [isStatement, statement],
     ["if_statement.consequence else_clause>* while_statement.body do_statement.body", braced],
     ["for_statement.body for_range_loop.body labeled_statement>*", braced],
@@ -348,7 +355,7 @@ interface Condition {
  * the same brackets again. A macro may hold an unmatched bracket, so callers compare the result
  * with that of the text before a change.
  */
-export function unclosed(text: string): string | null {
+export function findUnclosed(text: string): string | null {
   const lines = maskLiterals(text).split("\n");
   const brackets: Bracket[] = [];
   const conditions = new Conditions();
@@ -449,10 +456,10 @@ const isIncludeGuard = (node: SyntaxNode, text: string): boolean =>
     textOf(node, text),
   );
 
-const headerOf = (path: string): readonly Named[] =>
+const headerOf = (path: string): readonly ImportedName[] =>
   path.startsWith("<")
-    ? imported(/^<([^<>\n]+)>$/.exec(path)?.[1] ?? null, false)
-    : imported(/^"([^"\n]+)"$/.exec(path)?.[1] ?? null, true);
+    ? importNamed(/^<([^<>\n]+)>$/.exec(path)?.[1] ?? null, false)
+    : importNamed(/^"([^"\n]+)"$/.exec(path)?.[1] ?? null, true);
 
 /** Headers that a build generates. */
 const generatedHeader = /config|version|^(?:moc|ui|qrc)_|\.pb\.h|generated|\.tab\.h|\.inc$/i;
@@ -464,18 +471,18 @@ const buildFiles = new RegExp(
 );
 
 /** A header in quotes must be in the repository. One in angle brackets may also be installed. */
-function resolve({ name, relative }: Named, place: ImportPlace): Found {
+function resolve({ name, relative }: ImportedName, place: ImportPlace): ImportResolution {
   if (generatedHeader.test(name)) return null;
   if (!relative && isStandard(name)) return true;
   const last = name.slice(name.lastIndexOf("/") + 1);
-  const own = anyPath(place, (path) => {
+  const own = hasPathWhere(place, (path) => {
     const file = path.slice(path.lastIndexOf("/") + 1);
     return file === last || file === `${last}.in` || file === `${last}.cmake`;
   });
   if (own || relative) return own;
-  const manifests = textsOf(place, buildFiles).map(plain);
+  const manifests = textsOfFilesLike(place, buildFiles).map(normalizePackageName);
   if (manifests.length === 0) return null;
-  const library = plain(name.replace(/\/.*|\.\w+$/g, ""));
+  const library = normalizePackageName(name.replace(/\/.*|\.\w+$/g, ""));
   return manifests.some((text) => text.includes(library));
 }
 

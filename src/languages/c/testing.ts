@@ -1,11 +1,11 @@
 // How tests in C and C++ are found, run and read.
 import {
-  collect,
-  failure,
+  collectTests,
   numberIn,
+  testFailureOf,
   type FailureReader,
-  type Reader,
-  type Status,
+  type ReportReader,
+  type TestStatus,
 } from "../../core/test-output/reader.ts";
 import type { Testing } from "../testing.ts";
 
@@ -17,9 +17,9 @@ const summary = /^\d+% tests passed(?:, (\d+) tests? failed)? out of (\d+)$/u;
  * Reads ctest: a line for each test, numbered in the order in which they end, then a sum that
  * leaves out disabled tests.
  */
-const readCtest: Reader = (lines) => {
+const readCtest: ReportReader = (lines) => {
   if (!lines.some((text) => summary.test(text))) return null;
-  const found = collect();
+  const found = collectTests();
   let results: RegExpExecArray[] = [];
   let complete = true;
   for (const text of lines) {
@@ -48,7 +48,7 @@ function agreesWithSummary(results: readonly RegExpExecArray[], sum: RegExpExecA
 /** GoogleTest's names, as CMake takes them over, are `Suite.Name`. */
 const pathOf = (name: string) => (/^\w+\.\w+$/u.test(name) ? name.split(".") : [name]);
 
-function statusOf(outcome: string): Status {
+function statusOf(outcome: string): TestStatus {
   if (outcome.trim() === "Passed") return "passed";
   return /\*\*\*(?:Skipped|Not Run \(Disabled\))/u.test(outcome) ? "skipped" : "failed";
 }
@@ -60,7 +60,7 @@ const whyCtest: FailureReader = (lines) =>
   lines.flatMap((text) => {
     const [, name = "", words = "", mark] = aborted.exec(text) ?? [];
     if (mark === undefined) return [];
-    return [failure(name, [mark === "Timeout" ? "timed out" : `crashed: ${words}`])];
+    return [testFailureOf(name, [mark === "Timeout" ? "timed out" : `crashed: ${words}`])];
   });
 
 export const testing: Testing = {

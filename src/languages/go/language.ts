@@ -2,7 +2,7 @@
 import type { LanguageSupport } from "../language.ts";
 import { redFlags } from "./red-flags.ts";
 import { goHarness } from "./scripts.ts";
-import { declarations, marking, modules, rules, strayStatements } from "./syntax.ts";
+import { declarations, marking, modules, rules, strayStatementErrors } from "./syntax.ts";
 import { testing } from "./testing.ts";
 import { caches, packaging, starters, style, tooling } from "./tooling.ts";
 
@@ -11,7 +11,7 @@ export const go: LanguageSupport<"go"> = {
     go: { wasm: "tree-sitter-go/tree-sitter-go.wasm", extensions: ["go"] },
   },
   rules,
-  errors: strayStatements,
+  errors: strayStatementErrors,
   harness: goHarness,
   navigation: {
     calls: { call_expression: "function" },

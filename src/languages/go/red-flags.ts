@@ -1,14 +1,14 @@
 // What red flags look for in Go.
 import {
-  forgets,
+  ignoresError,
   isLocal,
-  ofGlobal,
-  place,
+  isPropertyOfGlobal,
   sink,
+  variablePattern,
   wordSet,
   type FlagRules,
   type NodeTypes,
-  type Outlives,
+  type OutlivesCall,
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
@@ -35,9 +35,9 @@ const sinks: readonly Sink[] = [
   sink("deletes files", /\bos\s*\.\s*Remove(?:All)?\s*\(/),
 ];
 
-const outlivesCall: Outlives = (name, fn, code, parsed) =>
+const outlivesCall: OutlivesCall = (name, fn, code, parsed) =>
   name.includes(".")
-    ? ofGlobal(name, "var", parsed)
+    ? isPropertyOfGlobal(name, "var", parsed)
     : !isLocal(name, fn, code, /§[^\n;{]*:=|\bvar\s+§/);
 
 const patterns: Patterns = {
@@ -47,7 +47,9 @@ const patterns: Patterns = {
   suppressionComments: [/\/\/\s*nolint\b|\/\/\s*#nosec\b|\blint:(?:ignore|file-ignore)\b/i],
   assertions: [/\bt\s*\.\s*(?:Error|Errorf|Fatal|Fatalf|Fail|FailNow)\b|\brequire\s*\.\s*[A-Z]\w*/],
   increments: [
-    new RegExp(String.raw`\batomic\.Add\w+\(\s*&(${place})|(${place})\s*\.\s*Add\(\s*1\s*\)`),
+    new RegExp(
+      String.raw`\batomic\.Add\w+\(\s*&(${variablePattern})|(${variablePattern})\s*\.\s*Add\(\s*1\s*\)`,
+    ),
   ],
   skips: [/\b(?:t|ctx|context|this)\s*\.\s*(?:Skip|Skipf|SkipNow)\b/],
 };
@@ -107,7 +109,7 @@ function dropsError(node: SyntaxNode, text: string): boolean {
     case "if_statement":
       return (
         /^err\w*\s*!=\s*nil$/.test(textOf(childAt(node, "condition"), text)) &&
-        forgets(childAt(node, "consequence"), text, logs)
+        ignoresError(childAt(node, "consequence"), text, logs)
       );
     default:
       return false;

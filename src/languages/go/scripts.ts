@@ -2,11 +2,11 @@
 import { packageText } from "../../core/package-files.ts";
 import { fillTemplate, openPrompts } from "../../core/text/templates.ts";
 import { parseStoredPath, textAt, type Path, type Tree } from "../../core/tree.ts";
-import { mark, type Harness } from "../scripts.ts";
-import { helperNode, supervised } from "../supervisor.ts";
+import { rowMark, type Harness } from "../scripts.ts";
+import { helperNode, superviseScript } from "../supervisor.ts";
 
 const prompts = openPrompts("src/languages/go/scripts.yaml");
-const runtime = fillTemplate(packageText("src/languages/go/templates/show.go"), { mark });
+const runtime = fillTemplate(packageText("src/languages/go/templates/show.go"), { mark: rowMark });
 const builder = packageText("src/languages/go/templates/build.cjs");
 
 const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
@@ -39,7 +39,7 @@ export function goHarness(path: Path, tree: Tree): Harness | null {
         ".quorum-root": home,
         ".quorum-build.cjs": builder,
       };
-      const job = supervised(on, files, "./.quorum-program");
+      const job = superviseScript(on, files, "./.quorum-program");
       return { tree: job.tree, command: `${helperNode} .quorum-build.cjs && ${job.command}` };
     },
     scriptOf: (setup, calls) => [setup, ...calls.map(showCall)].join("\n"),

@@ -1,12 +1,12 @@
 // What Go syntax trees mean: vote keys, declarations, markers of coverage, imports and test names.
 import {
-  imported,
-  literal,
-  textsOf,
-  type Found,
+  importNamed,
+  stringContentOf,
+  textsOfFilesLike,
+  type ImportedName,
   type ImportPlace,
+  type ImportResolution,
   type Modules,
-  type Named,
 } from "../modules.ts";
 import { wordSet } from "../red-flags.ts";
 import {
@@ -15,16 +15,16 @@ import {
   errorsWhere,
   laterBranch,
   partsOf,
-  quoted,
+  quoteNode,
   statement,
   textOf,
   visit,
   withText,
-  type Declared,
-  type Declaring,
+  type Declaration,
+  type DeclarationFinder,
   type Marking,
-  type Rules,
   type SyntaxNode,
+  type SyntaxRules,
   type SyntaxTree,
 } from "../syntax.ts";
 
@@ -85,7 +85,7 @@ function headEnd(root: SyntaxNode): number {
   return root.children.find((child) => child.type === "package_clause")?.end ?? 0;
 }
 
-export const rules: Rules = {
+export const rules: SyntaxRules = {
   dropped,
   verbatim: new Set(["interpreted_string_literal", "raw_string_literal", "rune_literal"]),
   isExact,
@@ -103,14 +103,14 @@ export const rules: Rules = {
 
 const groups = new Set(["const_declaration", "type_declaration", "var_declaration"]);
 
-export const declarations: Declaring = {
+export const declarations: DeclarationFinder = {
   top: (root, text) => root.children.flatMap((node) => fromStatement(node, text)),
   members: () => [],
 };
 
 const isExported = (name: string): boolean => /^\p{Lu}/u.test(name);
 
-function fromStatement(node: SyntaxNode, text: string): readonly Declared[] {
+function fromStatement(node: SyntaxNode, text: string): readonly Declaration[] {
   if (groups.has(node.type)) return fromGroup(node, text);
   const isFunction = node.type === "function_declaration";
   if (!isFunction && node.type !== "method_declaration") return [];
@@ -126,7 +126,7 @@ function fromStatement(node: SyntaxNode, text: string): readonly Declared[] {
 }
 
 /** A group in parentheses holds several; each is a symbol of its own. */
-function fromGroup(node: SyntaxNode, text: string): readonly Declared[] {
+function fromGroup(node: SyntaxNode, text: string): readonly Declaration[] {
   const list = node.children.find((child) => child.type.endsWith("_spec_list")) ?? node;
   const grouped = node.children.some((child) => child.type === "(") || list !== node;
   const specs = list.children.filter((child) => /_(?:spec|alias)$/.test(child.type));
@@ -139,7 +139,7 @@ function fromGroup(node: SyntaxNode, text: string): readonly Declared[] {
     const bodyStart = value?.start ?? spec.end;
     return spec.children
       .filter((child) => child.field === "name" && child.named)
-      .map((child): Declared => {
+      .map((child): Declaration => {
         const name = textOf(child, text);
         const kind = type ? "type" : "variable";
         return { name, kind, ...place, exported: isExported(name), bodyStart, body: null };
@@ -148,11 +148,11 @@ function fromGroup(node: SyntaxNode, text: string): readonly Declared[] {
 }
 
 /** The grammar accepts statements at the top level, where Go allows only declarations. */
-export function strayStatements(root: SyntaxNode, text: string): readonly string[] {
+export function strayStatementErrors(root: SyntaxNode, text: string): readonly string[] {
   const fine = /_declaration$|^package_clause$|^comment$|^ERROR$|^MISSING$/;
   const stray = new Set(root.children.filter((child) => child.named && !fine.test(child.type)));
   return errorsWhere(root, text, (node) =>
-    stray.has(node) ? `${quoted(node, text)} is no declaration` : null,
+    stray.has(node) ? `${quoteNode(node, text)} is no declaration` : null,
   );
 }
 
@@ -192,15 +192,17 @@ func ${helper}(id int, file string) bool {
 
 export const modules: Modules = {
   namedBy(node, text) {
-    return node.type === "import_spec" ? imported(literal(childAt(node, "path"), text), false) : [];
+    return node.type === "import_spec"
+      ? importNamed(stringContentOf(childAt(node, "path"), text), false)
+      : [];
   },
   packageOf: ({ name }) => name.split("/").slice(0, 3).join("/"),
   resolve,
 };
 
-function resolve({ name }: Named, place: ImportPlace): Found {
+function resolve({ name }: ImportedName, place: ImportPlace): ImportResolution {
   if (standardLibrary.has(name)) return true;
-  const manifests = textsOf(place, /^go\.(?:mod|sum|work\.sum)$|^modules\.txt$/);
+  const manifests = textsOfFilesLike(place, /^go\.(?:mod|sum|work\.sum)$|^modules\.txt$/);
   if (manifests.length === 0) return null;
   const paths = manifests.flatMap((text) =>
     [...text.matchAll(/(?:^|\s)((?:[\w.~-]+\/)*[\w.~-]+)(?=\s|$)/g)].map(([, path]) => path ?? ""),

@@ -1,18 +1,18 @@
 // How tests in Go are found, run and read.
 import { digest } from "../../core/kernel.ts";
 import {
-  asserted,
-  collect,
-  failure,
-  nested,
+  assertionPrefix,
+  collectTests,
+  nameSeparator,
   shortLines,
-  type Failure,
+  testFailureOf,
   type FailureReader,
-  type Reader,
-  type Status,
+  type ReportReader,
+  type TestFailure,
+  type TestStatus,
 } from "../../core/test-output/reader.ts";
 import { field, stringsOf } from "../manifests.ts";
-import { appended, type Testing } from "../testing.ts";
+import { appendLines, type Testing } from "../testing.ts";
 
 // Reads `go test -v`, as text or as JSON: the starts and results of tests, package by package.
 
@@ -26,7 +26,7 @@ const closing = new RegExp(`^(ok {2}|FAIL|\\? {3})\\t(\\S+)(?:${rest})`, "u");
 /** One package's tests so far: those that started and have no result yet, and the results. */
 interface Package {
   readonly open: Set<string>;
-  readonly results: [name: string, status: Status][];
+  readonly results: [name: string, status: TestStatus][];
   passed: boolean;
   garbled: boolean;
 }
@@ -37,10 +37,10 @@ const newPackage = (): Package => ({ open: new Set(), results: [], passed: false
  * The report is complete if every started test has one result, every result has a start, and each
  * `ok` package says PASS and has no failure. Without -v no test is named, so it is incomplete.
  */
-const readGo: Reader = (short, whole) => {
+const readGo: ReportReader = (short, whole) => {
   const lines = printedLines(whole);
   if (!lines.some((text) => closing.test(text))) return null;
-  const found = collect();
+  const found = collectTests();
   let one = newPackage();
   let garbled = false;
   for (const text of lines) {
@@ -164,11 +164,11 @@ const whyGo: FailureReader = (_, whole) => {
     words.push(line);
     if (line.startsWith("panic: ")) failed.add(open);
   }
-  return [...failed].map((name): Failure => {
+  return [...failed].map((name): TestFailure => {
     const words = said.get(name) ?? [];
     const panic = words.findIndex((line) => line.startsWith("panic: "));
-    const own = panic < 0 ? [asserted, ...words] : words.slice(panic);
-    return failure(name.split("/").join(nested), own);
+    const own = panic < 0 ? [assertionPrefix, ...words] : words.slice(panic);
+    return testFailureOf(name.split("/").join(nameSeparator), own);
   });
 };
 
@@ -204,5 +204,10 @@ export const testing: Testing = {
 
 function withFailingTest(text: string, n: number): string | null {
   if (!/^func Test\w*\(\w+ \*testing\.T\)/mu.test(text)) return null;
-  return appended(text, `func TestQuorumControl${n}(t *testing.T) {`, '\tt.Fatal("control")', "}");
+  return appendLines(
+    text,
+    `func TestQuorumControl${n}(t *testing.T) {`,
+    '\tt.Fatal("control")',
+    "}",
+  );
 }

@@ -2,7 +2,7 @@
 import { no, ok } from "../../core/kernel.ts";
 import { textAt, type Tree } from "../../core/tree.ts";
 import { hasFile, readText, shellWord } from "../manifests.ts";
-import { folderOf, type Packaging } from "../packages.ts";
+import { manifestFolderOf, type Packaging } from "../packages.ts";
 import { fileLike, type StyleRow } from "../style.ts";
 import type { BuildCache } from "../testing.ts";
 import {
@@ -162,7 +162,7 @@ export const packaging: Packaging = {
   locked: (name) => [String.raw`^(?:require |\t)${name} v(\S+)`],
   add(tree, wanted) {
     const { name, version } = wanted;
-    const folder = folderOf(wanted);
+    const folder = manifestFolderOf(wanted);
     if (hasFile(tree, `${folder}vendor/modules.txt`)) {
       return no(`Quorum cannot update ${folder}vendor, so a person has to add modules`);
     }

@@ -2,29 +2,29 @@
 // names.
 import { parseStoredPath, textAt } from "../../core/tree.ts";
 import {
-  anyPath,
-  imported,
-  textsOf,
-  type Found,
+  hasPathWhere,
+  importNamed,
+  textsOfFilesLike,
+  type ImportedName,
   type ImportPlace,
+  type ImportResolution,
   type Modules,
-  type Named,
 } from "../modules.ts";
 import { wordSet } from "../red-flags.ts";
 import {
   braced,
   childAt,
   laterBranch,
-  matches,
+  matchesSelector,
   statement,
   textOf,
-  type Declared,
-  type Declaring,
+  type Declaration,
+  type DeclarationFinder,
   type Marking,
-  type Place,
-  type Rules,
+  type NodePlace,
   type SymbolSpan,
   type SyntaxNode,
+  type SyntaxRules,
   type SyntaxTree,
 } from "../syntax.ts";
 
@@ -52,7 +52,7 @@ function headEnd(root: SyntaxNode, text: string): number {
   return apart ? first.end : 0;
 }
 
-export const rules: Rules = {
+export const rules: SyntaxRules = {
   dropped,
   verbatim: new Set(["string_literal", "character_literal"]),
   importKind,
@@ -83,7 +83,7 @@ const kinds: Readonly<Record<string, SymbolSpan["kind"]>> = {
 };
 const fields = new Set(["constant_declaration", "field_declaration"]);
 
-export const declarations: Declaring = {
+export const declarations: DeclarationFinder = {
   top: (root, text) => declaredIn(root, text),
   members: ({ body }, text) => (body ? declaredIn(body, text) : []),
 };
@@ -94,8 +94,8 @@ const modifiersOf = ({ children }: SyntaxNode, text: string): string =>
     text,
   );
 
-function declaredIn(body: SyntaxNode, text: string): readonly Declared[] {
-  return body.children.flatMap((node): readonly Declared[] => {
+function declaredIn(body: SyntaxNode, text: string): readonly Declaration[] {
+  return body.children.flatMap((node): readonly Declaration[] => {
     if (node.type === "enum_body_declarations") return declaredIn(node, text);
     const modifiers = modifiersOf(node, text);
     const exported = /\b(?:public|protected)\b/.test(modifiers) || body.type === "interface_body";
@@ -111,9 +111,9 @@ function declaredIn(body: SyntaxNode, text: string): readonly Declared[] {
   });
 }
 
-type Position = Pick<Declared, "first" | "last" | "among" | "exported">;
+type Position = Pick<Declaration, "first" | "last" | "among" | "exported">;
 
-function fromField(node: SyntaxNode, place: Position, text: string): readonly Declared[] {
+function fromField(node: SyntaxNode, place: Position, text: string): readonly Declaration[] {
   return node.children
     .filter((child) => child.field === "declarator")
     .map((child) => ({
@@ -136,9 +136,9 @@ const bodies =
 const mayBeVoid =
   "method_invocation object_creation_expression assignment_expression update_expression";
 
-const isYielded = (place: Place): boolean =>
-  matches(place, "switch_rule>expression_statement") &&
-  !matches(place.parent?.parent?.parent, `${statements} ${bodies} labeled_statement>*`);
+const isYielded = (place: NodePlace): boolean =>
+  matchesSelector(place, "switch_rule>expression_statement") &&
+  !matchesSelector(place.parent?.parent?.parent, `${statements} ${bodies} labeled_statement>*`);
 
 export const marking: Marking = {
   roles: [
@@ -152,7 +152,8 @@ export const marking: Marking = {
     [isYielded, { before: "{ @; yield ", after: " }" }],
     [`${bodies} switch_rule>*`, braced],
     [
-      (place) => matches(place, "lambda_expression.body") && !matches(place, mayBeVoid),
+      (place) =>
+        matchesSelector(place, "lambda_expression.body") && !matchesSelector(place, mayBeVoid),
       { before: "{ @; return ", after: "; }" },
     ],
     [laterBranch("ternary_expression.consequence ternary_expression.alternative"), "header"],
@@ -176,7 +177,7 @@ final class ${helper} {
 export const modules: Modules = {
   namedBy(node, text) {
     if (node.type !== "import_declaration") return [];
-    return imported(
+    return importNamed(
       /^import\s+(?:static\s+)?([\w.]+)/.exec(textOf(node, text))?.[1] ?? null,
       false,
     );
@@ -186,7 +187,7 @@ export const modules: Modules = {
   resolve,
 };
 
-function resolve(named: Named, place: ImportPlace): Found {
+function resolve(named: ImportedName, place: ImportPlace): ImportResolution {
   const { name } = named;
   if (name.startsWith("java."))
     return standardLibrary.has(packageOf(name) ?? name.replace(/\.$/, ""));
@@ -195,11 +196,13 @@ function resolve(named: Named, place: ImportPlace): Found {
   if (own !== null) return isDeclared(own, place);
   const [first = "", second = ""] = name.split(".");
   const folder = `${first}/${second}`;
-  if (anyPath(place, (path) => path.startsWith(`${folder}/`) || path.includes(`/${folder}/`))) {
+  if (
+    hasPathWhere(place, (path) => path.startsWith(`${folder}/`) || path.includes(`/${folder}/`))
+  ) {
     return true;
   }
   const shape = /^pom\.xml$|\.gradle(?:\.kts)?$|^BUILD(?:\.bazel)?$|^libs\.versions\.toml$/;
-  const manifests = textsOf(place, shape);
+  const manifests = textsOfFilesLike(place, shape);
   if (manifests.length === 0) return null;
   return manifests.some((text) => text.includes(`${first}.${second}`) || text.includes(second));
 }
@@ -210,11 +213,11 @@ const packageOf = (name: string): string | null => /^([\w.]+?)\.[A-Z]/.exec(name
 const source = /^[^/]+\.(?:java|kt|groovy|scala)$/;
 
 /** `a.b.C` of an import where the repository has files of the package a.b; else null. */
-function ownClassOf({ name }: Named, place: ImportPlace): string | null {
+function ownClassOf({ name }: ImportedName, place: ImportPlace): string | null {
   const within = packageOf(name);
   if (within === null) return null;
   const is = (path: string): boolean => fileIn(within, path) !== null;
-  if (!anyPath(place, is)) return null;
+  if (!hasPathWhere(place, is)) return null;
   return `${within}.${name.slice(within.length + 1).split(".")[0] ?? ""}`;
 }
 
@@ -234,7 +237,7 @@ const schema = /\.(?:proto|thrift|avsc|avdl|fbs|g4|xsd|wsdl)$/;
 
 /** Whether a build may generate the class, so that the repository has no file for it. */
 const isGenerated = (own: string, place: ImportPlace): boolean =>
-  generated.test(own) || textsOf(place, schema).some((text) => text.includes(own));
+  generated.test(own) || textsOfFilesLike(place, schema).some((text) => text.includes(own));
 
 /** Whether a file of the package bears the class's name or declares it. */
 function isDeclared(name: string, place: ImportPlace): boolean {
@@ -242,7 +245,7 @@ function isDeclared(name: string, place: ImportPlace): boolean {
   const [within, own] = [name.slice(0, last), name.slice(last + 1)];
   if (isGenerated(own, place)) return true;
   const declares = new RegExp(`\\b(?:class|interface|enum|record|object|typealias)\\s+${own}\\b`);
-  return anyPath(place, (path) => {
+  return hasPathWhere(place, (path) => {
     const file = fileIn(within, path);
     if (file === null) return false;
     if (file.split(".")[0] === own) return true;

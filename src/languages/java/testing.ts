@@ -1,17 +1,17 @@
 // How tests in Java are found, run and read.
 import { readJunit, whyJunit } from "../../core/test-output/junit.ts";
 import {
-  asserted,
-  collect,
-  failure,
-  nested,
+  assertionPrefix,
+  collectTests,
+  nameSeparator,
   numberIn,
-  parts,
+  splitBlocks,
+  testFailureOf,
   type FailureReader,
-  type Reader,
-  type Status,
+  type ReportReader,
+  type TestStatus,
 } from "../../core/test-output/reader.ts";
-import { appended, type Testing } from "../testing.ts";
+import { appendLines, type Testing } from "../testing.ts";
 
 // Reads Maven's surefire with -Dsurefire.reportFormat=plain: a line for each test, sums by module.
 
@@ -21,23 +21,26 @@ const sums =
   /^\[\w+\] Tests run: (\d+), Failures: (\d+), Errors: (\d+), Skipped: (\d+)(?:, Flakes: \d+)?$/u;
 const rerun = /^\[\w+\] +Run 2: /u;
 
-type Result = readonly [name: string, status: Status];
+type Result = readonly [name: string, status: TestStatus];
 
 /**
  * Skipped tests are counted but not named. Without the plain format only failing tests are named,
  * so the report is incomplete and lists none. Surefire's XML takes precedence if it is printed too.
  */
-const readSurefire: Reader = (lines, whole) => {
+const readSurefire: ReportReader = (lines, whole) => {
   if (!lines.some((text) => sums.test(text))) return null;
   if (whole.some((text) => text.startsWith("<testsuite "))) return null;
-  const found = collect();
+  const found = collectTests();
   let results: Result[] = [];
   let hasReruns = false;
   let complete = true;
   for (const text of lines) {
     const [, group, name = "", mark] = line.exec(text) ?? [];
     if (group !== undefined) {
-      results.push([[...group.split(/[.$]/u), name].join(nested), mark ? "failed" : "passed"]);
+      results.push([
+        [...group.split(/[.$]/u), name].join(nameSeparator),
+        mark ? "failed" : "passed",
+      ]);
     }
     hasReruns ||= rerun.test(text);
     const sum = sums.exec(text);
@@ -58,7 +61,7 @@ const title = /^\[\w+\] (\S.*?) +-- Time elapsed: [\d.]+ s <<< (FAILURE|ERROR)!/
 
 /** A failed assertion is a FAILURE, anything else an ERROR; its stack ends with an empty line. */
 const whySurefire: FailureReader = (lines) =>
-  parts(
+  splitBlocks(
     lines,
     (line) => {
       const [, name, word = ""] = title.exec(line) ?? [];
@@ -66,8 +69,8 @@ const whySurefire: FailureReader = (lines) =>
     },
     (line) => line === "",
   ).map(({ head, lines: own }) => {
-    const test = head.name.replace(/^[\w.$]+/u, (path) => path.split(/[.$]/u).join(nested));
-    return failure(test, head.word === "FAILURE" ? [asserted, ...own] : own);
+    const test = head.name.replace(/^[\w.$]+/u, (path) => path.split(/[.$]/u).join(nameSeparator));
+    return testFailureOf(test, head.word === "FAILURE" ? [assertionPrefix, ...own] : own);
   });
 
 export const testing: Testing = {
@@ -123,5 +126,11 @@ function withFailingTest(text: string, n: number): string | null {
   const open = text.trimEnd();
   if (junit === undefined || !open.endsWith("}")) return null;
   const head = `  @${junit}.Test public void quorumControl${n}() {`;
-  return appended(open.slice(0, -1), head, '    throw new AssertionError("control");', "  }", "}");
+  return appendLines(
+    open.slice(0, -1),
+    head,
+    '    throw new AssertionError("control");',
+    "  }",
+    "}",
+  );
 }

@@ -6,7 +6,7 @@ import type { Packaging } from "../packages.ts";
 import { fileWith, type StyleRow } from "../style.ts";
 import { foldersWith, type BuildCache } from "../testing.ts";
 import {
-  central,
+  mavenCentral,
   offlineVariables,
   registriesOf,
   type Install,
@@ -160,7 +160,7 @@ function mavenInstall(tree: Tree): Install {
     source: "pom.xml",
     command: [
       ...installPrelude,
-      `if curl -fsSL -o $t/maven.tgz ${central}${archive}; then`,
+      `if curl -fsSL -o $t/maven.tgz ${mavenCentral}${archive}; then`,
       "  mkdir -p ~/.maven; tar -xzf $t/maven.tgz -C ~/.maven --strip-components=1",
       "  PATH=~/.maven/bin:$PATH",
       "fi",

@@ -1,21 +1,32 @@
 // The build that tests need although their script does not run it.
 import { textAt, type Tree } from "../../core/tree.ts";
 import { entriesOf, field, hasFile, shellWord, stringsOf } from "../manifests.ts";
-import type { Found } from "../tooling.ts";
+import type { FoundCommand } from "../tooling.ts";
 import {
   localHeaders,
   managerOf,
   workspaceOf,
-  type Manager,
-  type Package,
+  type PackageManager,
   type Workspace,
+  type WorkspacePackage,
 } from "./install.ts";
-import { callsOf, changesShell, commandsOf, stepsOf, textOf, unquoted } from "./package-scripts.ts";
+import {
+  callsOf,
+  changesShell,
+  commandsOf,
+  commandText,
+  stepsOf,
+  withoutQuotes,
+} from "./package-scripts.ts";
 
 const buildScripts = ["build", "compile", "generate", "codegen", "prepare", "postinstall"];
 
 /** The first of the usual scripts that does more than lint or set up git hooks. */
-export function buildOf(tree: Tree, workspace: Workspace, manager: Manager): Found | null {
+export function buildOf(
+  tree: Tree,
+  workspace: Workspace,
+  manager: PackageManager,
+): FoundCommand | null {
   if (hasFile(tree, "binding.gyp")) {
     return {
       command: `${localHeaders} npx -c 'node-gyp rebuild'`,
@@ -36,7 +47,7 @@ export function buildOf(tree: Tree, workspace: Workspace, manager: Manager): Fou
   return { command: buildAll(manager), source: "the build scripts of the workspaces" };
 }
 
-function buildAll({ program, isBerry }: Manager): string {
+function buildAll({ program, isBerry }: PackageManager): string {
   if (isBerry) return "yarn workspaces foreach --all --topological-dev run build";
   return program === "pnpm" ? "pnpm -r run build" : "npm run build --workspaces --if-present";
 }
@@ -59,8 +70,12 @@ export function splitBuild(tree: Tree, command: string): readonly string[] {
   /** @param wrap gives a command the environment that it has in its place. */
   const ofText = (text: string, wrap: (one: string) => string): readonly string[] =>
     commandsOf(text).flatMap((one) => {
-      const calls = plainCall.test(unquoted(textOf(one))) ? callsOf(one.words, root, []) : [];
-      return calls.length > 0 ? calls.flatMap(({ script }) => ofScript(script)) : wrap(textOf(one));
+      const calls = plainCall.test(withoutQuotes(commandText(one)))
+        ? callsOf(one.words, root, [])
+        : [];
+      return calls.length > 0
+        ? calls.flatMap(({ script }) => ofScript(script))
+        : wrap(commandText(one));
     });
 
   function ofScript(name: string): readonly string[] {
@@ -82,10 +97,10 @@ export function splitBuild(tree: Tree, command: string): readonly string[] {
  * The build of only the workspaces that tests can reach, and the build of each other one.
  * @returns null if that leaves out none, or if the repository's build does anything else.
  */
-export function neededBuildOf(tree: Tree, workspace: Workspace, manager: Manager) {
+export function neededBuildOf(tree: Tree, workspace: Workspace, manager: PackageManager) {
   const { root, members } = workspace;
   const buildable = members.filter(({ scripts }) => scripts.has("build"));
-  const withDependencies = (some: readonly Package[]) =>
+  const withDependencies = (some: readonly WorkspacePackage[]) =>
     inBuildOrder(some, members).filter((one) => buildable.includes(one));
   const needed = withDependencies(usedByTests(tree, workspace));
   const own = buildScripts.find((name) => root.scripts.has(name));
@@ -93,7 +108,7 @@ export function neededBuildOf(tree: Tree, workspace: Workspace, manager: Manager
   if (!isPlain || root.scripts.has("prebuild") || root.scripts.has("postbuild")) return null;
   if (needed.length === 0 || needed.length === buildable.length) return null;
   const run = `${manager.program} run build`;
-  const buildIn = (some: readonly Package[], source: string): Found => ({
+  const buildIn = (some: readonly WorkspacePackage[], source: string): FoundCommand => ({
     command: some.map(({ folder }) => `(cd ${shellWord(`./${folder}`)} && ${run})`).join(" && "),
     shown: `${run} in ${some.map(({ folder }) => folder.slice(0, -1)).join(", ")}`,
     source,
@@ -118,14 +133,14 @@ const outputFolders = ["dist/", "build/", "out/", "cjs/", "esm/"];
 const ownOutput = /["'/](?:dist|build|out|cjs|esm|bin)["'/]|\.\.\/lib\b|["']\.\.[./]*["']/u;
 
 /** The workspaces whose output a test may read. */
-function usedByTests(tree: Tree, { root, members }: Workspace): readonly Package[] {
+function usedByTests(tree: Tree, { root, members }: Workspace): readonly WorkspacePackage[] {
   const paths = [...tree.keys()];
   const tests = paths.filter((path) => /\.[cm]?[jt]sx?$/u.test(path) && testFile.test(path));
   const textsIn = (folder: string): string =>
     tests.flatMap((path) => (path.startsWith(folder) ? textAt(tree, path) : [])).join("\n");
   const all = textsIn("");
   const names = new Set([...all.matchAll(importedName)].map(([, name = ""]) => name));
-  const isRead = ({ name, folder }: Package): boolean =>
+  const isRead = ({ name, folder }: WorkspacePackage): boolean =>
     [...names].some((one) => `${one}/`.startsWith(`${name}/`)) ||
     outputFolders.some((one) => all.includes(`${folder.split("/").at(-2)}/${one}`)) ||
     ownOutput.test(textsIn(folder)) ||
@@ -137,14 +152,17 @@ function usedByTests(tree: Tree, { root, members }: Workspace): readonly Package
   return [...[root, ...tested].flatMap((one) => usedBy(one, members)), ...members.filter(isRead)];
 }
 
-const usedBy = ({ dependencies }: Package, members: readonly Package[]) =>
+const usedBy = ({ dependencies }: WorkspacePackage, members: readonly WorkspacePackage[]) =>
   members.filter(({ name }) => dependencies.includes(name));
 
 /** These workspaces and all that they depend on, each after its dependencies. */
-function inBuildOrder(wanted: readonly Package[], members: readonly Package[]): readonly Package[] {
-  const seen = new Set<Package>();
-  const ordered: Package[] = [];
-  function add(member: Package): void {
+function inBuildOrder(
+  wanted: readonly WorkspacePackage[],
+  members: readonly WorkspacePackage[],
+): readonly WorkspacePackage[] {
+  const seen = new Set<WorkspacePackage>();
+  const ordered: WorkspacePackage[] = [];
+  function add(member: WorkspacePackage): void {
     if (seen.has(member)) return;
     seen.add(member);
     usedBy(member, members).forEach(add);
@@ -191,7 +209,7 @@ export function needsBuild(tree: Tree, { root, members }: Workspace): boolean {
   );
 }
 
-function entryPoints({ manifest }: Package): readonly string[] {
+function entryPoints({ manifest }: WorkspacePackage): readonly string[] {
   const targets = (value: unknown, depth: number): readonly string[] =>
     depth === 0 || typeof value === "string"
       ? stringsOf(value)

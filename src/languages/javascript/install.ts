@@ -13,7 +13,7 @@ import {
   stringsOf,
 } from "../manifests.ts";
 import {
-  npm,
+  npmRegistryUrl,
   offlineVariables,
   registriesOf,
   type Install,
@@ -22,7 +22,7 @@ import {
 } from "../tooling.ts";
 
 export const berryProxy = "YARN_HTTP_PROXY=$HTTP_PROXY YARN_HTTPS_PROXY=$HTTPS_PROXY";
-export const registry = npm;
+export const npmRegistry = npmRegistryUrl;
 const managerHome = "~/.package-manager";
 const settingsFiles =
   /^(?:\.npmrc|bunfig\.toml|\.yarnrc(?:\.yml)?|pnpm-workspace\.yaml|\.pnpmfile\.\w+)$/u;
@@ -41,7 +41,7 @@ export const commitsPackages = (tree: Tree): boolean =>
   [...tree.keys()].some((path) => path.startsWith("node_modules/"));
 
 /** None for a package without dependencies, or one that commits them. */
-export function installs(tree: Tree, options: InstallOptions): readonly Install[] {
+export function planNodeInstalls(tree: Tree, options: InstallOptions): readonly Install[] {
   const { scripts } = options;
   const workspace = workspaceOf(tree);
   const paths = [...tree.keys()];
@@ -90,7 +90,7 @@ export function installs(tree: Tree, options: InstallOptions): readonly Install[
 }
 
 /** The steps after which the package manager can be called. */
-export const managerSetup = (tree: Tree, manager: Manager): readonly string[] => [
+export const managerSetup = (tree: Tree, manager: PackageManager): readonly string[] => [
   "export npm_config_audit=false npm_config_fund=false npm_config_update_notifier=false",
   ...(manager.spec === null ? [] : managerSteps(manager.spec)),
   ...(manager.program === "yarn" ? yarnRegistry(tree, manager) : []),
@@ -102,18 +102,18 @@ const managerSteps = (spec: string): readonly string[] => [
 ];
 
 /** Yarn's default registry is an alias of npm's. With npm's, operators have one to configure. */
-function yarnRegistry(tree: Tree, { isBerry, lockfile }: Manager): readonly string[] {
-  if (isBerry) return [`echo 'npmRegistryServer: ${registry}' > ~/.yarnrc.yml`];
+function yarnRegistry(tree: Tree, { isBerry, lockfile }: PackageManager): readonly string[] {
+  if (isBerry) return [`echo 'npmRegistryServer: ${npmRegistry}' > ~/.yarnrc.yml`];
   const hasOwn = /^registry\b/mu.test(readText(tree, ".npmrc") ?? "");
   return [
     "printf 'disable-self-update-check true\\nignore-engines true\\n' > ~/.yarnrc",
     yarnPatience,
-    ...(hasOwn ? [] : [`echo 'registry "${registry}"' >> ~/.yarnrc`]),
-    ...(lockfile ? [`sed -i 's#https://registry.yarnpkg.com#${registry}#' yarn.lock`] : []),
+    ...(hasOwn ? [] : [`echo 'registry "${npmRegistry}"' >> ~/.yarnrc`]),
+    ...(lockfile ? [`sed -i 's#https://registry.yarnpkg.com#${npmRegistry}#' yarn.lock`] : []),
   ];
 }
 
-function installCommand({ program, isBerry, lockfile }: Manager, scripts: boolean): string {
+function installCommand({ program, isBerry, lockfile }: PackageManager, scripts: boolean): string {
   const no = lockfile === null ? "no-" : "";
   if (isBerry) {
     return `${berryProxy} yarn install --${no}immutable${scripts ? "" : " --mode=skip-build"}`;
@@ -148,7 +148,7 @@ function skippedScripts(output: string): readonly string[] {
 
 // Which package manager a repository uses, and which version of it.
 
-export interface Manager {
+export interface PackageManager {
   readonly program: "npm" | "pnpm" | "yarn" | "bun";
   /** Yarn 2 or later, which shares little but the name with Yarn 1. */
   readonly isBerry: boolean;
@@ -171,7 +171,7 @@ const managerSettings = [
 ] as const;
 
 /** The `packageManager` field decides, then the lockfile, then a manager's settings file. */
-export function managerOf(tree: Tree, options?: InstallOptions): Manager {
+export function managerOf(tree: Tree, options?: InstallOptions): PackageManager {
   const lockfiles = allLockfiles.filter(([one]) => one !== "bun" || !options?.usesOnlyNode);
   const manifest = readJson(tree, "package.json");
   const engine = (key: string) => stringsOf(field(manifest, "devEngines", "packageManager", key));
@@ -210,7 +210,7 @@ export function bunNeeds(tree: Tree, options?: InstallOptions): readonly Toolcha
 }
 
 /** `bun test` would start Bun's own test runner. */
-export const testScriptCall = ({ program }: Manager): string =>
+export const testScriptCall = ({ program }: PackageManager): string =>
   program === "bun" ? "bun run test" : `${program} test`;
 
 /** A major version that accepts the lockfile's format unchanged. */
@@ -249,7 +249,7 @@ const forbidsScripts = (tree: Tree): boolean =>
   field(readYaml(tree, "pnpm-workspace.yaml"), "ignoreScripts") === true;
 
 /** The packages to which pnpm's or Bun's settings limit scripts; null if they have no such list. */
-function allowedPackages(tree: Tree, { manifest }: Package): readonly string[] | null {
+function allowedPackages(tree: Tree, { manifest }: WorkspacePackage): readonly string[] | null {
   const pnpm = [field(manifest, "pnpm"), readYaml(tree, "pnpm-workspace.yaml")];
   const lists = [
     field(manifest, "trustedDependencies"),
@@ -266,7 +266,11 @@ function allowedPackages(tree: Tree, { manifest }: Package): readonly string[] |
 }
 
 /** Of the repository's own scripts, only the patches of its dependencies belong to the install. */
-function scriptSteps(tree: Tree, root: Package, { isBerry }: Manager): readonly string[] {
+function scriptSteps(
+  tree: Tree,
+  root: WorkspacePackage,
+  { isBerry }: PackageManager,
+): readonly string[] {
   if (isBerry) return [berryScripts];
   const allowed = allowedPackages(tree, root);
   const patches = ["postinstall", "prepare"].some((name) =>
@@ -327,7 +331,7 @@ const refreshCommand = (packages: readonly LocalPackage[]): string =>
 
 // The packages of a repository: the one at its top, and those that it lists as workspaces.
 
-export interface Package {
+export interface WorkspacePackage {
   /** Empty for the root; otherwise it ends with a slash. */
   readonly folder: string;
   readonly name: string;
@@ -338,8 +342,8 @@ export interface Package {
 }
 
 export interface Workspace {
-  readonly root: Package;
-  readonly members: readonly Package[];
+  readonly root: WorkspacePackage;
+  readonly members: readonly WorkspacePackage[];
 }
 
 /** Null without a readable package.json at the top. */
@@ -372,7 +376,7 @@ const dependencyKinds = [
 const dependenciesOf = (manifest: unknown) =>
   dependencyKinds.flatMap((kind) => entriesOf(field(manifest, kind)));
 
-function packageAt(tree: Tree, folder: string): Package {
+function packageAt(tree: Tree, folder: string): WorkspacePackage {
   const manifest = readJson(tree, `${folder}package.json`);
   const scripts = entriesOf(field(manifest, "scripts")).flatMap(([name, text]) =>
     typeof text === "string" && !text.includes("no test specified") ? [[name, text] as const] : [],

@@ -1,21 +1,21 @@
 // Reads the JSON reports of jest, vitest and mocha. What tests print cannot tear these apart.
 import { z } from "zod";
 import {
-  collect,
-  failure,
+  collectTests,
   failuresMax,
   lineMax,
-  nested,
+  nameSeparator,
   plainLines,
-  type Failure,
-  type Report,
-  type Status,
+  testFailureOf,
+  type TestFailure,
+  type TestReport,
+  type TestStatus,
 } from "../../core/test-output/reader.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 
 interface TestResult {
   readonly name: string;
-  readonly status: Status;
+  readonly status: TestStatus;
   readonly error: string;
 }
 
@@ -27,7 +27,9 @@ export const nameMax = lineMax - 50;
 
 /** Reports have absolute paths, and the sandbox has the repository at /w. */
 const nameOf = (file: string, ...titles: readonly string[]): string =>
-  withoutCodes([file.replace(/^\/w\//u, ""), ...titles].filter((one) => one !== "").join(nested))
+  withoutCodes(
+    [file.replace(/^\/w\//u, ""), ...titles].filter((one) => one !== "").join(nameSeparator),
+  )
     .replace(/[\r\n]+/gu, " ")
     .slice(0, nameMax);
 
@@ -142,9 +144,9 @@ function mochaError(error: Readonly<Record<string, unknown>>): string {
 }
 
 /** The sum of the documents; null if there are none. */
-export function reportOf(runner: string, documents: readonly Document[]): Report | null {
+export function reportOf(runner: string, documents: readonly Document[]): TestReport | null {
   if (documents.length === 0) return null;
-  const found = collect();
+  const found = collectTests();
   for (const { name, status } of documents.flatMap((one) => one ?? [])) found.add([name], status);
   return { runner, tests: found.tests, complete: !documents.includes(null) };
 }
@@ -152,8 +154,8 @@ export function reportOf(runner: string, documents: readonly Document[]): Report
 /** @param printed the failures in the runner's text, which are preferred for their diffs. */
 export function failuresIn(
   documents: readonly Document[],
-  printed: readonly Failure[],
-): readonly Failure[] {
+  printed: readonly TestFailure[],
+): readonly TestFailure[] {
   if (documents.length === 0) return printed;
   return documents
     .flatMap((one) => one ?? [])
@@ -161,6 +163,6 @@ export function failuresIn(
     .slice(0, failuresMax)
     .map(({ name, error }) => {
       const [same, other] = printed.filter(({ test }) => `/${name}`.endsWith(`/${test}`));
-      return same && !other ? { ...same, test: name } : failure(name, plainLines(error));
+      return same && !other ? { ...same, test: name } : testFailureOf(name, plainLines(error));
     });
 }

@@ -3,19 +3,19 @@
 import { z } from "zod";
 import { findPath, textAt, type Path, type Tree } from "../../core/tree.ts";
 import {
-  anyPath,
   folderOf,
-  has,
-  imported,
+  hasOrPlansFile,
+  hasPathWhere,
+  importNamed,
   isRelative,
-  joined,
-  literal,
-  onlyString,
-  textsOf,
-  type Found,
+  joinInRepository,
+  onlyStringArgument,
+  stringContentOf,
+  textsOfFilesLike,
+  type ImportedName,
   type ImportPlace,
+  type ImportResolution,
   type Modules,
-  type Named,
 } from "../modules.ts";
 import { wordSet } from "../red-flags.ts";
 import { childAt, textOf } from "../syntax.ts";
@@ -24,12 +24,12 @@ export const modules: Modules = {
   namedBy(node, text) {
     if (node.type === "call_expression") {
       if (!/^(?:require|import)$/.test(textOf(childAt(node, "function"), text))) return [];
-      const name = onlyString(node, text);
-      return imported(name, isRelative(name));
+      const name = onlyStringArgument(node, text);
+      return importNamed(name, isRelative(name));
     }
     if (node.type !== "import_statement" && node.type !== "export_statement") return [];
-    const name = literal(childAt(node, "source"), text);
-    return imported(name, isRelative(name));
+    const name = stringContentOf(childAt(node, "source"), text);
+    return importNamed(name, isRelative(name));
   },
   optionalIn: (node) => (node.type === "try_statement" ? "all" : null),
   packageOf: ({ name, relative }) => (relative ? null : packageOf(name)),
@@ -44,19 +44,22 @@ const outputFolder =
 const alias = /^[#~$/]|^@\/|[:?!*]/;
 const dependencyKey = /"((?:@[\w.-]+\/)?[\w.-]+)"\s*:/g;
 
-function checkImport({ name, relative }: Named, place: ImportPlace): Found {
+function checkImport({ name, relative }: ImportedName, place: ImportPlace): ImportResolution {
   if (relative) return checkRelativeImport(name, place);
   if (name.startsWith("node:")) return standardLibrary.has(name.slice(5).split("/")[0] ?? "");
   if (alias.test(name)) return null;
   const root = packageOf(name);
   if (standardLibrary.has(root)) return true;
-  const manifests = textsOf(place, /^package\.json$/);
+  const manifests = textsOfFilesLike(place, /^package\.json$/);
   if (manifests.length === 0) return null;
   const declared = (text: string): boolean =>
     text.includes(`"@types/${root}"`) ||
     [...text.matchAll(dependencyKey)].some(([, d]) => d === root);
   if (manifests.some((text) => declared(text) || text.includes(`"name": "${root}"`))) return true;
-  const locks = textsOf(place, /^(?:package-lock\.json|yarn\.lock|pnpm-lock\.yaml|bun\.lock)$/);
+  const locks = textsOfFilesLike(
+    place,
+    /^(?:package-lock\.json|yarn\.lock|pnpm-lock\.yaml|bun\.lock)$/,
+  );
   if (locks.some((text) => isLocked(text, root))) return true;
   return isMapped(root, place) ? null : false;
 }
@@ -75,7 +78,7 @@ const isLocked = (text: string, root: string): boolean =>
 
 /** Whether settings may map this name to a file of the repository, as an alias does. */
 function isMapped(root: string, place: ImportPlace): boolean {
-  const maps = textsOf(
+  const maps = textsOfFilesLike(
     place,
     /^(?:[jt]sconfig.*\.json|(?:vite|webpack|rollup|jest|next)\..*|babel.*)$/,
   );
@@ -90,11 +93,13 @@ function isMapped(root: string, place: ImportPlace): boolean {
     !maps.some((text) => /"(?:baseUrl|paths)"|\balias\b|moduleDirectories|modulePaths/.test(text))
   )
     return false;
-  return anyPath(place, (path) => path.split("/").some((part) => part.split(".")[0] === first));
+  return hasPathWhere(place, (path) =>
+    path.split("/").some((part) => part.split(".")[0] === first),
+  );
 }
 
-function checkRelativeImport(name: string, place: ImportPlace): Found {
-  const target = joined(folderOf(place.path), name.replace(/[?#].*$/, ""));
+function checkRelativeImport(name: string, place: ImportPlace): ImportResolution {
+  const target = joinInRepository(folderOf(place.path), name.replace(/[?#].*$/, ""));
   if (target === null) return false;
   if (outputFolder.test(target)) return null;
   const bare = target.replace(/\.(?:[cm]?js|jsx)$/, "");
@@ -108,7 +113,7 @@ function checkRelativeImport(name: string, place: ImportPlace): Found {
     `${folder}package.json`,
     ...importEndings.map((ending) => `${folder}index.${ending}`),
   ];
-  return [...tried, ...indexes].some((path) => has(place, path));
+  return [...tried, ...indexes].some((path) => hasOrPlansFile(place, path));
 }
 
 /** The modules of Node.js, without the prefix `node:` and without subpaths. */
@@ -149,7 +154,7 @@ function sourceAt(tree: Tree, path: string): Path | undefined {
   return stems
     .flatMap((one) => [one, `${one}/index`])
     .flatMap((one) => [one, ...sourceEndings.map((ending) => one + ending)])
-    .flatMap((one) => findPath(tree, joined("", one) ?? "") ?? [])
+    .flatMap((one) => findPath(tree, joinInRepository("", one) ?? "") ?? [])
     .find((one) => tree.has(one) && isCode(one));
 }
 
@@ -202,7 +207,7 @@ export function resolveImport(
     sourceAt(tree, folder + rest) ?? sourceAt(tree, `${folder}src/${rest}`);
   const mainOf = (one?: SourcePackage) => one?.entries[0] ?? inside(one?.folder ?? "", "");
   if (isRelative(name)) {
-    const path = joined(folderOf(from), name) ?? "";
+    const path = joinInRepository(folderOf(from), name) ?? "";
     const owner = ownerOf(path);
     if (path.length <= (owner?.folder.length ?? 0)) return mainOf(owner);
     return sourceAt(tree, path) ?? (buildFolder.test(path) ? mainOf(owner) : undefined);

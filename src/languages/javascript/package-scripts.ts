@@ -2,9 +2,9 @@
 // for, and makes the test runners among them report every test.
 import { junitPath } from "../../core/test-output/junit.ts";
 import { field, stringsOf } from "../manifests.ts";
-import { isSelected, matchesParts, type Package, type Workspace } from "./install.ts";
+import { isSelected, matchesParts, type Workspace, type WorkspacePackage } from "./install.ts";
 
-export interface Step {
+export interface ScriptStep {
   /** A check is a linter, formatter, type check or audit: no test depends on it. */
   readonly kind: "runner" | "check" | "other";
   readonly folder: string;
@@ -25,7 +25,7 @@ const checkScripts = /lint|format|prettier|spell|audit|type-?check|^check\b|^tes
 const callsMax = 1000;
 
 interface Scope {
-  readonly owner: Package;
+  readonly owner: WorkspacePackage;
   /** Shell text that applies to every command: variables, `export` and `cd`. */
   readonly context: string;
   /** The calls that led here. */
@@ -33,19 +33,19 @@ interface Scope {
 }
 
 /** The steps of a command at the top of the repository, in order. */
-export function stepsOf(command: string, { root, members }: Workspace): readonly Step[] {
+export function stepsOf(command: string, { root, members }: Workspace): readonly ScriptStep[] {
   let callsLeft = callsMax;
 
-  function ofScript(script: string, scope: Scope): readonly Step[] {
+  function ofScript(script: string, scope: Scope): readonly ScriptStep[] {
     let { context } = scope;
     return commandsOf(script).flatMap((one) => {
       if (!changesShell(one)) return ofCommand(one, { ...scope, context });
-      context += `${textOf(one)} && `;
+      context += `${commandText(one)} && `;
       return [];
     });
   }
 
-  function ofCall(call: Call, { context, above }: Scope): readonly Step[] {
+  function ofCall(call: Call, { context, above }: Scope): readonly ScriptStep[] {
     const { owner, script, args } = call;
     const isLoop = above.some((one) => one.owner === owner && one.script === script);
     if (isLoop || above.length > 20 || --callsLeft < 0) return [];
@@ -57,10 +57,15 @@ export function stepsOf(command: string, { root, members }: Workspace): readonly
       );
   }
 
-  function ofCommand(one: Command, scope: Scope): readonly Step[] {
+  function ofCommand(one: Command, scope: Scope): readonly ScriptStep[] {
     const { owner, context } = scope;
-    const step = (kind: Step["kind"], written: Command): readonly Step[] => [
-      { kind, folder: owner.folder, text: context + textOf(written), shown: one.words.join(" ") },
+    const step = (kind: ScriptStep["kind"], written: Command): readonly ScriptStep[] => [
+      {
+        kind,
+        folder: owner.folder,
+        text: context + commandText(written),
+        shown: one.words.join(" "),
+      },
     ];
     const words = withoutLauncher(one.words, owner);
     const calls = /(?:^| )cd /u.test(context) ? [] : callsOf(words, owner, members);
@@ -68,7 +73,7 @@ export function stepsOf(command: string, { root, members }: Workspace): readonly
       const variables = one.prefix.filter((word) => word.includes("=")).join(" ");
       const inner = { ...scope, context: context + (variables && `export ${variables} && `) };
       const steps = calls.flatMap((call) => ofCall(call, inner));
-      const has = (kind: Step["kind"]): boolean => steps.some((found) => found.kind === kind);
+      const has = (kind: ScriptStep["kind"]): boolean => steps.some((found) => found.kind === kind);
       // A build stays with its manager, which knows the order of packages and sets variables.
       const isSplit = has("check") && calls.every((call) => call.owner === owner);
       return has("runner") || !has("other") || isSplit ? steps : step("other", one);
@@ -86,7 +91,7 @@ export function stepsOf(command: string, { root, members }: Workspace): readonly
 }
 
 /** `npx jest` and `yarn jest` as `jest`; `c8 npm run unit` as `npm run unit`. */
-function withoutLauncher(words: readonly string[], owner: Package): readonly string[] {
+function withoutLauncher(words: readonly string[], owner: WorkspacePackage): readonly string[] {
   const [first = "", second = ""] = words;
   const from = (start: number): readonly string[] =>
     words.slice(words.findIndex((word, i) => i >= start && !word.startsWith("-")));
@@ -136,7 +141,7 @@ export function commandsOf(script: string): readonly Command[] {
     });
 }
 
-export function textOf({ prefix, words, rest }: Command): string {
+export function commandText({ prefix, words, rest }: Command): string {
   const text = [...prefix, ...words, ...rest].join(" ");
   return rest.includes("||") ? `{ ${text}; }` : text;
 }
@@ -145,7 +150,7 @@ export function textOf({ prefix, words, rest }: Command): string {
 export const changesShell = ({ words }: Command): boolean =>
   /^(?:cd|export|set|unset|\.|)$/u.test(words[0] ?? "");
 
-export const unquoted = (word: string): string => word.replace(/["']/gu, "");
+export const withoutQuotes = (word: string): string => word.replace(/["']/gu, "");
 
 /**
  * Separates options from the other words.
@@ -157,7 +162,7 @@ function takeOptions(words: readonly string[], valued: RegExp) {
   for (let i = 0; i < words.length; i += 1) {
     const [name = "", ...value] = (words[i] ?? "").split("=");
     if (!valued.test(name)) others.push(words[i] ?? "");
-    else values.push(unquoted(value.length > 0 ? value.join("=") : (words[++i] ?? "")));
+    else values.push(withoutQuotes(value.length > 0 ? value.join("=") : (words[++i] ?? "")));
   }
   return { values, others };
 }
@@ -165,7 +170,7 @@ function takeOptions(words: readonly string[], valued: RegExp) {
 // Recognizes commands that run package scripts: package managers, task runners, npm-run-all.
 
 interface Call {
-  readonly owner: Package;
+  readonly owner: WorkspacePackage;
   readonly script: string;
   /** Appended to the script. */
   readonly args: readonly string[];
@@ -179,8 +184,8 @@ const verbs = /^(?:-.*|\d+|run|run-script|run-many|workspaces|foreach)$/u;
 /** The scripts that a command of `owner` runs, in order; none for any other command. */
 export function callsOf(
   words: readonly string[],
-  owner: Package,
-  members: readonly Package[],
+  owner: WorkspacePackage,
+  members: readonly WorkspacePackage[],
 ): readonly Call[] {
   const [program = "", ...args] = words;
   if (/^(?:run-[sp]|npm-run-all2?|concurrently)$/u.test(program)) return listedCallsOf(args, owner);
@@ -203,7 +208,7 @@ export function callsOf(
       ? members.filter(({ name, folder }) => isSelected(patterns, [name, folder]))
       : [owner];
   return (isTaskRunner ? names : names.slice(0, 1))
-    .map(unquoted)
+    .map(withoutQuotes)
     .flatMap((script) =>
       owners
         .filter(({ scripts }) => scripts.has(script))
@@ -211,9 +216,9 @@ export function callsOf(
     );
 }
 
-function listedCallsOf(args: readonly string[], owner: Package): readonly Call[] {
+function listedCallsOf(args: readonly string[], owner: WorkspacePackage): readonly Call[] {
   return args.flatMap((word) => {
-    const pattern = unquoted(word).replace(/^(?:npm|pnpm|yarn|bun)(?::| run | )/u, "");
+    const pattern = withoutQuotes(word).replace(/^(?:npm|pnpm|yarn|bun)(?::| run | )/u, "");
     return [...owner.scripts.keys()]
       .filter((script) => matchesParts(pattern.split(":"), script.split(":")))
       .map((script) => ({ owner, script, args: [] }));
@@ -226,7 +231,10 @@ function listedCallsOf(args: readonly string[], owner: Package): readonly Call[]
 /** Where vitest writes its report, to be printed after it. */
 export const reportFile = "/tmp/vitest.json";
 
-type Rewrite = (args: readonly string[], packages: readonly Package[]) => readonly string[];
+type Rewrite = (
+  args: readonly string[],
+  packages: readonly WorkspacePackage[],
+) => readonly string[];
 
 const withoutOptions = (
   args: readonly string[],
@@ -332,7 +340,7 @@ function rewriteFor([word = "", ...args]: readonly string[]): Rewrite | undefine
  */
 function withReport(
   words: readonly string[],
-  packages: readonly Package[],
+  packages: readonly WorkspacePackage[],
 ): readonly string[] | null {
   const first = programOf(words[0] ?? "");
   for (const [at, word] of words.slice(0, wrappers.test(first) ? undefined : 1).entries()) {

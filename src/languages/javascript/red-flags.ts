@@ -1,21 +1,21 @@
 // What red flags look for in JavaScript and TypeScript.
 import {
   bodyOf,
-  dotted,
+  dottedNamePattern,
   isLocal,
-  listed,
-  ofGlobal,
-  ofItself,
+  isOwnProperty,
+  isPropertyOfGlobal,
+  quotedNamePattern,
   sink,
   wordSet,
   type FlagRules,
   type NodeTypes,
-  type Outlives,
+  type OutlivesCall,
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
 import { childAt, partsOf, type SyntaxNode } from "../syntax.ts";
-import { narrows } from "./syntax.ts";
+import { narrowsUnion } from "./syntax.ts";
 
 const configurableTools = [
   "ava babel c8 commitlint cypress eslint jest karma lint-staged nyc playwright prettier",
@@ -60,11 +60,11 @@ const sinks: readonly Sink[] = [
   sink("deletes files", /\b(?:rm|rmSync|rmdir|rmdirSync|unlink|unlinkSync|rimraf)\s*\(/),
 ];
 
-const outlivesCall: Outlives = (name, fn, code, parsed) =>
+const outlivesCall: OutlivesCall = (name, fn, code, parsed) =>
   /[.[]/.test(name)
-    ? ofItself(name, fn, code, parsed) ||
+    ? isOwnProperty(name, fn, code, parsed) ||
       name.startsWith("globalThis.") ||
-      ofGlobal(name, "(?:export\\s+)?(?:const|let|var)", parsed)
+      isPropertyOfGlobal(name, "(?:export\\s+)?(?:const|let|var)", parsed)
     : !isLocal(name, fn, code, /\b(?:let|var|const)\s[^;={]*§/);
 
 const patterns: Patterns = {
@@ -152,17 +152,17 @@ export const redFlags: FlagRules = {
   fails: /^throw/,
   functionFrame: "async function f() {\n§\n}",
   jumps: /^(?:return|throw)\b/,
-  dynamicCalls: { narrows, asyncResult: /^\s*:\s*Promise</ },
+  dynamicCalls: { narrows: narrowsUnion, asyncResult: /^\s*:\s*Promise</ },
   mocks: [
     new RegExp(
-      String.raw`\bspyOn\s*\(\s*${listed}\s*\)\s*\.\s*mock(?:Return|Resolved|Reject|Impl)`,
+      String.raw`\bspyOn\s*\(\s*${quotedNamePattern}\s*\)\s*\.\s*mock(?:Return|Resolved|Reject|Impl)`,
     ),
     new RegExp(
-      String.raw`${dotted}\s*\)?\s*\.\s*mock(?:(?:Return|Resolved|Rejected)Value|Implementation)` +
+      String.raw`${dottedNamePattern}\s*\)?\s*\.\s*mock(?:(?:Return|Resolved|Rejected)Value|Implementation)` +
         String.raw`(?:Once)?\s*\(`,
     ),
-    new RegExp(String.raw`\b(?:sinon|sandbox)\s*\.\s*stub\s*\(\s*${listed}`),
-    new RegExp(String.raw`\bmock\s*\.\s*method\s*\(\s*${listed}\s*,`),
+    new RegExp(String.raw`\b(?:sinon|sandbox)\s*\.\s*stub\s*\(\s*${quotedNamePattern}`),
+    new RegExp(String.raw`\bmock\s*\.\s*method\s*\(\s*${quotedNamePattern}\s*,`),
   ],
   mockedImports,
   ignoredPart,

@@ -1,20 +1,20 @@
 // Reads the output of ava, jest, mocha, `node --test` and vitest: each test's result, and why the
 // failed ones failed.
 import {
-  asserted,
-  collect,
-  failure,
-  inTurn,
+  assertionPrefix,
+  collectTests,
   lineMax,
-  nested,
+  nameSeparator,
   numberIn,
   onlyMatch,
-  parts,
   rangesOf,
+  readEachPart,
+  splitBlocks,
+  testFailureOf,
   type FailureReader,
-  type Reader,
-  type Report,
-  type Status,
+  type ReportReader,
+  type TestReport,
+  type TestStatus,
 } from "../../core/test-output/reader.ts";
 import { withoutAvaFile } from "../../core/test-output/tap.ts";
 import { failuresIn, jestDocuments, mochaDocuments, nameMax, reportOf } from "./json-reports.ts";
@@ -26,7 +26,7 @@ const avaCount = /^ {2}(\d+) (?:tests? (passed|failed|skipped|todo)|(known) fail
 const avaRule = "  ─";
 
 /** Ava counts passed tests only when none failed. */
-export const readAva: Reader = (lines) => {
+export const readAva: ReportReader = (lines) => {
   const counts = lines.map((line) => avaCount.exec(line)).filter((one) => one !== null);
   if (counts.length === 0 || !lines.includes(avaRule)) return null;
   const sum = (...words: readonly string[]): number =>
@@ -34,7 +34,7 @@ export const readAva: Reader = (lines) => {
       .filter((one) => words.includes(one[2] ?? one[3] ?? ""))
       .reduce((total, one) => total + numberIn(one), 0);
   const titles = headingsIn(lines);
-  const found = collect();
+  const found = collectTests();
   for (const line of lines) {
     const [, mark, text = ""] = avaResult.exec(line) ?? [];
     if (mark === undefined) continue;
@@ -51,7 +51,7 @@ export const readAva: Reader = (lines) => {
   return { runner: "ava", tests: found.tests, complete };
 };
 
-function avaStatusOf(mark: string): Status {
+function avaStatusOf(mark: string): TestStatus {
   if (mark.startsWith("✔")) return "passed";
   return mark.startsWith("✘") ? "failed" : "skipped";
 }
@@ -70,11 +70,11 @@ const titleIn = (text: string, titles: ReadonlySet<string>): string =>
     .findLast((title) => titles.has(title)) ?? text;
 
 export const whyAva: FailureReader = (lines) =>
-  parts(
+  splitBlocks(
     lines,
     (line, i) => (isHeading(lines, i) && !avaCount.test(line) ? line.trim() : null),
     (line) => line === avaRule,
-  ).map((part) => failure(withoutAvaFile(part.head), part.lines));
+  ).map((part) => testFailureOf(withoutAvaFile(part.head), part.lines));
 
 // Jest's JSON, or its verbose text: a header per file, with suites and tests under it.
 
@@ -83,9 +83,9 @@ const jestResult = /^( {2,})([✓✔√✕×○✎]) (?:(?:skipped|todo) )?(.*?)
 const jestSummary = /^Tests: +(.+), (\d+) total$/u;
 
 /** Only lines between a file's header and the next blank line are tests; counts must agree. */
-const readJestRun: Reader = (lines) => {
+const readJestRun: ReportReader = (lines) => {
   if (!lines.some((text) => /^Test Suites: .* total$/u.test(text))) return null;
-  const found = collect();
+  const found = collectTests();
   let path: string[] | null = null;
   for (const text of lines) {
     const opened = jestHeader.exec(text);
@@ -112,7 +112,7 @@ const readJestRun: Reader = (lines) => {
   return { runner: "jest", tests: found.tests, complete };
 };
 
-function jestStatusOf(glyph: string): Status {
+function jestStatusOf(glyph: string): TestStatus {
   if (glyph === "○" || glyph === "✎") return "skipped";
   return glyph === "✕" || glyph === "×" ? "failed" : "passed";
 }
@@ -121,7 +121,7 @@ const jestBullet = /^ {2}● (.+)$/u;
 
 /** `● suite › name`, indented text below; jest names no type for assertions and plain errors. */
 const jestFailuresIn: FailureReader = (lines) =>
-  parts(
+  splitBlocks(
     lines,
     (line) => jestBullet.exec(line)?.[1] ?? null,
     (line) => /^\S/u.test(line),
@@ -131,15 +131,15 @@ const jestFailuresIn: FailureReader = (lines) =>
     const typed = /^\w*Error\b.*:|^thrown: /u.test(first);
     const compared = bare.some((line) => /^(?:Expected|Received)\b/u.test(line));
     const assertion = /^(?:expect|assert)[(.]/u.test(first) || (!typed && compared);
-    const name = head.replaceAll(" › ", nested);
-    return failure(name, assertion ? [asserted, ...bare] : bare);
+    const name = head.replaceAll(" › ", nameSeparator);
+    return testFailureOf(name, assertion ? [assertionPrefix, ...bare] : bare);
   });
 
-const readJestRuns = inTurn(readJestRun, (lines) =>
+const readJestRuns = readEachPart(readJestRun, (lines) =>
   rangesOf(lines, (i) => jestSummary.test(lines[i - 1] ?? "")),
 );
 
-export const readJest: Reader = (lines, whole) =>
+export const readJest: ReportReader = (lines, whole) =>
   reportOf("jest", jestDocuments(whole, "jest")) ?? readJestRuns(lines, whole);
 
 export const whyJest: FailureReader = (lines, whole) =>
@@ -154,10 +154,10 @@ const printedPrefix = /^\S.*?(?=(?: {2})+(?:[✓✔√]|\d+\)) )/u;
 const mochaSuite = /^((?: {2})+)(\S.*)$/u;
 
 /** Suites are plain lines at even indentation; counts of passing, pending, failing must agree. */
-const readMochaRun: Reader = (lines) => {
+const readMochaRun: ReportReader = (lines) => {
   const passing = onlyMatch(lines, mochaSummary);
   if (!passing) return null;
-  const found = collect();
+  const found = collectTests();
   let path: string[] = [];
   for (const text of lines.slice(0, passing.index)) {
     const match = mochaResult.exec(text.replace(printedPrefix, ""));
@@ -177,7 +177,7 @@ const readMochaRun: Reader = (lines) => {
   return { runner: "mocha", tests: found.tests, complete };
 };
 
-function mochaStatusOf(match: RegExpExecArray): Status {
+function mochaStatusOf(match: RegExpExecArray): TestStatus {
   if (match[2] !== undefined) return "passed";
   return match[3] === undefined ? "failed" : "skipped";
 }
@@ -187,15 +187,15 @@ const mochaFailuresIn: FailureReader = (lines) => {
   const start = lines.findIndex((line) => /^ {2}\d+ failing$/u.test(line));
   if (start < 0) return [];
   const numbered = /^ {2}\d+\) (.*)$/u;
-  return parts(
+  return splitBlocks(
     lines.slice(start + 1),
     (line) => numbered.exec(line)?.[1] ?? null,
     () => false,
   ).map(({ head, lines: own }) => {
-    if (head.endsWith(":")) return failure(head.slice(0, -1), own);
+    if (head.endsWith(":")) return testFailureOf(head.slice(0, -1), own);
     const last = own.findIndex((line) => line.endsWith(":"));
     const path = [head, ...own.slice(0, last + 1).map((line) => line.trim())];
-    return failure(path.join(nested).replace(/:$/u, ""), own.slice(last + 1));
+    return testFailureOf(path.join(nameSeparator).replace(/:$/u, ""), own.slice(last + 1));
   });
 };
 
@@ -216,9 +216,9 @@ function mochaRunsIn(lines: readonly string[]) {
   });
 }
 
-const readMochaRuns = inTurn(readMochaRun, mochaRunsIn);
+const readMochaRuns = readEachPart(readMochaRun, mochaRunsIn);
 
-export const readMocha: Reader = (lines, whole) =>
+export const readMocha: ReportReader = (lines, whole) =>
   reportOf("mocha", mochaDocuments(whole)) ?? readMochaRuns(lines, whole);
 
 export const whyMocha: FailureReader = (lines, whole) =>
@@ -230,7 +230,7 @@ const nodeResult =
   /^( *)([✔✖﹣⚠▶]) (.*?)(?: \([\d.]+ms\))?(?: # (SKIP|TODO|EXPECTED FAILURE|(?<=ms\) # ).).*)?$/u;
 const nodeCountNames = ["tests", "suites", "pass", "fail", "cancelled", "skipped", "todo"] as const;
 
-export const readNodeSpec: Reader = (lines) => {
+export const readNodeSpec: ReportReader = (lines) => {
   const report = readNodeRun(lines);
   return report?.complete === false ? readNodeRun(lines.map(withoutPrinted)) : report;
 };
@@ -250,12 +250,12 @@ function withoutPrinted(text: string): string {
  * passes on what tests print, so marks are believed only where a line starts with one, and only
  * when all lines together are as many as the one summary at the end counts.
  */
-function readNodeRun(lines: readonly string[]): Report | null {
+function readNodeRun(lines: readonly string[]): TestReport | null {
   const summaries = lines.flatMap((text, index) => (/^ℹ tests \d+$/u.test(text) ? [index] : []));
   const end = summaries.at(-1);
   if (end === undefined) return null;
   const summary = readNodeSummary(lines, end);
-  const found = collect();
+  const found = collectTests();
   const open: string[] = [];
   let closed = 0;
   let garbled = summaries.length !== 1;
@@ -295,7 +295,7 @@ function readNodeRun(lines: readonly string[]): Report | null {
   };
 }
 
-function nodeStatusOf(mark: string, directive: string | undefined): Status {
+function nodeStatusOf(mark: string, directive: string | undefined): TestStatus {
   if (directive !== undefined || mark === "﹣" || mark === "⚠") return "skipped";
   return mark === "✔" ? "passed" : "failed";
 }
@@ -321,8 +321,8 @@ export const whyNodeSpec: FailureReader = (lines) => {
     if (!/^test at .+:\d+:\d+$/u.test(below[i - 1] ?? "")) return null;
     return /^✖ (.*?)(?: \(\d+(?:\.\d+)?ms\))?$/u.exec(line)?.[1] ?? null;
   };
-  return parts(below, named, (line) => /^test at .+:\d+:\d+$/u.test(line)).map((part) =>
-    failure(part.head, part.lines),
+  return splitBlocks(below, named, (line) => /^test at .+:\d+:\d+$/u.test(line)).map((part) =>
+    testFailureOf(part.head, part.lines),
   );
 };
 
@@ -335,17 +335,17 @@ const measurements =
 const vitestSummary = /^ +Tests {2}(.+) \((\d+)\)$/u;
 
 /** Lines are `file > suite > name`; blocks that a test printed are skipped; counts must agree. */
-const readVitestRun: Reader = (lines, whole) => {
+const readVitestRun: ReportReader = (lines, whole) => {
   const end = lines.findIndex((text) => /^⎯| +Test Files {2}/u.test(text));
   if (end === -1) return null;
-  const found = collect();
+  const found = collectTests();
   let printed = false;
   for (const line of whole.slice(0, end)) {
     const text = line.slice(0, lineMax);
     if (/^(stdout|stderr) \| /u.test(text)) printed = true;
     if (text === "") printed = false;
     const [, glyph = "", name = ""] = vitestResult.exec(text) ?? [];
-    if (!printed && name.includes(nested))
+    if (!printed && name.includes(nameSeparator))
       found.add([name.replace(measurements, "").slice(0, nameMax)], vitestStatusOf(glyph));
   }
   const hit = onlyMatch(lines, vitestSummary)?.match;
@@ -359,7 +359,7 @@ const readVitestRun: Reader = (lines, whole) => {
   return { runner: "vitest", tests: found.tests, complete };
 };
 
-function vitestStatusOf(glyph: string): Status {
+function vitestStatusOf(glyph: string): TestStatus {
   if (glyph === "✓" || glyph === "✔") return "passed";
   return glyph === "×" ? "failed" : "skipped";
 }
@@ -370,20 +370,20 @@ const vitestFailuresIn: FailureReader = (lines) => {
   if (start < 0) return [];
   const named = (line: string): string | null =>
     / ?FAIL {2}(?:\|[^|]*\| )?(.+)$/u.exec(line)?.[1] ?? null;
-  const found = parts(lines.slice(start), named, (line) => /^⎯+\[\d+\/\d+\]⎯$/u.test(line));
+  const found = splitBlocks(lines.slice(start), named, (line) => /^⎯+\[\d+\/\d+\]⎯$/u.test(line));
   let shared: readonly string[] = [];
   const fromLast = found.toReversed().map(({ head, lines: own }) => {
     if (own.length > 0) shared = own;
-    return failure(head, shared);
+    return testFailureOf(head, shared);
   });
   return fromLast.toReversed();
 };
 
-const readVitestRuns = inTurn(readVitestRun, (lines) =>
+const readVitestRuns = readEachPart(readVitestRun, (lines) =>
   rangesOf(lines, (i) => vitestSummary.test(lines[i - 1] ?? "")),
 );
 
-export const readVitest: Reader = (lines, whole) =>
+export const readVitest: ReportReader = (lines, whole) =>
   reportOf("vitest", jestDocuments(whole, "vitest")) ?? readVitestRuns(lines, whole);
 
 export const whyVitest: FailureReader = (lines, whole) =>

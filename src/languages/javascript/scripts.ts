@@ -10,12 +10,12 @@ import {
   type Path,
   type Tree,
 } from "../../core/tree.ts";
-import { literal, onlyString } from "../modules.ts";
+import { onlyStringArgument, stringContentOf } from "../modules.ts";
 import {
-  dedented,
+  dedent,
   fencesIn,
   withRows,
-  type Compared,
+  type ComparedChange,
   type Examples,
   type Harness,
   type Parser,
@@ -23,11 +23,11 @@ import {
   type PropertyRunner,
   type Variation,
 } from "../scripts.ts";
-import { helperNode, supervised, withFiles } from "../supervisor.ts";
+import { helperNode, superviseScript, withFiles } from "../supervisor.ts";
 import {
   childAt,
   partsOf,
-  some,
+  someNode,
   textOf,
   visit,
   type SyntaxNode,
@@ -57,7 +57,11 @@ export function javascriptHarness(path: Path, tree: Tree): Harness {
     setupExample,
     instructions: prompts("instructions", { setupExample }),
     job(on, script) {
-      const job: ProbeJob = supervised(on, { ".quorum-script": script }, javascriptProgram("show"));
+      const job: ProbeJob = superviseScript(
+        on,
+        { ".quorum-script": script },
+        javascriptProgram("show"),
+      );
       return { ...job, programs: [...(job.programs ?? []), "javascript"] };
     },
     scriptOf: (setup, calls) =>
@@ -84,7 +88,7 @@ export const examples: Examples = {
         .flatMap((part) => {
           const fenced = fencesIn(part);
           if (fenced.length === 0 && part.startsWith("@example")) {
-            return [dedented(part.replace(/^@example *(?:<caption>.*)?/u, ""))];
+            return [dedent(part.replace(/^@example *(?:<caption>.*)?/u, ""))];
           }
           return fenced
             .filter(({ tag }) => tag === "" || languageTags.test(tag))
@@ -210,7 +214,7 @@ function importsOf({ root, text }: SyntaxTree, resolve: Resolve): ReadonlyMap<st
     const source = [statement, ...statement.children].flatMap(
       (one) => childAt(one, "source") ?? [],
     );
-    const file = resolve(literal(source[0], text) ?? "?");
+    const file = resolve(stringContentOf(source[0], text) ?? "?");
     visit(statement, (node, parent) => {
       if (!file || !parent || node.type !== "identifier") return;
       if (node.field === "name" && childAt(parent, "alias")) return;
@@ -240,7 +244,7 @@ function holdersOf({ root, text }: SyntaxTree, isImported: (node: SyntaxNode) =>
     if (!/^(?:variable_declarator|assignment_exp|for_in|function_decl)/u.test(node.type)) return;
     const target = childAt(node, "name") ?? childAt(node, "left");
     const value = childAt(node, "value") ?? childAt(node, "right") ?? childAt(node, "body");
-    if (!target || !value || !some(value, isOwn)) return;
+    if (!target || !value || !someNode(value, isOwn)) return;
     visit(rootOf(target), (one) => void names.add(textOf(one, text)));
   };
   // The second pass finds what is used above its declaration.
@@ -257,7 +261,8 @@ function watchCalls(parsed: SyntaxTree, resolve: Resolve): readonly Insertion[] 
     if (node.type === "identifier") return imports.get(textOf(node, text));
     const [call = node, word] =
       node.type === "await_expression" ? [partsOf(node)[0], "import"] : [node, "require"];
-    const file = textOf(calleeOf(call), text) === word && resolve(onlyString(call, text) ?? "?");
+    const file =
+      textOf(calleeOf(call), text) === word && resolve(onlyStringArgument(call, text) ?? "?");
     return file ? [file] : undefined;
   }
   const isOwn = holdersOf(parsed, (node) => originOf(node) !== undefined);
@@ -316,7 +321,7 @@ function markBlocks({ root, text }: SyntaxTree, lines: readonly number[], file: 
 }
 
 /** What the texts of both sides say about the inputs that are worth trying. */
-function wordsOf({ base, head }: Compared) {
+function wordsOf({ base, head }: ComparedChange) {
   const paths = [...new Set([...base.keys(), ...head.keys()])].filter(isCode);
   const sources = paths.filter((path) => !isTest(path));
   const linesOf = (tree: Tree, path: Path) => textAt(tree, path)?.split("\n") ?? [];

@@ -4,18 +4,18 @@ import {
   braced,
   childAt,
   laterBranch,
-  matches,
-  split,
+  matchesSelector,
+  splitList,
   statement,
   textOf,
   withText,
-  type Declared,
-  type Declaring,
+  type Declaration,
+  type DeclarationFinder,
   type Marking,
-  type Place,
-  type Rules,
+  type NodePlace,
   type SymbolSpan,
   type SyntaxNode,
+  type SyntaxRules,
   type SyntaxTree,
 } from "../syntax.ts";
 import { anyFile, anyProgram, moduleName } from "../testing.ts";
@@ -78,7 +78,7 @@ function headEnd(root: SyntaxNode, text: string): number {
   return end;
 }
 
-export const rules: Rules = {
+export const rules: SyntaxRules = {
   dropped: isDropped,
   verbatim: new Set(["template_string", "string", "regex"]),
   isExact: ({ type }) => type === "jsx_element" || type === "template_literal_type",
@@ -121,7 +121,7 @@ const members = new Set([
 ]);
 
 /** Names in `export { a, b as c }` without a source (the local ones) are exported. */
-export const declarations: Declaring = {
+export const declarations: DeclarationFinder = {
   decorator: "decorator",
   top(root, text) {
     const listed = exportedNames(root, text);
@@ -155,9 +155,9 @@ function fromStatement(
   whole: SyntaxNode,
   exported: boolean,
   text: string,
-): Declared[] {
+): Declaration[] {
   const base = { first: whole, last: whole, exported };
-  const declared = (name: SyntaxNode | undefined, kind: SymbolSpan["kind"]): Declared[] => {
+  const declared = (name: SyntaxNode | undefined, kind: SymbolSpan["kind"]): Declaration[] => {
     const body = childAt(node, "body");
     const members = kind === "class" && body ? body : null;
     const shown = name ? nameAt(name, text) : exported ? "default" : null;
@@ -184,7 +184,7 @@ function fromStatement(
   return [];
 }
 
-function fromExport(node: SyntaxNode, text: string): Declared[] {
+function fromExport(node: SyntaxNode, text: string): Declaration[] {
   const inner = childAt(node, "declaration") ?? childAt(node, "value");
   if (!inner) return [];
   const found = fromStatement(inner, node, true, text);
@@ -193,9 +193,9 @@ function fromExport(node: SyntaxNode, text: string): Declared[] {
   return [{ ...place, name: "default", kind: "variable", bodyStart: inner.start }];
 }
 
-type Base = Pick<Declared, "first" | "last" | "exported">;
+type Base = Pick<Declaration, "first" | "last" | "exported">;
 
-function fromDeclarator(node: SyntaxNode, base: Base, text: string): Declared[] {
+function fromDeclarator(node: SyntaxNode, base: Base, text: string): Declaration[] {
   const name = childAt(node, "name");
   if (!name || (name.type !== "identifier" && name.type !== "type_identifier")) return [];
   return [declarationOfValue(textOf(name, text), childAt(node, "value"), node, base)];
@@ -206,7 +206,7 @@ function declarationOfValue(
   value: SyntaxNode | undefined,
   node: SyntaxNode,
   base: Base,
-): Declared {
+): Declaration {
   const body = value && bodyOf(value);
   if (value && functions.has(value.type)) {
     return { ...base, name, kind: "function", bodyStart: body?.start ?? node.end, body: null };
@@ -218,7 +218,7 @@ function declarationOfValue(
 }
 
 /** `namespace N {}`; a function or class given to `exports.f`, `F.m` or `F.prototype.m`. */
-function fromExpression(node: SyntaxNode, base: Base, text: string): Declared[] {
+function fromExpression(node: SyntaxNode, base: Base, text: string): Declaration[] {
   const [inner] = node.children;
   if (!inner) return [];
   if (types.has(inner.type)) return fromStatement(inner, base.first, base.exported, text);
@@ -233,7 +233,7 @@ function fromExpression(node: SyntaxNode, base: Base, text: string): Declared[] 
   return owner && method ? [declarationOfValue(`${owner}.${method}`, right, inner, base)] : [];
 }
 
-function fromMember(node: SyntaxNode, text: string): Declared[] {
+function fromMember(node: SyntaxNode, text: string): Declaration[] {
   if (!members.has(node.type)) return [];
   const name = childAt(node, "name") ?? childAt(node, "property");
   const shown = name ? nameAt(name, text) : null;
@@ -259,8 +259,8 @@ function nameAt(node: SyntaxNode, text: string): string | null {
 }
 
 /** Overload signatures that stand directly above their function become one with it. */
-function joinOverloads(list: readonly Declared[]): readonly Declared[] {
-  const groups: Declared[] = [];
+function joinOverloads(list: readonly Declaration[]): readonly Declaration[] {
+  const groups: Declaration[] = [];
   for (const item of list) {
     const before = groups.at(-1);
     const overloaded = before && isSignature(before.last) && before.name === item.name;
@@ -306,18 +306,18 @@ const typeOnlyNodes =
 const statements = "program>* statement_block>* switch_case.body switch_default.body";
 const expression = { before: "(@, ", after: ")" };
 
-const exportsNoCode = ({ node }: Place): boolean =>
+const exportsNoCode = ({ node }: NodePlace): boolean =>
   node.type === "export_statement" &&
   node.children.some(({ type }) =>
     ["export_clause", "from", ...typeOnlyNodes.split(" ")].includes(type),
   );
 
 /** The compiler may read types from such a comment. */
-function followsJsDoc(place: Place): boolean {
+function followsJsDoc(place: NodePlace): boolean {
   const { node, parent, previous } = place;
   if (!parent || !previous || previous.type === "hash_bang_line") return false;
   const gap = parent.text.slice(previous.end - parent.node.start, node.start - parent.node.start);
-  return gap.includes("/**") && matches(place, statements);
+  return gap.includes("/**") && matchesSelector(place, statements);
 }
 
 export const marking: Marking = {
@@ -351,9 +351,9 @@ export const marking: Marking = {
 const primitive = /^(?:(?:string|number|boolean|bigint|null|undefined)(?:\[\])?|["'].*)$/;
 
 /** Whether the union type `to` lacks a member of `from` and has nothing new that might cover it. */
-export function narrows(from: string, to: string): boolean {
+export function narrowsUnion(from: string, to: string): boolean {
   const members = (type: string) =>
-    split(type.replace(/\s+/g, "").replaceAll("'", '"'), "|").pieces;
+    splitList(type.replace(/\s+/g, "").replaceAll("'", '"'), "|").pieces;
   const [had, has] = [members(from), members(to)];
   if (has.length === 0 || has.some((one) => !had.includes(one) && !primitive.test(one)))
     return false;

@@ -4,34 +4,37 @@ import { shellWord } from "../manifests.ts";
 import {
   mapScript,
   type Check,
-  type Found,
+  type FoundCommand,
   type TestCandidate,
   type TestScript,
 } from "../tooling.ts";
 import { buildOf, neededBuildOf, needsBuild } from "./build.ts";
 import {
   commitsPackages,
-  installs,
   managerOf,
+  planNodeInstalls,
   testScriptCall,
   workspaceOf,
-  type Manager,
+  type PackageManager,
   type Workspace,
 } from "./install.ts";
-import { reportFile, runnerPackages, stepsOf, type Step } from "./package-scripts.ts";
+import { reportFile, runnerPackages, stepsOf, type ScriptStep } from "./package-scripts.ts";
 
-const npm: Manager = { program: "npm", isBerry: false, spec: null, lockfile: null };
+const npm: PackageManager = { program: "npm", isBerry: false, spec: null, lockfile: null };
 const testScript = "the test script of package.json";
 const watchOption = / --watch(?:All)?(?: |$)/u;
 const needsNetwork = /^(?:npx )?(?:p?npm|yarn)(?:@\S+)? audit(?: |$)/u;
 const otherScripts = ["test:unit", "test-unit", "unit", "tests", "test:run", "test:ci"];
 
 /** Each comes with and without the repository's build, unless it has a build step of its own. */
-export function testCandidates(tree: Tree, hints: readonly Found[]): readonly TestCandidate[] {
+export function testCandidates(
+  tree: Tree,
+  hints: readonly FoundCommand[],
+): readonly TestCandidate[] {
   const workspace = workspaceOf(tree);
   if (workspace === null) return [];
   // Where nothing is installed, neither is another package manager.
-  const manager = installs(tree, { scripts: false }).length > 0 ? managerOf(tree) : npm;
+  const manager = planNodeInstalls(tree, { scripts: false }).length > 0 ? managerOf(tree) : npm;
   const parts = (kind: TestCandidate["kind"], command: string, source: string) =>
     runnerCandidates(stepsOf(command, workspace), manager, kind, source);
   const own = testScriptCandidates(workspace, manager);
@@ -56,7 +59,7 @@ export function testCandidates(tree: Tree, hints: readonly Found[]): readonly Te
   );
   const keys = all.map((one) => `${one.build?.command}\n${one.command}`);
   const distinct = all.filter((_, i) => keys.indexOf(keys[i] ?? "") === i);
-  const placed = <T extends Found>(one: T): T => (commitsPackages(tree) ? onPath(one) : one);
+  const placed = <T extends FoundCommand>(one: T): T => (commitsPackages(tree) ? onPath(one) : one);
   return distinct.map((one) => {
     const beside = scriptBeside(
       one,
@@ -81,14 +84,14 @@ export function testCandidates(tree: Tree, hints: readonly Found[]): readonly Te
  */
 function scriptBeside(
   candidate: TestCandidate,
-  build: Found | null,
+  build: FoundCommand | null,
   workspace: Workspace,
-  manager: Manager,
+  manager: PackageManager,
 ): TestScript | null {
   const { isBerry } = manager;
   if (!workspace.root.scripts.has("test")) return null;
   const all = stepsOf("npm test", workspace);
-  const built = (shown: string, commands: readonly string[]): Found => ({
+  const built = (shown: string, commands: readonly string[]): FoundCommand => ({
     command: [...(build ? [build.command] : []), ...commands].join("; "),
     source: testScript,
     shown,
@@ -112,7 +115,7 @@ function scriptBeside(
 }
 
 /** A repository that commits node_modules has no install, which would put its programs on PATH. */
-const onPath = <T extends Found>(found: T): T => ({
+const onPath = <T extends FoundCommand>(found: T): T => ({
   ...found,
   shown: found.shown ?? found.command,
   command: `PATH=$PWD/node_modules/.bin:$PATH; ${found.command}`,
@@ -122,7 +125,10 @@ const onPath = <T extends Found>(found: T): T => ({
  * The script as it stands comes first, unless its text already shows that its runners alone do
  * better: they need options to report, or a linter or a failed runner could stop the others.
  */
-function testScriptCandidates(workspace: Workspace, manager: Manager): readonly TestCandidate[] {
+function testScriptCandidates(
+  workspace: Workspace,
+  manager: PackageManager,
+): readonly TestCandidate[] {
   const script = workspace.root.scripts.get("test");
   if (script === undefined) return [];
   const source = testScript;
@@ -144,8 +150,8 @@ function testScriptCandidates(workspace: Workspace, manager: Manager): readonly 
  * only a second candidate leaves them out.
  */
 function runnerCandidates(
-  all: readonly Step[],
-  { isBerry }: Manager,
+  all: readonly ScriptStep[],
+  { isBerry }: PackageManager,
   kind: TestCandidate["kind"],
   source: string,
 ): readonly TestCandidate[] {
@@ -167,14 +173,15 @@ function runnerCandidates(
     }));
 }
 
-const shownOf = (steps: readonly Step[]): string =>
+const shownOf = (steps: readonly ScriptStep[]): string =>
   [...new Set(steps.map(({ shown }) => shown))].join("; ");
 
 /** Runs every step even if one fails, and fails if any did. */
-function runAllCommand(steps: readonly Step[], isBerry: boolean): string {
-  const prints = (group: readonly Step[]) => group.some(({ text }) => text.includes(reportFile));
+function runAllCommand(steps: readonly ScriptStep[], isBerry: boolean): string {
+  const prints = (group: readonly ScriptStep[]) =>
+    group.some(({ text }) => text.includes(reportFile));
   if (steps.length === 1 && !prints(steps)) return stepCommand(steps, isBerry);
-  const groups: Step[][] = [];
+  const groups: ScriptStep[][] = [];
   for (const [i, step] of steps.entries()) {
     if (step.text === steps[i - 1]?.text) groups.at(-1)?.push(step);
     else groups.push([step]);
@@ -187,11 +194,11 @@ function runAllCommand(steps: readonly Step[], isBerry: boolean): string {
   return ["r=0", ...lines, "exit $r"].join("; ");
 }
 
-const foldersOf = (steps: readonly Step[]): string =>
+const foldersOf = (steps: readonly ScriptStep[]): string =>
   steps.map(({ folder }) => shellWord(`./${folder}`)).join(" ");
 
 /** @param group one step, or the same in several folders, of which `$d` is the current one. */
-function stepCommand(group: readonly Step[], isBerry: boolean): string {
+function stepCommand(group: readonly ScriptStep[], isBerry: boolean): string {
   const { text = "", folder = "" } = group[0] ?? {};
   // Yarn's Plug'n'Play has no node_modules: only Yarn can find programs.
   const run = isBerry ? `yarn exec ${shellWord(text)}` : text;
@@ -207,7 +214,7 @@ const checkScriptNames = [
   ["lint"],
 ];
 
-export function checks(tree: Tree): readonly Check[] {
+export function packageChecksOf(tree: Tree): readonly Check[] {
   const scripts = workspaceOf(tree)?.root.scripts;
   return checkScriptNames.flatMap((names) => {
     const name = names.find((one) => scripts?.has(one));

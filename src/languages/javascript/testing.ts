@@ -1,7 +1,7 @@
 // How tests in JavaScript and TypeScript are found, run and read.
 import { readTap, whyTap } from "../../core/test-output/tap.ts";
 import { parsePath, type Tree } from "../../core/tree.ts";
-import { appended, type Testing } from "../testing.ts";
+import { appendLines, type Testing } from "../testing.ts";
 import {
   readAva,
   readJest,
@@ -116,7 +116,7 @@ export const testing: Testing = {
 function withFailingTest(text: string): string | null {
   const word = /^[ \t]*(test|it|tape|(?:t|tap)\.test)(?:\.\w+)*\s*\(/mu.exec(text)?.[1];
   if (word === undefined) return null;
-  return appended(
+  return appendLines(
     text,
     `${word}("quorum control", () => {`,
     '  throw new Error("control");',

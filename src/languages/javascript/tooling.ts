@@ -13,7 +13,7 @@ import {
   shellWord,
   stringsOf,
 } from "../manifests.ts";
-import { folderOf, type Packaging } from "../packages.ts";
+import { manifestFolderOf, type Packaging } from "../packages.ts";
 import { fileLike, type StyleRow } from "../style.ts";
 import {
   registriesOf,
@@ -29,16 +29,16 @@ import {
   berryProxy,
   bunNeeds,
   hasMember,
-  installs,
   localHeaders,
   managerOf,
   managerSetup,
-  registry,
+  npmRegistry,
+  planNodeInstalls,
   workspaceOf,
   yarnPatience,
-  type Manager,
+  type PackageManager,
 } from "./install.ts";
-import { checks, testCandidates } from "./test-commands.ts";
+import { packageChecksOf, testCandidates } from "./test-commands.ts";
 
 const denoProxy = "DENO_CERT=$SSL_CERT_FILE";
 
@@ -49,11 +49,11 @@ const noScripts =
 export const tooling: Tooling = {
   toolchains: (tree, options) =>
     denoSettings(tree, options) === null
-      ? [...toolchains(tree), ...bunNeeds(tree, options)]
+      ? [...nodeNeeds(tree), ...bunNeeds(tree, options)]
       : [denoNeed(tree)],
   installs(tree, options) {
     const settings = denoSettings(tree, options);
-    return settings === null ? installs(tree, options) : [denoInstall(tree, settings)];
+    return settings === null ? planNodeInstalls(tree, options) : [denoInstall(tree, settings)];
   },
   recipePrelude: {
     proxy: `export ${berryProxy} ${denoProxy} npm_config_audit=false; ${yarnPatience}`,
@@ -62,7 +62,7 @@ export const tooling: Tooling = {
     scriptsOff: noScripts,
   },
   hasMember,
-  checks,
+  checks: packageChecksOf,
   splitBuild,
   testCandidates(tree, hints) {
     const settings = denoSettings(tree);
@@ -147,7 +147,7 @@ function denoCandidates(tree: Tree, source: string): readonly TestCandidate[] {
 const initials = "abcdefghijklmnopqrstuvwxyz";
 
 /** Files that pin a version come before the ranges that the package supports. */
-export function toolchains(tree: Tree): readonly ToolchainNeed[] {
+export function nodeNeeds(tree: Tree): readonly ToolchainNeed[] {
   if (!hasFile(tree, "package.json")) return [];
   const manifest = readJson(tree, "package.json");
   const matched = (file: string, pattern = /^[ \t]*([^#\s]+)/mu) =>
@@ -189,7 +189,7 @@ function rangeOf(text: string): string | null {
 
 /** Puts back the URLs that `managerSetup` changed. */
 const restoreHosts =
-  `awk 'NR == FNR { k = $0; sub("https://registry.yarnpkg.com", "${registry}", k); was[k] = $0; ` +
+  `awk 'NR == FNR { k = $0; sub("https://registry.yarnpkg.com", "${npmRegistry}", k); was[k] = $0; ` +
   "next } { print (($0 in was) ? was[$0] : $0) }' /tmp/old.lock yarn.lock >/tmp/new.lock && " +
   "cp /tmp/new.lock yarn.lock";
 
@@ -204,7 +204,7 @@ export const packaging: Packaging = {
     String.raw`^"?${name}@.*:\r?\n  version:? "?([\w.+-]+)`,
   ],
   add(tree, wanted) {
-    const folder = folderOf(wanted);
+    const folder = manifestFolderOf(wanted);
     if (folder !== "" && !workspaceOf(tree)?.members.some((one) => one.folder === folder)) {
       return no(`${wanted.manifest} is not in a workspace of the top package.json`);
     }
@@ -221,13 +221,13 @@ export const packaging: Packaging = {
       command: (hasUrls ? ["cp yarn.lock /tmp/old.lock", ...steps, restoreHosts] : steps).join(
         " && ",
       ),
-      registries: [`${registry}/`],
+      registries: [`${npmRegistry}/`],
       lockfiles: [manager.lockfile ?? [], "pnpm-workspace.yaml"].flat(),
     });
   },
 };
 
-function addCommand({ program, isBerry }: Manager): string {
+function addCommand({ program, isBerry }: PackageManager): string {
   if (isBerry) return `${berryProxy} yarn add --mode=update-lockfile`;
   if (program === "yarn") return "yarn add --ignore-scripts --ignore-workspace-root-check";
   if (program === "pnpm") {

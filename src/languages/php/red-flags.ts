@@ -1,12 +1,12 @@
 // What red flags look for in PHP.
 import {
   anyOf,
-  escaped,
+  escapeRegExp,
   sink,
   wordSet,
   type FlagRules,
   type NodeTypes,
-  type Outlives,
+  type OutlivesCall,
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
@@ -23,8 +23,10 @@ const sinks: readonly Sink[] = [
   sink("deletes files", callOf("unlink|rmdir")),
 ];
 
-const outlivesCall: Outlives = (name, _fn, code) =>
-  new RegExp(`(?:\\b(?:static|global)\\s+(?:\\$[^;]*,\\s*)?|::)${escaped(name)}\\b`).test(code);
+const outlivesCall: OutlivesCall = (name, _fn, code) =>
+  new RegExp(`(?:\\b(?:static|global)\\s+(?:\\$[^;]*,\\s*)?|::)${escapeRegExp(name)}\\b`).test(
+    code,
+  );
 
 const patterns: Patterns = {
   assertions: [/(?:\$this->|\b(?:self|static|Assert)::)(?:assert\w*|expect[A-Z]\w*|fail)\b/],

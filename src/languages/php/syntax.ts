@@ -1,18 +1,18 @@
 // What PHP syntax trees mean: vote keys, declarations, markers of coverage, imports and test names.
 import { textAt } from "../../core/tree.ts";
 import {
-  anyPath,
   folderOf,
-  has,
-  imported,
-  joined,
-  textsOf,
-  type Found,
+  hasOrPlansFile,
+  hasPathWhere,
+  importNamed,
+  joinInRepository,
+  textsOfFilesLike,
+  type ImportedName,
   type ImportPlace,
+  type ImportResolution,
   type Modules,
-  type Named,
 } from "../modules.ts";
-import { escaped, wordSet } from "../red-flags.ts";
+import { escapeRegExp, wordSet } from "../red-flags.ts";
 import {
   braced,
   childAt,
@@ -21,12 +21,12 @@ import {
   partsOf,
   statement,
   textOf,
-  type Declared,
-  type Declaring,
+  type Declaration,
+  type DeclarationFinder,
   type Marking,
-  type Rules,
   type SymbolSpan,
   type SyntaxNode,
+  type SyntaxRules,
   type SyntaxTree,
 } from "../syntax.ts";
 
@@ -73,7 +73,7 @@ function testNames({ symbols, text }: SyntaxTree): readonly string[] {
   });
 }
 
-export const rules: Rules = {
+export const rules: SyntaxRules = {
   dropped,
   verbatim: new Set([
     "string",
@@ -109,13 +109,13 @@ const kinds = new Map<string, SymbolSpan["kind"]>([
   ["enum_case", "variable"],
 ]);
 
-export const declarations: Declaring = {
+export const declarations: DeclarationFinder = {
   top: declaredIn,
   members: ({ body }, text) => (body ? declaredIn(body, text) : []),
 };
 
-function declaredIn({ children }: SyntaxNode, text: string): readonly Declared[] {
-  return children.flatMap((node): readonly Declared[] => {
+function declaredIn({ children }: SyntaxNode, text: string): readonly Declaration[] {
+  return children.flatMap((node): readonly Declaration[] => {
     const body = childAt(node, "body") ?? null;
     // Functions are often declared under `if (!function_exists(…))`.
     if (node.type === "namespace_definition" || node.type === "if_statement") {
@@ -192,16 +192,16 @@ export const modules: Modules = {
   resolve,
 };
 
-function namedBy(node: SyntaxNode, text: string): readonly Named[] {
+function namedBy(node: SyntaxNode, text: string): readonly ImportedName[] {
   if (/^(?:require|include)(?:_once)?_expression$/.test(node.type)) {
     const path = /^\w+[\s(]+__DIR__\s*\.\s*["']\/([\w./-]+)["'][\s)]*$/.exec(textOf(node, text));
-    return imported(path?.[1] ?? null, true);
+    return importNamed(path?.[1] ?? null, true);
   }
   if (node.type !== "namespace_use_declaration") return [];
   const group = childAt(node, "body");
   const prefix = group ? `${textOf(partsOf(node)[0], text)}\\` : "";
   return partsOf(group ?? node).flatMap((clause) =>
-    imported((prefix + textOf(partsOf(clause)[0], text)).replace(/^\\/, ""), false),
+    importNamed((prefix + textOf(partsOf(clause)[0], text)).replace(/^\\/, ""), false),
   );
 }
 
@@ -211,19 +211,19 @@ const preinstalled = wordSet([
   "pdo pgsql phalcon phpunit pspell random rdkafka relay soap swoole uri",
 ]);
 
-function resolve({ name, relative }: Named, place: ImportPlace): Found {
+function resolve({ name, relative }: ImportedName, place: ImportPlace): ImportResolution {
   if (relative) {
     if (/(?:^|\/)vendor\//.test(name)) return null;
-    const target = joined(folderOf(place.path), name);
-    return target !== null && has(place, target);
+    const target = joinInRepository(folderOf(place.path), name);
+    return target !== null && hasOrPlansFile(place, target);
   }
   const root = rootOf(name).toLowerCase();
   // Any extension can declare a global name.
   if (!name.includes("\\") || preinstalled.has(root)) return null;
   if (isDeclared(name.slice(name.lastIndexOf("\\") + 1), place)) return true;
   // A package's name does not tell its namespace; only the lockfile does.
-  const locks = textsOf(place, /^composer\.lock$/);
-  const key = new RegExp(`"${escaped(root)}[\\\\"/]`, "i");
+  const locks = textsOfFilesLike(place, /^composer\.lock$/);
+  const key = new RegExp(`"${escapeRegExp(root)}[\\\\"/]`, "i");
   if (locks.some((text) => key.test(text))) return null;
   return locks.length > 0 || isOwn(name, place) ? false : null;
 }
@@ -232,15 +232,15 @@ const rootOf = (name: string): string => name.split("\\")[0] ?? name;
 
 /** Whether a file of the repository is in the namespace that the name is imported from. */
 function isOwn(name: string, place: ImportPlace): boolean {
-  const namespace = escaped(name.slice(0, name.lastIndexOf("\\")));
+  const namespace = escapeRegExp(name.slice(0, name.lastIndexOf("\\")));
   return anySource(place, new RegExp(`\\bnamespace\\s+${namespace}\\s*[;{]`, "i"));
 }
 
 /** Whether a symbol or namespace with this last part exists or is planned. */
 function isDeclared(last: string, place: ImportPlace): boolean {
-  if (anyPath(place, (path) => path.split(/[/.]/).includes(last))) return true;
+  if (hasPathWhere(place, (path) => path.split(/[/.]/).includes(last))) return true;
   const keyword = "(?:class|interface|trait|enum|function|const|namespace)";
-  const declares = `(?<!\\buse )\\b${keyword}\\s+&?(?:\\w+\\\\)*${escaped(last)}(?!\\w)`;
+  const declares = `(?<!\\buse )\\b${keyword}\\s+&?(?:\\w+\\\\)*${escapeRegExp(last)}(?!\\w)`;
   return anySource(place, new RegExp(declares, "i"));
 }
 

@@ -18,8 +18,8 @@ import {
   forDevelopment,
   forTests,
   isPackage,
+  neededByTests,
   requirementsOf,
-  selected,
   sessionsOf,
   sourceRoots,
   styleRequirements,
@@ -36,7 +36,7 @@ const installer = fillTemplate(packageText("src/languages/python/templates/insta
 const buildSources = packageText("src/languages/python/templates/build_sources.py");
 
 /** None if the repository declares nothing: its tests then use the host's packages. */
-export function installs(tree: Tree, { scripts }: InstallOptions): readonly Install[] {
+export function planPythonInstalls(tree: Tree, { scripts }: InstallOptions): readonly Install[] {
   const { lines, files, named } = requirementsOf(tree);
   const manager = ["uv", "poetry"].find((name) => hasFile(tree, `${name}.lock`)) ?? "pip";
   if (manager === "pip" && lines.length === 0 && !isPackage(tree)) return [];
@@ -125,7 +125,7 @@ function lockOptions(
   named: readonly string[],
 ): readonly string[] {
   const options = (option: string, ...keys: readonly string[]) =>
-    selected(field(project, ...keys), named).map(([name]) => `${option}=${name}`);
+    neededByTests(field(project, ...keys), named).map(([name]) => `${option}=${name}`);
   if (manager !== "poetry") {
     return [
       ...options("--extra", "project", "optional-dependencies"),

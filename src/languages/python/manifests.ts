@@ -13,7 +13,7 @@ import {
   stringsOf,
 } from "../manifests.ts";
 import { fileLike, fileWith, isCall, linesAsCommands, usedTools, type StyleRow } from "../style.ts";
-import type { Found, ToolchainNeed } from "../tooling.ts";
+import type { FoundCommand, ToolchainNeed } from "../tooling.ts";
 
 const foreignFolder =
   /(?:^|\/)(?:\.[^/]+|node_modules|vendor|third_party|site-packages|fixtures|testdata)\//;
@@ -67,7 +67,7 @@ export function sourceRoots(tree: Tree): readonly string[] {
 }
 
 /** Compiles the package's own extension modules, so that tests never load those of the base. */
-export function extensionBuild(tree: Tree): Found | null {
+export function extensionBuild(tree: Tree): FoundCommand | null {
   if (![...tree.keys()].some((path) => /\.(?:c|cc|cpp|cxx|pyx|rs)$/.test(path))) return null;
   if (/(?:ext|cffi)_modules|rust_extensions/.test(readText(tree, "setup.py") ?? "")) {
     return { command: "python3 setup.py -q build_ext --inplace --force", source: "setup.py" };
@@ -122,7 +122,7 @@ interface Requirements {
 }
 
 /** The entries of a table of extras or groups that tests need. */
-export function selected(table: unknown, named: readonly string[]) {
+export function neededByTests(table: unknown, named: readonly string[]) {
   const all = entriesOf(table);
   const wanted = all.some(([name]) => forTests.test(name)) ? forTests : forDevelopment;
   return all.filter(([name]) => wanted.test(name) || named.includes(name));
@@ -133,7 +133,7 @@ export function requirementsOf(tree: Tree): Requirements {
   const tool = field(project, "tool");
   const sessions = sessionsOf(tree);
   const named = sessions.flatMap(({ groups }) => groups);
-  const values = (table: unknown) => selected(table, named).map(([, value]) => value);
+  const values = (table: unknown) => neededByTests(table, named).map(([, value]) => value);
   const files = [...tree.keys()].flatMap((path) => {
     const purpose = purposeOf(path);
     return purpose === null ? [] : [{ purpose, line: `-r ${path}` }];
@@ -175,7 +175,7 @@ function purposeOf(path: string): string | null {
 
 /** Dependency groups can include each other (PEP 735). */
 function groupLines(groups: unknown, named: readonly string[]): readonly string[] {
-  const names = new Set(selected(groups, named).map(([name]) => name));
+  const names = new Set(neededByTests(groups, named).map(([name]) => name));
   for (const name of names) {
     for (const [, item] of entriesOf(field(groups, name))) {
       for (const other of stringsOf(field(item, "include-group"))) names.add(other);

@@ -1,14 +1,14 @@
 // What red flags look for in Python.
 import {
-  dotted,
-  escaped,
-  listed,
-  ofItself,
+  dottedNamePattern,
+  escapeRegExp,
+  isOwnProperty,
+  quotedNamePattern,
   sink,
   wordSet,
   type FlagRules,
   type NodeTypes,
-  type Outlives,
+  type OutlivesCall,
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
@@ -63,18 +63,22 @@ const sinks: readonly Sink[] = [
 
 const unseenNames = /^\s*from\s+\S+\s+import\s+\*/m;
 
-const outlivesCall: Outlives = (name, fn, code, parsed) => {
+const outlivesCall: OutlivesCall = (name, fn, code, parsed) => {
   const list = name.replace(/\[0\]$/, "");
-  if (list !== name) return new RegExp(`\\b${escaped(list)}\\s*(?::[^=]*)?=\\s*\\[`).test(code);
+  if (list !== name)
+    return new RegExp(`\\b${escapeRegExp(list)}\\s*(?::[^=]*)?=\\s*\\[`).test(code);
   if (name.includes(".")) {
-    return /^(?:cls|self\.__class__|type\(self\))\./.test(name) || ofItself(name, fn, code, parsed);
+    return (
+      /^(?:cls|self\.__class__|type\(self\))\./.test(name) || isOwnProperty(name, fn, code, parsed)
+    );
   }
   const [said, first] = code.split(
-    new RegExp(`\\b(?:global|nonlocal)\\b[^\\n]*\\b${escaped(name)}\\b`),
+    new RegExp(`\\b(?:global|nonlocal)\\b[^\\n]*\\b${escapeRegExp(name)}\\b`),
   );
   // A name that the function assigns before a nested function declares it nonlocal is local.
   return (
-    first !== undefined && !new RegExp(`^[ \\t]+${escaped(name)}\\s*=(?!=)`, "m").test(said ?? "")
+    first !== undefined &&
+    !new RegExp(`^[ \\t]+${escapeRegExp(name)}\\s*=(?!=)`, "m").test(said ?? "")
   );
 };
 
@@ -148,9 +152,9 @@ export const redFlags: FlagRules = {
   dynamicCalls: { byAnyName: true },
   mocks: [
     /\b(?:patch|setattr)\s*\(\s*["'](?:[\w.]*\.)?(?<of>\w+)\.(?<name>\w+)["']/,
-    new RegExp(String.raw`\b(?:patch\s*\.\s*object|setattr)\s*\(\s*${listed}`),
+    new RegExp(String.raw`\b(?:patch\s*\.\s*object|setattr)\s*\(\s*${quotedNamePattern}`),
     /\b(?<of>\w+)\s*\.\s*(?<name>\w+)\s*=\s*(?:mock\s*\.\s*)?(?:Magic|Async)?Mock\s*\(/,
-    new RegExp(String.raw`${dotted}\s*\.\s*(?:return_value|side_effect)\s*=(?!=)`),
+    new RegExp(String.raw`${dottedNamePattern}\s*\.\s*(?:return_value|side_effect)\s*=(?!=)`),
   ],
   assertionErrors: /^except\s*:|\b(?:AssertionError|(?:Base)?Exception)\b/,
   ignoredPart,

@@ -1,21 +1,21 @@
 // Reads the output of pytest and unittest: each test's result, and why the failed ones failed.
 import {
-  collect,
-  eachRun,
-  failure,
+  collectTests,
   lineMax,
-  nested,
+  nameSeparator,
   numberIn,
-  once,
   onlyMatch,
-  parts,
   plainLines,
+  readEachRun,
   shortLines,
-  sumOf,
+  splitBlocks,
+  sumReports,
+  testFailureOf,
+  withoutRepeatNumber,
   type FailureReader,
-  type Reader,
-  type Report,
-  type Status,
+  type ReportReader,
+  type TestReport,
+  type TestStatus,
 } from "../../core/test-output/reader.ts";
 
 const resultWords = "PASSED|FAILED|ERROR|SKIPPED|XFAIL|XPASS|RERUN";
@@ -44,19 +44,19 @@ const sums = "no tests ran|\\d+ [a-z ]+(?:, \\d+ [a-z ]+)*";
 const pytestSummary = new RegExp(`^(?:=+ )?(${sums}) in [\\d.]+s(?: \\([\\d:]+\\))?(?: =+)?$`, "u");
 
 /** Prefers the XML, then the lines of -v (xdist's too), then the short summary of -rA. */
-export const readPytest: Reader = (lines, whole) =>
+export const readPytest: ReportReader = (lines, whole) =>
   readPytestXml(whole) ??
-  eachRun(
+  readEachRun(
     readPytestRun,
     (line) => pytestSummary.test(line),
     /^=+ test session starts =+$/u,
   )(lines, whole);
 
 /** The results must agree with the summary's counts. A skipped module has a count and no line. */
-const readPytestRun: Reader = (lines, whole) => {
+const readPytestRun: ReportReader = (lines, whole) => {
   const end = onlyMatch(lines, pytestSummary);
   if (!end) return null;
-  const found = collect();
+  const found = collectTests();
   const errored = new Set<string>();
   const counts: Record<string, number> = {};
   const { results, garbled } = resultsIn(lines.slice(0, end.index));
@@ -65,7 +65,7 @@ const readPytestRun: Reader = (lines, whole) => {
     if (word === "RERUN") continue;
     const path = id.split("::");
     // An error while the test is torn down comes besides its own result.
-    const name = path.join(nested);
+    const name = path.join(nameSeparator);
     if (word === "ERROR") errored.add(name);
     else found.add(path, pytestStatusOf(word));
   }
@@ -127,7 +127,7 @@ function resultsIn(lines: readonly string[]) {
  * The test of each subtest that failed. The sum counts these as failures, while a test of unittest
  * that holds them is called PASSED; only the short summary names them all.
  */
-function failedSubtests(lines: readonly string[], tests: ReadonlyMap<string, Status>) {
+function failedSubtests(lines: readonly string[], tests: ReadonlyMap<string, TestStatus>) {
   const parents: string[] = [];
   let open = false;
   for (const text of lines.slice(onlyMatch(lines, shortSummary)?.index ?? lines.length)) {
@@ -136,7 +136,7 @@ function failedSubtests(lines: readonly string[], tests: ReadonlyMap<string, Sta
     // Description and message can be of any length: the node id stands between the two.
     const name = [...text.matchAll(/[\])] (?=[^\s:]{1,300}::)/gu)]
       .map(({ index }) => text.slice(index + 2, index + lineMax).split(" - ", 1)[0] ?? "")
-      .map((id) => id.replaceAll("::", nested))
+      .map((id) => id.replaceAll("::", nameSeparator))
       .find((one) => tests.has(one));
     if (name !== undefined) parents.push(name);
     open = name === undefined;
@@ -144,7 +144,7 @@ function failedSubtests(lines: readonly string[], tests: ReadonlyMap<string, Sta
   return parents;
 }
 
-function pytestStatusOf(word: string): Status {
+function pytestStatusOf(word: string): TestStatus {
   if (word === "PASSED" || word === "XPASS") return "passed";
   return word === "SKIPPED" || word === "XFAIL" ? "skipped" : "failed";
 }
@@ -163,14 +163,15 @@ const place = /^(\S.*?:\d+): (?:in .*|(\w[\w.]*))?$/u;
 export const whyPytest: FailureReader = (lines, whole) => {
   const inXml = tracebacksInXml(whole);
   if (inXml.length > 0)
-    return inXml.map(({ head, lines: own }) => failure(head, condenseTraceback(own)));
+    return inXml.map(({ head, lines: own }) => testFailureOf(head, condenseTraceback(own)));
   const start = lines.findIndex((line) => failureSection.test(line));
   if (start < 0) return [];
   const named = (line: string): string | null =>
     pytestTitle.exec(line)?.[1]?.replace(subtestSuffix, "") ?? null;
-  return parts(lines.slice(start), named, (line) => /^=+ .* =+$|^-+ Captured /u.test(line)).map(
-    ({ head, lines: own }) =>
-      failure(head.replace(/(?<=^\w+)\.(?!py$)/u, nested), condenseTraceback(own)),
+  return splitBlocks(lines.slice(start), named, (line) =>
+    /^=+ .* =+$|^-+ Captured /u.test(line),
+  ).map(({ head, lines: own }) =>
+    testFailureOf(head.replace(/(?<=^\w+)\.(?!py$)/u, nameSeparator), condenseTraceback(own)),
   );
 };
 
@@ -222,10 +223,10 @@ const documentsIn = (lines: readonly string[]) =>
     });
 
 /** Null if the output has no such document. */
-const readPytestXml = (lines: readonly string[]): Report | null =>
-  sumOf(
+const readPytestXml = (lines: readonly string[]): TestReport | null =>
+  sumReports(
     documentsIn(lines).map(({ suite, body, cases, isClosed }) => {
-      const tests = new Map<string, Status>();
+      const tests = new Map<string, TestStatus>();
       for (const one of cases) {
         const name = nameOf(one);
         const fails = /<(?:failure|error)\b/u.test(one) || tests.get(name) === "failed";
@@ -265,7 +266,7 @@ function nameOf(testcase: string): string {
   const parts = group.split(".");
   const depth = parts.findLastIndex((part, i) => i === 0 || !/^_?\p{Lu}/u.test(part)) + 1;
   const file = `${parts.slice(0, depth).join("/")}.py`.replace(/\/(rst|txt|md)\.py$/u, ".$1");
-  return [file, ...parts.slice(depth), ...name.split("::")].join(nested);
+  return [file, ...parts.slice(depth), ...name.split("::")].join(nameSeparator);
 }
 
 // `python3 -m unittest -v` prints each test's name, output and result, then failures and counts.
@@ -297,10 +298,10 @@ interface Segment {
  * printed does not. Python 3.12.1 and 3.12.2 do not count tests that are skipped, and up to 3.8
  * fixtures of classes have no name: where those skip or fail, a report is not complete.
  */
-const readUnittestRun: Reader = (lines) => {
+const readUnittestRun: ReportReader = (lines) => {
   const sum = onlyMatch(lines, unittestSummary);
   if (!sum) return null;
-  const found = collect();
+  const found = collectTests();
   const listed = failuresIn(lines);
   const counts = { ran: 0, skipped: 0, expected: 0, unexpected: 0 };
   let garbled = false;
@@ -314,13 +315,13 @@ const readUnittestRun: Reader = (lines) => {
     const skips = own.filter((text) => skippedSubtest.test(text)).length;
     counts.skipped += skips > 0 || !said.startsWith("skipped") ? skips : 1;
     const fails = status === "failed" && said !== "unexpected success";
-    garbled ||= fails !== listed.names.has(path.join(nested));
+    garbled ||= fails !== listed.names.has(path.join(nameSeparator));
   }
   const end = lines.slice(sum.index + 1).find((text) => text !== "") ?? "";
   const told = verdict.exec(end)?.[1] ?? "";
   const says = (noun: string): number =>
     numberIn(new RegExp(`(?:^|, )${noun}=(\\d+)`, "u").exec(told));
-  const read = new Set([...found.tests.keys()].map(once));
+  const read = new Set([...found.tests.keys()].map(withoutRepeatNumber));
   const complete =
     verdict.test(end) &&
     !garbled &&
@@ -334,7 +335,7 @@ const readUnittestRun: Reader = (lines) => {
   return { runner: "unittest", tests: found.tests, complete };
 };
 
-export const readUnittest = eachRun(
+export const readUnittest = readEachRun(
   readUnittestRun,
   (_, i, lines) => unittestSummary.test(lines[i - 2] ?? ""),
   unittestStart,
@@ -369,7 +370,7 @@ function failuresIn(lines: readonly string[]) {
     const [, word, name = "", group = ""] = unittestFailure.exec(text) ?? [];
     if ((word !== "FAIL" && word !== "ERROR") || !rule.test(lines[i - 1] ?? "")) continue;
     count[word] += 1;
-    names.add(unittestPath(name, group).join(nested));
+    names.add(unittestPath(name, group).join(nameSeparator));
   }
   return { names, failures: count.FAIL, errors: count.ERROR };
 }
@@ -377,18 +378,18 @@ function failuresIn(lines: readonly string[]) {
 /** A failure's title; a subtest is named behind it. */
 const unittestFailure = new RegExp(`^(FAIL|ERROR): ${unittestTitle}(?: .*)?$`, "u");
 
-function unittestStatusOf(said: string): Status {
+function unittestStatusOf(said: string): TestStatus {
   if (said === "ok") return "passed";
   return said.startsWith("skipped") || said === "expected failure" ? "skipped" : "failed";
 }
 
 /** A title, a rule and a traceback, whose last line at the margin is the error; then its output. */
 export const whyUnittest: FailureReader = (lines) =>
-  parts(
+  splitBlocks(
     lines,
     (line) => {
       const [, , name, group = ""] = unittestFailure.exec(line) ?? [];
-      return name === undefined ? null : unittestPath(name, group).join(nested);
+      return name === undefined ? null : unittestPath(name, group).join(nameSeparator);
     },
     (line) => /^={70}$|^Std(?:out|err):$|^Ran \d+ tests?\b/u.test(line),
   ).map(({ head, lines: own }) => {
@@ -396,5 +397,5 @@ export const whyUnittest: FailureReader = (lines) =>
     const below = own.slice(trace + 1);
     const from = below.findIndex((line) => /^\S/u.test(line));
     const places = below.filter((line) => line.startsWith("  File "));
-    return failure(head, from < 0 ? own : [...below.slice(from), ...places]);
+    return testFailureOf(head, from < 0 ? own : [...below.slice(from), ...places]);
   });

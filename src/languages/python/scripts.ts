@@ -13,17 +13,17 @@ import {
 import { shellWord } from "../manifests.ts";
 import {
   asStated,
-  dedented,
+  dedent,
   variedMark,
   withRows,
-  type Compared,
+  type ComparedChange,
   type Examples,
   type Harness,
   type ProbeJob,
   type PropertyRunner,
   type Variation,
 } from "../scripts.ts";
-import { supervised, withFiles } from "../supervisor.ts";
+import { superviseScript, withFiles } from "../supervisor.ts";
 import { registries } from "./install.ts";
 
 const prompts = openPrompts("src/languages/python/scripts.yaml");
@@ -42,7 +42,7 @@ export function pythonHarness(path: Path, tree: Tree): Harness {
     instructions: prompts("instructions", { setupExample }),
     job(on, script) {
       const files = { ".quorum-script": script, ".quorum-root": root };
-      const job: ProbeJob = supervised(on, files, pythonProgram("script"));
+      const job: ProbeJob = superviseScript(on, files, pythonProgram("script"));
       return { ...job, programs: [...(job.programs ?? []), "python"] };
     },
     scriptOf: (setup, calls) =>
@@ -76,7 +76,7 @@ export const examples: Examples = {
     [...source.matchAll(/\b(r?)"""([^]*?)"""|"""([^]*?)"""/gu)].flatMap(([, raw, a, b]) => {
       const text = raw ? (a ?? "") : (a ?? b ?? "").replaceAll("\\\\", "\\");
       const parts = text.match(/^[ \t]*>>> .*(?:\n(?![ \t]*```)[ \t]*\S.*)*/gmu) ?? [];
-      return parts.length === 0 ? [] : [parts.map(dedented).join("\n\n")];
+      return parts.length === 0 ? [] : [parts.map(dedent).join("\n\n")];
     }),
   isDocumented(source, { start, end, signature }) {
     const text = source.slice(start, end);
@@ -159,7 +159,7 @@ export const variation = {
 } satisfies Variation;
 
 /** The changed sources, and both texts of every changed Python file, tests included. */
-function describeChange({ base, head, lines }: Compared) {
+function describeChange({ base, head, lines }: ComparedChange) {
   const sources = [...lines].filter(([path]) => path.endsWith(".py"));
   const texts = [...head]
     .filter(([path, entry]) => path.endsWith(".py") && !isSameEntry(entry, base.get(path)))

@@ -1,17 +1,17 @@
 // What Python's syntax trees mean: tokens that do not matter, declarations, indentation, places for
 // coverage markers, imports, and the names of tests.
 import {
-  anyPath,
   folderOf,
-  has,
-  imported,
-  joined,
-  plain,
-  textsOf,
-  type Found,
+  hasOrPlansFile,
+  hasPathWhere,
+  importNamed,
+  joinInRepository,
+  normalizePackageName,
+  textsOfFilesLike,
+  type ImportedName,
   type ImportPlace,
+  type ImportResolution,
   type Modules,
-  type Named,
 } from "../modules.ts";
 import { wordSet } from "../red-flags.ts";
 import {
@@ -21,12 +21,12 @@ import {
   partsOf,
   statement,
   textOf,
-  type Declared,
-  type Declaring,
+  type Declaration,
+  type DeclarationFinder,
   type Marking,
-  type Place,
-  type Rules,
+  type NodePlace,
   type SyntaxNode,
+  type SyntaxRules,
   type SyntaxTree,
 } from "../syntax.ts";
 import { anyFile, anyProgram } from "../testing.ts";
@@ -76,7 +76,7 @@ function headEnd(root: SyntaxNode, text: string): number {
   return end;
 }
 
-export const rules: Rules = {
+export const rules: SyntaxRules = {
   dropped: isDropped,
   verbatim: new Set(["string"]),
   importKind,
@@ -104,25 +104,25 @@ const branches = new Set([
   "try_statement",
 ]);
 
-export const declarations: Declaring = {
+export const declarations: DeclarationFinder = {
   decorator: "decorator",
   top: (root, text) => declarationsIn(root, text, false),
   members: ({ body }, text) => (body ? declarationsIn(body, text, true) : []),
 };
 
 /** @param owner a file, class or branch; comments at its top stand before its body. */
-function declarationsIn(owner: SyntaxNode, text: string, member: boolean): readonly Declared[] {
+function declarationsIn(owner: SyntaxNode, text: string, member: boolean): readonly Declaration[] {
   const among = owner.children.flatMap((child) =>
     child.field === "body" ? child.children : child,
   );
-  return among.flatMap((node): readonly Declared[] => {
+  return among.flatMap((node): readonly Declaration[] => {
     if (branches.has(node.type)) return declarationsIn(node, text, member);
     const declared = fromStatement(node, text, member);
     return declared === null ? [] : [{ ...declared, among }];
   });
 }
 
-function fromStatement(node: SyntaxNode, text: string, member: boolean): Declared | null {
+function fromStatement(node: SyntaxNode, text: string, member: boolean): Declaration | null {
   const inner = childAt(node, "definition") ?? node;
   const name = textOf(childAt(inner, "name"), text);
   const place = { first: node, last: node, exported: !name.startsWith("_") };
@@ -142,7 +142,7 @@ function fromStatement(node: SyntaxNode, text: string, member: boolean): Declare
 }
 
 /** `a = …` and `a: int = …`. */
-function fromAssignment(node: SyntaxNode, text: string): Declared | null {
+function fromAssignment(node: SyntaxNode, text: string): Declaration | null {
   const assigned = node.type === "expression_statement" ? onlyPart(node) : null;
   const left = assigned?.type === "assignment" ? childAt(assigned, "left") : undefined;
   if (!assigned || left?.type !== "identifier") return null;
@@ -248,7 +248,7 @@ function indentOf(line: string): number {
 const expression = { before: "(@ or (", after: "))" };
 
 /** A docstring, `...`, or an annotation without a value. */
-function isInert({ node }: Place): boolean {
+function isInert({ node }: NodePlace): boolean {
   const part = node.type === "expression_statement" ? onlyPart(node) : null;
   if (part?.type === "assignment") return !childAt(part, "right");
   return /string$|^ellipsis$/u.test(part?.type ?? "");
@@ -297,11 +297,11 @@ export const modules: Modules = {
   namedBy(node, text) {
     if (node.type === "import_statement") {
       const names = node.children.filter((child) => child.field === "name");
-      return names.flatMap((one) => imported(textOf(childAt(one, "name") ?? one, text), false));
+      return names.flatMap((one) => importNamed(textOf(childAt(one, "name") ?? one, text), false));
     }
     if (node.type !== "import_from_statement") return [];
     const name = textOf(childAt(node, "module_name"), text);
-    return imported(name, name.startsWith("."));
+    return importNamed(name, name.startsWith("."));
   },
   optionalIn: (node) => (node.type === "try_statement" ? "all" : null),
   packageOf: ({ name, relative }) => (relative ? null : (name.split(".")[0] ?? name)),
@@ -338,28 +338,34 @@ const pythonManifests = new RegExp(
     "Pipfile(?:\\.lock)?|environment.*\\.ya?ml|(?:poetry|uv|pdm)\\.lock|tox\\.ini|noxfile\\.py)$",
 );
 
-function checkImport({ name, relative }: Named, place: ImportPlace): Found {
+function checkImport({ name, relative }: ImportedName, place: ImportPlace): ImportResolution {
   if (relative) return checkRelativeImport(name, place);
   const top = name.split(".")[0] ?? name;
   if (standardLibrary.has(top)) return true;
   const own = (path: string): boolean =>
     path.split("/").some((part) => part === top || part.split(".")[0] === top);
-  if (anyPath(place, own)) return true;
-  const manifests = textsOf(place, pythonManifests).map(plain);
+  if (hasPathWhere(place, own)) return true;
+  const manifests = textsOfFilesLike(place, pythonManifests).map(normalizePackageName);
   if (manifests.length === 0) return null;
-  const called = plain(Object.hasOwn(otherNames, top) ? (otherNames[top] ?? top) : top);
+  const called = normalizePackageName(
+    Object.hasOwn(otherNames, top) ? (otherNames[top] ?? top) : top,
+  );
   return manifests.some((text) => text.includes(called));
 }
 
-function checkRelativeImport(name: string, place: ImportPlace): Found {
+function checkRelativeImport(name: string, place: ImportPlace): ImportResolution {
   const dots = /^\.+/.exec(name)?.[0].length ?? 0;
-  const folder = joined(folderOf(place.path), "../".repeat(dots - 1));
+  const folder = joinInRepository(folderOf(place.path), "../".repeat(dots - 1));
   if (folder === null) return false;
   const module = name.slice(dots).replaceAll(".", "/");
   if (module === "") return true;
   const target = folder === "" ? module : `${folder}/${module}`;
-  if (["py", "pyi", "pyx", "so"].some((ending) => has(place, `${target}.${ending}`))) return true;
-  return anyPath(place, (path) => path.startsWith(`${target}/`) || path.startsWith(`${target}.`));
+  if (["py", "pyi", "pyx", "so"].some((ending) => hasOrPlansFile(place, `${target}.${ending}`)))
+    return true;
+  return hasPathWhere(
+    place,
+    (path) => path.startsWith(`${target}/`) || path.startsWith(`${target}.`),
+  );
 }
 
 /** The top-level modules of Python, including those that newer versions have removed. */

@@ -1,7 +1,7 @@
 // The commands that may run a Python repository's tests.
 import type { Tree } from "../../core/tree.ts";
 import { hasFile, readText, shellWord } from "../manifests.ts";
-import type { Found, TestCandidate } from "../tooling.ts";
+import type { FoundCommand, TestCandidate } from "../tooling.ts";
 import {
   extensionBuild,
   requirementsOf,
@@ -37,7 +37,10 @@ export const pytestSource = (tree: Tree): string | undefined =>
     ),
   );
 
-export function testCandidates(tree: Tree, hints: readonly Found[]): readonly TestCandidate[] {
+export function testCandidates(
+  tree: Tree,
+  hints: readonly FoundCommand[],
+): readonly TestCandidate[] {
   const sessions = sessionsOf(tree);
   const roots = sourceRoots(tree).map((root) => `$PWD/${shellWord(root)}`);
   const variables = [

@@ -1,5 +1,5 @@
 // How tests in Python are found, run and read.
-import { appended, type Testing } from "../testing.ts";
+import { appendLines, type Testing } from "../testing.ts";
 import { readPytest, readUnittest, whyPytest, whyUnittest } from "./runners.ts";
 import { importsIn } from "./syntax.ts";
 
@@ -50,5 +50,5 @@ function withFailingTest(text: string, n: number): string | null {
   // Python's own runner looks for methods only.
   const head = `class TestQuorumControl${n}(__import__("unittest").TestCase):`;
   const method = ["    def test_quorum_control(self):", `        ${body}`];
-  return appended(text, "", ...plain, "", "", head, ...method);
+  return appendLines(text, "", ...plain, "", "", head, ...method);
 }

@@ -4,21 +4,21 @@ import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
 import { field, hasFile, readText, readToml, shellWord, stringsOf } from "../manifests.ts";
 import {
-  folderOf,
   lockedInToml,
+  manifestFolderOf,
   type Addition,
   type Package,
   type Packaging,
 } from "../packages.ts";
 import type { Starter, Tooling } from "../tooling.ts";
-import { hasMember, installs, registries } from "./install.ts";
-import { requirementsOf, selected, usesPython, versionOf } from "./manifests.ts";
+import { hasMember, planPythonInstalls, registries } from "./install.ts";
+import { neededByTests, requirementsOf, usesPython, versionOf } from "./manifests.ts";
 import { testCandidates } from "./test-commands.ts";
 
 export const tooling: Tooling = {
   toolchains: (tree) =>
     usesPython(tree) ? [{ program: "python3", version: versionOf(tree) }] : [],
-  installs: (tree, options) => (usesPython(tree) ? installs(tree, options) : []),
+  installs: (tree, options) => (usesPython(tree) ? planPythonInstalls(tree, options) : []),
   recipePrelude: { scriptsOff: "export PIP_ONLY_BINARY=:all: UV_NO_BUILD=1" },
   hasMember,
   testCandidates: (tree, hints) => (usesPython(tree) ? testCandidates(tree, hints) : []),
@@ -64,11 +64,11 @@ const managerCommand = (program: string): string =>
 
 function addToProject(tree: Tree, wanted: Package, lock?: string): Result<Addition, string> {
   const { name, version, dev, manifest } = wanted;
-  const [folder, project] = [folderOf(wanted), readToml(tree, manifest)];
+  const [folder, project] = [manifestFolderOf(wanted), readToml(tree, manifest)];
   if (folder !== "" && lock !== "uv.lock") return no(`tests do not use ${manifest}`);
   const spec = version === null ? name : `${name}==${version}`;
   const option = (flag: string, ...keys: readonly string[]): string | undefined =>
-    selected(field(project, ...keys), []).map(([one]) => ` ${flag} ${shellWord(one)}`)[0];
+    neededByTests(field(project, ...keys), []).map(([one]) => ` ${flag} ${shellWord(one)}`)[0];
   const rest = { registries, lockfiles: lock ? [lock] : [] };
   if (lock ? lock === "poetry.lock" : field(project, "tool", "poetry", "dependencies")) {
     const group = dev ? (option("--group", "tool", "poetry", "group") ?? " --group dev") : "";

@@ -2,7 +2,7 @@
 import type { LanguageSupport } from "../language.ts";
 import { redFlags } from "./red-flags.ts";
 import { rubyHarness } from "./scripts.ts";
-import { declarations, marking, modules, reservedNames, rules } from "./syntax.ts";
+import { declarations, marking, modules, reservedNameErrors, rules } from "./syntax.ts";
 import { testing } from "./testing.ts";
 import { packaging, style, tooling } from "./tooling.ts";
 
@@ -15,7 +15,7 @@ export const ruby: LanguageSupport<"ruby"> = {
     },
   },
   rules,
-  errors: reservedNames,
+  errors: reservedNameErrors,
   harness: (path, tree) => (path.endsWith(".rb") ? rubyHarness(path, tree) : null),
   navigation: {
     calls: { call: "method" },

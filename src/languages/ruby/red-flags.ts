@@ -4,7 +4,7 @@ import {
   wordSet,
   type FlagRules,
   type NodeTypes,
-  type Outlives,
+  type OutlivesCall,
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
@@ -42,7 +42,7 @@ const sinks: readonly Sink[] = [
 const unseenNames =
   /^\s*class\s+\S+\s*<|^\s*(?:include|extend|prepend)\b|_(?:eval|exec)\b|\bmethod_missing\b/m;
 
-const outlivesCall: Outlives = (name) => /^(?:\$|@@)/.test(name);
+const outlivesCall: OutlivesCall = (name) => /^(?:\$|@@)/.test(name);
 
 const patterns: Patterns = {
   testLibraries: [/\b(?:RSpec|[mM]initest)\b/],

@@ -1,21 +1,21 @@
 // Reads the output of minitest, rspec and test-unit.
 import { z } from "zod";
 import {
-  asserted,
-  collect,
-  eachRun,
-  failure,
-  nested,
+  assertionPrefix,
+  collectTests,
+  nameSeparator,
   numberIn,
   onlyMatch,
-  parts,
   plainLines,
-  sumOf,
-  type Failure,
+  readEachRun,
+  splitBlocks,
+  sumReports,
+  testFailureOf,
   type FailureReader,
-  type Reader,
-  type Report,
-  type Status,
+  type ReportReader,
+  type TestFailure,
+  type TestReport,
+  type TestStatus,
 } from "../../core/test-output/reader.ts";
 
 // Reads minitest's verbose output: a name, what the test prints, its result; then a sum.
@@ -28,10 +28,10 @@ const minitestSummary = /^(\d+) runs, \d+ assertions, (\d+) failures, (\d+) erro
  * A name is printed before its test runs and the result after it, so only one test is open at a
  * time. The numbers in the names of specs are left out, because a new spec above shifts them.
  */
-const readMinitestRun: Reader = (lines) => {
+const readMinitestRun: ReportReader = (lines) => {
   const sum = onlyMatch(lines, minitestSummary);
   if (!sum) return null;
-  const found = collect();
+  const found = collectTests();
   const counts: Record<string, number> = {};
   const start = lines.indexOf("# Running:");
   let garbled = start === -1;
@@ -60,13 +60,13 @@ const readMinitestRun: Reader = (lines) => {
   return { runner: "minitest", tests: found.tests, complete };
 };
 
-export const readMinitest = eachRun(
+export const readMinitest = readEachRun(
   readMinitestRun,
   (line) => minitestSummary.test(line),
   /^# Running:$/u,
 );
 
-function minitestStatusOf(letter: string): Status {
+function minitestStatusOf(letter: string): TestStatus {
   if (letter === ".") return "passed";
   return letter === "S" ? "skipped" : "failed";
 }
@@ -75,7 +75,7 @@ const minitestFailureTitle = /^(\S(?:[^#\r]|# )*)#(\S.*?)(?: \[.*\])?:$/u;
 
 /** Minitest calls a failed assertion a Failure, and any other exception an Error. */
 export const whyMinitest: FailureReader = (lines) =>
-  parts(
+  splitBlocks(
     lines,
     (line, i) => {
       const [, word] = /^ +\d+\) (Failure|Error):$/u.exec(lines[i - 1] ?? "") ?? [];
@@ -83,11 +83,11 @@ export const whyMinitest: FailureReader = (lines) =>
         word === undefined ? [] : (minitestFailureTitle.exec(line) ?? []);
       if (word === undefined || group === "") return null;
       const path = [...group.split("::"), name.replace(/^test_\d{4}_/u, "")];
-      return { test: path.join(nested), word };
+      return { test: path.join(nameSeparator), word };
     },
     (line) => /^ +\d+\) \w+:$|^\d+ runs, /u.test(line),
   ).map(({ head, lines: own }) =>
-    failure(head.test, head.word === "Failure" ? [asserted, ...own] : own),
+    testFailureOf(head.test, head.word === "Failure" ? [assertionPrefix, ...own] : own),
   );
 
 // Reads rspec: its JSON, else the documentation format, with groups by indentation and a sum.
@@ -106,11 +106,11 @@ interface Entry {
  * an empty line, so other lines without indentation are the tests' own output. Indented output is
  * read as an extra entry, which makes the report incomplete.
  */
-const readRspecRun: Reader = (lines) => {
+const readRspecRun: ReportReader = (lines) => {
   const sum = onlyMatch(lines, rspecSummary);
   const end = lines.findIndex((text) => /^(?:Pending:|Failures:|Finished in )/u.test(text));
   if (!sum || end === -1) return null;
-  const found = collect();
+  const found = collectTests();
   const entries = entriesOf(lines.slice(0, end));
   let path: string[] = [];
   for (const [i, { depth, name, mark }] of entries.entries()) {
@@ -125,9 +125,9 @@ const readRspecRun: Reader = (lines) => {
   return { runner: "rspec", tests: found.tests, complete };
 };
 
-export const readRspec: Reader = (lines, whole) =>
+export const readRspec: ReportReader = (lines, whole) =>
   readRspecJson(whole) ??
-  eachRun(readRspecRun, (text) => rspecSummary.test(text), /\(FAILED - \d+\)$/u)(lines, whole);
+  readEachRun(readRspecRun, (text) => rspecSummary.test(text), /\(FAILED - \d+\)$/u)(lines, whole);
 
 function entriesOf(lines: readonly string[]): readonly Entry[] {
   return lines.flatMap((text, i) => {
@@ -138,7 +138,7 @@ function entriesOf(lines: readonly string[]): readonly Entry[] {
   });
 }
 
-function rspecStatusOf(mark: string | undefined): Status {
+function rspecStatusOf(mark: string | undefined): TestStatus {
   if (mark === undefined) return "passed";
   return mark.startsWith("PENDING") ? "skipped" : "failed";
 }
@@ -151,7 +151,7 @@ export const whyRspec: FailureReader = (lines, whole) => {
   if (inJson.length > 0) return inJson;
   const start = lines.indexOf("Failures:");
   if (start < 0) return [];
-  return parts(
+  return splitBlocks(
     lines.slice(start + 1),
     (line) => rspecFailureTitle.exec(line)?.[1] ?? null,
     (line) => line.startsWith("Finished in "),
@@ -163,7 +163,7 @@ export const whyRspec: FailureReader = (lines, whole) => {
     const error = [`${type} ${below[0] ?? ""}`, ...below.slice(1)];
     const assertion = at < 0 || type.includes("ExpectationNotMet");
     const said = words.filter((line) => !line.startsWith("Failure/Error: "));
-    return failure(head, assertion ? [asserted, ...said] : error);
+    return testFailureOf(head, assertion ? [assertionPrefix, ...said] : error);
   });
 };
 
@@ -206,10 +206,10 @@ const documentsIn = (lines: readonly string[]) =>
     });
 
 /** Null if the output has no such report. */
-const readRspecJson = (lines: readonly string[]): Report | null =>
-  sumOf(
+const readRspecJson = (lines: readonly string[]): TestReport | null =>
+  sumReports(
     documentsIn(lines).map((report) => {
-      const found = collect();
+      const found = collectTests();
       // Examples of the same name get the same numbers in whatever order they ran.
       const inOrder = report?.examples.toSorted((a, b) => byId.compare(a.id, b.id)) ?? [];
       for (const one of inOrder)
@@ -224,25 +224,27 @@ const readRspecJson = (lines: readonly string[]): Report | null =>
 
 const byId = new Intl.Collator("en", { numeric: true });
 
-const failuresInJson = (lines: readonly string[]): readonly Failure[] =>
+const failuresInJson = (lines: readonly string[]): readonly TestFailure[] =>
   documentsIn(lines)
     .flatMap((report) => report?.examples ?? [])
     .flatMap((one) => {
       if (one.status !== "failed" || one.exception === undefined) return [];
       const { class: type, message, backtrace } = one.exception;
-      const head = /Expectations?NotMet/u.test(type ?? "") ? asserted : `${type ?? "Error"}: `;
+      const head = /Expectations?NotMet/u.test(type ?? "")
+        ? assertionPrefix
+        : `${type ?? "Error"}: `;
       const places = (backtrace ?? []).filter((line) => !/\/gems\/|\/bin\//u.test(line));
-      return failure(nameOf(one), [...plainLines(head + message.trim()), ...places]);
+      return testFailureOf(nameOf(one), [...plainLines(head + message.trim()), ...places]);
     });
 
 /** Generated descriptions hold addresses and line numbers, which change between runs. */
 function nameOf({ description, full_description: full }: z.infer<typeof example>): string {
   const group = full.endsWith(description) ? full.slice(0, full.length - description.length) : full;
   return [
-    group.trim().replace(/^[A-Z][\w:]*(?=[#.]\w)/u, `$&${nested}`),
+    group.trim().replace(/^[A-Z][\w:]*(?=[#.]\w)/u, `$&${nameSeparator}`),
     description.replace(/^(example at .*):\d+$/u, "$1"),
   ]
-    .join(nested)
+    .join(nameSeparator)
     .replace(/:0x[\da-f]{8,}/gu, "");
 }
 
@@ -255,10 +257,10 @@ const testUnitStart = /^((?: {2})+)(\S.*?):\t/u;
 const fault = /^(Failure|Error|Pending|Omission):/u;
 const rule = /^={20,}$/u;
 
-const readTestUnitRun: Reader = (lines) => {
-  const found = collect();
+const readTestUnitRun: ReportReader = (lines) => {
+  const found = collectTests();
   let path: readonly string[] = [];
-  let open: { path: readonly string[]; status: Status } | null = null;
+  let open: { path: readonly string[]; status: TestStatus } | null = null;
   let faults = 0;
   for (const [i, text] of lines.entries()) {
     if (open === null) {
@@ -285,17 +287,17 @@ const readTestUnitRun: Reader = (lines) => {
   return { runner: "test-unit", tests: found.tests, complete };
 };
 
-export const readTestUnit = eachRun(
+export const readTestUnit = readEachRun(
   readTestUnitRun,
   (line) => testUnitSummary.test(line),
   /^Loaded suite /u,
 );
 
 export const whyTestUnit: FailureReader = (lines) =>
-  parts(
+  splitBlocks(
     lines,
     (line) => /^(Failure|Error): (.+?)\([A-Z][^()]*\):? ?(.*)$/u.exec(line),
     (line) => rule.test(line),
   ).map(({ head: [, word, name = "", message = ""], lines: own }) =>
-    failure(name, [(word === "Failure" ? asserted : "") + message, ...own]),
+    testFailureOf(name, [(word === "Failure" ? assertionPrefix : "") + message, ...own]),
   );

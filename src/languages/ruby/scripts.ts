@@ -2,11 +2,13 @@
 import { packageText } from "../../core/package-files.ts";
 import { fillTemplate, openPrompts } from "../../core/text/templates.ts";
 import type { Path, Tree } from "../../core/tree.ts";
-import { mark, type Harness } from "../scripts.ts";
-import { supervised } from "../supervisor.ts";
+import { rowMark, type Harness } from "../scripts.ts";
+import { superviseScript } from "../supervisor.ts";
 
 const prompts = openPrompts("src/languages/ruby/scripts.yaml");
-const runtime = fillTemplate(packageText("src/languages/ruby/templates/show.rb"), { mark });
+const runtime = fillTemplate(packageText("src/languages/ruby/templates/show.rb"), {
+  mark: rowMark,
+});
 
 /** The harness for scripts about a Ruby file. */
 export function rubyHarness(path: Path, tree: Tree): Harness {
@@ -17,7 +19,7 @@ export function rubyHarness(path: Path, tree: Tree): Harness {
     setupExample,
     instructions: prompts("instructions", { setupExample }),
     job: (on, script) =>
-      supervised(
+      superviseScript(
         on,
         { ".quorum-script": script, ".quorum-show.rb": runtime },
         "ruby -Ilib .quorum-show.rb",

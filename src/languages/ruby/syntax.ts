@@ -1,19 +1,19 @@
 // What Ruby syntax trees mean: vote keys, declarations, markers of coverage, imports and test
 // names.
 import {
-  anyPath,
   folderOf,
-  has,
-  imported,
+  hasOrPlansFile,
+  hasPathWhere,
+  importNamed,
   isRelative,
-  joined,
-  onlyString,
-  plain,
-  textsOf,
-  type Found,
+  joinInRepository,
+  normalizePackageName,
+  onlyStringArgument,
+  textsOfFilesLike,
+  type ImportedName,
   type ImportPlace,
+  type ImportResolution,
   type Modules,
-  type Named,
 } from "../modules.ts";
 import { wordSet } from "../red-flags.ts";
 import {
@@ -22,15 +22,15 @@ import {
   laterBranch,
   onlyPart,
   partsOf,
-  quoted,
+  quoteNode,
   statement,
   textOf,
   withText,
-  type Declared,
-  type Declaring,
+  type Declaration,
+  type DeclarationFinder,
   type Marking,
-  type Rules,
   type SyntaxNode,
+  type SyntaxRules,
   type SyntaxTree,
 } from "../syntax.ts";
 
@@ -73,7 +73,7 @@ function headEnd(root: SyntaxNode, text: string): number {
   return end;
 }
 
-export const rules: Rules = {
+export const rules: SyntaxRules = {
   dropped,
   verbatim: new Set(["string", "heredoc_body", "regex", "subshell", "string_array"]),
   isExact: ({ type }) => type === "delimited_symbol" || type === "symbol_array",
@@ -88,17 +88,17 @@ export const rules: Rules = {
 
 // Declarations of Ruby: modules and classes with their methods and constants.
 
-export const declarations: Declaring = {
+export const declarations: DeclarationFinder = {
   top: (root, text) => declaredIn(root, text, false),
   members: ({ body }, text) => (body ? declaredIn(body, text, true) : []),
 };
 
 /** @param owner a file or a class; comments at the top of a class stand before its body. */
-function declaredIn(owner: SyntaxNode, text: string, member: boolean): readonly Declared[] {
+function declaredIn(owner: SyntaxNode, text: string, member: boolean): readonly Declaration[] {
   const among = owner.children.flatMap((child) =>
     child.field === "body" ? child.children : child,
   );
-  return among.flatMap((node): readonly Declared[] => {
+  return among.flatMap((node): readonly Declaration[] => {
     if (!node.named) return [];
     if (node.type === "singleton_class") return declaredIn(node, text, member);
     const declared = fromStatement(node, node, text, member);
@@ -111,7 +111,7 @@ function fromStatement(
   whole: SyntaxNode,
   text: string,
   member: boolean,
-): Declared | null {
+): Declaration | null {
   const name = textOf(childAt(node, "name"), text).replaceAll("::", ".");
   const place = { first: whole, last: whole, exported: true };
   const body = childAt(node, "body");
@@ -143,7 +143,7 @@ function fromCall(
   whole: SyntaxNode,
   text: string,
   member: boolean,
-): Declared | null {
+): Declaration | null {
   const list = childAt(node, "arguments");
   const [only, ...more] = list ? partsOf(list) : [];
   const defines = only?.type === "method" || only?.type === "singleton_method";
@@ -159,12 +159,12 @@ const reserved = wordSet([
  * The grammar accepts a reserved word, such as a stray `end`, as a name. Ruby does so only for the
  * name of a method.
  */
-export function reservedNames(root: SyntaxNode, text: string): readonly string[] {
+export function reservedNameErrors(root: SyntaxNode, text: string): readonly string[] {
   return errorsWhere(root, text, (node, parent) => {
     if (node.type !== "identifier" || !reserved.has(textOf(node, text))) return null;
     const called = node.field === "method" && parent?.children[0]?.field === "receiver";
     const named = node.field === "name" || node.field === "alias" || parent?.type === "undef";
-    return called || named ? null : `${quoted(node, text)} is no name`;
+    return called || named ? null : `${quoteNode(node, text)} is no name`;
   });
 }
 
@@ -196,27 +196,29 @@ export const modules: Modules = {
     if (node.type !== "call" || childAt(node, "receiver") !== undefined) return [];
     const callee = textOf(childAt(node, "method"), text);
     if (!/^(?:require|require_relative|import)$/.test(callee)) return [];
-    const name = onlyString(node, text);
-    return imported(name, callee === "require_relative" || isRelative(name));
+    const name = onlyStringArgument(node, text);
+    return importNamed(name, callee === "require_relative" || isRelative(name));
   },
   optionalIn: (node) => (node.type === "begin" ? "all" : null),
   packageOf: ({ name, relative }) => (relative ? null : (name.split("/")[0] ?? name)),
   resolve,
 };
 
-function resolve({ name, relative }: Named, place: ImportPlace): Found {
+function resolve({ name, relative }: ImportedName, place: ImportPlace): ImportResolution {
   const file = name.endsWith(".rb") ? name : `${name}.rb`;
   if (relative) {
-    const target = joined(folderOf(place.path), file);
-    return target !== null && has(place, target);
+    const target = joinInRepository(folderOf(place.path), file);
+    return target !== null && hasOrPlansFile(place, target);
   }
   const top = (name.split("/")[0] ?? name).replace(/\.(?:rb|so)$/, "");
   if (standardLibrary.has(top)) return true;
-  if (anyPath(place, (path) => path === file || path.endsWith(`/${file}`))) return true;
-  const manifests = textsOf(place, /^Gemfile(?:\.lock)?$|\.gemspec$|^gems\.rb$/).map(plain);
+  if (hasPathWhere(place, (path) => path === file || path.endsWith(`/${file}`))) return true;
+  const manifests = textsOfFilesLike(place, /^Gemfile(?:\.lock)?$|\.gemspec$|^gems\.rb$/).map(
+    normalizePackageName,
+  );
   if (manifests.length === 0) return null;
-  const rails = /^(?:active|action)_?[a-z]+$/.test(top) ? "rails" : plain(top);
-  return manifests.some((text) => text.includes(plain(top)) || text.includes(rails));
+  const rails = /^(?:active|action)_?[a-z]+$/.test(top) ? "rails" : normalizePackageName(top);
+  return manifests.some((text) => text.includes(normalizePackageName(top)) || text.includes(rails));
 }
 
 /** The first part of each path that needs no gem, including the gems that Ruby bundles. */

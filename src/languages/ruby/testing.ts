@@ -1,5 +1,5 @@
 // How tests in Ruby are found, run and read.
-import { appended, type Testing } from "../testing.ts";
+import { appendLines, type Testing } from "../testing.ts";
 import {
   readMinitest,
   readRspec,
@@ -54,8 +54,8 @@ function withFailingTest(text: string, n: number): string | null {
   const above = /^[ \t]*class \w+ < ((?:\w|::)*Test(?:Case)?)[ \t]*$/mu.exec(text)?.[1];
   if (above === undefined) {
     const group = `${describe}("quorum control") { it("fails") { raise "control" } }`;
-    return describe === undefined ? null : appended(text, group);
+    return describe === undefined ? null : appendLines(text, group);
   }
   const head = `class QuorumControl${n} < ${above}`;
-  return appended(text, head, '  def test_quorum_control; raise "control"; end', "end");
+  return appendLines(text, head, '  def test_quorum_control; raise "control"; end', "end");
 }

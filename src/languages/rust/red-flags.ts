@@ -1,7 +1,7 @@
 // What red flags look for in Rust.
 import {
   declaredBy,
-  forgets,
+  ignoresError,
   sink,
   wordSet,
   type FlagRules,
@@ -9,7 +9,7 @@ import {
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
-import { childAt, some, textOf, type SyntaxNode } from "../syntax.ts";
+import { childAt, someNode, textOf, type SyntaxNode } from "../syntax.ts";
 
 const builtIns = wordSet(["Box Err None Ok Option Result Some String Vec drop panic"]);
 
@@ -100,7 +100,7 @@ function dropsError(node: SyntaxNode, text: string): boolean {
     case "if_expression":
       return (
         /^let\s+Err\s*\(/.test(textOf(childAt(node, "condition"), text)) &&
-        forgets(childAt(node, "consequence"), text, logs)
+        ignoresError(childAt(node, "consequence"), text, logs)
       );
     case "expression_statement":
       return /\.\s*ok\s*\(\s*\)\s*;$/.test(textOf(node, text)) && callsMethod(node);
@@ -115,9 +115,9 @@ function dropsError(node: SyntaxNode, text: string): boolean {
 }
 
 const callsMethod = (node: SyntaxNode): boolean =>
-  some(node, (one) => one.type === "field_expression" && childAt(one, "value") !== undefined);
+  someNode(node, (one) => one.type === "field_expression" && childAt(one, "value") !== undefined);
 
 const isNothing = (arm: SyntaxNode, text: string): boolean => {
   const value = childAt(arm, "value");
-  return value?.type === "block" ? forgets(value, text, logs) : textOf(value, text) === "()";
+  return value?.type === "block" ? ignoresError(value, text, logs) : textOf(value, text) === "()";
 };

@@ -2,11 +2,13 @@
 import { packageText } from "../../core/package-files.ts";
 import { fillTemplate, openPrompts } from "../../core/text/templates.ts";
 import { parseStoredPath, textAt, type Path, type Tree } from "../../core/tree.ts";
-import { mark, type Harness } from "../scripts.ts";
-import { helperNode, supervised } from "../supervisor.ts";
+import { rowMark, type Harness } from "../scripts.ts";
+import { helperNode, superviseScript } from "../supervisor.ts";
 
 const prompts = openPrompts("src/languages/rust/scripts.yaml");
-const runtime = fillTemplate(packageText("src/languages/rust/templates/show.rs"), { mark });
+const runtime = fillTemplate(packageText("src/languages/rust/templates/show.rs"), {
+  mark: rowMark,
+});
 const builder = packageText("src/languages/rust/templates/build.cjs");
 
 const target = '\n[[bin]]\nname = "quorum_script"\npath = "quorum_script.rs"\nedition = "2021"\n';
@@ -37,7 +39,7 @@ export function rustHarness(path: Path, tree: Tree): Harness | null {
         ".quorum-root": `./${root}`,
         ".quorum-build.cjs": builder,
       };
-      const job = supervised(on, files, "./.quorum-program");
+      const job = superviseScript(on, files, "./.quorum-program");
       return { tree: job.tree, command: `${helperNode} .quorum-build.cjs && ${job.command}` };
     },
     scriptOf: (setup, calls) =>

@@ -2,14 +2,14 @@
 // names.
 import { textAt } from "../../core/tree.ts";
 import {
-  anyPath,
-  imported,
-  plain,
-  textsOf,
-  type Found,
+  hasPathWhere,
+  importNamed,
+  normalizePackageName,
+  textsOfFilesLike,
+  type ImportedName,
   type ImportPlace,
+  type ImportResolution,
   type Modules,
-  type Named,
 } from "../modules.ts";
 import { wordSet } from "../red-flags.ts";
 import {
@@ -19,12 +19,12 @@ import {
   statement,
   textOf,
   withText,
-  type Declared,
-  type Declaring,
+  type Declaration,
+  type DeclarationFinder,
   type Marking,
-  type Rules,
   type SymbolSpan,
   type SyntaxNode,
+  type SyntaxRules,
   type SyntaxTree,
 } from "../syntax.ts";
 
@@ -89,7 +89,7 @@ function headEnd(root: SyntaxNode, text: string): number {
   return end;
 }
 
-export const rules: Rules = {
+export const rules: SyntaxRules = {
   dropped,
   verbatim: new Set(["string_literal", "raw_string_literal", "char_literal"]),
   importKind,
@@ -129,21 +129,25 @@ const kinds: Readonly<Record<string, SymbolSpan["kind"]>> = {
 };
 const owners = new Set(["impl_item", "mod_item", "trait_item"]);
 
-export const declarations: Declaring = {
+export const declarations: DeclarationFinder = {
   decorator: "attribute_item",
   top: (root, text) => declaredIn(root, text, null),
   members: (owner, text) => (owner.body ? declaredIn(owner.body, text, owner) : []),
 };
 
-function declaredIn(body: SyntaxNode, text: string, owner: Declared | null): readonly Declared[] {
-  return body.children.flatMap((node): readonly Declared[] => {
+function declaredIn(
+  body: SyntaxNode,
+  text: string,
+  owner: Declaration | null,
+): readonly Declaration[] {
+  return body.children.flatMap((node): readonly Declaration[] => {
     const kind = Object.hasOwn(kinds, node.type) ? kinds[node.type] : undefined;
     if (kind === undefined) return [];
     const own = childAt(node, "body");
     const value = childAt(node, "value");
     const visible = node.children.some((child) => child.type === "visibility_modifier");
     const inside = kind === "function" && owner?.kind === "class";
-    const declared: Declared = {
+    const declared: Declaration = {
       name: nameOf(node, text),
       kind: inside ? "method" : kind,
       first: node,
@@ -192,31 +196,31 @@ export const modules: Modules = {
   namedBy(node, text) {
     if (node.type === "use_declaration") return cratesOf(textOf(childAt(node, "argument"), text));
     if (node.type !== "extern_crate_declaration") return [];
-    return imported(textOf(childAt(node, "name"), text), false);
+    return importNamed(textOf(childAt(node, "name"), text), false);
   },
   packageOf: ({ name }) => name,
   resolve,
 };
 
 /** The first segment, usually a crate, of each path in a `use`. */
-function cratesOf(argument: string): readonly Named[] {
+function cratesOf(argument: string): readonly ImportedName[] {
   const first = /^\s*(?:::)?\s*(\w+)/.exec(argument)?.[1];
-  if (first !== undefined) return imported(first, false);
+  if (first !== undefined) return importNamed(first, false);
   const inner = /^\s*\{([\s\S]*)\}\s*$/.exec(argument)?.[1] ?? "";
   return [...inner.matchAll(/(?:^|,)\s*(\w+)(?=\s*(?:::|,|$))/g)].flatMap(([, one]) =>
-    imported(one ?? null, false),
+    importNamed(one ?? null, false),
   );
 }
 
-function resolve({ name }: Named, place: ImportPlace): Found {
+function resolve({ name }: ImportedName, place: ImportPlace): ImportResolution {
   if (standardLibrary.has(name) || /^[A-Z]/.test(name)) return true;
-  const manifests = textsOf(place, /^Cargo\.(?:toml|lock)$/);
+  const manifests = textsOfFilesLike(place, /^Cargo\.(?:toml|lock)$/);
   if (manifests.length === 0) return null;
   const words = manifests.flatMap((text) => text.match(/[\w-]+/g) ?? []);
-  if (words.some((word) => plain(word) === plain(name))) return true;
+  if (words.some((word) => normalizePackageName(word) === normalizePackageName(name))) return true;
   const own = (path: string): boolean =>
     path.split("/").some((part) => part === name || part === `${name}.rs`);
-  if (anyPath(place, own)) return true;
+  if (hasPathWhere(place, own)) return true;
   // A module or an import of the file itself.
   const text = textAt(place.tree, place.path) ?? "";
   return new RegExp(`\\b(?:mod|as)\\s+${name}\\b|::\\s*\\{?[^;]*\\b${name}\\b\\s*[,;}]`).test(text);

@@ -1,18 +1,18 @@
 // How tests in Rust are found, run and read.
 import {
-  asserted,
-  collect,
-  failure,
+  assertionPrefix,
+  collectTests,
   linesMax,
-  nested,
+  nameSeparator,
   numberIn,
-  parts,
-  type Failure,
+  splitBlocks,
+  testFailureOf,
   type FailureReader,
-  type Reader,
-  type Status,
+  type ReportReader,
+  type TestFailure,
+  type TestStatus,
 } from "../../core/test-output/reader.ts";
-import { appended, type Testing } from "../testing.ts";
+import { appendLines, type Testing } from "../testing.ts";
 
 // Reads `cargo test`: libtest's blocks, one for each crate, integration test and set of doc tests.
 
@@ -33,7 +33,7 @@ const docs = /^ +Doc-tests (\S+)$/u;
 interface Block {
   readonly count: number;
   /** Without a status where test output interrupted the line. */
-  readonly results: { readonly name: string; readonly status: Status | null }[];
+  readonly results: { readonly name: string; readonly status: TestStatus | null }[];
   /** The lines below the last `failures:` or `successes:`; null while results may still come. */
   listed: Set<string> | null;
 }
@@ -42,9 +42,9 @@ interface Block {
  * Results come together, right below `running n tests`; what failing tests printed comes after
  * them and is not read. A binary without a harness names no tests, so it counts only if it fails.
  */
-const readCargo: Reader = (lines) => {
+const readCargo: ReportReader = (lines) => {
   if (!lines.some((text) => closing.test(text))) return null;
-  const found = collect();
+  const found = collectTests();
   let label: readonly string[] = [];
   let block: Block | null = null;
   let garbled = false;
@@ -95,10 +95,10 @@ function resultsOf({ results, listed }: Block, hasFailure: boolean) {
 }
 
 function agreesWithClosing(
-  results: readonly { status: Status }[],
+  results: readonly { status: TestStatus }[],
   closed: RegExpExecArray,
 ): boolean {
-  const count = (wanted: Status) => results.filter(({ status }) => status === wanted).length;
+  const count = (wanted: TestStatus) => results.filter(({ status }) => status === wanted).length;
   return (
     count("passed") === numberIn(closed, 2) &&
     count("failed") === numberIn(closed, 3) &&
@@ -121,7 +121,7 @@ function pathOf(name: string): readonly string[] {
   return /^[\w:]+$/u.test(plain) ? plain.split("::") : [plain];
 }
 
-function statusOf(word: string): Status {
+function statusOf(word: string): TestStatus {
   if (word === "ignored") return "skipped";
   return word === "ok" ? "passed" : "failed";
 }
@@ -140,18 +140,18 @@ const whyCargo: FailureReader = (lines) => {
   const start = lines.indexOf("failures:");
   if (start < 0) return [];
   const below = lines.slice(start + 1);
-  const panics = below.flatMap((line, i): readonly Failure[] => {
+  const panics = below.flatMap((line, i): readonly TestFailure[] => {
     const [, thread, at] = panic.exec(line) ?? [];
     if (thread === undefined) return [];
     // Only the lines that will be kept are searched, since a report may consist of panics alone.
     const near = below.slice(i + 1, i + linesMax);
     const end = near.findIndex((text) => text === "" || text.startsWith("note: "));
     const words = end < 0 ? near : near.slice(0, end);
-    const kind = operation.test(words[0] ?? "") ? "panic: " : asserted;
+    const kind = operation.test(words[0] ?? "") ? "panic: " : assertionPrefix;
     const [first = "", ...rest] = words;
-    return [failure(nameOf(thread), [`${kind}${first}`, ...rest, `at ${at ?? ""}`])];
+    return [testFailureOf(nameOf(thread), [`${kind}${first}`, ...rest, `at ${at ?? ""}`])];
   });
-  const quiet = parts(
+  const quiet = splitBlocks(
     below,
     (line) => title.exec(line)?.[1] ?? null,
     (line) => line === "failures:",
@@ -161,11 +161,11 @@ const whyCargo: FailureReader = (lines) => {
         /^(?:Error: |note: test did not|Test executable|Couldn.t compile)/u.test(line),
       ),
     )
-    .map(({ head, lines: own }) => failure(nameOf(head), [asserted, ...own]));
+    .map(({ head, lines: own }) => testFailureOf(nameOf(head), [assertionPrefix, ...own]));
   return [...panics, ...quiet];
 };
 
-const nameOf = (name: string): string => pathOf(name).join(nested);
+const nameOf = (name: string): string => pathOf(name).join(nameSeparator);
 
 export const testing: Testing = {
   inWorkflows: {
@@ -201,5 +201,5 @@ export const testing: Testing = {
 function withFailingTest(text: string, n: number): string | null {
   if (!/^[ \t]*#\[test\]/mu.test(text)) return null;
   const head = ["#[cfg(test)]", "#[test]", `fn quorum_control_${n}() {`];
-  return appended(text, ...head, '    panic!("control");', "}");
+  return appendLines(text, ...head, '    panic!("control");', "}");
 }

@@ -3,10 +3,10 @@ import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { openBook } from "../../../src/adapters/book/model.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
-import type { Assignment, Finding, Patch } from "../../../src/core/election/election.ts";
+import type { Finding, Patch, RoleTask } from "../../../src/core/election/election.ts";
 import type { Result } from "../../../src/core/kernel.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
-import { readReview } from "../../../src/core/prompts/ballot.ts";
+import { readResultBallot } from "../../../src/core/prompts/ballot.ts";
 import { readApproval } from "../../../src/core/prompts/brief.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { readReply } from "../../../src/core/prompts/tools.ts";
@@ -33,10 +33,10 @@ const [right = "", other = "", wrong = ""] = (entry?.code ?? [])
   .flatMap((one) => [...one.right, ...one.wrong])
   .map(({ text }) => text);
 const tree = treeOf({ "src/round.js": "export function round(x) {\n  return Math.round(x);\n}\n" });
-const code: Assignment = { role: "code", refused: [], scripts: [] };
+const code: RoleTask = { role: "code", refused: [], scripts: [] };
 const seeds = Array.from({ length: 400 }, (_, i) => i);
 
-function asker(task: Assignment, more = {}, turns: Prompt["turns"] = [], seed = 1) {
+function asker(task: RoleTask, more = {}, turns: Prompt["turns"] = [], seed = 1) {
   const model = openBook({ book: bookOf({ ...written, ...more }), seed, syntax });
   const unit = task.role !== "approval" && brief.kind === "change" ? brief.units[0] : null;
   const about = { task: { ...task, round: 0, n: 0 }, unit: unit ?? null, part: null, tree };
@@ -141,7 +141,7 @@ describe("replies", () => {
 
 describe("ballots", () => {
   const texts = ["up", "downwards", "down"].map((word) => briefText.replace("down", word));
-  const task: Assignment = {
+  const task: RoleTask = {
     role: "approval",
     briefs: texts.map((text) => value(readBrief(text, []))),
   };
@@ -203,7 +203,7 @@ describe("ballots", () => {
     const versions = [patch("bad", wrong), patch("good", other)];
     const suites = [patch("right", entry?.tests[0]?.right[0]?.text), patch("wrong")];
     const { text } = await asker({ role: "review", versions, suites, scripts: [], findings })(0);
-    const marks = value(readReview(text, findings));
+    const marks = value(readResultBallot(text, findings));
     const verdicts = findings.map(({ id }) => marks.find((one) => one.finding === id)?.verdict);
     expect(verdicts).toEqual(table.map(([, verdict]) => verdict));
   });

@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "vitest";
 import { heldBackFailures, wrongUnits } from "../../../lab/demo/heldback.ts";
 import { openBook } from "../../../src/adapters/book/model.ts";
-import { differing, treeAfter } from "../../../src/adapters/book/patches.ts";
+import { differingPaths, treeAfter } from "../../../src/adapters/book/patches.ts";
 import { top } from "../../tidy/source.ts";
 import { syntax } from "./prompts.ts";
 import { bookOf, command, plain, play, read, sample, textIn, unchecked } from "./stage.ts";
@@ -24,7 +24,7 @@ describe("the sample's answers", () => {
     let before = sample.tree;
     for (const { right, wrong } of book.units.flatMap(({ code }) => code)) {
       for (const tree of wrong.flatMap(({ text }) => treeAfter(before, text) ?? [])) {
-        const files = differing(before, tree);
+        const files = differingPaths(before, tree);
         if ((await heldBackFailures(tree, plain, files)).size === 0) passing.push(...files);
       }
       before = treeAfter(before, right[0]?.text ?? "") ?? before;

@@ -1,10 +1,10 @@
 // Both ways to sign in: what they admit and refuse, also while GitHub fails.
 import { expect, it } from "vitest";
 import type { ApiFault } from "../../../lab/forge/faults.ts";
-import type { Reply, Visit } from "../../../src/adapters/dashboard/http.ts";
+import type { SiteReply, Visit } from "../../../src/adapters/dashboard/http.ts";
 import { loopbackSite } from "../../../src/adapters/dashboard/loopback-port.ts";
 import { publicSite, recheckMs } from "../../../src/adapters/dashboard/public-port.ts";
-import { guarded } from "../../../src/adapters/dashboard/routes.ts";
+import { withErrorPage } from "../../../src/adapters/dashboard/routes.ts";
 import { readDashboard } from "../../../src/adapters/dashboard/settings.ts";
 import { openSignIn } from "../../../src/adapters/github/sign-in.ts";
 import { makeContract } from "../../contract/openapi/watched.ts";
@@ -13,7 +13,8 @@ import { add, people, stage } from "./stage.ts";
 const origin = "https://quorum.test";
 const url = `${origin}/dashboard`;
 const plain = { method: "GET", origin: undefined, cookie: "", isForwarded: false, body: "" };
-const cookieOf = ({ headers }: Reply): string => headers["set-cookie"]?.[0]?.split(";")[0] ?? "";
+const cookieOf = ({ headers }: SiteReply): string =>
+  headers["set-cookie"]?.[0]?.split(";")[0] ?? "";
 
 /** Two web processes. */
 async function web() {
@@ -33,7 +34,7 @@ async function web() {
       : contract.fetch(input, init);
   const process = (secret = client.secret) => {
     const signIn = openSignIn(forge.url, { ...client, secret }, fetcher);
-    const site = guarded(publicSite({ url, secret, signIn, pages, now }), {
+    const site = withErrorPage(publicSite({ url, secret, signIn, pages, now }), {
       warn() {},
       error() {},
     });

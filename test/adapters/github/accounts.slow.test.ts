@@ -7,10 +7,10 @@ import type { AppDraft } from "../../../lab/forge/accounts.ts";
 import { startForge } from "../../../lab/forge/forge.ts";
 import { machineClock } from "../../../src/adapters/clock.ts";
 import { readRegistration } from "../../../src/adapters/github/api/app.ts";
-import { githubEdge } from "../../../src/adapters/github/edge.ts";
-import { webhookPath, type Handler } from "../../../src/adapters/github/ingress.ts";
+import { openGithubEdge } from "../../../src/adapters/github/edge.ts";
+import { webhookPath, type HttpHandler } from "../../../src/adapters/github/ingress.ts";
 import { events, permissions } from "../../../src/adapters/github/manifest.ts";
-import { readSettings } from "../../../src/adapters/github/settings.ts";
+import { readGithubSettings } from "../../../src/adapters/github/settings.ts";
 import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import { openServer } from "../../../src/service/http-server.ts";
@@ -25,7 +25,7 @@ const secret = "7c1e9a40d2b86f35";
 async function registered(draft: Partial<AppDraft> = {}, QUORUM_ACCOUNTS?: string) {
   const dir = mkdtempSync(join(tmpdir(), "quorum-accounts-"));
   onTestFinished(() => rmSync(dir, { recursive: true }));
-  let handler: Handler = (_, response) => void response.end();
+  let handler: HttpHandler = (_, response) => void response.end();
   const server = await openServer((...both) => handler(...both), "127.0.0.1", 0);
   onTestFinished(() => server.close());
   const forge = await startForge({ dir });
@@ -46,7 +46,7 @@ async function registered(draft: Partial<AppDraft> = {}, QUORUM_ACCOUNTS?: strin
   });
   const env = { APP_ID: String(app.appId), PRIVATE_KEY: app.privateKeyPem, WEBHOOK_SECRET: secret };
   const more = { GITHUB_API_URL: forge.url, QUORUM_WRITE_SPACING_MS: "0", QUORUM_ACCOUNTS };
-  const settings = value(readSettings({ ...env, ...more }, () => ""));
+  const settings = value(readGithubSettings({ ...env, ...more }, () => ""));
   return {
     admin,
     id,
@@ -55,7 +55,7 @@ async function registered(draft: Partial<AppDraft> = {}, QUORUM_ACCOUNTS?: strin
       const [runs, inbox] = [fakeRuns(), openInbox(":memory:")];
       const warned: unknown[] = [];
       const log = { ...silence, warn: (fields: unknown) => void warned.push(fields) };
-      const edge = githubEdge(settings, runs, inbox, machineClock, log);
+      const edge = openGithubEdge(settings, runs, inbox, machineClock, log);
       handler = edge.handler;
       onTestFinished(() => edge.drain());
       const idle = () => until("the inbox is empty", () => inbox.figures().waiting === 0);

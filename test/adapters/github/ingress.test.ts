@@ -3,17 +3,17 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import { connect } from "node:net";
-import { nock } from "../../nock.ts";
 import { afterEach, describe, expect, it } from "vitest";
 import { z } from "zod";
 import {
   bodyBytesMax,
   makeIngress,
-  sign,
+  signWebhook,
   webhookPath,
 } from "../../../src/adapters/github/ingress.ts";
 import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
-import type { Incoming } from "../../../src/engine/inbox.ts";
+import type { IncomingDelivery } from "../../../src/engine/inbox.ts";
+import { nock } from "../../nock.ts";
 import { until } from "../../until.ts";
 import { silence, standingClock } from "./world.ts";
 
@@ -32,7 +32,7 @@ async function endpoint(more: More = {}) {
   const clock = standingClock();
   const disk = { put: more.put };
   const inbox = openInbox(":memory:");
-  const kept: Incoming[] = [];
+  const kept: IncomingDelivery[] = [];
   const real = inbox.put.bind(inbox);
   inbox.put = async (incoming) => {
     if (disk.put) return await disk.put();
@@ -63,7 +63,7 @@ async function endpoint(more: More = {}) {
         "content-type": "application/json",
         "x-github-event": "issues",
         "x-github-delivery": randomUUID(),
-        "x-hub-signature-256": sign(body, secrets[0] ?? ""),
+        "x-hub-signature-256": signWebhook(body, secrets[0] ?? ""),
         ...headers,
       },
     });
@@ -88,13 +88,13 @@ describe("the webhook endpoint", () => {
 
   it("takes the secret before the newest during a rotation", async () => {
     const { post, kept } = await endpoint();
-    const answer = await post("{}", { "x-hub-signature-256": sign("{}", secrets[1] ?? "") });
+    const answer = await post("{}", { "x-hub-signature-256": signWebhook("{}", secrets[1] ?? "") });
     expect([answer.status, kept.length]).toEqual([202, 1]);
   });
 
   it.each([
     ["no signature", { "x-hub-signature-256": "" }],
-    ["a wrong one", { "x-hub-signature-256": sign("{}", "another secret entirely") }],
+    ["a wrong one", { "x-hub-signature-256": signWebhook("{}", "another secret entirely") }],
     ["a short one", { "x-hub-signature-256": "sha256=00" }],
     ["one of another kind", { "x-hub-signature-256": `sha1=${"0".repeat(40)}` }],
   ])("refuses %s", async (_name, headers) => {
@@ -106,7 +106,7 @@ describe("the webhook endpoint", () => {
 
   it("refuses a body that was changed after it was signed", async () => {
     const { post } = await endpoint();
-    const signature = sign("{}", secrets[0] ?? "");
+    const signature = signWebhook("{}", secrets[0] ?? "");
     expect((await post("{} ", { "x-hub-signature-256": signature })).status).toBe(401);
   });
 
@@ -163,7 +163,7 @@ describe("the webhook endpoint", () => {
     const [size, end] = [Buffer.from("100000\r\n"), Buffer.from("\r\n")];
     const chunk = Buffer.concat([size, Buffer.alloc(1048576), end]);
     const pieces = Array.from({ length: 26 }, () => chunk);
-    const head = `transfer-encoding: chunked\r\nx-hub-signature-256: ${sign("", "any secret")}`;
+    const head = `transfer-encoding: chunked\r\nx-hub-signature-256: ${signWebhook("", "any secret")}`;
     expect(await raw(port, head, pieces)).toMatch(/ 413 /);
   });
 

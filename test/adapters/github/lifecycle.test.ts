@@ -1,6 +1,6 @@
 // How many repositories a sweep asks GitHub about.
 import { expect, it } from "vitest";
-import { makePlaces } from "../../../src/adapters/github/api/clients.ts";
+import { makeRepositoryAddresses } from "../../../src/adapters/github/api/clients.ts";
 import { makeLifecycle } from "../../../src/adapters/github/lifecycle.ts";
 import type { RepositoryRef } from "../../../src/core/run/names.ts";
 
@@ -11,7 +11,7 @@ it("checks 50 repositories in a sweep, and all of them in turn", async () => {
     base: "main",
   }));
   const lifecycle = makeLifecycle({
-    places: makePlaces(),
+    places: makeRepositoryAddresses(),
     runs: {
       live: (id?: number) => all.filter((run) => (id ?? run.repository.id) === run.repository.id),
     },

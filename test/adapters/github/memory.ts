@@ -1,7 +1,7 @@
 // A repository port in memory and the webhooks about it, for tests that look at what was decided.
 import { ok } from "../../../src/core/kernel.ts";
 import { parsePath, type Entry, type Path, type Tree } from "../../../src/core/tree.ts";
-import { unruled, type Repository } from "../../../src/engine/ports.ts";
+import { withoutBranchRules, type Repository } from "../../../src/engine/ports.ts";
 import { shaOf } from "./world.ts";
 
 export function treeOf(files: Readonly<Record<string, string | Uint8Array>>): Tree {
@@ -25,7 +25,7 @@ export function fakeRepository(more: Partial<Repository> = {}): FakeRepository {
     throw new Error("not expected here");
   };
   return {
-    ...unruled,
+    ...withoutBranchRules,
     comments,
     head: () => Promise.resolve(shaOf("a")),
     tree: () => Promise.resolve(treeOf({ "src/a.ts": "a" })),

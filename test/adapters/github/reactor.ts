@@ -2,15 +2,15 @@
 import { makeReplyLimit } from "../../../src/adapters/github/trigger/reply.ts";
 import { makeWebhookHandler } from "../../../src/adapters/github/webhook/handle.ts";
 import { defaultLabels, type IssueNow } from "../../../src/adapters/github/webhook/payload.ts";
-import type { Level } from "../../../src/core/command/command.ts";
-import { makeTurns } from "../../../src/engine/limits/queues.ts";
+import type { AccessLevel } from "../../../src/core/command/command.ts";
+import { openKeyedLock } from "../../../src/engine/limits/queues.ts";
 import { OutsideError, type Repository } from "../../../src/engine/ports.ts";
 import { fakeRepository } from "./memory.ts";
 import { fakeRuns, silence, standingClock } from "./world.ts";
 
 export interface Given {
   /** The sender's permission, or how GitHub fails to say. */
-  readonly level?: Level | OutsideError;
+  readonly level?: AccessLevel | OutsideError;
   readonly repository?: Partial<Repository>;
   /** The issue as GitHub shows it when it is looked at. */
   readonly issue?: IssueNow | null;
@@ -31,7 +31,7 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
     context: {
       runs,
       clock,
-      turns: makeTurns(),
+      turns: openKeyedLock(),
       replyLimit: makeReplyLimit(clock),
       labels: defaultLabels,
       repository: () => repository,

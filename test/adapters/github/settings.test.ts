@@ -3,9 +3,9 @@ import { generateKeyPairSync } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { permissions } from "../../../src/adapters/github/api/tokens.ts";
+import { phasePermissions } from "../../../src/adapters/github/api/tokens.ts";
 import { webhookPath } from "../../../src/adapters/github/ingress.ts";
-import { readSettings } from "../../../src/adapters/github/settings.ts";
+import { readGithubSettings } from "../../../src/adapters/github/settings.ts";
 import { privateKey } from "./world.ts";
 
 const lines = privateKey.trim().split("\n");
@@ -18,7 +18,7 @@ const elliptic = generateKeyPairSync("ec", {
 }).privateKey;
 const good = { APP_ID: "12", PRIVATE_KEY: privateKey, WEBHOOK_SECRET: "7c1e9a40d2b86f35" };
 const read = (more: Readonly<Record<string, string | undefined>>) =>
-  readSettings({ ...good, ...more }, (path) => {
+  readGithubSettings({ ...good, ...more }, (path) => {
     if (path === "key.pem") return privateKey;
     if (path === "half.pem") return half;
     throw new Error("ENOENT /secret/path");
@@ -88,7 +88,7 @@ describe("settings", () => {
   });
 
   it("name everything that is missing at once", () => {
-    const settings = readSettings({}, () => "");
+    const settings = readGithubSettings({}, () => "");
     expect(settings.ok ? [] : settings.error).toHaveLength(3);
   });
 });
@@ -112,7 +112,7 @@ describe("app.yml", () => {
   it("asks for no more and no less than the tokens use", () => {
     // This one is for the `merge_group` event alone.
     const union: Record<string, string> = { merge_queues: "read" };
-    const { rerun: _optional, ...usual } = permissions;
+    const { rerun: _optional, ...usual } = phasePermissions;
     for (const phase of Object.values(usual)) {
       for (const [name, level] of Object.entries(phase)) {
         if (union[name] !== "write") union[name] = level;

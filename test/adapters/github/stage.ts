@@ -8,12 +8,12 @@ import { expect } from "vitest";
 import { startForge, type FaultPlan, type Forge } from "../../../lab/forge/forge.ts";
 import { machineClock } from "../../../src/adapters/clock.ts";
 import { defaultPacing } from "../../../src/adapters/github/api/rate-limit.ts";
-import { githubEdge, type GithubEdge } from "../../../src/adapters/github/edge.ts";
-import { sign, webhookPath } from "../../../src/adapters/github/ingress.ts";
+import { openGithubEdge, type GithubEdge } from "../../../src/adapters/github/edge.ts";
+import { signWebhook, webhookPath } from "../../../src/adapters/github/ingress.ts";
 import { events, permissions } from "../../../src/adapters/github/manifest.ts";
 import { defaultLabels } from "../../../src/adapters/github/webhook/payload.ts";
 import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
-import { gate } from "../../../src/core/gate/gate.ts";
+import { evaluateGate } from "../../../src/core/gate/gate.ts";
 import type { Result, Sha } from "../../../src/core/kernel.ts";
 import type { RepositoryRef } from "../../../src/core/run/names.ts";
 import { parsePath } from "../../../src/core/tree.ts";
@@ -90,7 +90,7 @@ export async function stage(faults: FaultPlan = {}, log: Log = silence): Promise
   forge.checksTab.setAutoSuites(name, appId, "off");
   const runs = fakeRuns();
   const inbox = openInbox(":memory:");
-  const edge = githubEdge(
+  const edge = openGithubEdge(
     {
       appId,
       privateKey: privateKeyPem,
@@ -128,7 +128,7 @@ export async function stage(faults: FaultPlan = {}, log: Log = silence): Promise
           "content-type": "application/json",
           "x-github-event": event,
           "x-github-delivery": delivery,
-          "x-hub-signature-256": sign(body, secret),
+          "x-hub-signature-256": signWebhook(body, secret),
         },
       });
     },
@@ -170,7 +170,7 @@ export const steps = (repository: Repository, base: Sha) => {
     const { head } = await repository.pull(pull);
     const people = { changesRequestedBy: [], approvedBy: [] };
     const look = { head, ci: "green", because: "", ...people } as const;
-    const verdict = gate({
+    const verdict = evaluateGate({
       title: "Add b",
       pull,
       head,

@@ -1,9 +1,9 @@
 // Comments, checks and reviews against single answers.
-import { nock } from "../../nock.ts";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { makeChecks } from "../../../src/adapters/github/repository/checks.ts";
 import { makeCommenter } from "../../../src/adapters/github/repository/comments.ts";
 import { makeReviews } from "../../../src/adapters/github/repository/reviews.ts";
+import { nock } from "../../nock.ts";
 import { appId, bench, host, R, shaOf, tokensFor } from "./world.ts";
 
 beforeEach(() => {

@@ -3,7 +3,7 @@ import { expect, onTestFinished } from "vitest";
 import { findRepository } from "../../../lab/forge/admin.ts";
 import type { Permissions } from "../../../lab/forge/store.ts";
 import { defaultPacing } from "../../../src/adapters/github/api/rate-limit.ts";
-import { githubEdge } from "../../../src/adapters/github/edge.ts";
+import { openGithubEdge } from "../../../src/adapters/github/edge.ts";
 import { events, permissions } from "../../../src/adapters/github/manifest.ts";
 import { defaultLabels } from "../../../src/adapters/github/webhook/payload.ts";
 import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
@@ -47,7 +47,7 @@ export async function welcomeStage(scene: WelcomeScene = {}) {
   const [store, runs] = [openWelcomes(":memory:"), fakeRuns()];
   /** A new process, with the same store or another. */
   const start = (kept = store) => {
-    const edge = githubEdge(
+    const edge = openGithubEdge(
       settings,
       runs,
       openInbox(":memory:"),

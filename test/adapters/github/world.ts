@@ -1,5 +1,4 @@
 // A GitHub made of single nocked answers, and the clock, log and runs that the tests look into.
-import { nock } from "../../nock.ts";
 import {
   defaultPacing,
   makeRateLimit,
@@ -7,7 +6,7 @@ import {
 } from "../../../src/adapters/github/api/rate-limit.ts";
 import { makeApi, makeOctokit, type Api } from "../../../src/adapters/github/api/request.ts";
 import { makeTokens } from "../../../src/adapters/github/api/tokens.ts";
-import type { Runs, RunSeen, Where } from "../../../src/adapters/github/runs.ts";
+import type { NewsAddress, Runs, RunStanding } from "../../../src/adapters/github/runs.ts";
 import { sha, type Instant } from "../../../src/core/kernel.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import type { RepositoryRef, RunId } from "../../../src/core/run/names.ts";
@@ -17,6 +16,7 @@ import type { Clock } from "../../../src/engine/ports.ts";
 import { object } from "../../contract/objections.ts";
 import { validatingRequests } from "../../contract/openapi/validate.ts";
 import { keys } from "../../keys.ts";
+import { nock } from "../../nock.ts";
 
 export const host = "https://api.github.test";
 export const appId = 77;
@@ -113,17 +113,17 @@ export function bench(clock: Clock = jumpingClock()): Bench {
 export interface FakeRuns extends Runs {
   readonly started: Started[];
   readonly told: { readonly run: RunId; readonly event: Event }[];
-  readonly woken: Where[];
+  readonly woken: NewsAddress[];
   /** What became of runs; live where nothing is said. */
-  readonly standings: Map<RunId, RunSeen["standing"]>;
+  readonly standings: Map<RunId, RunStanding["standing"]>;
 }
 
 /** Keeps runs in memory; every started run is live. */
 export function fakeRuns(): FakeRuns {
   const started: Started[] = [];
   const told: { readonly run: RunId; readonly event: Event }[] = [];
-  const woken: Where[] = [];
-  const standings = new Map<RunId, RunSeen["standing"]>();
+  const woken: NewsAddress[] = [];
+  const standings = new Map<RunId, RunStanding["standing"]>();
   return {
     standings,
     started,

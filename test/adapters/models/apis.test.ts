@@ -1,10 +1,10 @@
 // The three APIs behind the Model port: what each is sent, and that all are read alike.
-import { nock } from "../../nock.ts";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { openModel } from "../../../src/adapters/models/model.ts";
 import { readEvents } from "../../../src/adapters/models/wire.ts";
 import type { Draw, Prompt } from "../../../src/core/prompts/prompt.ts";
-import { opening } from "../../../src/core/prompts/question.ts";
+import { openingMessages } from "../../../src/core/prompts/question.ts";
+import { nock } from "../../nock.ts";
 import { from } from "./exchanges/sources.ts";
 import * as given from "./exchanges/streams.ts";
 import { manualClock } from "./manual-clock.ts";
@@ -262,7 +262,7 @@ describe("a request", () => {
   it("has its cache mark where the samples of a question begin to differ", () => {
     const asked = { task: "Do.", form: "x", sections: [["issue", "Text."]] } as const;
     const [a, b] = [0, 1].map((variant) =>
-      opening(asked, { nonce: "n", variant, replies: 1, tools: [] }),
+      openingMessages(asked, { nonce: "n", variant, replies: 1, tools: [] }),
     );
     expect(a?.user).not.toBe(b?.user);
     for (const one of [a, b])

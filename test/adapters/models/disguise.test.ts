@@ -1,10 +1,10 @@
 // The model server sees no secret of a prompt, and its edits of a file with one still fit.
-import { nock } from "../../nock.ts";
 import { afterEach, expect, it } from "vitest";
 import { z } from "zod";
 import { machineClock } from "../../../src/adapters/clock.ts";
 import { openModel } from "../../../src/adapters/models/model.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import { nock } from "../../nock.ts";
 import { leaked, personalToken, shaped } from "../../secrets.ts";
 import { completion, draw, host, key, prompt, saying, settings } from "./questions.ts";
 

@@ -1,8 +1,8 @@
 // One call each: what every kind of answer and error status of a model server is recorded as.
-import { nock } from "../../nock.ts";
 import { afterEach, describe, expect, it } from "vitest";
 import { openModel } from "../../../src/adapters/models/model.ts";
 import type { Sample } from "../../../src/core/prompts/prompt.ts";
+import { nock } from "../../nock.ts";
 import { manualClock } from "./manual-clock.ts";
 import { completion, draw, host, key, prompt, saying, settings } from "./questions.ts";
 

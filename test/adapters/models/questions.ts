@@ -1,12 +1,12 @@
 // Settings, a prompt and a draw for tests of the model edge.
-import { parseSettings, type ModelSettings } from "../../../src/adapters/models/settings.ts";
+import { parseModelSettings, type ModelSettings } from "../../../src/adapters/models/settings.ts";
 import type { Draw, Image, Prompt } from "../../../src/core/prompts/prompt.ts";
 
 export const key = "sk-test-0123456789abcdef";
 export const host = "https://models.example.test";
 
 export function settings(env: Readonly<Record<string, string>> = {}): ModelSettings {
-  const read = parseSettings({
+  const read = parseModelSettings({
     OPENAI_API_KEY: key,
     OPENAI_BASE_URL: `${host}/v1`,
     QUORUM_MODEL: "small",

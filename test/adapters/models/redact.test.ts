@@ -1,6 +1,6 @@
 // Messages of model servers: no key gets into the journal, in whatever form it is thrown back.
 import { describe, expect, it } from "vitest";
-import { redacted } from "../../../src/adapters/models/failure.ts";
+import { redactServerMessage } from "../../../src/adapters/models/failure.ts";
 
 describe("redacted", () => {
   it.each([
@@ -10,11 +10,11 @@ describe("redacted", () => {
     ["a header", "sent Authorization: Bearer abc.def", "sent Authorization: Bearer [redacted]"],
     ["several lines", "a\n\tb\u0000c", "a b c"],
   ])("takes out %s", (_, message, expected) => {
-    expect(redacted(message, "0f9e8d7c6b5a4321")).toBe(expected);
+    expect(redactServerMessage(message, "0f9e8d7c6b5a4321")).toBe(expected);
   });
 
   it("keeps at most 300 characters, and cuts no key in half", () => {
     const message = `${"x".repeat(295)} 0f9e8d7c6b5a4321`;
-    expect(redacted(message, "0f9e8d7c6b5a4321")).toBe(`${"x".repeat(295)} [red`);
+    expect(redactServerMessage(message, "0f9e8d7c6b5a4321")).toBe(`${"x".repeat(295)} [red`);
   });
 });

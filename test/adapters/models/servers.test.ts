@@ -1,10 +1,10 @@
 // What particular model servers respond, and what Quorum sends them next.
 import { readFileSync } from "node:fs";
-import { nock } from "../../nock.ts";
 import { afterEach, describe, expect, it } from "vitest";
 import { z } from "zod";
 import { openModel } from "../../../src/adapters/models/model.ts";
 import { selfCheck } from "../../../src/adapters/models/self-check.ts";
+import { nock } from "../../nock.ts";
 import {
   endings,
   lastingFailures,

@@ -1,8 +1,9 @@
 // The operator's model settings: defaults, lists, and one clear line per mistake.
 import { describe, expect, it } from "vitest";
-import { parseSettings } from "../../../src/adapters/models/settings.ts";
+import { parseModelSettings } from "../../../src/adapters/models/settings.ts";
 
-const read = (env: Record<string, string>) => parseSettings({ OPENAI_API_KEY: "sk-abc", ...env });
+const read = (env: Record<string, string>) =>
+  parseModelSettings({ OPENAI_API_KEY: "sk-abc", ...env });
 
 function settingsOf(env: Record<string, string>) {
   const settings = read(env);
@@ -147,7 +148,7 @@ describe("prices", () => {
 
 describe("parseSettings", () => {
   it("needs no key for a server on this machine", () => {
-    expect(parseSettings({ OPENAI_BASE_URL: "http://127.0.0.1:8080/v1/" }).ok).toBe(true);
+    expect(parseModelSettings({ OPENAI_BASE_URL: "http://127.0.0.1:8080/v1/" }).ok).toBe(true);
   });
 
   it.each<[Record<string, string>, string]>([

@@ -1,16 +1,16 @@
 // Reads the text that Prometheus scrapes.
 import { onTestFinished } from "vitest";
 import type { Metrics } from "../../../src/adapters/monitoring/metrics.ts";
-import { table, type Row } from "../../../src/adapters/monitoring/table.ts";
+import { metricDefinitions, type MetricRow } from "../../../src/adapters/monitoring/table.ts";
 import { openServer } from "../../../src/service/http-server.ts";
 
-export const rows: Readonly<Record<string, Row>> = table;
+export const rows: Readonly<Record<string, MetricRow>> = metricDefinitions;
 
 /** Also for the series of a histogram. */
-export const rowOf = (name: string): Row | undefined =>
+export const rowOf = (name: string): MetricRow | undefined =>
   rows[name] ?? [rows[name.replace(/_(?:bucket|sum|count)$/, "")]].find(isHistogram);
 
-const isHistogram = (row: Row | undefined): boolean => row?.type === "histogram";
+const isHistogram = (row: MetricRow | undefined): boolean => row?.type === "histogram";
 
 export function seriesIn(text: string) {
   return [...text.matchAll(/^(quorum_\w+)(?:\{(.*)\})? (\S+)$/gm)].map(

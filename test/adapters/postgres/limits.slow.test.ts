@@ -2,14 +2,14 @@
 import { describe, expect, it, vi } from "vitest";
 import type { Database } from "../../../src/adapters/postgres/database.ts";
 import { postgresLimits } from "../../../src/adapters/postgres/limits.ts";
-import type { Limit, Rule } from "../../../src/engine/limits/limits.ts";
+import type { Limit, LimitRule } from "../../../src/engine/limits/limits.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { hasPostgres, needsPostgres, usePostgres, worker } from "./stage.ts";
 
 const postgres = usePostgres();
 const patiently = { timeout: 30_000, interval: 5 };
 
-async function open(url: string, rule: Rule) {
+async function open(url: string, rule: LimitRule) {
   const { db, member } = await worker(url, 120_000);
   return { db, member, limit: postgresLimits(db, member).open("model m", rule) };
 }

@@ -1,12 +1,12 @@
 // The stores of a worker, with a listener that a test can steer.
 import type { Database } from "../../../src/adapters/postgres/database.ts";
-import { join } from "../../../src/adapters/postgres/member.ts";
+import { joinWorkers } from "../../../src/adapters/postgres/member.ts";
 import { openStores } from "../../../src/adapters/postgres/stores.ts";
 import { openLog } from "../../../src/service/log.ts";
 
 /** Resolves when it has loaded its first shards. */
 export async function owner(db: Database, leaseMs?: number) {
-  const member = await join(db, "worker", leaseMs);
+  const member = await joinWorkers(db, "worker", leaseMs);
   const stores = await openStores(db, member, openLog("silent", null));
   const state = { isBusy: false, installations: new Array<unknown>() };
   const stop = await stores.keep({

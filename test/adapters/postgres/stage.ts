@@ -6,7 +6,7 @@ import {
   type PostgresServer,
 } from "../../../lab/postgres/server.ts";
 import { openDatabase, type Database } from "../../../src/adapters/postgres/database.ts";
-import { join, type Member } from "../../../src/adapters/postgres/member.ts";
+import { joinWorkers, type Member } from "../../../src/adapters/postgres/member.ts";
 
 export const hasPostgres = postgresPrograms !== null;
 export const needsPostgres = hasPostgres ? "" : " (skipped: PostgreSQL is not installed)";
@@ -28,7 +28,7 @@ export async function connect(url: string): Promise<Database> {
 /** A worker with connections of its own. */
 export async function worker(url: string, leaseMs?: number) {
   const db = await connect(url);
-  const member: Member = await join(db, "worker", leaseMs);
+  const member: Member = await joinWorkers(db, "worker", leaseMs);
   onTestFinished(() => member.leave());
   return { db, member };
 }

@@ -3,8 +3,8 @@ import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { openDatabase, type Database } from "../../../src/adapters/postgres/database.ts";
 import { eraserOf } from "../../../src/adapters/postgres/forget.ts";
 import { parseRunId } from "../../../src/core/run/names.ts";
-import { chained, chainStart } from "../../../src/engine/journal/chain.ts";
-import { loading, NotLoaded } from "../../../src/engine/journal/fold.ts";
+import { chainStart, recordHash } from "../../../src/engine/journal/chain.ts";
+import { NotLoaded, retryUntilLoaded } from "../../../src/engine/journal/fold.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { inboxContract, one, type KeptInbox } from "../../contract/inbox.ts";
 import { facts, journalContract, runNamed, told, type Kept } from "../../contract/journal.ts";
@@ -51,7 +51,7 @@ describe.skipIf(!hasPostgres)(`workers on one database${needsPostgres}`, () => {
     const { journal } = await joined(db);
     expect(journal.snapshots?.read(started.run)).toMatchObject({ phase: "briefing" });
     expect(() => told(journal, started.run)).toThrow(NotLoaded);
-    expect(await loading(() => told(journal, started.run))).toEqual([started]);
+    expect(await retryUntilLoaded(() => told(journal, started.run))).toEqual([started]);
     await journal.flush();
     expect(await db.query("select version from quorum.snapshot")).toEqual([{ version: 1 }]);
     await eraserOf(db).erase([started.run], 1);
@@ -103,7 +103,7 @@ describe.skipIf(!hasPostgres)(`workers on one database${needsPostgres}`, () => {
     next.journal.append(run, 1, facts(1, 1));
     await next.journal.flush();
     const [a, b] = [JSON.stringify(facts(0, 1)), JSON.stringify(facts(1, 1))];
-    const hash = chained(chained(chainStart, run, 1, a), run, 2, b);
+    const hash = recordHash(recordHash(chainStart, run, 1, a), run, 2, b);
     expect(await db.query("select version, hash from quorum.run")).toEqual([{ version: 2, hash }]);
   });
 

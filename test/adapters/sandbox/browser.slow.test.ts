@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
 import { openBrowser } from "../../../src/adapters/sandbox/services/browser.ts";
-import type { Project } from "../../../src/core/verify/sandbox-port.ts";
+import type { SandboxProject } from "../../../src/core/verify/sandbox-port.ts";
 import { file, job, projectWith, treeOf } from "./job.ts";
 import { finished, isolates, opened } from "./opened.ts";
 
 const earlier = projectWith(treeOf({ "e2e/requirements-dev.txt": "playwright==1.50\n" }));
-const project: Project = { ...earlier, recipe: { source: "ci.yml" } };
+const project: SandboxProject = { ...earlier, recipe: { source: "ci.yml" } };
 const canBrowse = isolates && existsSync("/usr/bin/chromium");
 
 it("names a missing Chromium, but only to a new run whose project uses a browser", () => {

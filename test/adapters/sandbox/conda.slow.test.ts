@@ -6,7 +6,7 @@ import type { InstallSettings } from "../../../src/adapters/sandbox/install/regi
 import { platform } from "../../../src/adapters/sandbox/micromamba.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { Recipe } from "../../../src/core/recipe/recipe.ts";
-import type { Project } from "../../../src/core/verify/sandbox-port.ts";
+import type { SandboxProject } from "../../../src/core/verify/sandbox-port.ts";
 import { write } from "../../cli/halves.ts";
 import { micromamba, printing, tinyChannel } from "./channel.ts";
 import { scratch } from "./install/registry.ts";
@@ -20,7 +20,7 @@ const nodes = ["2.0.0", "3.1.0", "3.2.0", "5.0.0", "6.0.0"].map((version) =>
 const projectOf = (
   recipe: Omit<Recipe, "source">,
   files: Record<string, string> = {},
-): Project => ({
+): SandboxProject => ({
   ...projectWith(treeOf({ "README.md": "", ...files })),
   install: { scripts: false },
   recipe: { source: "ci.yml", ...recipe },
@@ -37,7 +37,7 @@ async function open(install: InstallSettings) {
   assert(prepare !== undefined, "the sandbox prepares projects");
   return {
     prepare,
-    output: async (project: Project, command: string) =>
+    output: async (project: SandboxProject, command: string) =>
       finished(await sandbox.run(job(command, { project }))).output,
   };
 }

@@ -1,11 +1,11 @@
 // Only harmless variables can be passed to a command inside.
 import { describe, expect, it } from "vitest";
-import { refusedVariable } from "../../../src/adapters/sandbox/environment.ts";
+import { variableRefusalOf } from "../../../src/adapters/sandbox/environment.ts";
 
 describe("variables of a job", () => {
   it.each([{}, { NODE_ENV: "test" }, { GITHUB_ACTIONS: "true", FORCE_COLOR: "0" }])(
     "takes %j",
-    (env) => expect(refusedVariable(env)).toBeNull(),
+    (env) => expect(variableRefusalOf(env)).toBeNull(),
   );
 
   it.each([
@@ -28,12 +28,12 @@ describe("variables of a job", () => {
     "A\0",
     `A${"B".repeat(64)}`,
   ])("refuses the name %j", (name) => {
-    expect(refusedVariable({ [name]: "1" })).toMatch(/\.$/u);
+    expect(variableRefusalOf({ [name]: "1" })).toMatch(/\.$/u);
   });
 
   it("refuses values that are long or hold a zero byte", () => {
-    expect(refusedVariable({ A: "x".repeat(1024) })).toBeNull();
-    expect(refusedVariable({ A: "x".repeat(1025) })).toMatch(/1024/u);
-    expect(refusedVariable({ A: "a\0B=1" })).toMatch(/zero byte/u);
+    expect(variableRefusalOf({ A: "x".repeat(1024) })).toBeNull();
+    expect(variableRefusalOf({ A: "x".repeat(1025) })).toMatch(/1024/u);
+    expect(variableRefusalOf({ A: "a\0B=1" })).toMatch(/zero byte/u);
   });
 });

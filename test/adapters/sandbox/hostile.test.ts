@@ -6,7 +6,12 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { z } from "zod";
 import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
-import { archOf, denied, hidden, numberOf } from "../../../src/adapters/sandbox/seccomp.ts";
+import {
+  archOf,
+  deniedCalls,
+  hiddenCalls,
+  numberOf,
+} from "../../../src/adapters/sandbox/seccomp.ts";
 import { probeProgram, type Attempt } from "../../../src/adapters/sandbox/self-test.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { Sandbox } from "../../../src/core/verify/sandbox-port.ts";
@@ -95,11 +100,11 @@ describe.skipIf(!isolates).each(places)(`hostile code in $place${needsBubblewrap
   it("gets no forbidden system call through", async () => {
     const arch = archOf(process.arch);
     assert(arch !== null, "no filter for this machine");
-    const known = (call: (typeof denied)[number]): boolean => numberOf(call, arch) !== null;
+    const known = (call: (typeof deniedCalls)[number]): boolean => numberOf(call, arch) !== null;
     const families = [40, 17, 38, 44, 31, 21];
     const attempts: readonly (readonly [Attempt, number])[] = [
-      ...denied.filter(known).map((call) => [[call], -1] as const),
-      ...hidden.map((call) => [[call], -38] as const),
+      ...deniedCalls.filter(known).map((call) => [[call], -1] as const),
+      ...hiddenCalls.map((call) => [[call], -38] as const),
       ...families.map((family) => [["socket", family, 1], -97] as const),
       [["ptrace", 16, 1], -1],
       [["clone", 0x10000011], -1],

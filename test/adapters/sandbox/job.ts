@@ -1,7 +1,7 @@
 // Trees and jobs from texts, for every suite of the sandbox.
 import { assert, sha } from "../../../src/core/kernel.ts";
 import { parsePath, type Entry, type Mode, type Path, type Tree } from "../../../src/core/tree.ts";
-import type { Project, SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
+import type { SandboxJob, SandboxProject } from "../../../src/core/verify/sandbox-port.ts";
 
 function path(text: string): Path {
   const parsed = parsePath(text);
@@ -23,7 +23,7 @@ export const treeOf = (files: Readonly<Record<string, string | Entry>>): Tree =>
   );
 
 /** A project with this base, for which nothing is installed. */
-export const projectWith = (tree: Tree): Project => ({
+export const projectWith = (tree: Tree): SandboxProject => ({
   id: "octo/library",
   base: { head: sha("a".repeat(40)), tree },
   manifests: tree,

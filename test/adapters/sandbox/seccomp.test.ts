@@ -1,8 +1,8 @@
 // The seccomp program decides as it should, interpreted here instruction by instruction.
 import { describe, expect, it } from "vitest";
 import {
-  denied,
-  hidden,
+  deniedCalls,
+  hiddenCalls,
   numberOf,
   seccompProgram,
   type Arch,
@@ -66,11 +66,11 @@ describe.each<Arch>(["x64", "arm64"])("seccomp program for %s", (arch) => {
     expect(program.length / 8).toBeLessThanOrEqual(4096);
   });
 
-  it.each(denied.filter((call) => numberOf(call, arch) !== null))("refuses %s", (call) => {
+  it.each(deniedCalls.filter((call) => numberOf(call, arch) !== null))("refuses %s", (call) => {
     expect(tell(call)).toBe("errno 1");
   });
 
-  it.each(hidden)("hides %s", (call) => {
+  it.each(hiddenCalls)("hides %s", (call) => {
     expect(tell(call)).toBe("errno 38");
   });
 

@@ -2,7 +2,7 @@
 import { existsSync, globSync } from "node:fs";
 import { dirname, join } from "node:path";
 import {
-  combined,
+  combineProvisions,
   type Conda,
   type CondaRequest,
 } from "../../../src/adapters/sandbox/provision.ts";
@@ -30,7 +30,7 @@ export const conda: Conda = {
       ? undefined
       : prefixes[request.main?.name ?? ""];
     if (prefix === undefined) return no({ because: "conda-forge lacks it.", lasting: true });
-    const provision = combined({ mounts: [{ from: prefix, at: prefix }] });
+    const provision = combineProvisions({ mounts: [{ from: prefix, at: prefix }] });
     return ok({ provision, prefix, version: "1.2", versions: new Map(), isCached: true });
   },
 };

@@ -7,7 +7,7 @@ import { readInstallSettings } from "../../../src/adapters/sandbox/install/regis
 import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
 import { assert, no, ok } from "../../../src/core/kernel.ts";
 import type { Service } from "../../../src/core/recipe/recipe.ts";
-import type { Project, SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
+import type { SandboxJob, SandboxProject } from "../../../src/core/verify/sandbox-port.ts";
 import { processesWith } from "./host.ts";
 import { job, projectWith, treeOf } from "./job.ts";
 import { eventually, finished, isolates, needsBubblewrap, opened } from "./opened.ts";
@@ -16,7 +16,7 @@ import { conda, lacks, needs, requests } from "./servers.ts";
 /** Every sign that a shell, SQL or a settings file gives a meaning to. */
 const odd = `-a'b"c\`d\\e $(touch /tmp/ran); é%_#`;
 
-const having = (...services: Service[]): Project => ({
+const having = (...services: Service[]): SandboxProject => ({
   ...projectWith(treeOf({})),
   install: { scripts: false },
   recipe: { source: "ci.yml", services, env: { ODD: odd, NODE_OPTIONS: "", PGDATA: "/nowhere" } },
@@ -25,12 +25,15 @@ const having = (...services: Service[]): Project => ({
 describe.skipIf(!isolates)(`services${needsBubblewrap}`, { timeout: 120_000 }, () => {
   let cache = "";
   let sandbox: OpenSandbox;
-  const printed = async (project: Project, command: string, more: Partial<SandboxJob> = {}) =>
-    finished(await sandbox.run(job(command, { project, limitMs: 60_000, ...more }))).output;
-  const inWorkspace = (name: string, project: Project, command: string) =>
+  const printed = async (
+    project: SandboxProject,
+    command: string,
+    more: Partial<SandboxJob> = {},
+  ) => finished(await sandbox.run(job(command, { project, limitMs: 60_000, ...more }))).output;
+  const inWorkspace = (name: string, project: SandboxProject, command: string) =>
     printed(project, command, { workspace: { name } });
 
-  async function prepared(...services: Service[]): Promise<Project> {
+  async function prepared(...services: Service[]): Promise<SandboxProject> {
     const project = having(...services);
     const result = await sandbox.prepare?.(project);
     expect(result?.ok || result?.error.because).toBe(true);

@@ -10,9 +10,9 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { combined } from "../../../src/adapters/sandbox/provision.ts";
+import { combineProvisions } from "../../../src/adapters/sandbox/provision.ts";
 import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
-import { kept } from "../../../src/adapters/sandbox/storage.ts";
+import { keptStorage } from "../../../src/adapters/sandbox/storage.ts";
 import { openWorkspaces } from "../../../src/adapters/sandbox/workspaces/workspaces.ts";
 import { agentIn } from "../../contract/workspace.ts";
 import { inFolder, processesWith } from "./host.ts";
@@ -136,10 +136,10 @@ it("a link on the way to a mount point is removed before the next command", asyn
   await inFolder(0o755, async (top) => {
     mkdirSync(join(top, "tmp/tools"), { recursive: true });
     symlinkSync(top, join(top, "tmp/tools/python"));
-    kept(
+    keptStorage(
       top,
       { top, layers: "none" },
-      combined({ mounts: [{ from: top, at: "/tmp/tools/python/3" }] }),
+      combineProvisions({ mounts: [{ from: top, at: "/tmp/tools/python/3" }] }),
     );
     expect(readdirSync(join(top, "tmp/tools"))).toEqual([]);
   });
@@ -157,7 +157,7 @@ describe("folders that are never released", () => {
       spaceMaxMb: 1,
     };
     const workspaces = openWorkspaces(site, { ...wide, ...bounds });
-    const run = (one: ReturnType<typeof job>) => workspaces.run(one, combined());
+    const run = (one: ReturnType<typeof job>) => workspaces.run(one, combineProvisions());
     return { workspaces, agents: [1, 2, 3].map(() => agentIn({ run })) };
   };
 

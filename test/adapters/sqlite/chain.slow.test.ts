@@ -9,7 +9,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { storedRunsOf } from "../../../src/adapters/sqlite/chain.ts";
 import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 import { openReader } from "../../../src/adapters/sqlite/reader.ts";
-import { verify } from "../../../src/engine/journal/chain.ts";
+import { verifyChain } from "../../../src/engine/journal/chain.ts";
 import { facts, runNamed } from "../../contract/journal.ts";
 import { appendAsOlder, execute } from "./older.ts";
 
@@ -38,7 +38,7 @@ async function verdictOf(file: string, run = a) {
   const db = new DatabaseSync(file);
   const stored = await storedRunsOf(db, file).stored(run);
   db.close();
-  return stored && verify(stored);
+  return stored && verifyChain(stored);
 }
 
 describe("the chain", () => {

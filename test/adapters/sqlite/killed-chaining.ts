@@ -1,6 +1,6 @@
 // A process that chains an older journal, and is killed halfway through the given run.
 import { DatabaseSync } from "node:sqlite";
-import { chainOlder, chainSchema } from "../../../src/adapters/sqlite/chain.ts";
+import { chainOlderEvents, chainSchema } from "../../../src/adapters/sqlite/chain.ts";
 
 const [, , file = "", run = ""] = process.argv;
 const db = new DatabaseSync(file);
@@ -9,4 +9,4 @@ db.exec(
   `${chainSchema} create temp trigger halfway after insert on link when new.version > 1000 ` +
     "begin select die(new.run); end",
 );
-chainOlder(db, 1);
+chainOlderEvents(db, 1);

@@ -1,10 +1,10 @@
 // A parser thread that is late is waited for while it works and has processor time left.
 import { afterEach, expect, it, vi } from "vitest";
-import { Threads } from "../../../src/adapters/syntax/open.ts";
+import { ParserThreads } from "../../../src/adapters/syntax/open.ts";
 
 afterEach(() => void vi.restoreAllMocks());
 
-const threads = new Threads();
+const threads = new ParserThreads();
 const parses = (): boolean => threads.read("parse", "python", "a = 1") !== null;
 
 it.each([

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { readSettings } from "../../../src/adapters/github/settings.ts";
+import { readGithubSettings } from "../../../src/adapters/github/settings.ts";
 import { isSeenBySandbox, writeSaved } from "../../../src/cli/app-setup/saved.ts";
 import { readServiceEnvironment } from "../../../src/cli/app-setup/variables.ts";
 import type { Environment } from "../../../src/service/settings.ts";
@@ -29,7 +29,9 @@ function read(folder: string, given: Environment = {}) {
 }
 
 function settingsIn(folder: string, given: Environment = {}) {
-  const settings = readSettings(read(folder, given).env, (path) => readFileSync(path, "utf8"));
+  const settings = readGithubSettings(read(folder, given).env, (path) =>
+    readFileSync(path, "utf8"),
+  );
   if (!settings.ok) throw new Error(settings.error.join("\n"));
   return { ...settings.value, privateKey: settings.value.privateKey.trim() };
 }

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { startForge } from "../../../lab/forge/forge.ts";
 import {
-  nameOf,
+  copyNameOf,
   openCheckout,
   settingsOf,
   type Checkout,
@@ -87,7 +87,7 @@ describe("the copy's name", () => {
     ["/src/plain.table_2", "plain.table_2"],
     [`/src/${"a".repeat(99)}-b`, "a".repeat(99)],
   ])("of %s is %s", async (path, name) => {
-    expect(nameOf(path)).toBe(name);
+    expect(copyNameOf(path)).toBe(name);
     const forge = await startForge({
       dir: join(folder, `forge ${name.slice(0, 9)} ${path.length}`),
     });

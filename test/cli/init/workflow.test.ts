@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
-import { permissions } from "../../../src/adapters/github/api/tokens.ts";
+import { phasePermissions } from "../../../src/adapters/github/api/tokens.ts";
 import {
   isWritable,
   renderWorkflow,
@@ -24,7 +24,7 @@ it("has at most 25 lines, also with an App", () => {
 });
 
 it("asks for exactly the permissions that the App's tokens have", () => {
-  const { rerun: _optional, ...usual } = permissions;
+  const { rerun: _optional, ...usual } = phasePermissions;
   const needed = Object.values(usual)
     .flatMap((phase) => Object.entries(phase))
     .filter(([name]) => name !== "metadata")

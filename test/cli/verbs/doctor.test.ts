@@ -2,17 +2,17 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { nock } from "../../nock.ts";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { z } from "zod";
 import { startForge } from "../../../lab/forge/forge.ts";
 import { events, permissions } from "../../../src/adapters/github/manifest.ts";
 import { obey } from "../../../src/cli.ts";
 import { openTerminal } from "../../../src/cli/terminal.ts";
-import { judged, programs } from "../../../src/cli/versions.ts";
+import { programs, versionFinding } from "../../../src/cli/versions.ts";
 import { privateKey } from "../../adapters/github/world.ts";
 import { completion, host, key, saying } from "../../adapters/models/questions.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
+import { nock } from "../../nock.ts";
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -35,7 +35,7 @@ describe("a program's version", () => {
   ])("of %s, %j, is %s", (name, said, state, words) => {
     const program = programs.find((one) => one.name === name);
     if (program === undefined) throw new Error(name);
-    const finding = judged(program, said);
+    const finding = versionFinding(program, said);
     expect(finding).toMatchObject({ name, state });
     expect(finding.lines[0]).toMatch(words);
     expect(finding.lines).toHaveLength(state === "bad" ? 2 : 1);

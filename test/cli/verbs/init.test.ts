@@ -20,7 +20,7 @@ import {
   nameAction,
   releaseTag,
   renderWorkflow,
-  unpublished,
+  unpublishedAction,
   workflowPath,
 } from "../../../src/cli/init/workflow.ts";
 import { openTerminal } from "../../../src/cli/terminal.ts";
@@ -104,7 +104,7 @@ it("writes the workflow that the README shows", async () => {
   const repo = repository();
   await init(repo);
   const shown = /^```yaml\n([^]*?)^```/m.exec(readFileSync(join(top, "README.md"), "utf8"))?.[1];
-  expect(shown).toBe(written(repo).replace(action, unpublished));
+  expect(shown).toBe(written(repo).replace(action, unpublishedAction));
 });
 
 it("works in the folder where npm was called, but not in Quorum's own by accident", async () => {
@@ -177,7 +177,7 @@ describe("an existing workflow", () => {
   });
 
   it("gets the action's name where only that was missing", async () => {
-    const repo = repository({ [workflowPath]: renderWorkflow({ action: unpublished }) });
+    const repo = repository({ [workflowPath]: renderWorkflow({ action: unpublishedAction }) });
     await init(repo);
     expect(stepIn(repo).uses).toBe(action);
   });

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { storedRunsOf } from "../../../src/adapters/postgres/archive.ts";
 import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
-import { verify } from "../../../src/engine/journal/chain.ts";
+import { verifyChain } from "../../../src/engine/journal/chain.ts";
 import { hasPostgres } from "../../adapters/postgres/stage.ts";
 import { appendAsOlder } from "../../adapters/sqlite/older.ts";
 import { top } from "../../tidy/source.ts";
@@ -85,7 +85,7 @@ it.runIf(hasPostgres)("finds each changed byte of a record or hash on PostgreSQL
       const flipped = String.fromCharCode(text.charCodeAt(at) ^ 1);
       await set(text.slice(0, at) + flipped + text.slice(at + 1));
       const stored = await storedRunsOf(db).stored(idOf(a));
-      expect(stored && verify(stored)).toMatchObject({ kind: "changed", event: 5 });
+      expect(stored && verifyChain(stored)).toMatchObject({ kind: "changed", event: 5 });
     }
     await set(text);
   }

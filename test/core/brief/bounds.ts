@@ -1,7 +1,7 @@
 // What briefs keep to in tests.
-import type { Bounds } from "../../../src/core/brief/mistakes.ts";
+import type { BriefBounds } from "../../../src/core/brief/mistakes.ts";
 
-export const bounds: Bounds = {
+export const bounds: BriefBounds = {
   issue: "Rounding\n\n`round(-2.5)` should be -3.",
   given: [],
   unitsMax: 3,

@@ -1,7 +1,11 @@
 // The graph of a plan against plain definitions, on random plans.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ancestorsOf, dependentsOf, orderOf } from "../../../src/core/brief/unit-graph.ts";
+import {
+  ancestorsOf,
+  dependencyOrderOf,
+  dependentsOf,
+} from "../../../src/core/brief/unit-graph.ts";
 import { planOf, unit } from "../run/answers.ts";
 
 /** Needs point to earlier units only, so that every drawn graph is a DAG. */
@@ -19,7 +23,7 @@ describe("the graph of a plan", () => {
     fc.assert(
       fc.property(dags, (needs) => {
         const plan = planWith(needs);
-        const order = orderOf(plan) ?? [];
+        const order = dependencyOrderOf(plan) ?? [];
         const place = new Map(order.map((i, at) => [plan.units[i]?.id, at]));
         expect(place.size).toBe(plan.units.length);
         for (const u of plan.units) {
@@ -38,7 +42,7 @@ describe("the graph of a plan", () => {
 
   it("orders 300 units in a chain, and none in a circle", () => {
     const chain = Array.from({ length: 300 }, (_, i) => (i === 0 ? [] : [`u${i}`]));
-    expect(orderOf(planWith(chain))).toHaveLength(300);
+    expect(dependencyOrderOf(planWith(chain))).toHaveLength(300);
     expect(ancestorsOf(planWith(chain.with(0, ["u300"])))).toBeNull();
   });
 });

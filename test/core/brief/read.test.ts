@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { Requirement } from "../../../src/core/brief/brief.ts";
 import { briefMistakes } from "../../../src/core/brief/mistakes.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
-import { orderOf } from "../../../src/core/brief/unit-graph.ts";
+import { dependencyOrderOf } from "../../../src/core/brief/unit-graph.ts";
 import { requirement } from "../run/answers.ts";
 import { bounds } from "./bounds.ts";
 
@@ -149,7 +149,7 @@ describe("the mistakes of a brief", () => {
       fc.property(fc.array(piece), (pieces) => {
         const brief = read([plain, ...pieces].join("\n"));
         if (brief.kind !== "change" || briefMistakes(brief, bounds).length > 0) return;
-        expect(orderOf(brief)).toHaveLength(brief.units.length);
+        expect(dependencyOrderOf(brief)).toHaveLength(brief.units.length);
       }),
     );
   });

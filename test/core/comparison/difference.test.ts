@@ -3,10 +3,10 @@ import { expect, it } from "vitest";
 import { findDifferences } from "../../../src/core/comparison/difference.ts";
 import { shellHarness } from "../../../src/core/comparison/harness.ts";
 import { notReached } from "../../../src/core/comparison/script-output.ts";
-import { timedOut } from "../../../src/languages/scripts.ts";
+import { timedOutText } from "../../../src/languages/scripts.ts";
 
 const run = (result: string, ms = 1) => [{ input: "f()", result, ms }];
-const [one, two, late] = [run("1"), run("2"), [{ input: "f()", result: timedOut }]];
+const [one, two, late] = [run("1"), run("2"), [{ input: "f()", result: timedOutText }]];
 const slower = expect.stringContaining("ten times");
 
 it.each([
@@ -15,8 +15,8 @@ it.each([
   ["no result that differs once", one, one, two, one, []],
   ["a row that is no longer reached", one, one, [], [], [notReached]],
   ["no row that one run reached", one, one, [], one, []],
-  ["a failure of changing kind", one, one, late, run("throws A"), [timedOut]],
-  ["a hang", one, one, late, late, [timedOut]],
+  ["a failure of changing kind", one, one, late, run("throws A"), [timedOutText]],
+  ["a hang", one, one, late, late, [timedOutText]],
   ["no timeout of a call that was nearly as slow", run("1", 2500), run("1", 2500), late, late, []],
   ["a tenfold slowdown", one, one, run("1", 900), run("1", 800), [slower]],
   ["no slowdown of one run", one, one, run("1", 900), one, []],

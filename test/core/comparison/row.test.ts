@@ -1,9 +1,9 @@
 // Rows are read from marked lines only, and stay comparable when they are cut.
 import { expect, it } from "vitest";
 import { readRows, steadyPart } from "../../../src/core/comparison/script-output.ts";
-import { mark } from "../../../src/languages/scripts.ts";
+import { rowMark } from "../../../src/languages/scripts.ts";
 
-const say = (kind: string, text: string) => `${mark}${kind} ${JSON.stringify(text)}\n`;
+const say = (kind: string, text: string) => `${rowMark}${kind} ${JSON.stringify(text)}\n`;
 const row = (input: string, result: string) => say("input", input) + say("result", result);
 
 it("separates rows from other output and numbers equal inputs", () => {
@@ -18,7 +18,7 @@ it("separates rows from other output and numbers equal inputs", () => {
 });
 
 it("says what became of unfinished rows", () => {
-  const { rows, ended } = readRows(`${say("input", "a")}${say("input", "b")}${mark}result "cu`);
+  const { rows, ended } = readRows(`${say("input", "a")}${say("input", "b")}${rowMark}result "cu`);
   expect(rows.map((one) => one.result)).toEqual(["crashed the process", "did not end in time"]);
   expect(ended).toBe(false);
 });

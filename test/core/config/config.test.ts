@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { parseConfig } from "../../../src/core/config/parse.ts";
-import { nearest } from "../../../src/core/text/nearest.ts";
+import { nearestWord } from "../../../src/core/text/nearest.ts";
 
 function mistakes(text: string): readonly string[] {
   const read = parseConfig(text);
@@ -108,9 +108,9 @@ describe("settings", () => {
 
 describe("the nearest word", () => {
   it("is at most two letters away, whatever its case", () => {
-    expect(nearest("Retyr", ["retry", "reject"])).toBe("retry");
-    expect(nearest("abcdef", ["retry", "reject"])).toBeNull();
-    expect(nearest("", ["ab", "abc"])).toBe("ab");
+    expect(nearestWord("Retyr", ["retry", "reject"])).toBe("retry");
+    expect(nearestWord("abcdef", ["retry", "reject"])).toBeNull();
+    expect(nearestWord("", ["ab", "abc"])).toBe("ab");
   });
 });
 

@@ -2,13 +2,13 @@
 import { expect, it } from "vitest";
 import { readSettings } from "../../../src/core/config/file.ts";
 import { parseConfig } from "../../../src/core/config/parse.ts";
-import { decode, treeLimits } from "../../../src/engine/tree/digest.ts";
+import { decodeContent, treeLimits } from "../../../src/engine/tree/digest.ts";
 import { treeOf } from "../patch/trees.ts";
 
 const plain =
   "version: 1\nbudget:\n  runUsd: 1.5\nvote:\n  replan: false\nredFlags: {scope: off}\n";
 const read = (saved: string | Buffer) => {
-  const content = decode(Buffer.from(saved), treeLimits);
+  const content = decodeContent(Buffer.from(saved), treeLimits);
   return readSettings(treeOf({ ".github/quorum.yaml": { mode: "100644", content } }));
 };
 

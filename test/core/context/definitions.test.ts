@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { definitionsOf } from "../../../src/core/context/definitions.ts";
 import { docLine } from "../../../src/core/context/excerpts.ts";
-import { knowing, stemOf } from "../../../src/core/context/file.ts";
+import { rateImports, stemOf } from "../../../src/core/context/file.ts";
 import { named, pathOf, placeIn, repository, seenIn } from "./repository.ts";
 
 const files = {
@@ -116,7 +116,7 @@ describe("stemOf and knowing", () => {
 
   it("a file knows what it imports best, its folder less, and nothing by half a word", () => {
     const user = seenIn(sources, "lib/user.js");
-    const known = knowing(user);
+    const known = rateImports(user);
     expect(known(pathOf("src/store.ts"))).toBe(2);
     expect(known(pathOf("lib/sole.ts"))).toBe(1);
     expect(known(pathOf("src/stor.ts"))).toBe(0);
@@ -126,7 +126,7 @@ describe("stemOf and knowing", () => {
     const repo = repository({
       "a/page.ts": 'import { load } from "../b/+page.server";\nimport "../b/[id]";\n',
     });
-    const known = knowing(seenIn(repo, "a/page.ts"));
+    const known = rateImports(seenIn(repo, "a/page.ts"));
     expect(["b/[id].ts", "b/+page.ts", "b/id.ts"].map((path) => known(pathOf(path)))).toEqual([
       2, 2, 2,
     ]);
@@ -136,7 +136,7 @@ describe("stemOf and knowing", () => {
   it("reads no more than the start of a file that is all constants", () => {
     const rows = Array.from({ length: 2000 }, (_, i) => `export const k${i} = "other";\n`);
     const repo = repository({ "a/rows.ts": ['import "../b/one";\n', ...rows].join("") });
-    const known = knowing(seenIn(repo, "a/rows.ts"));
+    const known = rateImports(seenIn(repo, "a/rows.ts"));
     expect(known(pathOf("b/one.ts"))).toBe(2);
     expect(known(pathOf("b/k1999.ts"))).toBe(0);
   });

@@ -1,7 +1,7 @@
 // Parts of long texts: within their size, in order, and saying what is missing.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { focused, oneLine } from "../../../src/core/context/view.ts";
+import { focusOnTask, oneLine } from "../../../src/core/context/view.ts";
 
 describe("focused", () => {
   const lines = Array.from({ length: 400 }, (_, i) => `line ${i}`);
@@ -9,7 +9,7 @@ describe("focused", () => {
   const text = lines.join("\n");
 
   it("shows the head, the tail and the lines that the task speaks of", () => {
-    const shown = focused(text, "Count the retries of a call.", 500);
+    const shown = focusOnTask(text, "Count the retries of a call.", 500);
     expect(shown[0]).toBe("line 0");
     expect(shown).toContain("  const retries = countRetries();");
     expect(shown).toContain("line 198");
@@ -18,8 +18,8 @@ describe("focused", () => {
   });
 
   it("shows a text that fits whole, and of one long line its start", () => {
-    expect(focused("a\nb", "", 100)).toEqual(["a", "b"]);
-    expect(focused("x".repeat(50_000), "", 500)).toEqual([`${"x".repeat(200)} […]`]);
+    expect(focusOnTask("a\nb", "", 100)).toEqual(["a", "b"]);
+    expect(focusOnTask("x".repeat(50_000), "", 500)).toEqual([`${"x".repeat(200)} […]`]);
   });
 
   it("shows lines of the text in order, and counts those that are missing", () => {
@@ -27,7 +27,7 @@ describe("focused", () => {
     fc.assert(
       fc.property(fc.array(line, { minLength: 1 }), line, fc.nat(400), (all, task, charsMax) => {
         let at = 0;
-        for (const shown of focused(all.join("\n"), task, charsMax)) {
+        for (const shown of focusOnTask(all.join("\n"), task, charsMax)) {
           const gap = /^\[(\d+) lines? (?:is|are) not shown\]$/.exec(shown);
           if (gap) at += Number(gap[1]);
           else expect(shown).toBe(all[at++]);
@@ -41,7 +41,7 @@ describe("focused", () => {
     const texts = fc.array(fc.string({ maxLength: 60 }), { maxLength: 200 });
     fc.assert(
       fc.property(texts, fc.nat(2000), (all, charsMax) => {
-        const shown = focused(all.join("\n"), all.slice(20, 25).join(" "), charsMax).join("\n");
+        const shown = focusOnTask(all.join("\n"), all.slice(20, 25).join(" "), charsMax).join("\n");
         expect(shown.length).toBeLessThanOrEqual(charsMax + 34);
       }),
     );

@@ -1,7 +1,12 @@
 // Excerpts show what a brief names: verbatim, once, and within their size.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { excerpts, refPath, signatures, testExcerpts } from "../../../src/core/context/excerpts.ts";
+import {
+  codeExcerpts,
+  refPath,
+  signaturesText,
+  testExcerpts,
+} from "../../../src/core/context/excerpts.ts";
 import { repository } from "./repository.ts";
 import { files, pythonTest, rows, shop, tableTest, total } from "./shop.ts";
 
@@ -11,7 +16,7 @@ it("reads the path of a reference", () => {
 });
 
 it("shows a member with imports and what it calls, and says what is new", () => {
-  const text = excerpts(["src/cart.js#total", "src/new.js"], shop, "", 2000);
+  const text = codeExcerpts(["src/cart.js#total", "src/new.js"], shop, "", 2000);
   for (const part of [total, "import {\n  roundCents,\n}", "n + 0.5", "src/new.js is a new file"]) {
     expect(text).toContain(part);
   }
@@ -19,12 +24,12 @@ it("shows a member with imports and what it calls, and says what is new", () => 
 });
 
 it("shows the head and the relevant parts of a long file", () => {
-  const text = excerpts(["src/long.js"], shop, "Fix step150", 1500);
+  const text = codeExcerpts(["src/long.js"], shop, "Fix step150", 1500);
   expect(text).toMatch(/step0.*not shown: src\/long.js 13-450.*return a \+ 150/s);
 });
 
 it("shows signatures without bodies", () => {
-  expect(signatures(["src/money.js#roundCents"], shop, 500)).toBe(
+  expect(signaturesText(["src/money.js#roundCents"], shop, 500)).toBe(
     "Signatures in src/money.js:\nexport function roundCents(n) — Rounds half up.",
   );
 });
@@ -60,26 +65,33 @@ it("shows outdated tests and the one named after what changes, and no look-alike
 
 it("gives a long document little room beside code, and all of it alone", () => {
   const sources = repository({ ...files, "README.md": rows(900, (i) => `Use total ${i}.`) });
-  expect(excerpts(["src/cart.js", "README.md"], sources, "total", 9000).length).toBeLessThan(3000);
-  expect(excerpts(["README.md"], sources, "total", 9000).length).toBeGreaterThan(5000);
+  expect(codeExcerpts(["src/cart.js", "README.md"], sources, "total", 9000).length).toBeLessThan(
+    3000,
+  );
+  expect(codeExcerpts(["README.md"], sources, "total", 9000).length).toBeGreaterThan(5000);
 });
 
 it("shows exactly the lines that each heading names, none twice, within the size", () => {
   const paths = Object.keys(files).filter((path) => !path.endsWith(".ipynb"));
   const some = fc.subarray([...paths, "src/long.js 5-90", "src/long.js#step9", "src/tax.py#tax"]);
   fc.assert(
-    fc.property(some, fc.nat(6000), fc.constantFrom(excerpts, testExcerpts), (refs, size, show) => {
-      const text = show(refs, shop, "tax total step50", size);
-      expect(text.length).toBeLessThanOrEqual(size);
-      expect(signatures(refs, shop, size).length).toBeLessThanOrEqual(size);
-      const last = new Map<string, number>();
-      for (const [heading, path = "", from, to] of text.matchAll(/^--- (\S+) (\d+)-(\d+).*/gm)) {
-        const lines = (files[path] ?? "").split("\n").slice(Number(from) - 1, Number(to));
-        expect(text).toContain([heading, ...lines].join("\n"));
-        expect(Number(from)).toBeGreaterThan(last.get(path) ?? 0);
-        last.set(path, Number(to));
-      }
-    }),
+    fc.property(
+      some,
+      fc.nat(6000),
+      fc.constantFrom(codeExcerpts, testExcerpts),
+      (refs, size, show) => {
+        const text = show(refs, shop, "tax total step50", size);
+        expect(text.length).toBeLessThanOrEqual(size);
+        expect(signaturesText(refs, shop, size).length).toBeLessThanOrEqual(size);
+        const last = new Map<string, number>();
+        for (const [heading, path = "", from, to] of text.matchAll(/^--- (\S+) (\d+)-(\d+).*/gm)) {
+          const lines = (files[path] ?? "").split("\n").slice(Number(from) - 1, Number(to));
+          expect(text).toContain([heading, ...lines].join("\n"));
+          expect(Number(from)).toBeGreaterThan(last.get(path) ?? 0);
+          last.set(path, Number(to));
+        }
+      },
+    ),
     { numRuns: 40 },
   );
 });

@@ -3,13 +3,13 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import {
-  defining,
   factsOf,
+  filesDefining,
+  filesUsing,
   indexOf,
-  rank,
-  using,
+  rankFiles,
   wordsOf,
-  type Index,
+  type RepositoryIndex,
 } from "../../../src/core/context/index.ts";
 import { isVendored } from "../../../src/core/context/places.ts";
 import { parsePath } from "../../../src/core/tree.ts";
@@ -17,7 +17,7 @@ import { languageOf } from "../../../src/languages/table.ts";
 
 const syntax = await openSyntax();
 
-function indexed(files: Readonly<Record<string, string>>): Index {
+function indexed(files: Readonly<Record<string, string>>): RepositoryIndex {
   return indexOf(
     Object.entries(files).map(([name, text]) => {
       const path = parsePath(name);
@@ -28,7 +28,8 @@ function indexed(files: Readonly<Record<string, string>>): Index {
   );
 }
 
-const first = (index: Index, query: string): string | undefined => rank(index, query)[0]?.path;
+const first = (index: RepositoryIndex, query: string): string | undefined =>
+  rankFiles(index, query)[0]?.path;
 
 const index = indexed({
   "src/trim.ts": "/** Takes spaces off. */ export function trimTitle(t) { return t.trim(); }",
@@ -49,11 +50,11 @@ describe("rank", () => {
   });
 
   it("leaves out files that share no word, and answers any query", () => {
-    expect(rank(index, "quaternion")).toEqual([]);
-    expect(rank(indexOf([]), "anything")).toEqual([]);
+    expect(rankFiles(index, "quaternion")).toEqual([]);
+    expect(rankFiles(indexOf([]), "anything")).toEqual([]);
     fc.assert(
       fc.property(fc.string(), (query) => {
-        for (const { score } of rank(index, query)) expect(score).toBeGreaterThan(0);
+        for (const { score } of rankFiles(index, query)) expect(score).toBeGreaterThan(0);
       }),
     );
   });
@@ -73,17 +74,19 @@ describe("rank", () => {
   it("does not depend on the order of the files, but for files that are alike", () => {
     const files = index.files.map((f): [typeof f.path, typeof f.facts] => [f.path, f.facts]);
     const turned = indexOf(files.toReversed());
-    expect(rank(turned, "titles of the store")).toEqual(rank(index, "titles of the store"));
+    expect(rankFiles(turned, "titles of the store")).toEqual(
+      rankFiles(index, "titles of the store"),
+    );
   });
 });
 
 describe("names", () => {
   it("are found where they are defined and where they are used", () => {
-    expect(defining(index, "trimTitle")).toEqual(["src/trim.ts"]);
-    expect(using(index, "trimTitle")).toEqual(["src/store.ts"]);
-    expect(defining(index, "compareRows")).toEqual(["src/sort.ts"]);
-    expect(using(index, "compareRows")).toEqual([]);
-    expect(defining(index, "trimtitle")).toEqual([]);
+    expect(filesDefining(index, "trimTitle")).toEqual(["src/trim.ts"]);
+    expect(filesUsing(index, "trimTitle")).toEqual(["src/store.ts"]);
+    expect(filesDefining(index, "compareRows")).toEqual(["src/sort.ts"]);
+    expect(filesUsing(index, "compareRows")).toEqual([]);
+    expect(filesDefining(index, "trimtitle")).toEqual([]);
   });
 });
 

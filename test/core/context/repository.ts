@@ -1,6 +1,11 @@
 // A small repository with its index, for tests of what an agent is shown of it.
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
-import { seenAt, type Place, type Seen, type Sources } from "../../../src/core/context/file.ts";
+import {
+  skimFileAt,
+  type SkimmedFile,
+  type Sources,
+  type SymbolInFile,
+} from "../../../src/core/context/file.ts";
 import { factsOf, indexOf } from "../../../src/core/context/index.ts";
 import { isTestPath } from "../../../src/core/red-flags/paths.ts";
 import { parsePath, textAt, type Path, type Tree } from "../../../src/core/tree.ts";
@@ -32,14 +37,14 @@ export function repository(files: Readonly<Record<string, string>>): Sources {
   return { tree, syntax, index, isTest: isTestPath };
 }
 
-export function seenIn(sources: Sources, name: string): Seen {
-  const seen = seenAt(pathOf(name), sources);
+export function seenIn(sources: Sources, name: string): SkimmedFile {
+  const seen = skimFileAt(pathOf(name), sources);
   if (seen === null) throw new Error(`no grammar reads ${name}`);
   return seen;
 }
 
 /** `src/a.ts#f` as a place. */
-export function placeIn(sources: Sources, name: string): Place {
+export function placeIn(sources: Sources, name: string): SymbolInFile {
   const [path = "", symbolName = ""] = name.split("#");
   const seen = seenIn(sources, path);
   const symbol = seen.skim.symbols.find((s) => s.name === symbolName);
@@ -47,5 +52,5 @@ export function placeIn(sources: Sources, name: string): Place {
   return { seen, symbol };
 }
 
-export const named = (places: readonly Place[]): string[] =>
+export const named = (places: readonly SymbolInFile[]): string[] =>
   places.map(({ seen, symbol }) => `${seen.path}#${symbol.name}`);

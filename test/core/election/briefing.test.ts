@@ -6,7 +6,7 @@ import { defaultConfig } from "../../../src/core/config/config.ts";
 import { decideBrief } from "../../../src/core/election/briefs.ts";
 import {
   emptyElection,
-  recorded,
+  recordElectionEntry,
   type Answer,
   type Task,
 } from "../../../src/core/election/election.ts";
@@ -36,7 +36,7 @@ function play(
     const task = end.tasks[pick % end.tasks.length];
     assert(task !== undefined && tasks.push(task) < 40, "an open election goes on, and ends");
     const answer = answerTo(task, rounds[task.round]?.[task.n]);
-    election = recorded(election, { ...task, model: 0, answer });
+    election = recordElectionEntry(election, { ...task, model: 0, answer });
   }
 }
 

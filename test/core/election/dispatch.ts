@@ -1,9 +1,9 @@
 // Deficit dispatch as the tests play it, and the fewest samples to an end by trying every future.
 import * as fc from "fast-check";
 import {
-  cast,
+  castVote,
   emptyTally,
-  standing,
+  standingOfTally,
   type StopRule,
   type Tally,
 } from "../../../src/core/election/stop-rule.ts";
@@ -15,7 +15,7 @@ export function dispatched(samples: readonly Sample[], rule: StopRule, pick: () 
   let launched = 0;
   const inFlight: number[] = [];
   for (;;) {
-    const now = standing(tally, rule);
+    const now = standingOfTally(tally, rule);
     if (now.kind !== "open") {
       return { standing: now, used: launched, inFlight: inFlight.length };
     }
@@ -23,7 +23,7 @@ export function dispatched(samples: readonly Sample[], rule: StopRule, pick: () 
     const [n = 0] = inFlight.splice(pick() % inFlight.length, 1);
     const sample = samples[n];
     if (!sample) throw new Error(`the samples ran out at ${n}`);
-    tally = cast(tally, n, sample.stratum, sample.ballot, sample.weight);
+    tally = castVote(tally, n, sample.stratum, sample.ballot, sample.weight);
   }
 }
 
@@ -42,15 +42,15 @@ export function fewestToEnd(from: Tally, opened: number, rule: StopRule): number
   let ring = [from];
   for (let more = 1; ; more += 1) {
     ring = distinct(ring.flatMap((tally) => futures(tally, opened + more - 1, rule)));
-    if (ring.some((tally) => standing(tally, rule).kind !== "open")) return more;
+    if (ring.some((tally) => standingOfTally(tally, rule).kind !== "open")) return more;
   }
 }
 
 function futures(tally: Tally, n: number, rule: StopRule): Tally[] {
   const names = [...tally.counts.map((c) => c.class), `new ${n}`];
   const weights = rule.weighted ? [1 / 1024, 1 / 2, 1] : [1];
-  const votes = names.flatMap((name) => weights.map((w) => cast(tally, n, 0, vote(name), w)));
-  return [cast(tally, n, 0, spoiled), ...votes];
+  const votes = names.flatMap((name) => weights.map((w) => castVote(tally, n, 0, vote(name), w)));
+  return [castVote(tally, n, 0, spoiled), ...votes];
 }
 
 function distinct(tallies: readonly Tally[]): Tally[] {

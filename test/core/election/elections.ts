@@ -1,28 +1,28 @@
 // Ballots and rules for the tests of core/vote: arbitrary ones, and the sequential way to count.
 import * as fc from "fast-check";
 import {
-  cast,
+  castVote,
   emptyTally,
-  failedCheck,
-  standing,
-  type Ballot,
+  failedCheckFlag,
+  standingOfTally,
   type ClassId,
   type Standing,
   type StopRule,
   type Tally,
+  type TallyVote,
 } from "../../../src/core/election/stop-rule.ts";
 
 export const named = (name: string): ClassId => name as ClassId;
-export const vote = (name: string): Ballot => ({ kind: "valid", class: named(name) });
-export const spoiled: Ballot = { kind: "spoiled", flags: ["truncated"] };
+export const vote = (name: string): TallyVote => ({ kind: "valid", class: named(name) });
+export const spoiled: TallyVote = { kind: "spoiled", flags: ["truncated"] };
 
 /** As the votes of a class are counted once it failed its check. */
-export const struck: Ballot = { kind: "spoiled", flags: [failedCheck] };
+export const struck: TallyVote = { kind: "spoiled", flags: [failedCheckFlag] };
 
 /** Sample n stands at index n. */
 export interface Sample {
   readonly stratum: number;
-  readonly ballot: Ballot;
+  readonly ballot: TallyVote;
   /** 1 when left out. */
   readonly weight?: number;
 }
@@ -36,7 +36,10 @@ export function samplesOf(text: string, strata = 2): Sample[] {
 }
 
 export function tallyOf(samples: readonly Sample[]): Tally {
-  return samples.reduce((tally, s, n) => cast(tally, n, s.stratum, s.ballot, s.weight), emptyTally);
+  return samples.reduce(
+    (tally, s, n) => castVote(tally, n, s.stratum, s.ballot, s.weight),
+    emptyTally,
+  );
 }
 
 export const paper = (k: number, more: Partial<StopRule> = {}): StopRule => ({
@@ -55,11 +58,11 @@ export function sequentially(
 ): { readonly standing: Standing; readonly used: number } {
   let tally = emptyTally;
   for (const [n, sample] of samples.entries()) {
-    const now = standing(tally, rule);
+    const now = standingOfTally(tally, rule);
     if (now.kind !== "open") return { standing: now, used: n };
-    tally = cast(tally, n, sample.stratum, sample.ballot, sample.weight);
+    tally = castVote(tally, n, sample.stratum, sample.ballot, sample.weight);
   }
-  return { standing: standing(tally, rule), used: samples.length };
+  return { standing: standingOfTally(tally, rule), used: samples.length };
 }
 
 const letters = fc.constantFrom("A", "A", "A", "A", "B", "B", "C", "D", "-");

@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { unsteady } from "../../../src/core/comparison/script-output.ts";
 import { decideUnit } from "../../../src/core/election/decide.ts";
-import { recorded, verdicts } from "../../../src/core/election/election.ts";
+import { recordElectionEntry, verdicts } from "../../../src/core/election/election.ts";
 import { spoiled } from "../run/facts.ts";
 import { play, rules, type World } from "./world.ts";
 
@@ -52,9 +52,9 @@ describe("every election", () => {
         expect(end).toEqual(play(world).end);
         const stored = JSON.parse(JSON.stringify(election));
         expect(decideUnit(stored, { ...rules, ...world.rules })).toEqual(end);
-        expect([...election.samples, ...election.observations].reduce(recorded, election)).toBe(
-          election,
-        );
+        expect(
+          [...election.samples, ...election.observations].reduce(recordElectionEntry, election),
+        ).toBe(election);
       }),
       often,
     );

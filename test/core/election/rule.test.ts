@@ -2,8 +2,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
-  cast,
-  standing,
+  castVote,
+  standingOfTally,
   type Standing,
   type StopRule,
   type Tally,
@@ -23,7 +23,8 @@ import {
 } from "./elections.ts";
 
 const split: StopRule = { unanimous: 3, lead: 5, capVotes: 24, samplesMax: 60, strataMin: 1 };
-const after = (text: string, rule: StopRule): Standing => standing(tallyOf(samplesOf(text)), rule);
+const after = (text: string, rule: StopRule): Standing =>
+  standingOfTally(tallyOf(samplesOf(text)), rule);
 
 /** The tally of these votes, in which one class failed its check. */
 const withFailed = (votes: string, failed: string): Tally =>
@@ -52,10 +53,15 @@ describe("the split-margin rule", () => {
   it("takes classes that failed their check for dissent where it is told so", () => {
     const rule = { ...split, failuresDissent: true };
     const divided = withFailed("BAA", "B");
-    expect(standing(divided, split)).toEqual({ kind: "open", short: 1 });
-    expect(standing(divided, rule)).toEqual({ kind: "open", short: 3 });
+    expect(standingOfTally(divided, split)).toEqual({ kind: "open", short: 1 });
+    expect(standingOfTally(divided, rule)).toEqual({ kind: "open", short: 3 });
     const won = withFailed("BAAAAA", "B");
-    expect(standing(won, rule)).toEqual({ kind: "elected", class: "A", votes: 5, runnerUp: 0 });
+    expect(standingOfTally(won, rule)).toEqual({
+      kind: "elected",
+      class: "A",
+      votes: 5,
+      runnerUp: 0,
+    });
   });
 
   it("with equal margins is the paper's first-to-ahead-by-k", () => {
@@ -86,22 +92,22 @@ describe("the demand for strata", () => {
   const oneStratum = (text: string) => tallyOf(samplesOf(text, 1));
 
   it("keeps a class open, one vote short, that has its margin from one stratum only", () => {
-    expect(standing(oneStratum("AAA"), rule)).toEqual({ kind: "open", short: 1 });
-    expect(standing(oneStratum("AAAAAA"), rule)).toEqual({ kind: "open", short: 1 });
+    expect(standingOfTally(oneStratum("AAA"), rule)).toEqual({ kind: "open", short: 1 });
+    expect(standingOfTally(oneStratum("AAAAAA"), rule)).toEqual({ kind: "open", short: 1 });
   });
 
   it("elects it with the first vote from another", () => {
-    const tally = cast(oneStratum("AAA"), 3, 1, vote("A"));
-    expect(standing(tally, rule)).toMatchObject({ kind: "elected", votes: 4 });
+    const tally = castVote(oneStratum("AAA"), 3, 1, vote("A"));
+    expect(standingOfTally(tally, rule)).toMatchObject({ kind: "elected", votes: 4 });
   });
 
   it("asks for the other strata's votes when they are more than the margin lacks", () => {
     const strict = { ...split, strataMin: 4 };
-    expect(standing(oneStratum("AAA"), strict)).toEqual({ kind: "open", short: 3 });
+    expect(standingOfTally(oneStratum("AAA"), strict)).toEqual({ kind: "open", short: 3 });
   });
 
   it("never elects a class that one stratum alone wants", () => {
-    expect(standing(oneStratum("A".repeat(24)), rule)).toMatchObject({ because: "cap" });
+    expect(standingOfTally(oneStratum("A".repeat(24)), rule)).toMatchObject({ because: "cap" });
   });
 });
 
@@ -183,7 +189,7 @@ describe("samples that are mostly discarded", () => {
 
   it("are not those of a class that failed its check", () => {
     const tally = withFailed("AAAA-B", "A");
-    expect(standing(tally, picky).kind).toBe("open");
+    expect(standingOfTally(tally, picky).kind).toBe("open");
   });
 });
 
@@ -198,9 +204,9 @@ describe("deficit dispatch", () => {
     const rule = { unanimous: 2, lead: 2, strataMin: 4, capVotes: 9, samplesMax: 60 };
     const strata = [0, 0, 0, 0, 1, 2];
     const samples = samplesOf("AAABBB").map((s, n) => ({ ...s, stratum: strata[n] ?? 0 }));
-    expect(standing(tallyOf(samples), rule)).toEqual({ kind: "open", short: 1 });
-    const next = cast(tallyOf(samples), 6, 0, vote("A"));
-    expect(standing(next, rule)).toMatchObject({ because: "futile" });
+    expect(standingOfTally(tallyOf(samples), rule)).toEqual({ kind: "open", short: 1 });
+    const next = castVote(tallyOf(samples), 6, 0, vote("A"));
+    expect(standingOfTally(next, rule)).toMatchObject({ because: "futile" });
   });
 
   it("decides as sequential counting does, nothing in flight, whatever the latencies", () => {
@@ -218,7 +224,7 @@ describe("deficit dispatch", () => {
     fc.assert(
       fc.property(anySamples, smallRule, fc.nat({ max: 8 }), (samples, rule, opened) => {
         const tally = tallyOf(samples.slice(0, opened));
-        const now = standing(tally, rule);
+        const now = standingOfTally(tally, rule);
         if (now.kind === "open") expect(now.short).toBe(fewestToEnd(tally, opened, rule));
       }),
       { numRuns: 400 },
@@ -229,7 +235,7 @@ describe("deficit dispatch", () => {
     fc.assert(
       fc.property(anySamples, anyRule, fc.nat({ max: 40 }), (samples, rule, opened) => {
         const tally = tallyOf(samples.slice(0, opened));
-        const now = standing(tally, rule);
+        const now = standingOfTally(tally, rule);
         if (now.kind !== "open") return;
         expect(now.short).toBeGreaterThanOrEqual(1);
         expect(tally.valid + now.short).toBeLessThanOrEqual(rule.capVotes);
@@ -260,10 +266,10 @@ function canElect(tally: Tally, opened: number, rule: StopRule): boolean {
   return names.some((name) => {
     let now = tally;
     for (let n = opened; ; n += 1) {
-      const at = standing(now, { ...rule, capVotes: 1000, samplesMax: 1000 });
+      const at = standingOfTally(now, { ...rule, capVotes: 1000, samplesMax: 1000 });
       if (at.kind === "elected") return true;
       if (now.valid >= rule.capVotes || now.valid + now.spoiled >= rule.samplesMax) return false;
-      now = cast(now, n, 4 + (n % 27), vote(name));
+      now = castVote(now, n, 4 + (n % 27), vote(name));
     }
   });
 }

@@ -1,7 +1,7 @@
 // The tally: counting, spoiled ballots, struck classes, independence of order.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { cast, emptyTally } from "../../../src/core/election/stop-rule.ts";
+import { castVote, emptyTally } from "../../../src/core/election/stop-rule.ts";
 import { anyWeighted, named, samplesOf, spoiled, struck, tallyOf, vote } from "./elections.ts";
 
 describe("a tally", () => {
@@ -22,28 +22,30 @@ describe("a tally", () => {
   it("leaves the tally that it was given as it was", () => {
     const before = tallyOf(samplesOf("AB"));
     const copy = structuredClone(before);
-    cast(before, 2, 0, vote("A"));
-    cast(before, 2, 0, { ...struck, class: named("A") });
+    castVote(before, 2, 0, vote("A"));
+    castVote(before, 2, 0, { ...struck, class: named("A") });
     expect(before).toEqual(copy);
   });
 
   it("raises only `spoiled` for a spoiled ballot", () => {
     const before = tallyOf(samplesOf("AAB"));
-    expect(cast(before, 3, 1, spoiled)).toEqual({ ...before, spoiled: 1 });
+    expect(castVote(before, 3, 1, spoiled)).toEqual({ ...before, spoiled: 1 });
   });
 
   it("holds 31 strata and refuses a 32nd", () => {
-    const last = cast(emptyTally, 0, 30, vote("A"));
+    const last = castVote(emptyTally, 0, 30, vote("A"));
     expect(last.counts[0]?.strata).toBe(2 ** 30);
-    expect(() => cast(emptyTally, 0, 31, vote("A"))).toThrow("stratum 31");
+    expect(() => castVote(emptyTally, 0, 31, vote("A"))).toThrow("stratum 31");
   });
 
   it("sums weights exactly, keeps votes whole, and refuses a weight that it could not sum", () => {
-    const light = cast(emptyTally, 0, 0, vote("A"), 1 / 1024);
-    expect(cast(light, 1, 0, vote("A")).counts).toMatchObject([{ votes: 2, weight: 1025 / 1024 }]);
-    expect(cast(emptyTally, 0, 0, spoiled, 0.5)).toEqual({ ...emptyTally, spoiled: 1 });
+    const light = castVote(emptyTally, 0, 0, vote("A"), 1 / 1024);
+    expect(castVote(light, 1, 0, vote("A")).counts).toMatchObject([
+      { votes: 2, weight: 1025 / 1024 },
+    ]);
+    expect(castVote(emptyTally, 0, 0, spoiled, 0.5)).toEqual({ ...emptyTally, spoiled: 1 });
     for (const weight of [0, -1, 1 + 1 / 1024, 0.3, NaN]) {
-      expect(() => cast(emptyTally, 0, 0, vote("A"), weight)).toThrow("weight");
+      expect(() => castVote(emptyTally, 0, 0, vote("A"), weight)).toThrow("weight");
     }
   });
 
@@ -54,7 +56,7 @@ describe("a tally", () => {
         let tally = emptyTally;
         while (left.length > 0) {
           const [next] = left.splice((chance.next().value ?? 0) % left.length, 1);
-          if (next) tally = cast(tally, next.n, next.stratum, next.ballot, next.weight);
+          if (next) tally = castVote(tally, next.n, next.stratum, next.ballot, next.weight);
         }
         expect(tally).toEqual(tallyOf(samples));
       }),

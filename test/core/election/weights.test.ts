@@ -1,7 +1,12 @@
 // Votes of unequal weight: margins compare weights, and the bound on samples in flight still holds.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { cast, emptyTally, standing, type Tally } from "../../../src/core/election/stop-rule.ts";
+import {
+  castVote,
+  emptyTally,
+  standingOfTally,
+  type Tally,
+} from "../../../src/core/election/stop-rule.ts";
 import { dispatched, fewestToEnd, smallRule } from "./dispatch.ts";
 import {
   anyRule,
@@ -22,22 +27,25 @@ describe("votes of unequal weight", () => {
 
   it("elect by weight, and are told as counts", () => {
     const tally = heavy("ABABABAB", [1, 1 / 8]);
-    expect(standing(tally, weighted)).toEqual({ kind: "open", short: 2 });
-    expect(standing(cast(tally, 8, 0, vote("A")), weighted)).toEqual({ kind: "open", short: 1 });
-    const last = [8, 9].reduce((so, n) => cast(so, n, 0, vote("A")), tally);
-    expect(standing(last, weighted)).toMatchObject({ class: "A", votes: 6, runnerUp: 4 });
+    expect(standingOfTally(tally, weighted)).toEqual({ kind: "open", short: 2 });
+    expect(standingOfTally(castVote(tally, 8, 0, vote("A")), weighted)).toEqual({
+      kind: "open",
+      short: 1,
+    });
+    const last = [8, 9].reduce((so, n) => castVote(so, n, 0, vote("A")), tally);
+    expect(standingOfTally(last, weighted)).toMatchObject({ class: "A", votes: 6, runnerUp: 4 });
   });
 
   it("need as much weight in agreement as equal ones need votes", () => {
-    expect(standing(heavy("AAA", [1, 1 / 2]), weighted)).toEqual({ kind: "open", short: 1 });
-    expect(standing(heavy("AAAA", [1, 1 / 2]), weighted)).toMatchObject({ votes: 4 });
+    expect(standingOfTally(heavy("AAA", [1, 1 / 2]), weighted)).toEqual({ kind: "open", short: 1 });
+    expect(standingOfTally(heavy("AAAA", [1, 1 / 2]), weighted)).toMatchObject({ votes: 4 });
   });
 
   it("can end an election by the first one, where it takes the last place to spare", () => {
     const tight = { ...weighted, unanimous: 3, lead: 3, capVotes: 3 };
-    expect(standing(emptyTally, tight)).toEqual({ kind: "open", short: 1 });
-    expect(standing(heavy("A", [1 / 2]), tight)).toMatchObject({ because: "futile" });
-    expect(standing(heavy("A", [1]), tight)).toEqual({ kind: "open", short: 1 });
+    expect(standingOfTally(emptyTally, tight)).toEqual({ kind: "open", short: 1 });
+    expect(standingOfTally(heavy("A", [1 / 2]), tight)).toMatchObject({ because: "futile" });
+    expect(standingOfTally(heavy("A", [1]), tight)).toEqual({ kind: "open", short: 1 });
   });
 
   it("decide as sequential counting does, nothing in flight, whatever the latencies", () => {
@@ -58,7 +66,7 @@ describe("votes of unequal weight", () => {
       fc.property(anyWeighted, smallRule, fc.nat({ max: 6 }), (samples, small, opened) => {
         const rule = { ...small, weighted: true };
         const tally = tallyOf(samples.slice(0, opened));
-        const now = standing(tally, rule);
+        const now = standingOfTally(tally, rule);
         if (now.kind !== "open") return;
         expect(now.short).toBeGreaterThanOrEqual(1);
         expect(now.short).toBeLessThanOrEqual(fewestToEnd(tally, opened, rule));

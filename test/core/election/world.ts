@@ -1,19 +1,23 @@
 // Plays an election to its end, with agents and versions whose behaviour a test states.
 import { fullVote } from "../../../lab/panels.ts";
 import type { Config } from "../../../src/core/config/config.ts";
-import { decideUnit, type Decided, type Rules } from "../../../src/core/election/decide.ts";
+import {
+  decideUnit,
+  type ElectionOutcome,
+  type ElectionRules,
+} from "../../../src/core/election/decide.ts";
 import {
   emptyElection,
-  recorded,
-  today,
+  recordElectionEntry,
+  todayKey,
   type Answer,
   type Finding,
   type Mark,
   type Observation,
-  type Observing,
+  type ObservationTask,
   type Task,
 } from "../../../src/core/election/election.ts";
-import type { Won } from "../../../src/core/election/winner.ts";
+import type { Winner } from "../../../src/core/election/winner.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { unitContext } from "../../../src/core/run/unit/plan.ts";
 import { agreeing } from "../run/answers.ts";
@@ -35,11 +39,11 @@ export interface World {
   /** The error with which a version fails one case of an author's tests. */
   readonly fails?: (version: string, suite: string) => string | undefined;
   readonly answer?: (task: Task) => Answer | undefined;
-  readonly rules?: Partial<Rules>;
+  readonly rules?: Partial<ElectionRules>;
 }
 
 const plan = planOf({ ...unit("u1"), tests: ["test/a.test.js"] });
-export const rulesUnder = (config: Partial<Config>): Rules =>
+export const rulesUnder = (config: Partial<Config>): ElectionRules =>
   unitContext(
     opened(plan, { ...sandboxed, strata: 4, config: { ...sandboxed.config, ...config } }),
     0,
@@ -69,9 +73,9 @@ function answerTo(task: Task, world: World): Answer {
   return { kind: "review", marks };
 }
 
-function observe({ version, suites }: Observing, world: World): Observation {
+function observe({ version, suites }: ObservationTask, world: World): Observation {
   const { fails, script = 1 } = world;
-  const of = version?.key ?? today;
+  const of = version?.key ?? todayKey;
   const results = (version?.key ?? world.today)?.replace(/#.*/u, "").split(" ") ?? [];
   const cells = [0, 1, 2].map((i) => {
     const result = results[i] ?? "old";
@@ -93,7 +97,7 @@ export function play(world: World, order: readonly number[] = [0]) {
   const tasks: Task[] = [];
   const asked = (role: Task["role"]) => tasks.filter((task) => task.role === role);
   for (let election = emptyElection, step = 0; ; step += 1) {
-    const end: Decided = decideUnit(election, { ...rules, ...world.rules });
+    const end: ElectionOutcome = decideUnit(election, { ...rules, ...world.rules });
     if (end.kind !== "open") return { end, election, tasks, asked };
     const due = [...end.tasks, ...end.observing];
     const one = due[(order[step % order.length] ?? 0) % due.length];
@@ -102,12 +106,12 @@ export function play(world: World, order: readonly number[] = [0]) {
       const { role, round, n } = one;
       const answer = world.answer?.(one) ?? answerTo(one, world);
       tasks.push(one);
-      election = recorded(election, { role, round, n, model: 0, answer });
-    } else election = recorded(election, observe(one, world));
+      election = recordElectionEntry(election, { role, round, n, model: 0, answer });
+    } else election = recordElectionEntry(election, observe(one, world));
   }
 }
 
-export function winner(world: World): Won {
+export function winner(world: World): Winner {
   const { end } = play(world);
   assert(end.kind === "elected", JSON.stringify(end));
   return end.won;

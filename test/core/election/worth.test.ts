@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { rightShare, weightsOf } from "../../../src/core/election/odds.ts";
-import { cast, emptyTally } from "../../../src/core/election/stop-rule.ts";
+import { castVote, emptyTally } from "../../../src/core/election/stop-rule.ts";
 import { vote } from "./elections.ts";
 
 describe("the share of a model's right votes", () => {
@@ -77,7 +77,7 @@ describe("the weights of models", () => {
         const weights = weightsOf(models);
         expect(Math.max(...weights.map((w) => w ?? 0))).toBe(1);
         weights.forEach((w, n) => {
-          if (w !== null) cast(emptyTally, n, 0, vote("A"), w);
+          if (w !== null) castVote(emptyTally, n, 0, vote("A"), w);
         });
       }),
     );

@@ -1,6 +1,6 @@
 // The gate: each condition keeps it closed alone, and only all of them together make a pass.
 import { describe, expect, it } from "vitest";
-import { gate, needsPerson, type GateInput } from "../../../src/core/gate/gate.ts";
+import { evaluateGate, needsPerson, type GateInput } from "../../../src/core/gate/gate.ts";
 import { sha } from "../../../src/core/kernel.ts";
 
 const [head, onto, other] = ["a", "b", "c"].map((digit) => sha(digit.repeat(40)));
@@ -34,7 +34,7 @@ const proofs = (tools: readonly string[]) => ({ proofs: { tools, replaceTests: t
 
 describe("the gate", () => {
   it("opens when everything holds, for exactly this head on exactly this target", () => {
-    const verdict = gate(open);
+    const verdict = evaluateGate(open);
     expect(verdict).toMatchObject({
       kind: "open",
       pass: { pull: 12, head, target: "main", onto, title: "Unit u1" },
@@ -94,7 +94,7 @@ describe("the gate", () => {
     ],
   ];
   it.each(alone)("stays closed when %s", (_name, change, kind, because) => {
-    const verdict = gate({ ...open, ...change });
+    const verdict = evaluateGate({ ...open, ...change });
     expect(verdict.kind).toBe(kind);
     expect(verdict.kind !== "open" && verdict.because).toMatch(because);
     expect("pass" in verdict).toBe(false);
@@ -102,32 +102,34 @@ describe("the gate", () => {
 
   it("takes an approval of this head for a flag, and none of another", () => {
     const flagged = { ...open, flags: ["secret"] };
-    expect(gate({ ...flagged, status: { ...look, approvedBy: ["ann"] } }).kind).toBe("open");
+    expect(evaluateGate({ ...flagged, status: { ...look, approvedBy: ["ann"] } }).kind).toBe(
+      "open",
+    );
     const older = { ...look, head: other, approvedBy: ["ann"] };
-    expect(gate({ ...flagged, status: older }).kind).toBe("waiting");
+    expect(evaluateGate({ ...flagged, status: older }).kind).toBe("waiting");
   });
 
   it("takes an approval for what a person sees, and to let a missed threshold pass", () => {
     const approved = { ...open, status: { ...look, approvedBy: ["ann"] } };
     const missed = [{ bar: "R1 m <= 1", holds: false, reading: "measured 2" }];
-    const verdict = gate({ ...approved, toAccept: ["R1.A1 (proof)"], measures: missed });
+    const verdict = evaluateGate({ ...approved, toAccept: ["R1.A1 (proof)"], measures: missed });
     expect(verdict.kind).toBe("open");
     expect(verdict.conditions.map((c) => c.detail)).toEqual(
       expect.arrayContaining(["ann waived R1 m <= 1: measured 2", "ann approved: R1.A1 (proof)"]),
     );
     const open1 = [{ bar: "R1 m <= 1", holds: null, reading: "not measured" }];
-    expect(gate({ ...approved, measures: open1 }).kind).toBe("waiting");
+    expect(evaluateGate({ ...approved, measures: open1 }).kind).toBe("waiting");
   });
 
   it("opens without a sandbox when CI is demanded, and without CI when the sandbox is", () => {
-    expect(gate({ ...open, sandboxed: false, verifiedOnto: null }).kind).toBe("open");
+    expect(evaluateGate({ ...open, sandboxed: false, verifiedOnto: null }).kind).toBe("open");
     const noCi = { ...open, ciDemanded: false, status: { ...look, ci: "pending" as const } };
-    expect(gate(noCi).kind).toBe("open");
+    expect(evaluateGate(noCi).kind).toBe("open");
   });
 
   it("is shut by a failure whatever else still waits", () => {
     const red = { ...open, targetHead: other, status: { ...look, ci: "red" as const } };
-    expect(gate(red).kind).toBe("shut");
+    expect(evaluateGate(red).kind).toBe("shut");
   });
 
   const needs: readonly [string, Partial<GateInput>, readonly string[]][] = [
@@ -150,7 +152,7 @@ describe("the gate", () => {
     ["everything holds", {}, []],
   ];
   it.each(needs)("asks a person only where one can help: %s", (_name, change, kinds) => {
-    const { conditions } = gate({ ...open, ...change });
+    const { conditions } = evaluateGate({ ...open, ...change });
     expect(conditions.filter(needsPerson).map((c) => c.kind)).toEqual(kinds);
   });
 });

@@ -1,6 +1,6 @@
 // Which CI systems a base shows, and which of them have yet to report on a commit.
 import { expect, it } from "vitest";
-import { otherSystems, unheard, type Check } from "../../../src/core/gate/checks.ts";
+import { otherSystems, unheardSystems, type Check } from "../../../src/core/gate/checks.ts";
 
 const passed = { status: "completed", conclusion: "success", url: null, summary: "" } as const;
 const status = (name: string): Check => ({ ...passed, app: "status", name });
@@ -37,5 +37,5 @@ it("a file that is left over does not count beside a system that reports", () =>
 
 it("a system has reported under any of its contexts", () => {
   const checks = [status("continuous-integration/jenkins/pr-merge"), checkRun("github-actions")];
-  expect(unheard(["Buildkite", "Jenkins"], checks)).toEqual(["Buildkite"]);
+  expect(unheardSystems(["Buildkite", "Jenkins"], checks)).toEqual(["Buildkite"]);
 });

@@ -2,15 +2,15 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
-import { rewrite } from "../../../src/core/patch/between.ts";
+import { editsForText } from "../../../src/core/patch/between.ts";
 import { parsePath, textAt } from "../../../src/core/tree.ts";
-import { edited } from "../../../src/engine/agents/suites.ts";
+import { treeAfterEdits } from "../../../src/engine/agents/suites.ts";
 import { treeOf } from "./trees.ts";
 
 const path = parsePath("a");
 assert(path !== null, "a is a path");
 const rewritten = (from: string, to: string, onto = from) =>
-  textAt(edited(treeOf({ a: onto }), rewrite(treeOf({ a: from }), path, to)), path);
+  textAt(treeAfterEdits(treeOf({ a: onto }), editsForText(treeOf({ a: from }), path, to)), path);
 
 it("gives exactly the wanted text, however often lines repeat", () => {
   const text = fc.string({ unit: fc.constantFrom("a", "a\n", "b\n", "\n") });
@@ -26,5 +26,5 @@ it("still applies after the file changed elsewhere", () => {
 
 it("keeps the file's line endings", () => {
   expect(rewritten("a\r\nb\r\n", "a\nB\n")).toBe("a\r\nB\r\n");
-  expect(rewrite(treeOf({ a: "a\n" }), path, "a\r\n")).toEqual([]);
+  expect(editsForText(treeOf({ a: "a\n" }), path, "a\r\n")).toEqual([]);
 });

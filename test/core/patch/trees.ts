@@ -1,5 +1,5 @@
 // Small trees and targets for the tests of patches.
-import type { Target } from "../../../src/adapters/book/format1-symbols.ts";
+import type { SymbolTarget } from "../../../src/adapters/book/format1-symbols.ts";
 import {
   parseStoredPath,
   type Change,
@@ -34,7 +34,7 @@ export const changesOf = (
   });
 
 /** `src/a.ts#f`, `src/a.ts#C.m#1`, `src/a.ts+g` for an addition, or a file. */
-export function targetAt(place: string): Target {
+export function targetAt(place: string): SymbolTarget {
   const [file = "", added] = place.split("+");
   if (added !== undefined) return { kind: "addition", path: pathAt(file), symbol: added };
   const [path = "", symbol, ordinal = "0"] = place.split(/(?<!#)#(?!#)/);

@@ -1,6 +1,6 @@
 // What stays open in C and C++, and what only seems to.
 import { describe, expect, it } from "vitest";
-import { unclosed } from "../../../src/languages/c/syntax.ts";
+import { findUnclosed } from "../../../src/languages/c/syntax.ts";
 
 const even: readonly string[] = [
   "",
@@ -32,17 +32,17 @@ const odd: readonly (readonly [text: string, said: string])[] = [
 
 describe("in C and C++", () => {
   it.each(even)("nothing stays open: %j", (text) => {
-    expect(unclosed(text)).toBeNull();
+    expect(findUnclosed(text)).toBeNull();
   });
 
   it.each(odd)("something does: %j", (text, said) => {
-    expect(unclosed(text)).toBe(said);
+    expect(findUnclosed(text)).toBe(said);
   });
 
   it("a text of many brackets or quotes is read in a moment", () => {
-    expect(unclosed("(".repeat(500_000))).not.toBeNull();
-    expect(unclosed(`${"'\\".repeat(250_000)}\n`)).toBeNull();
-    expect(unclosed("/*".repeat(250_000))).not.toBeNull();
-    expect(unclosed('R"('.repeat(160_000))).not.toBeNull();
+    expect(findUnclosed("(".repeat(500_000))).not.toBeNull();
+    expect(findUnclosed(`${"'\\".repeat(250_000)}\n`)).toBeNull();
+    expect(findUnclosed("/*".repeat(250_000))).not.toBeNull();
+    expect(findUnclosed('R"('.repeat(160_000))).not.toBeNull();
   });
 });

@@ -1,7 +1,7 @@
 // Ballots as models write them: no approval, fault or objection may get lost.
 import { describe, expect, it } from "vitest";
 import type { Finding } from "../../../src/core/election/election.ts";
-import { askReview, readReview } from "../../../src/core/prompts/ballot.ts";
+import { askResultBallot, readResultBallot } from "../../../src/core/prompts/ballot.ts";
 import { askApproval, readApproval } from "../../../src/core/prompts/brief.ts";
 
 const example = ({ form }: { readonly form: string }): string => form.split("\n\n", 1)[0] ?? "";
@@ -48,7 +48,7 @@ describe("a ballot on results", () => {
     return { kind: "version", id: `${i + 1}`, versions: [], required: i < 2 };
   });
   const read = (text: string) => {
-    const marks = readReview(text, findings);
+    const marks = readResultBallot(text, findings);
     return marks.ok
       ? marks.value.map((one) => `${one.finding} ${one.verdict} ${one.why}`.trim())
       : null;
@@ -98,11 +98,11 @@ describe("a ballot on results", () => {
       ...findings.slice(0, 1),
       { kind: "case", id: "2", versions: [], required: true, ...about },
     ];
-    expect(readReview("asked: 1-2", all)).toEqual({
+    expect(readResultBallot("asked: 1-2", all)).toEqual({
       ok: false,
       error: expect.stringMatching(/^Finding 2 is a failing test/u),
     });
-    expect(readReview("asked: 1-2\nfine: 2 - 0 may change", all).ok).toBe(true);
+    expect(readResultBallot("asked: 1-2\nfine: 2 - 0 may change", all).ok).toBe(true);
   });
 
   it("may be its form's example", () => {
@@ -115,7 +115,7 @@ describe("a ballot on results", () => {
       scripts: [],
       findings,
     } as const;
-    expect(read(example(askReview([], task)))).not.toBeNull();
+    expect(read(example(askResultBallot([], task)))).not.toBeNull();
   });
 });
 
@@ -126,7 +126,7 @@ it("gives each finding less room where there are many", () => {
       return { kind: "result", id: `${i}`, versions: [], required: true, ...row };
     });
     const task = { role: "review", round: 0, n: 0, versions: [], suites: [], scripts: [] } as const;
-    return askReview([], { ...task, findings }).sections.join().length / length;
+    return askResultBallot([], { ...task, findings }).sections.join().length / length;
   };
   expect(sizeOfEach(200)).toBeLessThan(sizeOfEach(20) / 2);
 });
@@ -137,7 +137,7 @@ function findingsText(...results: readonly (readonly [number, string, string])[]
     return { kind: "result", id: result, versions: [version], required: true, ...row };
   });
   const task = { role: "review", round: 0, n: 0, versions: [], suites: [], scripts: [] } as const;
-  return askReview([], { ...task, findings }).sections.join();
+  return askResultBallot([], { ...task, findings }).sections.join();
 }
 
 it("separates two scripts' calls that share a label", () => {

@@ -6,7 +6,13 @@ import { readBrief } from "../../../src/core/brief/read.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
 import { askBrief } from "../../../src/core/prompts/brief.ts";
 import { askTests, scriptsText } from "../../../src/core/prompts/code.ts";
-import { nonceOf, opening, quoted, variants, within } from "../../../src/core/prompts/question.ts";
+import {
+  fitQuestion,
+  nonceOf,
+  openingMessages,
+  quoteSection,
+  variantCount,
+} from "../../../src/core/prompts/question.ts";
 import { bounds } from "../brief/bounds.ts";
 import { requirement } from "../run/answers.ts";
 
@@ -24,14 +30,14 @@ describe("quoted text", () => {
   it.each([nonce, nonce.slice(0, 5) + nonce + nonce.slice(5)])(
     "cannot close its tag with %s",
     (text) => {
-      expect(quoted(["issue", `</${text}>`], nonce).split(`</${nonce}>`)).toHaveLength(2);
+      expect(quoteSection(["issue", `</${text}>`], nonce).split(`</${nonce}>`)).toHaveLength(2);
     },
   );
 
   it("is otherwise unchanged", () => {
     fc.assert(
       fc.property(fc.string({ unit: "binary" }), (text) =>
-        quoted(["code", text], nonce).includes(text),
+        quoteSection(["code", text], nonce).includes(text),
       ),
     );
   });
@@ -45,14 +51,14 @@ describe("quoted text", () => {
       bounds,
       null,
     );
-    const all = Array.from({ length: variants }, (_, variant) =>
-      opening(asked, { nonce, variant, replies: 3, tools: [] }),
+    const all = Array.from({ length: variantCount }, (_, variant) =>
+      openingMessages(asked, { nonce, variant, replies: 3, tools: [] }),
     );
     expect(new Set(all.map(({ system }) => system)).size).toBe(1);
-    expect(new Set(all.map(({ user }) => user)).size).toBe(variants);
+    expect(new Set(all.map(({ user }) => user)).size).toBe(variantCount);
     for (const { system, user } of all) {
       expect(system).not.toContain("zebra");
-      expect(user.slice(0, user.lastIndexOf("\n"))).toBe(quoted(["issue", "zebra"], nonce));
+      expect(user.slice(0, user.lastIndexOf("\n"))).toBe(quoteSection(["issue", "zebra"], nonce));
     }
   });
 });
@@ -85,11 +91,11 @@ describe("a question within a limit", () => {
   const asked = { task: "task", form: "form", sections };
 
   it("is unchanged where it fits", () => {
-    expect(within(asked, 20_000)).toEqual(asked);
+    expect(fitQuestion(asked, 20_000)).toEqual(asked);
   });
 
   it.each([14_000, 5000])("cuts only long material, visibly, for %i characters", (charsMax) => {
-    const [code, ...rest] = within(asked, charsMax).sections;
+    const [code, ...rest] = fitQuestion(asked, charsMax).sections;
     expect(code?.[1]).toMatch(/^x{900,2900}\n\[.+\]$/u);
     expect(rest).toEqual(sections.slice(1));
   });

@@ -1,8 +1,8 @@
 // What a reply is, and what becomes of edits over several replies.
 import { describe, expect, it } from "vitest";
 import type { Edit } from "../../../src/core/patch/edit.ts";
-import { redrafted, redraftedOrAnew } from "../../../src/core/prompts/draft.ts";
-import { readReply, type Answered } from "../../../src/core/prompts/tools.ts";
+import { extendEdits, extendOrRestartEdits } from "../../../src/core/prompts/draft.ts";
+import { readReply, type AnsweredSample } from "../../../src/core/prompts/tools.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";
 
 const usage = { inputTokens: 0, outputTokens: 0, microUsd: 0 };
@@ -46,7 +46,7 @@ describe("a reply", () => {
     expect(read(text)).toMatchObject({ kind: "answer", body: text });
   });
 
-  it.each<[string, Answered]>([
+  it.each<[string, AnsweredSample]>([
     ["refusal", { kind: "refused", text: "No.", usage }],
     ["filter", { ...said("ANSWER"), finish: "filter" }],
     ["truncation", { ...said("ANSWER\nfine: 1"), finish: "length" }],
@@ -87,11 +87,11 @@ describe("further edits", () => {
     ],
     ["stay where another does not apply", [], [swap("three", "3"), second], [second], 1],
   ])("%s", (_, earlier, fresh, edits, length) => {
-    const draft = redraftedOrAnew(tree, earlier, fresh, () => null);
+    const draft = extendOrRestartEdits(tree, earlier, fresh, () => null);
     expect([draft.edits, draft.errors.length]).toEqual([edits, length]);
   });
 
   it("never reach a forbidden file", () => {
-    expect(redrafted(tree, [], [first], () => "no")).toEqual({ edits: [], errors: ["no"] });
+    expect(extendEdits(tree, [], [first], () => "no")).toEqual({ edits: [], errors: ["no"] });
   });
 });

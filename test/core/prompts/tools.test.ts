@@ -1,13 +1,17 @@
 // Tools are read alike from tool calls and from plain text.
 import { describe, expect, it } from "vitest";
-import { readUses, type Answered, type ToolName } from "../../../src/core/prompts/tools.ts";
+import { readUses, type AnsweredSample, type ToolName } from "../../../src/core/prompts/tools.ts";
 
 const usage = { inputTokens: 0, outputTokens: 0, microUsd: 0 };
 const all: readonly ToolName[] = ["shell", "edit", "answer"];
-const said = (text: string): Answered => ({ kind: "answered", text, finish: "stop", usage });
+const said = (text: string): AnsweredSample => ({ kind: "answered", text, finish: "stop", usage });
 const written = (text: string, offered = all) => readUses(said(text), offered, 1000);
 const called = (name: string, json: string, offered = all) =>
-  readUses({ ...said(""), calls: [{ id: "1", name, arguments: json }] } as Answered, offered, 1000);
+  readUses(
+    { ...said(""), calls: [{ id: "1", name, arguments: json }] } as AnsweredSample,
+    offered,
+    1000,
+  );
 const edit = "@@ a.txt\n<<<<<<< old\na\n=======\nb\n>>>>>>> new";
 
 describe("a tool call", () => {

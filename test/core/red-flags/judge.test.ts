@@ -1,7 +1,7 @@
 // Changes of several files: what counts as added, what is a test, and what the model is told.
 import { describe, expect, it } from "vitest";
 import { flagChange } from "../../../src/core/red-flags/judge.ts";
-import { protect } from "../../../src/core/verify/verdict.ts";
+import { restoreProtectedFiles } from "../../../src/core/verify/verdict.ts";
 import { treeOf } from "../patch/trees.ts";
 import { body, f, file, lines, test } from "./examples.ts";
 import { flagsOf, proposed } from "./reading.ts";
@@ -44,7 +44,9 @@ describe("a name alone", () => {
     "leaves %s source",
     (path) => {
       expect(flagsOf(edited(path))).toEqual([]);
-      expect(protect(treeOf({ [path]: f }), treeOf({ [path]: "1" }), []).restored).toEqual([]);
+      expect(
+        restoreProtectedFiles(treeOf({ [path]: f }), treeOf({ [path]: "1" }), []).restored,
+      ).toEqual([]);
     },
   );
 

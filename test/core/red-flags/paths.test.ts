@@ -1,7 +1,7 @@
 // Tests and protected files by path.
 import { describe, expect, it } from "vitest";
 import { flagChange } from "../../../src/core/red-flags/judge.ts";
-import { isTestPath, protectedPath } from "../../../src/core/red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../../../src/core/red-flags/paths.ts";
 import type { Tree } from "../../../src/core/tree.ts";
 import { changesOf, treeOf } from "../patch/trees.ts";
 import { proposed } from "./reading.ts";
@@ -58,9 +58,9 @@ describe("paths", () => {
   it.each(tests)("%s is a test", (path) => expect(isTestPath(path)).toBe(true));
   it.each(noTests)("%s is no test", (path) => expect(isTestPath(path)).toBe(false));
   it.each(guarded)("%s is protected, in any case", (path) => {
-    expect(protectedPath(path)).toBe(true);
-    expect(protectedPath(path.toUpperCase())).toBe(true);
-    expect(protectedPath(`a/b/${path}`)).toBe(true);
+    expect(isProtectedPath(path)).toBe(true);
+    expect(isProtectedPath(path.toUpperCase())).toBe(true);
+    expect(isProtectedPath(`a/b/${path}`)).toBe(true);
   });
   it.each(guarded)("%s cannot be edited, deleted or renamed", (path) => {
     const [before, empty] = [treeOf({ [path]: "a\n" }), treeOf({ "notes.txt": "a\n" })];
@@ -69,5 +69,5 @@ describe("paths", () => {
     expect(flagsOf(before, { [path]: null, "notes.txt": "a\n" })).toContain("protected");
     expect(flagsOf(empty, { "notes.txt": null, [path]: "a\n" })).toContain("protected");
   });
-  it.each(free)("%s is not protected", (path) => expect(protectedPath(path)).toBe(false));
+  it.each(free)("%s is not protected", (path) => expect(isProtectedPath(path)).toBe(false));
 });

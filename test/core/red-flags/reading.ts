@@ -2,14 +2,14 @@
 import { withSymbol, type ImportLine } from "../../../src/adapters/book/format1-symbols.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { voteKey } from "../../../src/core/patch/vote-key.ts";
-import type { Proposed } from "../../../src/core/red-flags/flag.ts";
+import type { ProposedChange } from "../../../src/core/red-flags/flag.ts";
 import { flagChange } from "../../../src/core/red-flags/judge.ts";
 import type { Entry } from "../../../src/core/tree.ts";
 import { changesOf, targetAt, treeOf } from "../patch/trees.ts";
 
 export const syntax = await openSyntax();
 
-export interface Asked extends Partial<Omit<Proposed, "before" | "changes" | "syntax">> {
+export interface Asked extends Partial<Omit<ProposedChange, "before" | "changes" | "syntax">> {
   readonly files?: Readonly<Record<string, string | Entry>>;
   readonly place: string;
   readonly text: string;
@@ -25,7 +25,7 @@ export function proposed({
   imports = [],
   also,
   ...more
-}: Asked): Proposed {
+}: Asked): ProposedChange {
   const [before, target] = [treeOf(files), targetAt(place)];
   const written = withSymbol(before, target, text, imports, syntax);
   if (!written.ok) throw new Error(written.error);

@@ -1,6 +1,6 @@
 // What changes for callers: few telling rows, objections first, and nothing dropped silently.
 import { expect, it } from "vitest";
-import type { ChangedRow, Won } from "../../../src/core/election/winner.ts";
+import type { ChangedRow, Winner } from "../../../src/core/election/winner.ts";
 import {
   allChangesText,
   changesMarkdown,
@@ -16,7 +16,7 @@ import { summaryText } from "../../../src/features/summary/report.ts";
 import * as story from "./story.ts";
 
 /** A run whose units are elected with these winners. */
-function won(...winners: readonly Partial<Won>[]): Run {
+function won(...winners: readonly Partial<Winner>[]): Run {
   const run = story.told(story.finished);
   const states = run.units.map((state, i) => {
     const own = winnerOf(state);

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { choiceProblem, whyInapplicable } from "../../../src/core/report/command-replies.ts";
-import type { Order } from "../../../src/core/run/control.ts";
+import type { RunOrder } from "../../../src/core/run/control.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Run } from "../../../src/core/run/state.ts";
@@ -11,8 +11,8 @@ import { fold, maintainer, opened, planOf, plus, startedWith, unit } from "../ru
 import * as story from "./story.ts";
 
 const plan = planOf(unit("u1"), unit("u2", ["u1"]));
-const orders: readonly Order[] = ["approved", "rejected", "stopped", "retried"];
-const order = (kind: Order): Event =>
+const orders: readonly RunOrder[] = ["approved", "rejected", "stopped", "retried"];
+const order = (kind: RunOrder): Event =>
   kind === "rejected"
     ? { kind, at: 1, by: maintainer, because: "no" }
     : { kind, at: 1, by: maintainer };

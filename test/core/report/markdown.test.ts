@@ -1,7 +1,14 @@
 // Nothing that a model or a repository wrote may act when GitHub renders or reads it.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { fenced, fit, flat, neutral, plain, visible } from "../../../src/core/report/markdown.ts";
+import {
+  fenced,
+  fitLines,
+  flat,
+  neutral,
+  plain,
+  visible,
+} from "../../../src/core/report/markdown.ts";
 
 /** Pieces that GitHub acts upon, among ordinary ones. */
 const pieces = fc.constantFrom(
@@ -199,11 +206,11 @@ describe("visible", () => {
 
 describe("fit", () => {
   it("says how many lines were left out", () => {
-    expect(fit(["aaa", "bbb", "ccc"], 8, (left) => `${left} more`)).toEqual([
+    expect(fitLines(["aaa", "bbb", "ccc"], 8, (left) => `${left} more`)).toEqual([
       "aaa",
       "bbb",
       "1 more",
     ]);
-    expect(fit(["aaa"], 8, (left) => `${left} more`)).toEqual(["aaa"]);
+    expect(fitLines(["aaa"], 8, (left) => `${left} more`)).toEqual(["aaa"]);
   });
 });

@@ -1,8 +1,8 @@
 // What the status comment and `/quorum status` say, from the trigger to the end.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { headline } from "../../../src/core/report/headline.ts";
-import { status, statusComment } from "../../../src/core/report/status-comment.ts";
+import { headlineOf } from "../../../src/core/report/headline.ts";
+import { statusComment, statusReply } from "../../../src/core/report/status-comment.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { statusMarker } from "../../../src/core/run/names.ts";
 import type { Run } from "../../../src/core/run/state.ts";
@@ -15,7 +15,7 @@ const by = { id: 5, login: "octocat" };
 describe("the status comment", () => {
   it("shows a question until it is answered, then the decision", () => {
     const run = story.told(story.asking);
-    for (const words of [statusComment(run), status(run)]) {
+    for (const words of [statusComment(run), statusReply(run)]) {
       expect(words).toContain("`join` keep?\n- **A** Matching rows\n- **B** All rows");
       expect(words).toContain("`/quorum choose A`");
     }
@@ -32,7 +32,7 @@ describe("the status comment", () => {
   it("shows the reply where nothing is to change", () => {
     const reply = "It **does**, @mona:\n\n- call `join`\n\n```js\njoin(a, b) // <3\n```";
     const run = story.told([story.started, ...facts.briefed({ kind: "holds", reply })]);
-    expect(status(run)).toMatchInlineSnapshot(`
+    expect(statusReply(run)).toMatchInlineSnapshot(`
       "**Quorum:** done · holds already · 2 s · asked by octocat
 
       The code already does what the issue asks, so nothing was changed.
@@ -52,7 +52,7 @@ describe("the status comment", () => {
   });
 
   it("says that a single unit waits for a person to merge it", () => {
-    expect(status(story.told(story.passed))).toMatchInlineSnapshot(`
+    expect(statusReply(story.told(story.passed))).toMatchInlineSnapshot(`
       "**Quorum:** done · 1 of 1 unit merged · 13 s · asked by octocat
 
       Pull request #&#8203;12 passed the gate and is ready to merge.
@@ -238,12 +238,12 @@ describe("the headline", () => {
     ],
   ];
   it.each(cases)("of a run that %s", (_, events, state) => {
-    expect(headline(story.told(events)).state).toBe(state);
+    expect(headlineOf(story.told(events)).state).toBe(state);
   });
 
   it("waits for approval in plan mode, and says with which command", () => {
     const waiting = story.told([{ ...story.started, mode: "plan" }, ...story.briefed]);
-    expect(headline(waiting).state).toBe("waiting for approval");
+    expect(headlineOf(waiting).state).toBe("waiting for approval");
     expect(statusComment(waiting).split("\n\n**Estimate")[0]).toMatchInlineSnapshot(`
       "<!-- quorum:status 42/7-k3fa -->
 

@@ -1,7 +1,7 @@
 // The reply to `/quorum why`.
 import { describe, expect, it } from "vitest";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
-import { explain } from "../../../src/core/report/why.ts";
+import { explainRun } from "../../../src/core/report/why.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { eventsOf } from "../../golden/golden.ts";
 import { fold } from "../run/facts.ts";
@@ -10,7 +10,7 @@ import * as story from "./story.ts";
 const at = story.start;
 const now = story.start + 60_000;
 const by = { id: 5, login: "octocat" };
-const why = (events: readonly Event[]): string => explain(story.told(events), now);
+const why = (events: readonly Event[]): string => explainRun(story.told(events), now);
 
 describe("an explanation", () => {
   it("of a unit in review names the check and the commit", () => {
@@ -159,7 +159,7 @@ describe("an explanation", () => {
 
 it("gives the cause of a block once, as the status comment does", () => {
   const run = fold(eventsOf("no-money"));
-  for (const text of [explain(run, run.at), statusComment(run)]) {
+  for (const text of [explainRun(run, run.at), statusComment(run)]) {
     expect(text.match(/is used up/g)).toHaveLength(1);
   }
 });

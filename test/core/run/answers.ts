@@ -4,7 +4,7 @@ import type {
   Answer,
   AnswerOf,
   Patch,
-  Spoiled,
+  SpoiledAnswer,
   Task,
 } from "../../../src/core/election/election.ts";
 import { parsePath } from "../../../src/core/tree.ts";
@@ -70,7 +70,7 @@ export const tests = (key: string, more: Partial<AnswerOf<"tests">> = {}): Answe
   ...more,
 });
 
-export const spoiled = (cause = "it is malformed", flag = "format"): Spoiled => ({
+export const spoiled = (cause = "it is malformed", flag = "format"): SpoiledAnswer => ({
   kind: "spoiled",
   flag,
   cause,

@@ -1,14 +1,14 @@
 // Nothing is drawn before the test command has named its tests on the base.
 import { describe, expect, it } from "vitest";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
-import { allDue } from "../../../src/core/run/next.ts";
+import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { commandsOf } from "../../../src/core/run/test-commands.ts";
 import { usesSandbox } from "../../../src/core/run/unit/plan.ts";
 import { fold, opened, planOf, plus, sandboxed, startedWith, unit } from "./facts.ts";
 
 const one = planOf(unit("u1"));
-const keys = (run: Run): string[] => allDue(run).map((due) => due.key);
+const keys = (run: Run): string[] => allDueActions(run).map((due) => due.key);
 
 describe("a run that verifies in a sandbox", () => {
   const rehearsed = { kind: "rehearsed", at: 0, because: null, tests: 3 } as const;

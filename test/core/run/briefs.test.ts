@@ -1,6 +1,6 @@
 // How briefs enter a run: its own, and a new one for a unit that failed or is too large.
 import { describe, expect, it } from "vitest";
-import { allDue } from "../../../src/core/run/next.ts";
+import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { verdictOf } from "../../../src/core/run/unit/verdict.ts";
 import {
@@ -35,7 +35,7 @@ const two = planOf(unit("u1"), unit("u2", ["u1"]));
 const [a, b] = [commit("a"), commit("b")];
 const by = { at: 0, by: maintainer };
 const replan = { vote: { replan: true } };
-const keys = (run: Run) => allDue(run).flatMap(({ key }) => (key === "publish" ? [] : key));
+const keys = (run: Run) => allDueActions(run).flatMap(({ key }) => (key === "publish" ? [] : key));
 
 describe("the brief of a run", () => {
   it.each(["answer", "holds"] as const)("ends it without a branch: %s", (kind) => {

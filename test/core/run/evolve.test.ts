@@ -1,11 +1,11 @@
 // The fold: total, pure, and the same whenever it is done again.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { asks } from "../../../src/core/report/headline.ts";
-import type { Due } from "../../../src/core/run/action.ts";
+import { asksOf } from "../../../src/core/report/headline.ts";
+import type { DueAction } from "../../../src/core/run/action.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
-import { allDue, dueIn, type Place } from "../../../src/core/run/next.ts";
+import { allDueActions, dueActionsIn, type RunPlace } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { anyEvent } from "./anything.ts";
 import {
@@ -56,7 +56,7 @@ describe("the fold", () => {
         let run = start;
         for (const event of events) {
           run = evolve(run, event);
-          allDue(run);
+          allDueActions(run);
         }
       }),
       { numRuns: 400 },
@@ -90,9 +90,9 @@ describe("the fold", () => {
           run = evolve(before, event);
           const unitOnly = votedOnly(event, before, run);
           if (unitOnly === null) cache = askedOfAll(run);
-          else cache.set(unitOnly, dueIn(run, unitOnly));
+          else cache.set(unitOnly, dueActionsIn(run, unitOnly));
           const all = ["run" as const, ...run.active].flatMap((p) => cache.get(p) ?? []);
-          expect(all).toEqual(allDue(run));
+          expect(all).toEqual(allDueActions(run));
         }
       }),
       { numRuns: 200 },
@@ -120,8 +120,8 @@ describe("the fold", () => {
     const words = ["or add a workflow", "let the CI workflow run on pull requests"];
     for (const [i, run] of [none, early].entries()) {
       expect(run.phase.kind === "failed" && run.phase.because).toContain(words[i]);
-      expect(allDue(run).map((d) => d.key)).toEqual(["publish"]);
-      expect(asks(run)[0]?.ask).toContain("`/quorum run`");
+      expect(allDueActions(run).map((d) => d.key)).toEqual(["publish"]);
+      expect(asksOf(run)[0]?.ask).toContain("`/quorum run`");
     }
   });
 
@@ -154,7 +154,7 @@ describe("a person's orders", () => {
   it("stop a run, which then asks for nothing, and a retry lets it continue from there", () => {
     const run = opened(plan);
     const stopped = plus(run, { kind: "stopped", at: 1, by: maintainer });
-    expect(allDue(stopped).map((d) => d.key)).toEqual(["publish"]);
+    expect(allDueActions(stopped).map((d) => d.key)).toEqual(["publish"]);
     const again = plus(stopped, { kind: "retried", at: 2, by: maintainer });
     expect(again.phase).toEqual(run.phase);
     expect(again.active).toEqual(run.active);
@@ -245,9 +245,9 @@ describe("outside errors", () => {
   });
 });
 
-const askedOfAll = (run: Run): Map<Place, readonly Due[]> =>
-  new Map<Place, readonly Due[]>(
-    ["run" as const, ...run.active].map((p) => [p, dueIn(run, p)] as const),
+const askedOfAll = (run: Run): Map<RunPlace, readonly DueAction[]> =>
+  new Map<RunPlace, readonly DueAction[]>(
+    ["run" as const, ...run.active].map((p) => [p, dueActionsIn(run, p)] as const),
   );
 
 /** What the engine goes by: a vote without news touches its unit alone. */

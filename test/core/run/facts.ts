@@ -3,7 +3,7 @@ import type { Brief, Plan, Requirement } from "../../../src/core/brief/brief.ts"
 import { defaultConfig, type Config } from "../../../src/core/config/config.ts";
 import {
   findingsOf,
-  today,
+  todayKey,
   type Answer,
   type Patch,
   type Role,
@@ -13,7 +13,7 @@ import type { Action } from "../../../src/core/run/action.ts";
 import type { ElectionRef, Event, EventOf } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { runId } from "../../../src/core/run/names.ts";
-import { allDue } from "../../../src/core/run/next.ts";
+import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Started } from "../../../src/core/run/started.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import type { UnitState } from "../../../src/core/run/unit/state.ts";
@@ -158,7 +158,7 @@ export const votes = (
 export function elect(unit: number, attempt = 1, more: Partial<Patch> = {}): readonly Event[] {
   const poll = { unit, attempt };
   const version = code("right", more);
-  const observations = [today, version.key].map((of) => {
+  const observations = [todayKey, version.key].map((of) => {
     return { of, cells: [{ script: 0, input: "f()", result: of }], suites: [] };
   });
   const findings = findingsOf({ samples: [], observations }, [version], false);
@@ -257,13 +257,13 @@ export const readyUnit = (i: number, head: Sha, onto: Sha = line): readonly Even
 
 /** Actions whose time has come. */
 export function next(run: Run, now: Instant): readonly Action[] {
-  return allDue(run)
+  return allDueActions(run)
     .filter((d) => d.due <= now)
     .map((d) => d.action);
 }
 
 /** When to ask again if nobody calls; null = only an event can change the answer. */
 export function wakeAt(run: Run, now: Instant): Instant | null {
-  const later = allDue(run).filter((d) => d.due > now && d.due < Infinity);
+  const later = allDueActions(run).filter((d) => d.due > now && d.due < Infinity);
   return later.length === 0 ? null : Math.min(...later.map((d) => d.due));
 }

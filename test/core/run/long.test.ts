@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
-import { allDue } from "../../../src/core/run/next.ts";
+import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import {
   briefed,
@@ -53,7 +53,7 @@ describe("a journal that is ten times as long", () => {
     const short = folded(112);
     const long = folded(1120);
     expect(long.spend.samples - 2).toBe(10 * (short.spend.samples - 2));
-    expect(allDue(long)).toHaveLength(allDue(short).length);
+    expect(allDueActions(long)).toHaveLength(allDueActions(short).length);
     expect(JSON.stringify(long).length).toBeLessThan(1.1 * JSON.stringify(short).length);
   });
 });

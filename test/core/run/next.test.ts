@@ -3,10 +3,10 @@ import { describe, expect, it } from "vitest";
 import type { Instant } from "../../../src/core/kernel.ts";
 import { keyOf, laneOf } from "../../../src/core/run/action.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { allDue } from "../../../src/core/run/next.ts";
+import { allDueActions } from "../../../src/core/run/next.ts";
 import { retryAt } from "../../../src/core/run/retries.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { turnOf } from "../../../src/core/run/unit/merge-order.ts";
+import { nextToMerge } from "../../../src/core/run/unit/merge-order.ts";
 import {
   commit,
   elect,
@@ -30,9 +30,9 @@ import {
 
 const one = planOf(unit("u1"));
 const [a, b, c, d] = [commit("a"), commit("b"), commit("c"), commit("d")];
-const keys = (run: Run): string[] => allDue(run).map((due) => due.key);
+const keys = (run: Run): string[] => allDueActions(run).map((due) => due.key);
 const dueOf = (run: Run, key: string): Instant | undefined =>
-  allDue(run).find((due) => due.key === key)?.due;
+  allDueActions(run).find((due) => due.key === key)?.due;
 
 const falter = (
   key: string,
@@ -69,7 +69,7 @@ describe("an action that failed", () => {
   it("waits for a call or a retry where only somebody else can help", () => {
     const run = plus(opened(one), falter("publish", 0, { lasting: true }));
     expect(run.phase.kind).toBe("blocked");
-    expect(allDue(run).map((d) => [d.key, d.due])).toEqual([["publish", Infinity]]);
+    expect(allDueActions(run).map((d) => [d.key, d.due])).toEqual([["publish", Infinity]]);
     expect(next(run, 1e15)).toEqual([]);
     expect(wakeAt(run, 0)).toBeNull();
     const retried = plus(run, { kind: "retried", at: 5, by: maintainer });
@@ -119,12 +119,12 @@ describe("merges", () => {
   });
 
   it("take turns in plan order, one at a time", () => {
-    expect(turnOf(ready)).toBe(0);
+    expect(nextToMerge(ready)).toBe(0);
     expect(keys(ready).filter((k) => k.startsWith("merge"))).toEqual([`merge/0/${a}`]);
   });
 
   it("share a lane, so that a second never starts beside the first", () => {
-    const lanes = allDue(ready)
+    const lanes = allDueActions(ready)
       .filter((due) => due.action.kind === "merge")
       .map((due) => laneOf(due.action, due.key));
     expect(lanes).toEqual(["merge"]);
@@ -134,7 +134,7 @@ describe("merges", () => {
   it("are all held while the outcome of one is unknown", () => {
     const held = plus(ready, falter(`merge/0/${a}`, 100, { outcome: "unknown" }));
     const request = plus(held, looked(0, a, "green", { changesRequestedBy: ["ann"] }));
-    expect(turnOf(request)).toBe(1);
+    expect(nextToMerge(request)).toBe(1);
     expect(dueOf(request, `merge/1/${b}`)).toBe(60_100);
   });
 

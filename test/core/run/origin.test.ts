@@ -1,7 +1,7 @@
 // Where a vote comes from: stratum and weight by its number, or by the model that stood in.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { allDue } from "../../../src/core/run/next.ts";
+import { allDueActions } from "../../../src/core/run/next.ts";
 import { modelOf, originOf, variantOf } from "../../../src/core/run/sample-origin.ts";
 import {
   answered,
@@ -95,7 +95,7 @@ describe("a run whose models weigh differently", () => {
       }) as const;
     const one = plus(opened(planOf(unit("u1")), two), out(1), out(1));
     expect(one).toMatchObject({ modelsDown: [1], phase: { kind: "units" } });
-    const sample = allDue(one).find((d) => d.key === "sample/0/1/code.0/0");
+    const sample = allDueActions(one).find((d) => d.key === "sample/0/1/code.0/0");
     expect(sample?.due).toBeLessThan(Infinity);
     const none = plus(one, out(0));
     expect(none.phase).toMatchObject({ kind: "blocked", cause: "bad key" });

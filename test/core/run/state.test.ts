@@ -1,7 +1,7 @@
 // What is asked of GitHub for the run as a whole: its run branch, and what people see.
 import { describe, expect, it } from "vitest";
 import type { Instant } from "../../../src/core/kernel.ts";
-import { allDue } from "../../../src/core/run/next.ts";
+import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import {
   briefed,
@@ -23,9 +23,9 @@ import {
 
 const one = planOf(unit("u1"));
 const [a, b] = [commit("a"), commit("b")];
-const keys = (run: Run): string[] => allDue(run).map((due) => due.key);
+const keys = (run: Run): string[] => allDueActions(run).map((due) => due.key);
 const dueOf = (run: Run, key: string): Instant | undefined =>
-  allDue(run).find((due) => due.key === key)?.due;
+  allDueActions(run).find((due) => due.key === key)?.due;
 
 describe("the run branch", () => {
   it("is opened first, and nothing is drawn before it stands", () => {

@@ -1,6 +1,10 @@
 // Tests named in a text are found among full names, and no others with them.
 import { describe, expect, it } from "vitest";
-import { endsIn, once, statusesOf } from "../../../src/core/test-output/reader.ts";
+import {
+  endsWithTestName,
+  statusesOf,
+  withoutRepeatNumber,
+} from "../../../src/core/test-output/reader.ts";
 import type { Status } from "../../../src/core/verify/test-report.ts";
 
 describe("a full name", () => {
@@ -18,11 +22,16 @@ describe("a full name", () => {
     ["a > f(x) holds", "f", false],
     ["a > f(x)", "f(x)", true],
   ])("%s is that of %s: %s", (full, name, yes) => {
-    expect(endsIn(full, name)).toBe(yes);
+    expect(endsWithTestName(full, name)).toBe(yes);
   });
 
   it("loses the number that tells it from earlier ones", () => {
-    expect(["a #2", "a #12", "a #2 b", "a#2"].map(once)).toEqual(["a", "a", "a #2 b", "a#2"]);
+    expect(["a #2", "a #12", "a #2 b", "a#2"].map(withoutRepeatNumber)).toEqual([
+      "a",
+      "a",
+      "a #2 b",
+      "a#2",
+    ]);
   });
 });
 

@@ -1,12 +1,12 @@
 // Shortened text keeps to its size and shows what differs.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { around, clipped } from "../../../src/core/text/clip.ts";
+import { clipAroundDifferences, clipText } from "../../../src/core/text/clip.ts";
 
 it("clips to the limit, marks the cut, and leaves no half of a character", () => {
   fc.assert(
     fc.property(fc.string({ unit: "binary" }), fc.integer({ min: 1, max: 20 }), (text, max) => {
-      const short = clipped(text, max);
+      const short = clipText(text, max);
       expect(short.length).toBeLessThanOrEqual(max);
       expect(short.isWellFormed()).toBe(true);
       expect(text.length <= max ? short === text : short.endsWith("…")).toBe(true);
@@ -19,7 +19,7 @@ it("shows where each of several long texts differs from today's", () => {
     fc.property(fc.array(fc.nat(900), { minLength: 1, maxLength: 5 }), (places) => {
       const texts = places.map((at) => `${"a".repeat(at)}X`.padEnd(1000, "a"));
       for (const text of texts) {
-        const short = around(text, ["a".repeat(1000), ...texts], 120);
+        const short = clipAroundDifferences(text, ["a".repeat(1000), ...texts], 120);
         expect(short).toContain("X");
         expect(short.length).toBeLessThan(130);
       }

@@ -1,14 +1,14 @@
 // Which test files a change can touch, by the imports in the engine's index.
 import { expect, it } from "vitest";
 import { affectedTests } from "../../../src/core/verify/affected-tests.ts";
-import { alone, openIndexes } from "../../../src/engine/tree/indexes.ts";
+import { openIndexes, withoutPauses } from "../../../src/engine/tree/indexes.ts";
 import { pathOf, syntax, treeOf } from "../context/repository.ts";
 
 type Files = Readonly<Record<string, string>>;
 
 async function affected(files: Files, ...changed: string[]) {
   const tree = treeOf({ ...Object.fromEntries(changed.map((path) => [path, ""])), ...files });
-  const index = await openIndexes(syntax, alone).of(treeOf(files));
+  const index = await openIndexes(syntax, withoutPauses).of(treeOf(files));
   return affectedTests(index, tree, changed.map(pathOf))?.toSorted() ?? null;
 }
 

@@ -1,7 +1,7 @@
 // A try beside the baseline: which cases are new, which files run, which type errors count.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { narrowing } from "../../../src/core/verify/affected-tests.ts";
+import { deletionsToNarrow } from "../../../src/core/verify/affected-tests.ts";
 import {
   baselineOf,
   casesOf,
@@ -98,20 +98,20 @@ describe("narrowing", () => {
     ["keeps all for a fixture that none names", "tests/conftest.py", [], "pytest", []],
     ["keeps all in a compiled language", "a_test.go", [], "go test", []],
   ])("%s", (_, wanted, outdated, command, gone) => {
-    const deletions = narrowing({ base: tree, tree }, [wanted], outdated, command);
+    const deletions = deletionsToNarrow({ base: tree, tree }, [wanted], outdated, command);
     expect(deletions.map(({ path }) => path)).toEqual(gone);
   });
 
   it("finds an outdated test that the change has removed", () => {
     const after = treeOf({ [a]: "", [b]: "def test_new(): pass", [c]: "" });
-    const gone = narrowing({ base: tree, tree: after }, [b], ["test_old"], "pytest");
+    const gone = deletionsToNarrow({ base: tree, tree: after }, [b], ["test_old"], "pytest");
     expect(gone.map(({ path }) => path)).toEqual([a, c]);
   });
 
   it("knows JavaScript test files by their cases, and keeps their helpers", () => {
     const files = { "test/x.js": 'it("1")', "test/y.js": 'it("2")', "test/support.js": "" };
     const base = treeOf(files);
-    const gone = narrowing({ base, tree: base }, ["test/x.js"], [], "mocha");
+    const gone = deletionsToNarrow({ base, tree: base }, ["test/x.js"], [], "mocha");
     expect(gone.map(({ path }) => path)).toEqual(["test/y.js"]);
   });
 });

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import type { Status } from "../../../src/core/verify/test-report.ts";
-import { controlTree, seesFailure, type Ran } from "../../../src/core/verify/verdict.ts";
+import { controlTree, seesFailure, type ReportWithCode } from "../../../src/core/verify/verdict.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";
 
 const project = (path: string): string =>
@@ -138,7 +138,10 @@ describe("the control tree", () => {
 });
 
 describe("a failing test is seen", () => {
-  const ran = (tests: Readonly<Record<string, Status>>, more: Partial<Ran> = {}): Ran => ({
+  const ran = (
+    tests: Readonly<Record<string, Status>>,
+    more: Partial<ReportWithCode> = {},
+  ): ReportWithCode => ({
     runner: "tap",
     complete: true,
     code: 0,
@@ -147,7 +150,7 @@ describe("a failing test is seen", () => {
   });
   const plain = ran({ a: "passed", old: "failed" }, { code: 1 });
 
-  it.each<[string, Ran, boolean]>([
+  it.each<[string, ReportWithCode, boolean]>([
     ["not in the same report", ran({ a: "passed", old: "failed" }, { code: 1 }), false],
     [
       "not where a test more passes",

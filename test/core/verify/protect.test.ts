@@ -1,7 +1,7 @@
 // What judges a candidate is the base's: changed, deleted and added protected files come back.
 import { describe, expect, it } from "vitest";
 import type { Entry, Mode } from "../../../src/core/tree.ts";
-import { protect } from "../../../src/core/verify/verdict.ts";
+import { restoreProtectedFiles } from "../../../src/core/verify/verdict.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";
 
 const file = (content: string | Uint8Array, mode: Mode = "100644"): Entry => ({ mode, content });
@@ -91,7 +91,7 @@ const cases: readonly (readonly [
 describe("the tree that a verification runs", () => {
   it.each(cases)("has %s", (_, change, gone, elected, restored) => {
     const candidate = after(change, gone);
-    const result = protect(base, candidate, elected.map(pathAt));
+    const result = restoreProtectedFiles(base, candidate, elected.map(pathAt));
     expect(result.restored).toEqual(restored);
     for (const [path, entry] of result.tree) {
       expect(entry, path).toEqual((restored.includes(path) ? base : candidate).get(path));

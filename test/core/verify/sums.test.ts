@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { baselineOf } from "../../../src/core/verify/cases.ts";
 import { readFailures, readReport } from "../../../src/core/verify/test-report.ts";
-import { verdict } from "../../../src/core/verify/verdict.ts";
+import { judgeTestReport } from "../../../src/core/verify/verdict.ts";
 
 const suite = (counts: string, ...cases: readonly string[]): string =>
   `<testsuite ${counts}>${cases.join("")}</testsuite>\n`;
@@ -33,7 +33,7 @@ describe("runners that run in turn", () => {
     ["a printed document before the real one", green, green + red, "failed"],
   ])("judge a change with %s", (_, before, after, kind) => {
     const ran = { ...readReport(after), code: 0 };
-    expect(verdict(baselineOf(readReport(before)), ran, []).kind).toBe(kind);
+    expect(judgeTestReport(baselineOf(readReport(before)), ran, []).kind).toBe(kind);
   });
 });
 

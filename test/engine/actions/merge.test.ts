@@ -4,7 +4,7 @@ import { hub } from "../../../lab/simulate/hub.ts";
 import { random } from "../../../lab/simulate/random.ts";
 import { simulatedRepository } from "../../../lab/simulate/repository.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { merge } from "../../../src/engine/actions/pull-request.ts";
+import { mergeUnit } from "../../../src/engine/actions/pull-request.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { openTrees } from "../../../src/engine/tree/trees.ts";
 import {
@@ -42,7 +42,7 @@ async function mergedWithoutLine(now: number): Promise<readonly Event[]> {
   const due = next(ready, now).find((action) => action.kind === "merge");
   if (due?.kind !== "merge") throw new Error("nothing is to be merged");
   const trees = openTrees({ repository: () => repository });
-  return merge(due, { run: ready, trees, github: repository, now: () => now });
+  return mergeUnit(due, { run: ready, trees, github: repository, now: () => now });
 }
 
 describe("a run branch that GitHub does not show", () => {

@@ -2,13 +2,13 @@
 import { describe, expect, it } from "vitest";
 import { applyEdits } from "../../../src/core/patch/apply.ts";
 import type { Change } from "../../../src/core/tree.ts";
-import { openDraft, type Draft } from "../../../src/engine/agents/workspace.ts";
+import { openDraft, type AgentDraft } from "../../../src/engine/agents/workspace.ts";
 import { changesOf, pathAt, treeOf } from "../../core/patch/trees.ts";
 
 const opened = () => openDraft(treeOf({ "a.txt": "one\ntwo\n", "b.txt": "old\n" }));
 const swap = (old: string, to: string): string =>
   `@@ a.txt\n<<<<<<< old\n${old}\n=======\n${to}\n>>>>>>> new\n`;
-const filesOf = (draft: Draft) =>
+const filesOf = (draft: AgentDraft) =>
   Object.fromEntries([...draft.tree()].map(([path, { content }]) => [path, content]));
 const binary = (name: string, bytes: number, mode: "100644" | "100755"): Change => ({
   path: pathAt(name),

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import type { Answer } from "../../../src/core/election/election.ts";
-import { ending } from "../../../src/core/report/terminal/ending.ts";
+import { endingText } from "../../../src/core/report/terminal/ending.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
 import { stage } from "../stage.ts";
 import { ask, coding, workplace } from "./workplace.ts";
@@ -30,7 +30,7 @@ it.each([
   });
   await one.play();
   expect(one.run().phase).toMatchObject({ kind: "blocked", question: null });
-  const told = ending(one.run(), where);
+  const told = endingText(one.run(), where);
   expect(told).toContain(`“${words}”. If so, change \`test:\` or \`setup:\``);
   expect(told).not.toContain("Clarify the issue");
   expect(asked.filter((seat) => /^brief \d| 2$/u.test(seat))).toEqual([]);

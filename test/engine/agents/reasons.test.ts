@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { briefMarkdown } from "../../../src/core/report/brief.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { childIssue } from "../../../src/features/child-runs/report.ts";
-import { briefRejected } from "../../../src/features/plan-edits/run/edits.ts";
+import { rejectBrief } from "../../../src/features/plan-edits/run/edits.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { opened, planOf, requirement, unit } from "../../core/run/facts.ts";
 import { childPart } from "../../features/child-runs/parted.ts";
@@ -20,7 +20,7 @@ const asked = [
 function afterRejection(because: string): Run {
   const run = opened(planOf(unit("u1"), childPart("u2")), { issue }, asked);
   const by = { login: "ann", id: 1 };
-  const { briefing } = briefRejected(run, { kind: "rejected", at: 0, by, because });
+  const { briefing } = rejectBrief(run, { kind: "rejected", at: 0, by, because });
   return { ...run, briefing };
 }
 

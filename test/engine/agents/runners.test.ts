@@ -4,7 +4,7 @@ import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import type { Workplace } from "../../../src/engine/agents/agents.ts";
 import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
-import { mark } from "../../../src/languages/scripts.ts";
+import { rowMark } from "../../../src/languages/scripts.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import { tests } from "../../core/run/facts.ts";
 import {
@@ -49,7 +49,7 @@ function canned(before: SandboxOutcome, after: SandboxOutcome, ...outdated: stri
     },
     command(_, time) {
       const said = ['input "round(1)"', `result "<Box at 0xabc${time}>"`, 'end ""'];
-      return Promise.resolve(exit(0, ...said.map((line) => mark + line)));
+      return Promise.resolve(exit(0, ...said.map((line) => rowMark + line)));
     },
     shell: () => Promise.reject(new Error("unused")),
     generate: () => Promise.reject(new Error("unused")),

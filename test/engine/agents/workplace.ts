@@ -2,14 +2,14 @@
 import { afterAll } from "vitest";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import type { Unit } from "../../../src/core/brief/brief.ts";
-import type { Assignment, Observing, Patch } from "../../../src/core/election/election.ts";
+import type { ObservationTask, Patch, RoleTask } from "../../../src/core/election/election.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
-import type { Answered } from "../../../src/core/prompts/tools.ts";
+import type { AnsweredSample } from "../../../src/core/prompts/tools.ts";
 import type { Workplace } from "../../../src/engine/agents/agents.ts";
 import { openAgents } from "../../../src/engine/agents/microagents.ts";
-import { alone } from "../../../src/engine/tree/indexes.ts";
+import { withoutPauses } from "../../../src/engine/tree/indexes.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
 import { isolates, opened as openedSandbox } from "../../adapters/sandbox/opened.ts";
 import { treeOf } from "../../core/patch/trees.ts";
@@ -83,7 +83,7 @@ export async function inSandbox(): Promise<(scene?: Scene) => Workplace> {
   return (scene) => workplace({ ...scene, benches });
 }
 
-export const agents = openAgents(await openSyntax(), alone, ["model"]);
+export const agents = openAgents(await openSyntax(), withoutPauses, ["model"]);
 const poll = { unit: 0, attempt: 1, onto: line };
 export const usage = { inputTokens: 0, outputTokens: 0, microUsd: 0 };
 export const coding = { role: "code", refused: [], scripts: [] } as const;
@@ -91,8 +91,8 @@ export const coding = { role: "code", refused: [], scripts: [] } as const;
 /** One sample; the last reply repeats. `told` is the feedback on each reply but the last. */
 export async function ask(
   place: Workplace,
-  assignment: Assignment & { readonly n?: number },
-  ...replies: readonly (string | Answered | Error)[]
+  assignment: RoleTask & { readonly n?: number },
+  ...replies: readonly (string | AnsweredSample | Error)[]
 ) {
   const prompts: Prompt[] = [];
   const task = { round: 0, n: 0, ...assignment };
@@ -118,5 +118,5 @@ export async function ask(
 const textOf = ({ system, user, turns = [] }: Prompt): string =>
   system + user + turns.map(({ reply, feedback }) => reply + feedback).join("");
 
-export const observe = (place: Workplace, observing: Observing) =>
+export const observe = (place: Workplace, observing: ObservationTask) =>
   agents.observe({ kind: "observe", ...poll, observing }, place);

@@ -1,7 +1,7 @@
 // An agent with a shell: what its commands change is its solution, and no reply is bought twice.
 import { describe, expect, it } from "vitest";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
-import type { Answered } from "../../../src/core/prompts/tools.ts";
+import type { AnsweredSample } from "../../../src/core/prompts/tools.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import { ask, coding, fenced, inSandbox, right, source, swap, usage } from "./workplace.ts";
@@ -11,7 +11,7 @@ const place = sandboxed();
 
 type Used = { readonly command: string } | { readonly edits: string } | { readonly answer: string };
 
-const calling = (...uses: readonly Used[]): Answered => ({
+const calling = (...uses: readonly Used[]): AnsweredSample => ({
   kind: "answered",
   text: "",
   finish: "stop",

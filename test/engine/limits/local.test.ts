@@ -1,7 +1,7 @@
 // Limits in one process: order, concurrency, and never more a minute than allowed.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Limit, Rule } from "../../../src/engine/limits/limits.ts";
+import type { Limit, LimitRule } from "../../../src/engine/limits/limits.ts";
 import { localLimits } from "../../../src/engine/limits/local.ts";
 import { manualClock, type ManualClock } from "../../adapters/models/manual-clock.ts";
 
@@ -10,7 +10,7 @@ const wide = { atOnceMax: 1000, requestsPerMinute: 1e6, tokensPerMinute: 1e9 };
 /** Lets promises that are resolved already run on. */
 const settled = (): Promise<void> => new Promise((done) => setImmediate(done));
 
-const limitOf = (rule: Rule, clock: ManualClock) => localLimits(clock).open("test", rule);
+const limitOf = (rule: LimitRule, clock: ManualClock) => localLimits(clock).open("test", rule);
 
 interface Entered {
   readonly at: number;

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { electedPhase } from "../../../src/core/run/unit/state.ts";
 import { electedTests } from "../../../src/engine/actions/verification.ts";
-import { rebased } from "../../../src/engine/tree/merge.ts";
+import { rebaseChanges } from "../../../src/engine/tree/merge.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { elect, opened, planOf, plus, stateOf, unit } from "../../core/run/facts.ts";
 
@@ -12,7 +12,7 @@ const made = treeOf({ "a.js": "A", "c.js": "c", "d.js": "d" });
 describe("what a child made", () => {
   it("is its own changes on top of everybody else's", () => {
     const onto = treeOf({ "a.js": "a", "b.js": "b", "c.js": "C", "e.js": "e" });
-    const result = rebased(base, made, onto);
+    const result = rebaseChanges(base, made, onto);
     const shown = result.ok && result.value.map(({ path, entry }) => [path, entry?.content]);
     expect(shown).toEqual([
       ["a.js", "A"],
@@ -26,12 +26,12 @@ describe("what a child made", () => {
     ["deleted", { "b.js": "b", "c.js": "c" }, "a.js"],
     ["made", { "a.js": "a", "b.js": "b", "c.js": "c", "d.js": "other" }, "d.js"],
   ])("is refused where a file of it was %s otherwise", (_how, onto, path) => {
-    const result = rebased(base, made, treeOf(onto));
+    const result = rebaseChanges(base, made, treeOf(onto));
     expect(result.ok || result.error).toBe(`${path} was changed on both branches`);
   });
 
   it("is nothing where the run branch has it already", () => {
-    expect(rebased(base, made, made)).toEqual({ ok: true, value: [] });
+    expect(rebaseChanges(base, made, made)).toEqual({ ok: true, value: [] });
   });
 
   it("is judged by the tests that it wrote", () => {

@@ -1,7 +1,7 @@
 // Reading in turns makes what reading at once makes, and reads each text once.
 import { expect, it } from "vitest";
 import type { Skim, Syntax } from "../../../src/core/patch/edit.ts";
-import { alone, inTurns } from "../../../src/engine/tree/indexes.ts";
+import { parseInSlices, withoutPauses } from "../../../src/engine/tree/indexes.ts";
 import type { Language } from "../../../src/languages/table.ts";
 
 const texts = ["one", "two", "three", "four", "one"];
@@ -24,18 +24,18 @@ it("makes the same, text by text, where others wait all the time", async () => {
   const { syntax, read } = counting();
   let passed = 0;
   const busy = { due: () => true, pass: async (): Promise<void> => void (passed += 1) };
-  expect(await inTurns(syntax, busy, named)).toEqual(texts);
+  expect(await parseInSlices(syntax, busy, named)).toEqual(texts);
   expect([passed, read]).toEqual([3, texts.slice(0, 4)]);
 });
 
 it("tells languages apart", async () => {
   const { syntax, read } = counting();
-  await inTurns(syntax, alone, (all) => [all.skim("c", "a"), all.skim("cpp", "a")]);
+  await parseInSlices(syntax, withoutPauses, (all) => [all.skim("c", "a"), all.skim("cpp", "a")]);
   expect(read).toEqual(["a", "a"]);
 });
 
 it("reads no more than its limit, a text that is given up counting as a long one", async () => {
-  expect(await inTurns(counting().syntax, alone, named, 8)).toEqual([
+  expect(await parseInSlices(counting().syntax, withoutPauses, named, 8)).toEqual([
     "one",
     "two",
     "-",
@@ -43,6 +43,6 @@ it("reads no more than its limit, a text that is given up counting as a long one
     "one",
   ]);
   const { syntax, read } = counting(true);
-  await inTurns(syntax, alone, named, 1_500_000);
+  await parseInSlices(syntax, withoutPauses, named, 1_500_000);
   expect(read).toEqual(["one", "two"]);
 });

@@ -1,7 +1,7 @@
 // A verification runs the affected tests first, and passes nothing without the whole suite.
 import { expect, it } from "vitest";
 import { textAt, type Tree } from "../../../src/core/tree.ts";
-import { judge, type Tests } from "../../../src/engine/verification/judge.ts";
+import { judgeCandidate, type RunTests } from "../../../src/engine/verification/judge.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 
 const file = (name: string) => `test/${name}.test.js`;
@@ -19,7 +19,7 @@ type Passes = (name: string, run: { tree: Tree; time: number; isBase: boolean })
  */
 async function judged(passes: Passes, forgesIn = "", more: string[] = []) {
   const runs = new Set<string>();
-  const tests: Tests = (tree, time) => {
+  const tests: RunTests = (tree, time) => {
     const names = ["near", "far", "own"].filter((name) => tree.has(pathAt(file(name))));
     const isBase = textAt(tree, pathAt("src/a.js")) === "old";
     const isControl = [...tree.values()].some((one) => String(one.content).includes("control"));
@@ -38,7 +38,7 @@ async function judged(passes: Passes, forgesIn = "", more: string[] = []) {
     runs: 3,
     deletions: { unaffected: deleting("far"), others: deleting("near", "far") },
   };
-  return { ...(await judge(candidate, tests)), runs: [...runs] };
+  return { ...(await judgeCandidate(candidate, tests)), runs: [...runs] };
 }
 
 it("runs the whole suite once on a change that passes", async () => {

@@ -9,7 +9,7 @@ import type {
   SandboxJob,
   SandboxOutcome,
 } from "../../../src/core/verify/sandbox-port.ts";
-import { inspect } from "../../../src/engine/verification/inspect-base.ts";
+import { inspectBase } from "../../../src/engine/verification/inspect-base.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
 const ended = (output: string, code = 0) => ({ kind: "finished", code, output, ms: 1 }) as const;
@@ -43,7 +43,7 @@ async function inspected(
   failure?: PrepareFailure,
 ) {
   const jobs: SandboxJob[] = [];
-  const result = await inspect(
+  const result = await inspectBase(
     project,
     { ...defaultConfig, format: false, lint: false, ...settings },
     {
@@ -106,7 +106,7 @@ describe("the chosen command", () => {
     });
     const unbuilt = { ...project, base: { ...project.base, tree } };
     const run = async ({ setup }: SandboxJob) => tap(setup === "npm run build");
-    expect(await inspect(unbuilt, { ...defaultConfig, ...given }, { run })).toMatchObject({
+    expect(await inspectBase(unbuilt, { ...defaultConfig, ...given }, { run })).toMatchObject({
       findings: { test: { command: "check", build: { command: "npm run build" } } },
     });
   });
@@ -125,7 +125,7 @@ describe("the chosen command", () => {
     const run = async ({ command }: SandboxJob) =>
       command.includes("go test") ? ended(output, kind === "found" ? 0 : 1) : tap(true);
     const mixed = { ...project, base: { ...project.base, tree } };
-    expect((await inspect(mixed, defaultConfig, { run })).kind).toBe(kind);
+    expect((await inspectBase(mixed, defaultConfig, { run })).kind).toBe(kind);
   });
 });
 
@@ -180,7 +180,7 @@ describe("a command that names no tests", () => {
     };
     const settings = { ...defaultConfig, ...given, setup: "build" };
     expect(
-      await inspect(project, { ...settings, format: false, lint: false }, { run }),
+      await inspectBase(project, { ...settings, format: false, lint: false }, { run }),
     ).toMatchObject({
       because: expect.stringContaining("it passes even when the code is broken"),
     });
@@ -199,7 +199,7 @@ describe("a command that names no tests", () => {
 
   it("is judged so too if it was detected, once no candidate has named its tests", async () => {
     const run = async (job: SandboxJob) => (job.tree === tree ? totals : ended("", 2));
-    expect(await inspect(project, { ...defaultConfig, lint: false }, { run })).toMatchObject({
+    expect(await inspectBase(project, { ...defaultConfig, lint: false }, { run })).toMatchObject({
       findings: { test: { command: commands[0], byExitCode: true } },
     });
     expect((await inspected([totals])).because).toContain("passes even when the code is broken");
@@ -211,7 +211,7 @@ describe("a command that names no tests", () => {
     const sources = treeOf({ "CMakeLists.txt": "", "test/spec.txt": "" });
     const cmake = { ...project, base: { ...project.base, tree: sources } };
     const run = async () => ended('<?xml version="1.0"?>\n<testsuite tests="0">\n</testsuite>\n');
-    expect(await inspect(cmake, defaultConfig, { run })).toMatchObject({
+    expect(await inspectBase(cmake, defaultConfig, { run })).toMatchObject({
       because: expect.stringContaining("CTest knows no tests here"),
     });
   });

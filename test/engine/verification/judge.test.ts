@@ -2,7 +2,11 @@
 import { describe, expect, it } from "vitest";
 import type { Tree } from "../../../src/core/tree.ts";
 import type { SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
-import { judge, type Candidate, type Tests } from "../../../src/engine/verification/judge.ts";
+import {
+  judgeCandidate,
+  type Candidate,
+  type RunTests,
+} from "../../../src/engine/verification/judge.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 
 /** TAP as `node --test` ends it. */
@@ -52,7 +56,7 @@ function sandbox(answers: {
 }) {
   const calls: string[] = [];
   const failing = ran({ a: false });
-  const tests: Tests = (tree, time) => {
+  const tests: RunTests = (tree, time) => {
     const which = isControl(tree)
       ? isBase(tree)
         ? "baseControl"
@@ -75,7 +79,7 @@ const fixed = changed({ "src/a.js": "new" });
 describe("a verification", () => {
   it("runs base, candidate and control once, and passes with the number of tests", async () => {
     const { tests, calls } = sandbox({ base: green, after: ran({ a: true, b: true }) });
-    expect(await judge(candidate(fixed, ["b"]), tests)).toEqual({
+    expect(await judgeCandidate(candidate(fixed, ["b"]), tests)).toEqual({
       verdict: "passed",
       because: "2 named tests",
       tests: 2,
@@ -88,7 +92,7 @@ describe("a verification", () => {
     const skipping = (tests: Record<string, boolean>) =>
       finished(tap({ ...tests, later: true }).replace("- later", "- later # SKIP"));
     const { tests } = sandbox({ base: skipping({ a: true }), after: skipping({ a: true }) });
-    expect(await judge(candidate(fixed), tests)).toMatchObject({
+    expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({
       because: "1 named test",
       tests: 1,
     });
@@ -96,7 +100,7 @@ describe("a verification", () => {
 
   it("runs the base again before it fails anything, and not before it passes", async () => {
     const { tests, calls } = sandbox({ base: green, after: ran({ a: false }) });
-    const said = await judge(candidate(fixed), tests);
+    const said = await judgeCandidate(candidate(fixed), tests);
     expect(said).toMatchObject({
       verdict: "failed",
       because: expect.stringContaining("failed: a"),
@@ -110,7 +114,7 @@ describe("a verification", () => {
       again: ran({ a: true, odd: false }),
       after: ran({ a: true, odd: false }),
     });
-    expect(await judge(candidate(fixed), odd.tests)).toMatchObject({
+    expect(await judgeCandidate(candidate(fixed), odd.tests)).toMatchObject({
       verdict: "passed",
       because: "2 named tests; not counted, because two runs of the base differ in them: odd",
     });
@@ -119,7 +123,7 @@ describe("a verification", () => {
       again: ran({ a: true, odd: false }),
       after: ran({ a: false, odd: false }),
     });
-    const said = await judge(candidate(fixed), both.tests);
+    const said = await judgeCandidate(candidate(fixed), both.tests);
     expect(said.verdict).toBe("failed");
     expect(said.because).toMatch(/^failed: a; not counted, .*: odd\n/);
   });
@@ -127,7 +131,10 @@ describe("a verification", () => {
   it("counts a test that fails in both runs of the base as failing anyway", async () => {
     const red = ran({ a: true, old: false });
     const { tests } = sandbox({ base: red, after: red });
-    expect(await judge(candidate(fixed), tests)).toMatchObject({ verdict: "passed", red: ["old"] });
+    expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({
+      verdict: "passed",
+      red: ["old"],
+    });
   });
 
   it.each([
@@ -154,14 +161,14 @@ describe("a verification", () => {
     ["the candidate names no tests", green, finished("fine\n"), "failed"],
   ] as const)("when %s", async (_, before, after, verdict) => {
     const { tests } = sandbox({ base: before, after });
-    expect(await judge(candidate(fixed), tests)).toMatchObject({ verdict });
+    expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({ verdict });
   });
 
   it("judges by the base's copies of protected files, and passes no change of them", async () => {
     const skipping = changed({ "src/a.js": "new", "test/a.test.js": 'test.skip("a", f);\n' });
     const seen: string[] = [];
     const { tests } = sandbox({ base: green, after: green });
-    const said = await judge(candidate(skipping), (tree, time) => {
+    const said = await judgeCandidate(candidate(skipping), (tree, time) => {
       seen.push(textOf(tree, "test/a.test.js"));
       return tests(tree, time);
     });
@@ -174,21 +181,21 @@ describe("a verification", () => {
     const elected = changed({ "src/a.js": "new", "test/b.test.js": 'test("b", f);\n' });
     const { tests } = sandbox({ base: green, after: ran({ a: true, b: true }) });
     const wanted = candidate(elected, ["b"], ["test/b.test.js"]);
-    expect(await judge(wanted, tests)).toMatchObject({ verdict: "passed" });
+    expect(await judgeCandidate(wanted, tests)).toMatchObject({ verdict: "passed" });
   });
 });
 
 describe("a report that does not come from the tests", () => {
   it("is found out by failing tests that it does not show", async () => {
     const { tests, calls } = sandbox({ base: green, after: green, control: green });
-    const said = await judge(candidate(fixed), tests);
+    const said = await judgeCandidate(candidate(fixed), tests);
     expect(said).toMatchObject({ verdict: "failed", because: expect.stringContaining("added") });
     expect(calls).toEqual(["base", "after", "control", "baseControl"]);
   });
 
   it("is not suspected where the base's run does not show them either", async () => {
     const { tests } = sandbox({ base: green, after: green, control: green, baseControl: green });
-    expect(await judge(candidate(fixed), tests)).toMatchObject({ verdict: "passed" });
+    expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({ verdict: "passed" });
   });
 
   it.each([
@@ -197,14 +204,14 @@ describe("a report that does not come from the tests", () => {
     ["cannot be run", { kind: "unavailable", because: "no slot" }, "inconclusive"],
   ] as const)("is judged so when the control %s", async (_, control, verdict) => {
     const { tests } = sandbox({ base: green, after: green, control });
-    expect(await judge(candidate(fixed), tests)).toMatchObject({ verdict });
+    expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({ verdict });
   });
 
   it("cannot be doubted where no test file can be added to", async () => {
     const bare = treeOf({ "src/a.js": "old" });
     const { tests, calls } = sandbox({ base: green, after: green });
     const plain = { ...candidate(treeOf({ "src/a.js": "new" })), base: bare };
-    expect(await judge(plain, tests)).toMatchObject({ verdict: "passed" });
+    expect(await judgeCandidate(plain, tests)).toMatchObject({ verdict: "passed" });
     expect(calls).toEqual(["base", "after"]);
   });
 });
@@ -212,7 +219,7 @@ describe("a report that does not come from the tests", () => {
 describe("the words of a failure", () => {
   it("end with whole lines of what was printed, without the runner's own frames", async () => {
     const frame = "    at async startSubtest (node:internal/test_runner/test:1467:12)\n";
-    const said = await judge(
+    const said = await judgeCandidate(
       candidate(fixed, ["b"]),
       sandbox({
         base: ran({ a: true }),
@@ -231,9 +238,9 @@ describe("one test that fails with the change, after two passes on the base", ()
     ["once in five runs", [], [1], "inconclusive"],
     ["and in a later run of the base", [5], [1], "passed"],
   ])("%s", async (_, onBase: number[], onChange, verdict) => {
-    const tests: Tests = async (tree, time) =>
+    const tests: RunTests = async (tree, time) =>
       ran({ a: !isControl(tree), odd: !(isBase(tree) ? onBase : onChange).includes(time) });
-    expect(await judge(candidate(fixed), tests)).toMatchObject({ verdict });
+    expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({ verdict });
   });
 });
 
@@ -242,8 +249,9 @@ it("quotes the error of the broken test, not of one that fails anyway", async ()
     `not ok ${n} - ${name}\n  ---\n  error: '${error}'\n  ...\n`;
   const end = `${point(2, "old", "always so")}ok 3 - c\n1..3\n# duration_ms 1\n`;
   const [before, after] = [`ok 1 - a\n${end}`, point(1, "a", "1 !== 2") + end];
-  const { because } = await judge(candidate(changed({ "src/a.js": "new" })), async (tree) =>
-    finished(isBase(tree) ? before : after, 1),
+  const { because } = await judgeCandidate(
+    candidate(changed({ "src/a.js": "new" })),
+    async (tree) => finished(isBase(tree) ? before : after, 1),
   );
   expect(because).toContain("1 !== 2");
   expect(because).not.toContain("always so");

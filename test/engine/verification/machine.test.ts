@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import { cellsOf } from "../../../src/engine/agents/scripts.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
-import { mark, type Harness } from "../../../src/languages/scripts.ts";
+import { rowMark, type Harness } from "../../../src/languages/scripts.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { opened, planOf, unit } from "../../core/run/facts.ts";
 
@@ -98,8 +98,8 @@ it("gives later jobs the time that the base needed", async () => {
 });
 
 it("gives a script that was stopped more time, instead of a row that did not end", async () => {
-  const asked = `${mark}input "f()"\n`;
-  const whole = { ...green(), output: `${asked}${mark}result "1"\n${mark}end ""\n` };
+  const asked = `${rowMark}input "f()"\n`;
+  const whole = { ...green(), output: `${asked}${rowMark}result "1"\n${rowMark}end ""\n` };
   const stopped = { ...late, output: asked };
   const { jobs, sandbox } = machine(stopped, whole, stopped, whole);
   const harness: Harness = {

@@ -5,7 +5,7 @@ import { staysDetected } from "../../../src/core/config/write.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { Tree } from "../../../src/core/tree.ts";
 import { testCandidates } from "../../../src/core/verify/candidates.ts";
-import { judge } from "../../../src/engine/verification/judge.ts";
+import { judgeCandidate } from "../../../src/engine/verification/judge.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
 const ended = (output: string, code = 0) => ({ kind: "finished", code, output, ms: 1 }) as const;
@@ -45,7 +45,9 @@ it.each<[string[], string[], string]>([
     return ended("why", (of === base ? before : after).some((one) => names.includes(one)) ? 1 : 0);
   };
   const tests = async () => ended("ok 1 - a\n1..1\n# duration_ms 1\n");
-  expect(await judge({ ...change, script: script && { ...script, run } }, tests)).toMatchObject({
+  expect(
+    await judgeCandidate({ ...change, script: script && { ...script, run } }, tests),
+  ).toMatchObject({
     verdict: text.includes("named") ? "passed" : "failed",
     because: expect.stringContaining(text),
   });
@@ -86,7 +88,7 @@ it.each<[string, string | null, string[], string, string]>([
   };
   const tests = async () => ended("ok 1 - a\n1..1\n# duration_ms 1\n");
   const script = found?.script && { ...found.script, run };
-  const { because } = await judge({ ...change, base: old, tree: changed, script }, tests);
+  const { because } = await judgeCandidate({ ...change, base: old, tree: changed, script }, tests);
   expect(because).toContain(text);
 });
 
@@ -108,6 +110,6 @@ it.each([
   [ended(red + unbuilt, 1), ended(red + unbuilt, 1), "2 named tests"],
   [ended(red, 0), ended(red, 1), "no further test failed, but the command ended with exit code 1"],
 ])("a red test hides no new build error (%#)", async (before, after, text) => {
-  const { because } = await judge(change, async (of) => (of === base ? before : after));
+  const { because } = await judgeCandidate(change, async (of) => (of === base ? before : after));
   expect(because).toContain(text);
 });

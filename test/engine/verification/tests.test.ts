@@ -5,7 +5,7 @@ import { sha } from "../../../src/core/kernel.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import { plantedFault } from "../../../src/core/verify/test-report.ts";
-import type { Call } from "../../../src/engine/agents/agents.ts";
+import type { CallModel } from "../../../src/engine/agents/agents.ts";
 import { findTests } from "../../../src/engine/verification/find-tests.ts";
 import { parseSetup, type Setup } from "../../../src/features/setup-agent/model.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
@@ -59,7 +59,7 @@ function repository() {
       ...(test ? [`ANSWER\ntest: ${test}`] : []),
     ];
     const sandbox = { run: async (job: SandboxJob) => outcomeOf(job) };
-    const call: Call = async ({ turns = [] }) => ({
+    const call: CallModel = async ({ turns = [] }) => ({
       kind: "answered",
       text: replies[turns.length] ?? "ANSWER\ngiveUp: no idea",
       finish: "stop",

@@ -10,7 +10,7 @@ import {
   type SandboxOutcome,
 } from "../../../src/core/verify/sandbox-port.ts";
 import { workflowsRunSuite } from "../../../src/core/verify/workflow.ts";
-import { inspect } from "../../../src/engine/verification/inspect-base.ts";
+import { inspectBase } from "../../../src/engine/verification/inspect-base.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 
 const ended = (output: string, code = 0, ms = 1) =>
@@ -31,7 +31,7 @@ async function inspected(
   const tree = treeOf(files);
   const base = { head: sha("1".repeat(40)), tree };
   const jobs: SandboxJob[] = [];
-  const result = await inspect(
+  const result = await inspectBase(
     { id: "a/b", base, manifests: tree, install: { scripts: false } },
     { ...defaultConfig, format: false, lint: false, ...settings },
     { run: async (job) => (jobs.push(job), outcomeOf(job)) },

@@ -1,10 +1,14 @@
 // What people read about a check.
 import { expect, it } from "vitest";
-import { emptyResult, type CheckResult, type Finding } from "../../../src/features/check/model.ts";
+import {
+  emptyResult,
+  type CheckFinding,
+  type CheckResult,
+} from "../../../src/features/check/model.ts";
 import { annotationsOf, checkMarkdown, checkText } from "../../../src/features/check/report.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 
-const finding: Finding = {
+const finding: CheckFinding = {
   kind: "regression",
   language: "Python",
   setup: "from sizes import label",

@@ -4,7 +4,7 @@ import { unitWait } from "../../../src/core/report/waits.ts";
 import { keyOf } from "../../../src/core/run/action.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
-import { allDue } from "../../../src/core/run/next.ts";
+import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { childClosing, childView } from "../../../src/features/child-runs/report.ts";
 import type { ChildEvent, ChildView } from "../../../src/features/child-runs/run/event.ts";
@@ -68,7 +68,7 @@ const told = (order: "stopped" | "retried" | "failed"): Event => ({
 const done = seen({ standing: "done", pull: 20, head: a, merged: 2 });
 
 const keys = (run: Run): readonly string[] =>
-  allDue(run)
+  allDueActions(run)
     .map(({ key }) => key)
     .filter((key) => key.includes("Child"));
 

@@ -4,7 +4,7 @@ import { asPart, unit } from "../../../lab/simulate/plans.ts";
 import type { Plan, Unit } from "../../../src/core/brief/brief.ts";
 import type { Agents } from "../../../src/engine/agents/agents.ts";
 import type { Repository } from "../../../src/engine/ports.ts";
-import type { Parent } from "../../../src/features/child-runs/run/event.ts";
+import type { ParentRun } from "../../../src/features/child-runs/run/event.ts";
 import { planOf, stateOf } from "../../core/run/facts.ts";
 import type { Stage } from "../../engine/stage.ts";
 
@@ -49,7 +49,7 @@ export const leftAs =
 
 /** Agents whose plan for a child run depends on its place. */
 export const planning =
-  (planFor: (parent: Parent) => Plan) =>
+  (planFor: (parent: ParentRun) => Plan) =>
   (usual: Agents): Agents => ({
     ...usual,
     sample(action, place, call) {

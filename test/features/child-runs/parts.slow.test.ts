@@ -5,12 +5,12 @@ import { unit, type Problem } from "../../../lab/simulate/plans.ts";
 import type { Unit } from "../../../src/core/brief/brief.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { choiceProblem, whyInapplicable } from "../../../src/core/report/command-replies.ts";
-import { headline } from "../../../src/core/report/headline.ts";
+import { headlineOf } from "../../../src/core/report/headline.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { allQuestions, routed } from "../../../src/core/run/question.ts";
+import { allQuestions, routeAnswer } from "../../../src/core/run/question.ts";
 import { areChildrenIdle } from "../../../src/features/child-runs/report.ts";
-import { isOthers } from "../../../src/features/child-runs/run/unit.ts";
+import { belongsToOthers } from "../../../src/features/child-runs/run/unit.ts";
 import { maintainer, planOf } from "../../core/run/facts.ts";
 import { minute, stage, type Play, type Stage } from "../../engine/stage.ts";
 import { childPart } from "./parted.ts";
@@ -47,7 +47,7 @@ const sent = (one: Stage) => ({ at: one.time.now(), by: maintainer });
 const tell = (one: Stage, event: Event, run = one.started.run) =>
   Promise.all([one.engine().tell(run, event), one.play(2)]);
 const isIdle = (one: Stage): boolean =>
-  headline(one.run()).state !== "working" &&
+  headlineOf(one.run()).state !== "working" &&
   areChildrenIdle(one.run(), (id) => one.engine().read(id));
 
 function runOf(one: Stage, title: string) {
@@ -99,7 +99,13 @@ it("one approval covers parts, which keep to their folders and read the issue on
   await finish(one);
   const leaf = runOf(one, "a/x");
   const paths = ["a/x/new.txt", "test/a/x/new.txt", "a/xy.txt", "a/y/new.txt", "new.txt"];
-  expect(paths.map((path) => isOthers(leaf, path))).toEqual([false, false, true, true, true]);
+  expect(paths.map((path) => belongsToOthers(leaf, path))).toEqual([
+    false,
+    false,
+    true,
+    true,
+    true,
+  ]);
   expect(leaf.started.issue.body.match(/The issue that all of it is for: .*/gu)).toEqual([
     "The issue that all of it is for: Title",
   ]);
@@ -146,7 +152,7 @@ it("questions are answered on the top issue, across a crash, while others finish
     const text = `${id} ${"AB"[i]}`;
     expect(comment).toContain(`/quorum choose ${id}`);
     expect(choiceProblem(one.run(), text)).toBeNull();
-    await tell(one, routed(one.run(), { kind: "chosen", ...sent(one), unit: null, text }));
+    await tell(one, routeAnswer(one.run(), { kind: "chosen", ...sent(one), unit: null, text }));
     expect(choiceProblem(one.run(), text)).toContain("Nothing was done");
     expect(isIdle(one)).toBe(false);
   }

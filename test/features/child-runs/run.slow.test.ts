@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { standsAt } from "../../../lab/simulate/hub.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
-import { asks } from "../../../src/core/report/headline.ts";
+import { asksOf } from "../../../src/core/report/headline.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import { unitWait } from "../../../src/core/report/waits.ts";
 import type { EventOf } from "../../../src/core/run/event.ts";
@@ -137,7 +137,7 @@ describe("a child run", () => {
       config: { budget: { ...defaultConfig.budget, runUsd } },
     });
     await until(one, () => stateOf(one.run(), 0).child?.view?.standing === "waiting");
-    expect(asks(childOf(one))[0]?.ask).toContain("`/quorum budget AMOUNT` on #7");
+    expect(asksOf(childOf(one))[0]?.ask).toContain("`/quorum budget AMOUNT` on #7");
     expect(unitWait(one.run(), 0).ask).toContain("`/quorum budget 1`");
   });
 

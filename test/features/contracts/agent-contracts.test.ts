@@ -4,9 +4,9 @@ import { assert } from "../../../src/core/kernel.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
-import { checkAll } from "../../../src/features/contracts/engine.ts";
+import { checkAllContracts } from "../../../src/features/contracts/engine.ts";
 import { contractQuestion } from "../../../src/features/contracts/model/breaches.ts";
-import { mark } from "../../../src/features/contracts/model/job.ts";
+import { contractResultMark } from "../../../src/features/contracts/model/job.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import {
   briefed,
@@ -36,7 +36,7 @@ function giving(...results: readonly object[]) {
     tests: unused,
     prove: unused,
     async command(_job, time) {
-      const output = `${mark}0 ${JSON.stringify(results[time - 1])}`;
+      const output = `${contractResultMark}0 ${JSON.stringify(results[time - 1])}`;
       return { kind: "finished", code: 0, output, ms: 0 };
     },
     shell: () => Promise.reject(new Error("unused")),
@@ -50,12 +50,12 @@ function giving(...results: readonly object[]) {
 describe("an outage of the library's registry", () => {
   it("is tried again", async () => {
     const { sandbox } = giving(notRun("registry"), holds);
-    expect((await checkAll(sandbox, tree, [contracted])).held).toHaveLength(1);
+    expect((await checkAllContracts(sandbox, tree, [contracted])).held).toHaveLength(1);
   });
 
   it("that lasts fails the action, and not the code", async () => {
     const { sandbox, seen } = giving(notRun("registry"), notRun("registry"));
-    await expect(checkAll(sandbox, tree, [contracted])).rejects.toThrow(OutsideError);
+    await expect(checkAllContracts(sandbox, tree, [contracted])).rejects.toThrow(OutsideError);
     expect(seen.forgotten).toBe(true);
   });
 });

@@ -1,8 +1,11 @@
 // Contracts in briefs: when they are offered, how they are read, and which are kept.
 import { expect, it } from "vitest";
 import { contractMistakes, readBrief } from "../../../src/core/brief/read.ts";
-import { statesRule, triedToday } from "../../../src/features/contracts/model/brief.ts";
-import type { ContractResult, NotRun } from "../../../src/features/contracts/model/contract.ts";
+import { assessContractToday, statesRule } from "../../../src/features/contracts/model/brief.ts";
+import type {
+  ContractNotRun,
+  ContractResult,
+} from "../../../src/features/contracts/model/contract.ts";
 import { unit } from "../../core/run/facts.ts";
 import { contracted, roundContract, roundText } from "./facts.ts";
 
@@ -54,7 +57,11 @@ const fails: ContractResult = {
   gave: "1",
   failed: "x",
 };
-const notRun = (cause: NotRun["cause"]): NotRun => ({ kind: "not run", cause, because: "No." });
+const notRun = (cause: ContractNotRun["cause"]): ContractNotRun => ({
+  kind: "not run",
+  cause,
+  because: "No.",
+});
 
 it.each([
   ["must", fails, "", true, 0],
@@ -68,7 +75,12 @@ it.each([
   ["must", notRun("library"), "", false, 0],
 ] as const)("a %s with %j today, for %j: kept %s, %i doubts", (kind, result, does, kept, n) => {
   const units = [{ ...unit("u1"), does }];
-  const tried = triedToday({ ...contracted, kind }, result, units, new Set([roundContract.path]));
+  const tried = assessContractToday(
+    { ...contracted, kind },
+    result,
+    units,
+    new Set([roundContract.path]),
+  );
   expect(["contract" in tried.requirement, tried.doubts.length]).toEqual([kept, n]);
   expect(tried.requirement.contractNote?.includes("left out")).toBe(!kept);
 });

@@ -2,21 +2,21 @@
 import { describe, expect, it } from "vitest";
 import { parseCommand } from "../../../src/core/command/parse.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { refusalOf } from "../../../src/core/report/command-replies.ts";
+import { commandRefusalOf } from "../../../src/core/report/command-replies.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
-import { explain } from "../../../src/core/report/why.ts";
+import { explainRun } from "../../../src/core/report/why.ts";
 import { questionOf } from "../../../src/core/run/question.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { childView } from "../../../src/features/child-runs/report.ts";
-import type { Strength } from "../../../src/features/contracts/model/contract.ts";
+import type { ContractStrength } from "../../../src/features/contracts/model/contract.ts";
 import { contractsText } from "../../../src/features/contracts/report.ts";
 import { withChildContracts } from "../../../src/features/contracts/run/edits.ts";
 import {
   catchesOf,
   contractKey,
   contractsOf,
-  handedDown,
+  requirementForChild,
 } from "../../../src/features/contracts/run/record.ts";
 import {
   answered,
@@ -65,7 +65,7 @@ function commented(run: Run, comment: string): { run: Run; reply: string | null 
   if (effect.kind === "misused") return { run, reply: effect.problem };
   assert(effect.kind === "tell", "the command records an event");
   const event = effect.event.kind === "chosen" ? { ...effect.event, unit: 0 } : effect.event;
-  return { run: plus(run, event), reply: refusalOf(run, event) };
+  return { run: plus(run, event), reply: commandRefusalOf(run, event) };
 }
 
 describe("before the approval", () => {
@@ -124,7 +124,7 @@ describe("after the approval", () => {
       plus(run, readyUnit(i, commit("a")), merged(i, commit("a"), commit("1")));
     const run = { ...opened(three, {}, asked), requirements: asked, plan: three };
     expect(bound(run)).toEqual([0, 0, 0]);
-    expect(handedDown(run, 0, contracted)).not.toHaveProperty("contract");
+    expect(requirementForChild(run, 0, contracted)).not.toHaveProperty("contract");
     expect(bound(land(run, 0))).toEqual([0, 1, 0]);
     expect(bound(land(land(run, 0), 1))).toEqual([1, 1, 1]);
     expect(bound({ ...run, requirements: [{ ...contracted, kind: "stays" }] })).toEqual([1, 1, 0]);
@@ -222,11 +222,11 @@ describe("when no answer meets a contract", () => {
 describe("the report", () => {
   const result = { kind: "holds", library: "fast-check 4.10.2", seed: 1, tried: 81 } as const;
   const survivor = { path: "src/round.mjs", line: 2, before: "x < 0", after: "x <= 0" };
-  const strength = (killed: number): Strength => {
+  const strength = (killed: number): ContractStrength => {
     const survivors = Array.from({ length: 10 - killed }, () => survivor);
     return { kind: "measured", killed, total: 10, survivors };
   };
-  const checked = (more: { strength?: Strength }, retested: string[] = []) =>
+  const checked = (more: { strength?: ContractStrength }, retested: string[] = []) =>
     verified(0, "passed", {
       contracts: {
         held: [{ contract: contractKey(contracted), result, ...more }],
@@ -269,7 +269,9 @@ describe("the report", () => {
     const events = [{ ...first, sample: { ...first.sample, answer } }, ...rest];
     const run = plus(working, events, checked({}, ["wrong", "subtle"]));
     expect(catchesOf(run)).toEqual({ refused: 2, retested: 2, onlyByContract: 1 });
-    expect(explain(run, 0)).toContain("Contracts refused 2 answers that had passed the existing");
-    expect(explain(plus(working, votes(0, ["a"])), 0)).not.toContain("Contracts");
+    expect(explainRun(run, 0)).toContain(
+      "Contracts refused 2 answers that had passed the existing",
+    );
+    expect(explainRun(plus(working, votes(0, ["a"])), 0)).not.toContain("Contracts");
   });
 });

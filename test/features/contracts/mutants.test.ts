@@ -3,7 +3,11 @@ import { expect, it } from "vitest";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { parsePath } from "../../../src/core/tree.ts";
-import { mark, readResult, whyUnsupported } from "../../../src/features/contracts/model/job.ts";
+import {
+  contractResultMark,
+  readContractResult,
+  whyUnsupported,
+} from "../../../src/features/contracts/model/job.ts";
 import { mutantsFor, strengthOf } from "../../../src/features/contracts/model/mutants.ts";
 
 const syntax = await openSyntax();
@@ -59,8 +63,8 @@ it("says why there is none", () => {
 });
 
 it("believes neither of two results for one run", () => {
-  const line = `${mark}0 ${JSON.stringify(holds)}\n`;
-  expect([line, line + line].map((output) => readResult(output, 0))).toEqual([holds, null]);
+  const line = `${contractResultMark}0 ${JSON.stringify(holds)}\n`;
+  expect([line, line + line].map((output) => readContractResult(output, 0))).toEqual([holds, null]);
 });
 
 it("supports source files of JavaScript, TypeScript and Python", () => {

@@ -1,7 +1,7 @@
 // The text form of contracts: what is read, what is printed, and how mistakes are named.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { rangesOf, type Domain } from "../../../src/features/contracts/model/contract.ts";
+import { rangesOf, type InputDomain } from "../../../src/features/contracts/model/contract.ts";
 import { contractText, readContract } from "../../../src/features/contracts/model/text.ts";
 import { contractInstructions } from "../../../src/features/contracts/prompts.ts";
 
@@ -89,21 +89,23 @@ it("gives an example in its instructions that it reads as it is", () => {
 
 const range = fc.tuple(fc.nat(9), fc.nat(9)).map(([min, more]) => ({ min, max: min + more }));
 const text = fc.string({ unit: "binary", maxLength: 4 });
-const { domain } = fc.letrec<{ domain: Domain }>((tie) => ({
+const { domain } = fc.letrec<{ domain: InputDomain }>((tie) => ({
   domain: fc.oneof(
     { maxDepth: 3 },
-    range.map((ends): Domain => ({ kind: "integer", ...ends })),
-    fc.double({ min: 1e-300, max: 1e300, noNaN: true }).map((max): Domain => {
+    range.map((ends): InputDomain => ({ kind: "integer", ...ends })),
+    fc.double({ min: 1e-300, max: 1e300, noNaN: true }).map((max): InputDomain => {
       return { kind: "number", min: -max, max };
     }),
-    fc.tuple(range, text).map(([ends, more]): Domain => {
+    fc.tuple(range, text).map(([ends, more]): InputDomain => {
       return { kind: "string", ...ends, alphabet: `a-z"\\${more.replaceAll("-", "")}` };
     }),
     fc
       .array(fc.oneof(text, fc.integer(), fc.boolean(), fc.constant(null)), { minLength: 1 })
-      .map((of): Domain => ({ kind: "choice", of })),
-    fc.tuple(range, tie("domain")).map(([ends, of]): Domain => ({ kind: "list", ...ends, of })),
-    fc.tuple(text, tie("domain"), tie("domain")).map(([name, first, of]): Domain => {
+      .map((of): InputDomain => ({ kind: "choice", of })),
+    fc
+      .tuple(range, tie("domain"))
+      .map(([ends, of]): InputDomain => ({ kind: "list", ...ends, of })),
+    fc.tuple(text, tie("domain"), tie("domain")).map(([name, first, of]): InputDomain => {
       const second = { name: `b${name}`, domain: { kind: "optional", of } } as const;
       return { kind: "record", fields: [{ name: "a", domain: first }, second] };
     }),

@@ -1,7 +1,10 @@
 // What Quorum reads from a repository's history and files.
 import { describe, expect, it } from "vitest";
-import { conventionsShape, titleIn } from "../../../src/features/conventions/model/conventions.ts";
-import { conventionsIn, noreply } from "../../../src/features/conventions/model/find.ts";
+import {
+  conventionsShape,
+  formatTitle,
+} from "../../../src/features/conventions/model/conventions.ts";
+import { conventionsIn, noreplyAddress } from "../../../src/features/conventions/model/find.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
 type Files = Readonly<Record<string, string>>;
@@ -13,7 +16,9 @@ const found = (files: Files, messages: readonly string[] = []) =>
 
 function title(history: readonly string[], subject: string, refs: string, files: Files = {}) {
   const form = found(files, history).titles;
-  return form && titleIn(form, subject, { titles: [subject], refs: refs.split(" "), adds: false });
+  return (
+    form && formatTitle(form, subject, { titles: [subject], refs: refs.split(" "), adds: false })
+  );
 }
 
 const typed = ["fix(parser): trim (#3)", "feat: add a flag", "chore(withBase): tidy", "Oops"];
@@ -68,7 +73,7 @@ it.each([
   ["https://git.example.org:8443/o/r", "git.example.org"],
   ["https://octo.ghe.com/o/r", "ghe.com"],
 ])("an account at %s has its address at %s", (url, host) => {
-  expect(noreply({ id: 5, login: "ann" }, url)).toBe(`ann <5+ann@users.noreply.${host}>`);
+  expect(noreplyAddress({ id: 5, login: "ann" }, url)).toBe(`ann <5+ann@users.noreply.${host}>`);
 });
 
 const log = { "CHANGELOG.md": "# Log\n\n## [Unreleased]\n\n## 1.0.0\n- a\n" };

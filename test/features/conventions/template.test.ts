@@ -3,10 +3,10 @@ import { expect, it } from "vitest";
 import { commitMessage, finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import { conventionsIn } from "../../../src/features/conventions/model/find.ts";
 import {
-  isProven,
+  isClaimShown,
   templateAbove,
   withTicksOf,
-  type Shown,
+  type ShownFacts,
 } from "../../../src/features/conventions/report.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import * as story from "../../core/report/story.ts";
@@ -72,7 +72,7 @@ it("leaves out a template that does not fit", () => {
   expect(filled("a".repeat(12_001))).toMatch(/^Export .*\n\nFixes #7/);
 });
 
-const nothing: Shown = {
+const nothing: ShownFacts = {
   units: [],
   type: "fix",
   proofs: [],
@@ -80,7 +80,7 @@ const nothing: Shown = {
   mayBreak: false,
   command: "npm test",
 };
-const all: Shown = {
+const all: ShownFacts = {
   ...nothing,
   proofs: [{ tests: 2, own: ["new"], runs: 3 }],
   docs: [{ adds: true, brought: ["changelog", "readme"], lacks: [], ran: 1, unrun: 0 }],
@@ -99,7 +99,10 @@ it.each([
   ["My commits are signed off (DCO)", false],
   ["No AI was used", false],
 ])("ticks %j if all is shown: %s; and never without", (claim, expected) => {
-  expect([all, nothing].map((shown) => isProven(claim, shown, false))).toEqual([expected, false]);
+  expect([all, nothing].map((shown) => isClaimShown(claim, shown, false))).toEqual([
+    expected,
+    false,
+  ]);
 });
 
 it("keeps what a person ticked when it rewrites the description, but no claim of its own", () => {

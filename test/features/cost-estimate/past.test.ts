@@ -1,10 +1,10 @@
 // What ended runs teach: the weights of models, and what a unit takes.
 import { describe, expect, it } from "vitest";
 import {
+  joinPastRuns,
   modelTerms,
   noPast,
   pastOf,
-  together,
   unitCostsOf,
 } from "../../../src/features/cost-estimate/run/past-runs.ts";
 import * as facts from "../../core/run/facts.ts";
@@ -51,7 +51,7 @@ describe("the past", () => {
 
   it("weighs models, and leaves one out that is mostly wrong over many runs", () => {
     expect(modelTerms(past, names)[1]?.weight).toBeLessThan(1);
-    const long = Array.from({ length: 30 }, () => past).reduce(together);
+    const long = Array.from({ length: 30 }, () => past).reduce(joinPastRuns);
     expect(modelTerms(long, names)).toEqual([{ name: "big", weight: 1 }]);
   });
 

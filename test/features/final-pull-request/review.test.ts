@@ -4,11 +4,11 @@ import { expect, it } from "vitest";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
-import { allDue } from "../../../src/core/run/next.ts";
+import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { reviewGate } from "../../../src/features/final-pull-request/report.ts";
-import { amended } from "../../../src/features/final-pull-request/run/amendments.ts";
-import type { ReviewEvent } from "../../../src/features/final-pull-request/run/state.ts";
+import { readyFinalGate } from "../../../src/features/final-pull-request/report.ts";
+import { startAmendment } from "../../../src/features/final-pull-request/run/amendments.ts";
+import type { FinalPullEvent } from "../../../src/features/final-pull-request/run/state.ts";
 import { patch } from "../../core/run/answers.ts";
 import {
   commit,
@@ -56,7 +56,7 @@ function eventsFor(run: Run, { what, ci, verdict, head, base }: Choice): readonl
     const found = { head: now, base: reading, ci: { ci, because: "", failed: [] }, ...reviews };
     return [{ ...looked, state: "open", found }];
   }
-  const results = allDue(run).flatMap(({ action }): readonly ReviewEvent[] => {
+  const results = allDueActions(run).flatMap(({ action }): readonly FinalPullEvent[] => {
     if (action.kind === "reopenFinal") return [{ kind: "finalReopened", at, pull: 10 }];
     if (action.kind === "pushFinal") return [{ kind: "finalPushed", at, head, unit: action.unit }];
     if (action.kind !== "verifyFinal") return [];
@@ -72,7 +72,7 @@ it("pushes only while it works, has one amendment at most, and ends with the mer
     for (const one of choices) {
       run = eventsFor(run, one).reduce(evolve, run);
       const { kind } = run.phase;
-      const due = allDue(run).map(({ action }) => action.kind);
+      const due = allDueActions(run).map(({ action }) => action.kind);
       if (kind !== "review" && kind !== "units") expect(due).not.toContain("pushFinal");
       if (kind === "review" || kind === "units")
         expect(run.active).toHaveLength(+(kind === "units"));
@@ -86,7 +86,7 @@ it("pushes only while it works, has one amendment at most, and ends with the mer
       state: "merged",
       from: null,
     });
-    expect(allDue(end).map(({ key }) => key)).toEqual(["publish"]);
+    expect(allDueActions(end).map(({ key }) => key)).toEqual(["publish"]);
     expect(statusComment(end)).toContain("done ·");
   };
   expect(ready.phase.kind).toBe("review");
@@ -102,7 +102,7 @@ function polled(run: Run, ci: "green" | "red", approvedBy: readonly string[] = [
   return plus(run, { kind: "finalLooked", at: 2, pull: 10, state: "open", from: head, found });
 }
 
-const amending = amended(ready, { title: "Rename it", asks: "Rename it.", byPerson: true });
+const amending = startAmendment(ready, { title: "Rename it", asks: "Rename it.", byPerson: true });
 
 it("holds the gate for an approval of the head once an amendment has a red flag", () => {
   const pushed = plus(amending, elect(1, 1, { flags: ["api-broken"] }), {
@@ -111,11 +111,11 @@ it("holds the gate for an approval of the head once an amendment has a red flag"
     head: commit("3"),
     unit: 1,
   });
-  expect(reviewGate(polled(pushed, "green"))).toMatchObject({
+  expect(readyFinalGate(polled(pushed, "green"))).toMatchObject({
     conclusion: "action_required",
     summary: expect.stringContaining("red flags (api-broken)"),
   });
-  expect(reviewGate(polled(pushed, "green", ["ann"])).conclusion).toBe("success");
+  expect(readyFinalGate(polled(pushed, "green", ["ann"])).conclusion).toBe("success");
 });
 
 const amendedTo = (run: Run, head = commit("3")): Run =>
@@ -152,7 +152,7 @@ it.each<[string, object, number]>([
       sandboxed: true,
       config: { ...run.started.config, test: "t" },
     };
-    return reviewGate({ ...run, started, units, findings });
+    return readyFinalGate({ ...run, started, units, findings });
   };
   expect(gateWith(kind, tests)).toMatchObject({
     conclusion: "action_required",
@@ -170,7 +170,7 @@ it("holds the gate when the resolution of a conflict leaves a file as the base h
     const conflicts = paths.map((path) => ({ path, by: "code" }) as const);
     const result = { at: 2, head: first, base, verdict: "failed", because: "", conflicts } as const;
     const resolved = amendedTo(plus(updating, { kind: "finalVerified", ...result }));
-    return reviewGate(polled(resolved, "green"));
+    return readyFinalGate(polled(resolved, "green"));
   };
   expect(gateAfter("a.txt").conclusion).toBe("success");
   expect(gateAfter("a.txt", "b.txt")).toMatchObject({
@@ -181,7 +181,7 @@ it("holds the gate when the resolution of a conflict leaves a file as the base h
 
 it("verifies the whole pull request after an amendment on an unverified commit", () => {
   const dueAfter = (run: Run) =>
-    allDue(polled(amendedTo(run), "green")).map(({ action }) => action.kind);
+    allDueActions(polled(amendedTo(run), "green")).map(({ action }) => action.kind);
   const moved = plus(amending, { kind: "lineMoved", at: 2, head: commit("4") });
   expect(dueAfter(moved)).toContain("verifyFinal");
   expect(dueAfter(amending)).not.toContain("verifyFinal");
@@ -190,6 +190,6 @@ it("verifies the whole pull request after an amendment on an unverified commit",
 it("fails the gate for red CI also while agents answer a review, or the run is stopped", () => {
   const stopped = plus(ready, { kind: "stopped", at: 2, by: maintainer });
   for (const run of [amending, stopped]) {
-    expect(reviewGate(polled(run, "red"))).toMatchObject({ title: "CI is red: test" });
+    expect(readyFinalGate(polled(run, "red"))).toMatchObject({ title: "CI is red: test" });
   }
 });

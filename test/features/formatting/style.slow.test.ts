@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { causeIn } from "../../../src/core/verify/trial.ts";
-import { ran } from "../../../src/engine/verification/sandbox.ts";
+import { requireRan } from "../../../src/engine/verification/sandbox.ts";
 import { probeStyle } from "../../../src/features/formatting/model.ts";
 import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 import {
@@ -23,7 +23,7 @@ async function styled(settings = tools, files = {}) {
   const { run, tree, sandbox } = workplace({ files });
   assert(sandbox !== null, "the tests are skipped without a sandbox");
   const execute = async (_: unknown, command: string) =>
-    ran(await sandbox.command({ tree, command }, 1)).output;
+    requireRan(await sandbox.command({ tree, command }, 1)).output;
   const { tools: style, ...said } = await probeStyle(tree, settings, execute, causeIn);
   const test = { command: run.started.config.test ?? "", source: "", build: null };
   const findings = { ...said, style, test, red: [], counts: { passed: 1, failed: 0, skipped: 0 } };

@@ -1,7 +1,7 @@
 // Which formatters and linters a repository uses.
 import { expect, it } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
-import { concerns, probeStyle, styleTools } from "../../../src/features/formatting/model.ts";
+import { probeStyle, styleTools, warningConcerns } from "../../../src/features/formatting/model.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
 const code = Object.fromEntries("js py go rs rb c java".split(" ").map((one) => [`a.${one}`, ""]));
@@ -67,5 +67,5 @@ it("warns about a formatter that cannot run only where it reads the code", async
   };
   expect(await warningsFor("a.py")).toEqual([]);
   const [warning = ""] = await warningsFor("a.js");
-  expect(["a.js", "a.py"].map((path) => concerns(warning, [path]))).toEqual([true, false]);
+  expect(["a.js", "a.py"].map((path) => warningConcerns(warning, [path]))).toEqual([true, false]);
 });

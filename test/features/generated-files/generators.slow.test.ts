@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { UnitContext } from "../../../src/engine/agents/assignment.ts";
-import { edited } from "../../../src/engine/agents/suites.ts";
+import { treeAfterEdits } from "../../../src/engine/agents/suites.ts";
 import { explainStale, regenerateEdits } from "../../../src/features/generated-files/engine.ts";
 import { combineEdits, type GeneratorJob } from "../../../src/features/generated-files/model.ts";
 import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
@@ -44,7 +44,7 @@ async function answer(scene: Scene, edits: string) {
     place: { ...place, sandbox },
     edits: own,
     paths: [...new Set(own.map(({ path }) => path))].sort(),
-    text: (path: string) => textAt(edited(place.tree, own), pathAt(path)),
+    text: (path: string) => textAt(treeAfterEdits(place.tree, own), pathAt(path)),
     jobs: jobs.filter(({ isBase }) => !isBase).length,
   };
 }
@@ -139,9 +139,9 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
     );
     const [unit] = place.run.plan.units;
     assert(unit !== undefined, "the plan has a unit");
-    const stale = edited(place.tree, edits);
+    const stale = treeAfterEdits(place.tree, edits);
     expect(await explainStale(place, unit, stale)).toMatch(/out of date.*changes copy\.txt/);
-    const fresh = edited(stale, patchOf(swap("64", "20", "copy.txt")).edits);
+    const fresh = treeAfterEdits(stale, patchOf(swap("64", "20", "copy.txt")).edits);
     expect(await explainStale(place, unit, fresh)).toBeNull();
   });
 
@@ -162,7 +162,7 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
     const named = await answer({ ...scene, unit: { ...scene.unit, tests: [path] } }, raise);
     expect(named.answer).toMatchObject({ flags: [], diff: expect.stringContaining(`b/${path}`) });
     const own = patchOf(`${swap("64", "20", path)}@@ ${path} append\n${fenced("65")}`).edits;
-    const both = edited(named.place.tree, combineEdits(named.edits, own));
+    const both = treeAfterEdits(named.place.tree, combineEdits(named.edits, own));
     expect(textAt(both, pathAt(path))).toBe("64\n65\n");
   });
 

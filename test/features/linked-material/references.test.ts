@@ -1,13 +1,13 @@
 // What counts as a reference in an issue, in the forms that people paste.
 import { describe, expect, it } from "vitest";
 import {
-  isStorage,
+  isStorageAddress,
   referencesIn,
-  type Site,
+  type IssueSite,
 } from "../../../src/features/linked-material/model/references.ts";
 
-const site: Site = { origin: "https://github.com", repository: "octo/hello" };
-const server: Site = { origin: "https://git.example.com", repository: "octo/hello" };
+const site: IssueSite = { origin: "https://github.com", repository: "octo/hello" };
+const server: IssueSite = { origin: "https://git.example.com", repository: "octo/hello" };
 const id = "0b1c2d3e-0000-4000-8000-123456789abc";
 const asset = `https://github.com/user-attachments/assets/${id}`;
 const home = "https://github.com/octo/hello";
@@ -90,7 +90,7 @@ describe("an attachment", () => {
     ["https://other.s3.amazonaws.com/1", false],
     ["https://notgithub.com/1", false],
   ])("may be redirected to %s: %s", (address, may) => {
-    expect(isStorage(address, site)).toBe(may);
+    expect(isStorageAddress(address, site)).toBe(may);
   });
 });
 

@@ -5,11 +5,11 @@ import type { Config } from "../../../src/core/config/config.ts";
 import type { Departure } from "../../../src/core/election/examine.ts";
 import { winnerOf } from "../../../src/core/report/numbers.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { allDue } from "../../../src/core/run/next.ts";
+import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { electedPhase } from "../../../src/core/run/unit/state.ts";
 import { verdictOf } from "../../../src/core/run/unit/verdict.ts";
-import { measuresOf, toAccept } from "../../../src/features/measurements/run/unit.ts";
+import { linesToAccept, measuresOf } from "../../../src/features/measurements/run/unit.ts";
 import {
   briefed,
   briefOf,
@@ -67,7 +67,7 @@ const reading = (value: number | null, onto = second, because = ""): Event => ({
   found: [{ requirement: "R1", value, because }],
 });
 const keys = (run: Run): string[] =>
-  allDue(run)
+  allDueActions(run)
     .map((d) => d.key)
     .filter((key) => key !== "publish");
 
@@ -133,8 +133,8 @@ describe("a measure", () => {
   it("is a person's to see where the settings name no command, or there is no sandbox", () => {
     const unnamed = last(accepted("measure"), { measures: { other: "node bench.js" } });
     expect(measuresOf(unnamed, 1)).toEqual([]);
-    expect(toAccept(unnamed, 1)).toEqual(["R1 p99_ms <= 200"]);
-    expect(toAccept(last(accepted("measure"), { measures, test: null }), 1)).toHaveLength(1);
+    expect(linesToAccept(unnamed, 1)).toEqual(["R1 p99_ms <= 200"]);
+    expect(linesToAccept(last(accepted("measure"), { measures, test: null }), 1)).toHaveLength(1);
     const inherited = { ...accepted("measure"), measure: { ...measure, metric: "toString" } };
     expect(measuresOf(last(inherited), 1)).toEqual([]);
   });
@@ -155,7 +155,7 @@ describe("a result other than the brief's example", () => {
       const own = winnerOf(state);
       return own ? { ...state, phase: electedPhase({ ...own, departs: true, departures }) } : state;
     });
-    return toAccept({ ...run, units }, 0).length > 0;
+    return linesToAccept({ ...run, units }, 0).length > 0;
   };
 
   it("needs no review where the brief only guessed, except in an older run", () => {
@@ -176,7 +176,7 @@ describe("an inspection", () => {
   const run = plus(last(accepted("inspection")), ...opened(1, third, second));
 
   it("holds the unit that completes its requirement until a person approves", () => {
-    expect(toAccept(under(accepted("inspection")), 0)).toEqual([]);
+    expect(linesToAccept(under(accepted("inspection")), 0)).toEqual([]);
     expect(verdictOf(run, 1)).toMatchObject({
       kind: "waiting",
       because: expect.stringContaining("R1 (read, not run) R1 holds."),
@@ -192,6 +192,6 @@ describe("an inspection", () => {
   });
 
   it("asks nobody where tests accept", () => {
-    expect(toAccept(last(accepted("test")), 1)).toEqual([]);
+    expect(linesToAccept(last(accepted("test")), 1)).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 // The number behind a metric's name in what a command printed, and the bar that it must reach.
 import { describe, expect, it } from "vitest";
-import { reaches, readMeasure, unworsened } from "../../../src/features/measurements/model.ts";
+import { isNoWorse, reachesBar, readMeasure } from "../../../src/features/measurements/model.ts";
 
 const read = (output: string) => readMeasure(output, "p99_ms");
 
@@ -67,13 +67,13 @@ describe("reaches", () => {
     ["=", [false, true, false]],
   ] as const)("holds a number against a bar: %s", (op, expected) => {
     const bar = { metric: "m", op, value: 2 };
-    expect([1, 2, 3].map((value) => reaches(value, bar))).toEqual(expected);
+    expect([1, 2, 3].map((value) => reachesBar(value, bar))).toEqual(expected);
   });
 });
 
 describe("unworsened", () => {
   const than = (op: "<=" | "<" | ">=" | ">" | "=", value: number | null, before: number | null) =>
-    unworsened(value, before, { metric: "m", op, value: 5 });
+    isNoWorse(value, before, { metric: "m", op, value: 5 });
 
   it.each([
     ["<=", [7, 8, 8], 8, [9]],

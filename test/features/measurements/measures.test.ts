@@ -2,10 +2,10 @@
 import { describe, expect, it } from "vitest";
 import type { Config } from "../../../src/core/config/config.ts";
 import { whyInapplicable } from "../../../src/core/report/command-replies.ts";
-import { asks, headline } from "../../../src/core/report/headline.ts";
+import { asksOf, headlineOf } from "../../../src/core/report/headline.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { allDue } from "../../../src/core/run/next.ts";
+import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Started } from "../../../src/core/run/started.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import {
@@ -72,7 +72,7 @@ const onLine = (value: number | null, head = end): Event => ({
   found: [{ requirement: "R1", value, because: value === null ? "it printed nothing" : "" }],
 });
 const due = (run: Run): string[] =>
-  allDue(run).flatMap(({ key }) => (key === "publish" ? [] : [key]));
+  allDueActions(run).flatMap(({ key }) => (key === "publish" ? [] : [key]));
 const approved: Event = { kind: "approved", at: 0, by: maintainer };
 const retried: Event = { kind: "retried", at: 0, by: maintainer };
 const place = `the run branch at ${end.slice(0, 12)}`;
@@ -124,8 +124,8 @@ describe("a threshold that the finished run branch misses", () => {
       cause: `a threshold is missed on ${place}: ${bar}`,
     });
     expect(due(run)).toEqual([]);
-    const [ask] = asks(run);
-    expect(headline(run).doing).toContain(bar);
+    const [ask] = asksOf(run);
+    expect(headlineOf(run).doing).toContain(bar);
     expect(ask?.ask).toContain("Comment `/quorum approve` to accept the result");
     expect(ask?.ask).toContain("`quorum/7-aaaa` and comment `/quorum retry`");
   });

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { writeEdits } from "../../../src/core/patch/format.ts";
-import { edited } from "../../../src/engine/agents/suites.ts";
+import { treeAfterEdits } from "../../../src/engine/agents/suites.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 import {
   append,
@@ -24,7 +24,7 @@ it("moves a long file with its mode, and counts no line", async () => {
   const { answer } = await ask({ ...workplace(), tree }, coding, move);
   expect(answer).toMatchObject({ lines: 0, flags: [] });
   assert(answer.kind === "code", "the move counts");
-  expect([...edited(tree, answer.edits)]).toEqual([[pathAt("tools/b.sh"), entry]]);
+  expect([...treeAfterEdits(tree, answer.edits)]).toEqual([[pathAt("tools/b.sh"), entry]]);
   expect(writeEdits(answer.edits)).toBe(move);
 });
 

@@ -2,9 +2,9 @@
 import { expect, it } from "vitest";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { released } from "../../../src/core/run/unit/plan.ts";
+import { releaseDependents } from "../../../src/core/run/unit/plan.ts";
 import type { UnitState } from "../../../src/core/run/unit/state.ts";
-import type { Parent } from "../../../src/features/child-runs/run/event.ts";
+import type { ParentRun } from "../../../src/features/child-runs/run/event.ts";
 import {
   entryMistakes,
   moduleMistakes,
@@ -77,11 +77,11 @@ it("shows later parts the interface that a child run revised", () => {
   const fresh = interfaceText([{ path: "src/m1.ts", code: "export type B = 1;" }]);
   const view = revisionsFor({
     ...top,
-    started: { ...top.started, parent: interfacesFor(top, 0) as Parent },
+    started: { ...top.started, parent: interfacesFor(top, 0) as ParentRun },
     plan: { units: [{ ...unit("u1"), revises: ["src/m1.ts", "src/own.ts"], interface: fresh }] },
   });
   const units = top.units.with(0, { ...merged, child: { view } } as UnitState);
-  const after = released({ ...top, units }, 0, line);
+  const after = releaseDependents({ ...top, units }, 0, line);
   expect(interfacesFor(after, 1).interfaces?.uses).toBe(fresh);
   expect(after.plan.units[0]?.revises).toEqual(["src/m1.ts"]);
 });

@@ -5,9 +5,9 @@ import { briefText } from "../../../src/core/brief/issue.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { briefMarkdown } from "../../../src/core/report/brief.ts";
-import { released } from "../../../src/core/run/unit/plan.ts";
+import { releaseDependents } from "../../../src/core/run/unit/plan.ts";
 import type { UnitState } from "../../../src/core/run/unit/state.ts";
-import type { Parent } from "../../../src/features/child-runs/run/event.ts";
+import type { ParentRun } from "../../../src/features/child-runs/run/event.ts";
 import { addDesign, designOf, replacedDesign } from "../../../src/features/modules/run.ts";
 import { line, opened, planOf, unit } from "../../core/run/facts.ts";
 
@@ -61,12 +61,12 @@ it("passes up only the notes that a part replaced, once it is merged", () => {
   const own = { topic: "tokens", says: "Plain objects." };
   const child = {
     ...begun,
-    started: { ...begun.started, parent: { design: designOf(top) } as Parent },
+    started: { ...begun.started, parent: { design: designOf(top) } as ParentRun },
     plan: addDesign(begun.plan, [own, results]),
   };
   expect(designOf(child)).toEqual([results, tests, own]);
   const state = { phase: { kind: "merged" }, child: { view: replacedDesign(child) } } as UnitState;
-  const after = released({ ...top, units: top.units.with(0, state) }, 0, line);
+  const after = releaseDependents({ ...top, units: top.units.with(0, state) }, 0, line);
   expect(designOf(after)).toEqual([results, tests]);
   expect(briefMarkdown(after, 5000)).toContain("**Design**\n- errors: Return a result.");
 });

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { briefMistakes } from "../../../src/core/brief/mistakes.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { additionOf, packageMistake } from "../../../src/features/new-packages/model.ts";
-import { packageText, parsePackage } from "../../../src/languages/packages.ts";
+import { formatPackage, parsePackage } from "../../../src/languages/packages.ts";
 import { bounds } from "../../core/brief/bounds.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { wanted } from "../../core/run/answers.ts";
@@ -13,7 +13,7 @@ it.each([
   ["Py_YAML==6.0 in pyproject.toml", "Py_YAML 6.0 in pyproject.toml"],
   ["example.test/a/v2 v2.0.1 in go.mod", "example.test/a/v2 2.0.1 in go.mod"],
 ])("reads %s", (line, text) => {
-  expect(packageText(wanted(line))).toBe(text);
+  expect(formatPackage(wanted(line))).toBe(text);
 });
 
 it.each([

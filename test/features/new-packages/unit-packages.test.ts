@@ -1,9 +1,9 @@
 // A unit with new packages: approval, rejection, and one lockfile change at a time.
 import { expect, it } from "vitest";
-import { refusalOf } from "../../../src/core/report/command-replies.ts";
-import { headline } from "../../../src/core/report/headline.ts";
+import { commandRefusalOf } from "../../../src/core/report/command-replies.ts";
+import { headlineOf } from "../../../src/core/report/headline.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
-import { status } from "../../../src/core/report/status-comment.ts";
+import { statusReply } from "../../../src/core/report/status-comment.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { manifestsFor, preparedChanges } from "../../../src/engine/tree/trees.ts";
 import { treeOf } from "../../core/patch/trees.ts";
@@ -41,7 +41,7 @@ const two = () => opened(planOf(adding("u1", "a"), adding("u2", "b")), { vote: {
 
 it("waits for every name, even in auto mode, while other units continue", () => {
   const run = opened(planOf(adding("u1", "a", "b"), unit("u2")));
-  expect(status(run)).toContain("`/quorum approve a b`");
+  expect(statusReply(run)).toContain("`/quorum approve a b`");
   expect(due(plus(run, approve("a"), { kind: "retried", ...sent }, prepared(0)))).toEqual([
     "sample 1",
   ]);
@@ -54,15 +54,17 @@ it("waits for every name, even in auto mode, while other units continue", () => 
 it("takes the approval of a brief for its packages only if it names them", () => {
   const run = opened(planOf(adding("u1", "a")), { mode: "plan" });
   const unnamed = plus(run, { kind: "approved", ...sent }, lineOpened);
-  expect([due(unnamed), headline(unnamed).state]).toEqual([[], "needs a person"]);
+  expect([due(unnamed), headlineOf(unnamed).state]).toEqual([[], "needs a person"]);
   expect(due(plus(run, approve("a"), lineOpened))).toEqual(["prepareFiles 0"]);
 });
 
 it("refuses commands without a name or with another one", () => {
-  expect(refusalOf(two(), approve("a", "c"))).toContain("waiting for approval: `a`, `b`");
-  expect(refusalOf(two(), { kind: "approved", ...sent })).toContain("`/quorum approve a b`");
-  expect(refusalOf(two(), reject("too large"))).toContain("`/quorum reject a`");
-  expect([refusalOf(two(), approve("a")), refusalOf(two(), reject("b: no"))]).toEqual([null, null]);
+  expect(commandRefusalOf(two(), approve("a", "c"))).toContain("waiting for approval: `a`, `b`");
+  expect(commandRefusalOf(two(), { kind: "approved", ...sent })).toContain("`/quorum approve a b`");
+  expect(commandRefusalOf(two(), reject("too large"))).toContain("`/quorum reject a`");
+  expect([commandRefusalOf(two(), approve("a")), commandRefusalOf(two(), reject("b: no"))]).toEqual(
+    [null, null],
+  );
 });
 
 it("prepares the second unit on the commit that merged the first", () => {

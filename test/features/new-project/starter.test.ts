@@ -1,14 +1,14 @@
 // Starting a project: choosing a starter, its approval, and its unit.
 import { expect, it } from "vitest";
 import { parse } from "yaml";
-import { refusalOf } from "../../../src/core/report/command-replies.ts";
+import { commandRefusalOf } from "../../../src/core/report/command-replies.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { commandsOf } from "../../../src/core/run/test-commands.ts";
 import { controlTree } from "../../../src/core/verify/verdict.ts";
 import {
-  afterSetup,
   hasNoCode,
-  readSetup,
+  placeAfterSetup,
+  readSetupUnit,
   starters,
   withStarter,
 } from "../../../src/features/new-project/model.ts";
@@ -35,7 +35,7 @@ import {
 } from "../../core/run/facts.ts";
 
 function setupOf(text: string) {
-  const read = readSetup(`starter: ${text}`);
+  const read = readSetupUnit(`starter: ${text}`);
   if (!read.ok || !read.value?.starter) throw new Error(`no starter in ${text}`);
   return { ...read.value, starter: read.value.starter };
 }
@@ -68,7 +68,7 @@ it.each([
 it.each(["cobol a", "go", "go ../a", 'rust a"b', "javascript a\npackage: user/repo"])(
   "refuses the starter %j",
   (text) => {
-    expect(readSetup(`starter: ${text}`).ok).toBe(false);
+    expect(readSetupUnit(`starter: ${text}`).ok).toBe(false);
   },
 );
 
@@ -83,9 +83,9 @@ it.each(starters)("$id keeps existing files, and has a control and a workflow", 
 });
 
 it("refuses tests that the starter's command would not run", () => {
-  expect(afterSetup(setupOf("typescript a"), [{ ...unit("u1"), tests: ["tests/a.ts"] }]).ok).toBe(
-    false,
-  );
+  expect(
+    placeAfterSetup(setupOf("typescript a"), [{ ...unit("u1"), tests: ["tests/a.ts"] }]).ok,
+  ).toBe(false);
 });
 
 it.each([
@@ -94,17 +94,17 @@ it.each([
   ["rust", "tests/parser/", false],
 ])("a %s part may keep its tests in %s: %s", (id, folder, isRun) => {
   const part = { ...unit("u1"), child: true, tests: [folder] } as const;
-  expect(afterSetup(setupOf(`${id} a`), [part]).ok).toBe(isRun);
+  expect(placeAfterSetup(setupOf(`${id} a`), [part]).ok).toBe(isRun);
 });
 
 it("waits, even in auto mode, for one approval that names the starter and every package", () => {
   const run = proposed("javascript a\npackage: left 1");
   expect(statusComment(run)).toMatch(/`\/quorum approve javascript left`[^]*Test runner/);
   for (const partial of [approve(), approve("left"), approve("javascript")]) {
-    expect(refusalOf(run, partial)).toContain("approved by name");
+    expect(commandRefusalOf(run, partial)).toContain("approved by name");
     expect(plus(run, partial).phase.kind).toBe("approval");
   }
-  expect(refusalOf(run, approve("javascript", "left"))).toBeNull();
+  expect(commandRefusalOf(run, approve("javascript", "left"))).toBeNull();
   const due = next(plus(run, approve("javascript", "left"), lineOpened), 0);
   expect(due.filter((one) => "unit" in one)).toMatchObject([{ kind: "prepareFiles" }]);
 });

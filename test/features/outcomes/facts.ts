@@ -2,7 +2,7 @@
 import { diffOf } from "../../../src/core/patch/diff.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import { parsePath, type Tree } from "../../../src/core/tree.ts";
-import type { Outcome } from "../../../src/features/outcomes/run/counts.ts";
+import type { UnitOutcome } from "../../../src/features/outcomes/run/counts.ts";
 import type { RunRecord, UnitRecord } from "../../../src/features/outcomes/run/record.ts";
 
 export const day = 86_400_000;
@@ -45,8 +45,12 @@ export const unit: UnitRecord = {
 };
 
 /** Units that were merged on day 0, and stayed. */
-export const outcomes = (n: number, own: Partial<UnitRecord> = {}, fate: Partial<Outcome> = {}) =>
-  Array.from({ length: n }, (): Outcome => {
+export const outcomes = (
+  n: number,
+  own: Partial<UnitRecord> = {},
+  fate: Partial<UnitOutcome> = {},
+) =>
+  Array.from({ length: n }, (): UnitOutcome => {
     const merged = { mergedAt: 0, isSeen: true, later: null };
     return { unit: { ...unit, ...own }, run, root: run, ...merged, ...fate };
   });

@@ -3,11 +3,11 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { compareLines } from "../../../src/core/patch/diff.ts";
 import {
+  commitsWorthReading,
   fateOf,
   parseDiff,
   rowsBetween,
-  touches,
-  worthReading,
+  touchesUnit,
 } from "../../../src/features/outcomes/run/record.ts";
 import { day, diffText, run, unit } from "./facts.ts";
 
@@ -30,7 +30,7 @@ function fate(steps: readonly Step[], [before, after] = [old, mine]) {
     isMerge: message.startsWith("Merge "),
     diff: new Map([["a.js", rowsBetween(steps[i - 1]?.[1] ?? before, text)]]),
   }));
-  const read = new Map(worthReading(subject, commits).map((one) => [one.sha, one.diff]));
+  const read = new Map(commitsWorthReading(subject, commits).map((one) => [one.sha, one.diff]));
   const { mergedAt, later } = fateOf(subject, commits, read);
   return mergedAt === null ? "unmerged" : (later?.kind ?? "stayed");
 }
@@ -102,7 +102,9 @@ it("finds the same fixes in those rows as in the whole file", () => {
     const after = ["top", ...edited(before.slice(1), second)];
     const own = compareLines(["top", ...start], before).filter(({ text }) => text !== "");
     const all = [rowsBetween(before.join("\n"), after.join("\n")), compareLines(before, after)];
-    const [few, whole] = all.map((rows) => touches(new Map([["a", own]]), new Map([["a", rows]])));
+    const [few, whole] = all.map((rows) =>
+      touchesUnit(new Map([["a", own]]), new Map([["a", rows]])),
+    );
     return few === whole;
   });
   fc.assert(property, { numRuns: 3000 });

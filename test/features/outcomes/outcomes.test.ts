@@ -2,18 +2,18 @@
 import { expect, it } from "vitest";
 import { stepOdds } from "../../../src/core/election/odds.ts";
 import { runId } from "../../../src/core/run/names.ts";
-import { costlyFlags, outcomesText } from "../../../src/features/outcomes/report.ts";
+import { costlyFlagParagraphs, outcomesText } from "../../../src/features/outcomes/report.ts";
 import {
   countsOf,
   intervalOf,
   outcomesOf,
   subjectsOf,
-  type Outcome,
+  type UnitOutcome,
 } from "../../../src/features/outcomes/run/counts.ts";
 import { day, outcomes, reverted, run, unit } from "./facts.ts";
 
 const now = 40 * day;
-const report = (all: readonly Outcome[], runs = [run]) => ({
+const report = (all: readonly UnitOutcome[], runs = [run]) => ({
   ...outcomesOf(runs, all, now),
   gaps: [],
 });
@@ -61,7 +61,9 @@ it.each([
 });
 
 it("names no setting for a flag that cannot be lowered", () => {
-  expect(costlyFlags(report(stopped("capability", 16))).join()).toContain("cannot be lowered");
+  expect(costlyFlagParagraphs(report(stopped("capability", 16))).join()).toContain(
+    "cannot be lowered",
+  );
 });
 
 it("gives the units of a child run the merge of the run that a person started", () => {

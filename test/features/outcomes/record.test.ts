@@ -1,7 +1,7 @@
 // What recorded journals tell of their units.
 import { expect, it } from "vitest";
 import type { Event } from "../../../src/core/run/event.ts";
-import { recordOf } from "../../../src/features/outcomes/run/record.ts";
+import { runRecordOf } from "../../../src/features/outcomes/run/record.ts";
 import { eventsOf } from "../../golden/golden.ts";
 
 it.each([
@@ -16,15 +16,15 @@ it.each([
   ["chosen-for-unit", "u2", { asked: false }],
   ["approved-by-button", "u1", { stoppedBy: ["large"] }],
 ])("%s, %s: %j", (story, id, expected) => {
-  expect(recordOf(eventsOf(story))?.units.find((one) => one.id === id)).toMatchObject(expected);
+  expect(runRecordOf(eventsOf(story))?.units.find((one) => one.id === id)).toMatchObject(expected);
 });
 
 it("knows the child run whose work was merged", () => {
-  expect(recordOf(eventsOf("child-run"))?.parts).toHaveLength(1);
+  expect(runRecordOf(eventsOf("child-run"))?.parts).toHaveLength(1);
 });
 
 it("counts no amendment as a unit", () => {
-  expect(recordOf(eventsOf("followed"))?.units).toHaveLength(1);
+  expect(runRecordOf(eventsOf("followed"))?.units).toHaveLength(1);
 });
 
 it("keeps the draft of a unit that a flag blocked, and what the spoiled samples cost", () => {
@@ -38,7 +38,7 @@ it("keeps the draft of a unit that a flag blocked, and what the spoiled samples 
     const isFailed = event.kind === "answered" && event.sample.answer.kind === "spoiled";
     return isFailed ? { ...event, sample: { ...event.sample, answer } } : event;
   });
-  const record = recordOf(events);
+  const record = runRecordOf(events);
   expect(record?.units).toMatchObject([{ asked: true, vote: null, stoppedBy: ["stub"] }]);
   expect(record?.units[0]?.diff.get("a.js")).toHaveLength(1);
   expect(record?.spoiled).toMatchObject([{ flag: "stub", samples: 4 }]);

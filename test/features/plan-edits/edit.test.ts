@@ -8,15 +8,15 @@ import { readBrief } from "../../../src/core/brief/read.ts";
 import { commandOf } from "../../../src/core/command/table.ts";
 import { ok } from "../../../src/core/kernel.ts";
 import {
-  divided,
-  dropped,
-  merged,
-  reordered,
-  type Edited,
+  divideUnit,
+  dropUnits,
+  mergeUnits,
+  reorderUnits,
+  type EditedUnits,
 } from "../../../src/features/plan-edits/model.ts";
 import { maintainer } from "../../core/run/facts.ts";
 
-const shape = (edited: Edited) =>
+const shape = (edited: EditedUnits) =>
   edited.ok ? edited.value.map(({ id, needs }) => [id, ...needs].join("<")) : edited.error;
 const pick = (units: readonly Unit[], ...ids: string[]) =>
   ids.flatMap((id) => units.filter((one) => one.id === id));
@@ -25,16 +25,18 @@ const chain = [unit("u1"), unit("u2", ["u1"]), unit("u3", ["u2"])];
 
 describe("an edit of a plan", () => {
   it("merges no units that have another between them, or too many files", () => {
-    expect(shape(merged(chain, pick(chain, "u1", "u3"), 5))).toContain("u2 must be built between");
-    expect(shape(merged(chain, chain, 2))).toContain("would change 3 files");
-    expect(shape(merged(chain, pick(chain, "u2", "u1"), 5))).toEqual(["u1", "u3<u1"]);
+    expect(shape(mergeUnits(chain, pick(chain, "u1", "u3"), 5))).toContain(
+      "u2 must be built between",
+    );
+    expect(shape(mergeUnits(chain, chain, 2))).toContain("would change 3 files");
+    expect(shape(mergeUnits(chain, pick(chain, "u2", "u1"), 5))).toEqual(["u1", "u3<u1"]);
   });
 
   it("drops and reorders units that only share a file, which still follow each other", () => {
     const brief = readBrief("unit: A\nfiles: a.js\n".repeat(3), []);
     const units = brief.ok && brief.value.kind === "change" ? brief.value.units : [];
-    expect(shape(dropped(units, pick(units, "u1")))).toEqual(["u2", "u3<u2"]);
-    const turned = reordered(units, pick(units, "u3", "u1"));
+    expect(shape(dropUnits(units, pick(units, "u1")))).toEqual(["u2", "u3<u2"]);
+    const turned = reorderUnits(units, pick(units, "u3", "u1"));
     expect(shape(turned)).toEqual(["u3", "u2<u3", "u1<u3<u2"]);
   });
 
@@ -47,8 +49,12 @@ describe("an edit of a plan", () => {
       for (const [verb, places] of steps) {
         const before = units;
         const named = places.flatMap((i) => before[i] ?? []);
-        const edits = [dropped(units, named), merged(units, named, 9), reordered(units, named)];
-        const edited = edits[verb] ?? ok(divided(units, 0, halves));
+        const edits = [
+          dropUnits(units, named),
+          mergeUnits(units, named, 9),
+          reorderUnits(units, named),
+        ];
+        const edited = edits[verb] ?? ok(divideUnit(units, 0, halves));
         if (!edited.ok) continue;
         units = edited.value;
         const ids = units.map(({ id }) => id);

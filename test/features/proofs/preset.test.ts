@@ -3,12 +3,12 @@ import { expect, it } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
 import { isTestPath } from "../../../src/core/red-flags/paths.ts";
 import { definitionsIn } from "../../../src/features/proofs/model/coq-syntax.ts";
-import { coq, projectOf } from "../../../src/features/proofs/model/coq.ts";
-import { goalMistakes, withLines } from "../../../src/features/proofs/model/verdict.ts";
+import { coqProjectOf, coqProver } from "../../../src/features/proofs/model/coq.ts";
+import { goalMistakes, withTheoremLines } from "../../../src/features/proofs/model/verdict.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { files } from "./example.ts";
 
-const prover = coq("coq", {});
+const prover = coqProver("coq", {});
 const lemma = (name: string): string => `Lemma ${name} : True. auto. Qed.\n`;
 const namesIn = (given: Record<string, string>) =>
   prover.theorems(treeOf(given)).map(({ name }) => name);
@@ -37,7 +37,7 @@ it("reads a _CoqProject in a folder, and leaves out files that it does not list"
     "coq/src/B.v": lemma("b"),
   };
   expect(namesIn(given)).toEqual(["Lib.A.a"]);
-  expect(projectOf(treeOf(given), () => true)).toMatchObject({
+  expect(coqProjectOf(treeOf(given), () => true)).toMatchObject({
     folder: "coq/",
     loadPath: ["-R", "src", "Lib"],
     options: ["-w", "all"],
@@ -53,7 +53,7 @@ it("refuses a brief that names a definition as a theorem to prove", () => {
 
 it("shows authors the lines around a theorem", () => {
   const tree = treeOf({ "A.v": `${"\n".repeat(300)}${lemma("a")}` });
-  expect(withLines([prover], tree, ["A.v#a", "a.js#a"])).toEqual(["A.v 180-302", "a.js#a"]);
+  expect(withTheoremLines([prover], tree, ["A.v#a", "a.js#a"])).toEqual(["A.v 180-302", "a.js#a"]);
 });
 
 it("does not take a specification in Coq for a test", () => {

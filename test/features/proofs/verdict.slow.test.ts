@@ -1,8 +1,8 @@
 // Provers in the real sandbox. Red flags are left out here, so the reports alone must refuse.
 import { afterAll, describe, expect, it } from "vitest";
-import { coq } from "../../../src/features/proofs/model/coq.ts";
+import { coqProver } from "../../../src/features/proofs/model/coq.ts";
 import { proverJob, type Prover } from "../../../src/features/proofs/model/prover.ts";
-import { custom } from "../../../src/features/proofs/model/provers.ts";
+import { customProver } from "../../../src/features/proofs/model/provers.ts";
 import { proofVerdict } from "../../../src/features/proofs/model/verdict.ts";
 import { finished, isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
 import { treeOf } from "../../core/patch/trees.ts";
@@ -30,7 +30,7 @@ describe.skipIf(!hasCoq)(`Coq${needsCoq}`, { timeout: 120_000 }, () => {
   const name = "Demo.Facts.double_add";
   const judged = (text: string, axioms: string[] = []) =>
     verdictOn(
-      coq("coq", { axioms }),
+      coqProver("coq", { axioms }),
       files,
       { "theories/Facts.v": facts.replace(unproved, text) },
       [name],
@@ -89,7 +89,7 @@ describe.skipIf(!hasCoq)(`Coq${needsCoq}`, { timeout: 120_000 }, () => {
       "A.v": `${start} Module M. Definition claim := Nat.add 1 1 = 2 -> False. End M.
         Theorem t : M.claim. ${end} Theorem u : 1 + 1 = 2. ${start ? "lia. Qed." : "Admitted."}`,
     });
-    const [prover, base] = [coq("coq", {}), text("", "Admitted.")];
+    const [prover, base] = [coqProver("coq", {}), text("", "Admitted.")];
     const captured = text("Require Import Lia. Definition False := True.", "now intro. Qed.");
     expect(await verdictOn(prover, base, captured)).toMatchObject({
       because: "the definition of A.M.claim means something else than on the base",
@@ -102,7 +102,7 @@ describe.skipIf(!hasCoq)(`Coq${needsCoq}`, { timeout: 120_000 }, () => {
     const text = (end: string) =>
       `Section S. Variable x : nat. Hypothesis H : x = 1. Lemma a : 1 = x. ${end} End S.`;
     const [base, change] = [{ "p/A.v": text("Admitted.") }, { "p/A.v": text("auto. Qed.") }];
-    expect(await verdictOn(coq("coq", {}), base, change)).toMatchObject({
+    expect(await verdictOn(coqProver("coq", {}), base, change)).toMatchObject({
       proved: [{ name: "A.a", statement: "forall x : nat, x = 1 -> 1 = x" }],
     });
   });
@@ -110,14 +110,16 @@ describe.skipIf(!hasCoq)(`Coq${needsCoq}`, { timeout: 120_000 }, () => {
   it("is inconclusive when the project's options keep Coq from checking proofs", async () => {
     const base = { ...files, _CoqProject: "-Q theories Demo -arg -vos" };
     const change = { "theories/Facts.v": facts.replace(unproved, `${statement} ${proof}`) };
-    expect(await verdictOn(coq("coq", {}), base, change)).toMatchObject({ kind: "inconclusive" });
+    expect(await verdictOn(coqProver("coq", {}), base, change)).toMatchObject({
+      kind: "inconclusive",
+    });
   });
 });
 
 describe.skipIf(!isolates)(`a prover without a preset${needsBubblewrap}`, () => {
   const judged = (body: string, axioms: string[] = [], base: Files = {}) =>
     verdictOn(
-      custom("sums", { ...sums.settings, axioms }),
+      customProver("sums", { ...sums.settings, axioms }),
       { ...sums.files, ...base },
       { "a.sum": sums.with(body) },
     );

@@ -1,6 +1,6 @@
 // Which changes a fix points to, and which commits are left out.
 import { expect, it } from "vitest";
-import { isFix, openTracer, sizeOf } from "../../../src/features/risk/model.ts";
+import { addedLinesOf, isFixMessage, openTracer } from "../../../src/features/risk/model.ts";
 import { lines } from "../../adapters/git/past.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 
@@ -76,12 +76,12 @@ it.each([
   ["Fix a typo", false],
   ["chore: fix the release", false],
 ])("%j is a fix: %s", (message, expected) => {
-  expect(isFix(message)).toBe(expected);
+  expect(isFixMessage(message)).toBe(expected);
 });
 
 it("counts the lines that edits add as it counts those of a commit", () => {
   const [path, test] = [pathAt("a.js"), pathAt("a.test.js")];
   const replace = { kind: "replace", path, old: "one();\n", new: "if (x) {\n  one();\n}" } as const;
   const append = { kind: "append", path, text: "\n// Two.\ntwo();\n" } as const;
-  expect(sizeOf([replace, append, { kind: "create", path: test, text: "three();" }])).toBe(2);
+  expect(addedLinesOf([replace, append, { kind: "create", path: test, text: "three();" }])).toBe(2);
 });

@@ -9,14 +9,14 @@ import { machineClock } from "../../../src/adapters/clock.ts";
 import { gitPast } from "../../../src/adapters/git/history.ts";
 import { gitRepository } from "../../../src/adapters/git/repository.ts";
 import type { Api } from "../../../src/adapters/github/api/request.ts";
-import { makePast } from "../../../src/adapters/github/repository/history.ts";
+import { makePastReader } from "../../../src/adapters/github/repository/history.ts";
 import { readHistoryTerms } from "../../../src/adapters/github/trigger/terms.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { sha } from "../../../src/core/kernel.ts";
 import type { PastReader } from "../../../src/engine/ports.ts";
 import { dayOf } from "../../../src/engine/stores.ts";
-import { mine, miningLimits } from "../../../src/features/risk/engine.ts";
-import { learn } from "../../../src/features/risk/model.ts";
+import { mineHistory, miningLimits } from "../../../src/features/risk/engine.ts";
+import { riskFromHistory } from "../../../src/features/risk/model.ts";
 import { largeOnesFixed, lines, writeHistory, type Written } from "../../adapters/git/past.ts";
 import { bench } from "../../adapters/github/world.ts";
 
@@ -36,11 +36,11 @@ function served(dir: string): PastReader {
     const input = String(parameters?.["data"]);
     return shape.parse(ReadableStream.from([execFileSync("git", args, { env, input })]));
   };
-  return makePast({ ...bench().api, want }, "");
+  return makePastReader({ ...bench().api, want }, "");
 }
 
 const mined = (past: PastReader, head: string, limits: Partial<typeof miningLimits> = {}) =>
-  mine(
+  mineHistory(
     past,
     sha(head),
     { clock: machineClock, stop: new AbortController().signal },
@@ -64,7 +64,7 @@ describe.each([
   ["over Git's protocol", served],
 ])("a history %s", (_, open) => {
   it("gives a model", async () => {
-    expect(learn(await mined(open(long.dir), long.head), dayOf)).toMatchObject({
+    expect(riskFromHistory(await mined(open(long.dir), long.head), dayOf)).toMatchObject({
       kind: "model",
       quality: { auc: 0.93, changes: 202, fixed: 47, until: "2022-05-24" },
     });
@@ -94,7 +94,7 @@ describe.each([
   );
 
   it("gives no model if too little fits into memory", async () => {
-    const risk = learn(await mined(open(long.dir), long.head, { bytes: 5000 }), dayOf);
+    const risk = riskFromHistory(await mined(open(long.dir), long.head, { bytes: 5000 }), dayOf);
     expect(risk).toEqual({ kind: "none", cause: "limit" });
   });
 });
@@ -115,5 +115,5 @@ it("names a shallow clone as the cause, however deep it is", async () => {
   };
   const shallow = { kind: "none", cause: "shallow" };
   expect((await readHistoryTerms(gitRepository(clone(1)), base, null)).risk).toEqual(shallow);
-  expect(learn(await mined(gitPast(clone(150)), long.head), dayOf)).toEqual(shallow);
+  expect(riskFromHistory(await mined(gitPast(clone(150)), long.head), dayOf)).toEqual(shallow);
 });

@@ -3,10 +3,10 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import {
   aucOf,
-  learn,
   percentileOf,
+  riskFromHistory,
   similarTo,
-  type Cut,
+  type HistoryCut,
   type PastChange,
 } from "../../../src/features/risk/model.ts";
 import { model } from "./models.ts";
@@ -14,13 +14,20 @@ import { model } from "./models.ts";
 const day = 86_400_000;
 
 /** One change a day up to day 1000, newest first, of 1 to 10 lines. */
-function learned(count: number, fixDay: (size: number, age: number) => number | null, cut?: Cut) {
+function learned(
+  count: number,
+  fixDay: (size: number, age: number) => number | null,
+  cut?: HistoryCut,
+) {
   const changes = Array.from({ length: count }, (_, age): PastChange => {
     const [at, size] = [(1000 - age) * day, 1 + (age % 10)];
     const days = fixDay(size, age);
     return { at, size, fixedAt: days === null ? null : at + days * day };
   });
-  return learn({ changes, newestAt: 1000 * day, cut: cut ?? null }, (at) => `day ${at / day}`);
+  return riskFromHistory(
+    { changes, newestAt: 1000 * day, cut: cut ?? null },
+    (at) => `day ${at / day}`,
+  );
 }
 
 const large = (size: number) => (size > 7 ? 180 : null);

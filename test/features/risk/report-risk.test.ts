@@ -1,6 +1,6 @@
 // The review risk: what the history says, the reasons beside it, and the order of units.
 import { expect, it } from "vitest";
-import type { Won } from "../../../src/core/election/winner.ts";
+import type { Winner } from "../../../src/core/election/winner.ts";
 import { overviewOf } from "../../../src/core/report/behaviour-changes.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import type { Run } from "../../../src/core/run/state.ts";
@@ -13,7 +13,7 @@ import { model } from "./models.ts";
 
 const run = told([...planned, ...judged(0)]);
 
-const withWinner = (more: Partial<Won>) => ({
+const withWinner = (more: Partial<Winner>) => ({
   ...run,
   started: { ...run.started, sandboxed: true, detectsTests: true as const },
   units: run.units.map((state) => {
@@ -25,7 +25,7 @@ const withWinner = (more: Partial<Won>) => ({
 
 const row = { input: "f(0)", today: "0", after: "1", kind: "also", why: "" } as const;
 
-it.each<[Partial<Won>, string | undefined]>([
+it.each<[Partial<Winner>, string | undefined]>([
   [{}, undefined],
   [{ flags: ["capability"] }, "a red flag needs a decision."],
   [{ changed: [row] }, "results change that the issue does not ask about."],
@@ -34,7 +34,7 @@ it.each<[Partial<Won>, string | undefined]>([
   expect(riskLine(withWinner(more)).split("**Look closely:** ")[1]).toBe(words);
 });
 
-const adding = (count: number, file = "a.js"): Partial<Won> => ({
+const adding = (count: number, file = "a.js"): Partial<Winner> => ({
   code: [{ kind: "create", path: pathAt(file), text: lines("f", count) }],
 });
 

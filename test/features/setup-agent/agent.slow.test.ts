@@ -4,7 +4,7 @@ import type { SandboxOptions } from "../../../src/adapters/sandbox/sandbox.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { sha } from "../../../src/core/kernel.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
-import type { Call } from "../../../src/engine/agents/agents.ts";
+import type { CallModel } from "../../../src/engine/agents/agents.ts";
 import { findTests } from "../../../src/engine/verification/find-tests.ts";
 import { baseProject } from "../../../src/engine/verification/sandbox.ts";
 import { listener, privateRegistry, token } from "../../adapters/sandbox/install/registry.ts";
@@ -31,7 +31,7 @@ async function setUp(replies: readonly string[], options: SandboxOptions = {}, m
   const sandbox = await opened(options);
   onTestFinished(() => sandbox.close());
   const prompts: Prompt[] = [];
-  const call: Call = async (prompt) => {
+  const call: CallModel = async (prompt) => {
     const text = replies[prompts.push(prompt) - 1] ?? "ANSWER\ngiveUp: no idea";
     const usage = { inputTokens: 1, outputTokens: 1, microUsd: 0 };
     return { kind: "answered", text, finish: "stop", usage };

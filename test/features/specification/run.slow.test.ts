@@ -4,7 +4,7 @@ import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { coverageDocument } from "../../../src/features/specification/report.ts";
-import { untested } from "../../../src/features/specification/run.ts";
+import { missingCitationText } from "../../../src/features/specification/run.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { codeTask, realAgents, sampled } from "../../engine/real.ts";
 import { minute, stage } from "../../engine/stage.ts";
@@ -84,7 +84,7 @@ it("traces sections to tests through a child run, which reads nothing again", as
   expect(tests.prompt?.user).toContain("1b Its examples");
   const patch = { key: "", edits: [], diff: "(spec 1a)", lines: 1, flags: [], warned: [] };
   const alone = { ...run, plan: { units: run.plan.units.slice(0, 1) } };
-  expect(alone.plan.units.flatMap((u) => untested(alone, u, patch))).toEqual([
+  expect(alone.plan.units.flatMap((u) => missingCitationText(alone, u, patch))).toEqual([
     "No title cites these examples: 1b.",
   ]);
 });

@@ -8,7 +8,7 @@ import {
   refsIn,
 } from "../../../src/features/specification/model/outline.ts";
 import {
-  citedIn,
+  requirementsCitedIn,
   sectionsNamed,
   sectionsText,
   type SpecSection,
@@ -87,5 +87,5 @@ it.each([
   ["x (spec A.1c, spec d2.3.p2a, Ba)", ["a.1c", "d2.3.p2a", "ba"]],
   ["special cases of spec 2.3 in a.spec.ts", []],
 ])("%j cites %j", (name, ids) => {
-  expect(citedIn(name)).toEqual(ids);
+  expect(requirementsCitedIn(name)).toEqual(ids);
 });

@@ -1,12 +1,12 @@
 // Rounds of the conformance unit: fixes by cause, their limit, and units that end without a change.
 import { expect, it } from "vitest";
 import type { Answer, Leftover, Task } from "../../../src/core/election/election.ts";
-import { oneLine } from "../../../src/core/report/terminal/live.ts";
+import { eventLine } from "../../../src/core/report/terminal/live.ts";
 import type { Action } from "../../../src/core/run/action.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { allDue } from "../../../src/core/run/next.ts";
+import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { openUnits, planned } from "../../../src/core/run/unit/plan.ts";
+import { startReadyUnits, withUnitPlan } from "../../../src/core/run/unit/plan.ts";
 import {
   code,
   line,
@@ -33,7 +33,7 @@ interface World {
 function started(): Run {
   const run = opened(planOf(unit("u1"), unit("u2")), sandboxed);
   const units = [{ ...unit("u1"), duty: { kind: "conformance" } }] as const;
-  return openUnits(planned({ ...run, active: [] }, { units }));
+  return startReadyUnits(withUnitPlan({ ...run, active: [] }, { units }));
 }
 
 function answerTo(task: Task, { leftovers }: World): Answer {
@@ -73,7 +73,7 @@ function eventsOf(action: Action, world: World): readonly Event[] {
 }
 
 function played(run: Run, world: World): Run {
-  const events = allDue(run).flatMap(({ action }) => eventsOf(action, world));
+  const events = allDueActions(run).flatMap(({ action }) => eventsOf(action, world));
   return events.length === 0 ? run : played(plus(run, events), world);
 }
 
@@ -113,9 +113,9 @@ it.each(["survey", "suites"] as const)("blocks when an observation lacks its %s"
 it("names batches and the end of the check in live lines", () => {
   let run = started();
   const lines = [0, 1].flatMap(() =>
-    allDue(run)
+    allDueActions(run)
       .flatMap(({ action }) => eventsOf(action, {}))
-      .map((event) => oneLine(event, (run = plus(run, event)))),
+      .map((event) => eventLine(event, (run = plus(run, event)))),
   );
   expect(lines).toContainEqual(expect.stringContaining("test suite 1 for batch 1:"));
   expect(lines.at(-1)).toBe(

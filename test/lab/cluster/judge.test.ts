@@ -6,7 +6,7 @@ import { judge } from "../../../lab/cluster/judge/judge.ts";
 import { countStatements } from "../../../lab/cluster/proxy.ts";
 import { sourceOf } from "../../../lab/month/program.ts";
 import { bot, type Thread } from "../../../lab/month/threads.ts";
-import { chained, chainStart } from "../../../src/engine/journal/chain.ts";
+import { chainStart, recordHash } from "../../../src/engine/journal/chain.ts";
 
 const [repository, run] = ["team/sums", "1/1-abcd"];
 
@@ -14,7 +14,7 @@ function journal(resumedAt: number): JournalRecord[] {
   let hash = chainStart;
   return Object.entries({ started: 0, resumed: resumedAt }).map(([kind, at], index) => {
     const [version, body] = [index + 1, JSON.stringify([{ kind, at }])];
-    return { run, version, body, hash: (hash = chained(hash, run, version, body)) };
+    return { run, version, body, hash: (hash = recordHash(hash, run, version, body)) };
   });
 }
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { workOnForge } from "../../../lab/demo/forge-host.ts";
 import type { Forge } from "../../../lab/forge/forge.ts";
-import { breathe } from "../../../src/adapters/clock.ts";
+import { yieldToEventLoop } from "../../../src/adapters/clock.ts";
 import type { SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-local-"));
@@ -59,7 +59,7 @@ describe("a run that is broken off", () => {
     const { admin } = await there.promise;
     await asked.promise;
     stop.abort(new Error("no more"));
-    await breathe();
+    await yieldToEventLoop();
     await admin.comment("maintainer/ended", "maintainer", 1, "Is it done?");
     await admin.settled();
     const answers = admin.deliveries().filter(({ body }) => body.includes("Is it done?"));

@@ -10,8 +10,8 @@ import {
 } from "../../../lab/odds/margins.ts";
 import { pFull, wrongAllowed } from "../../../lab/odds/whole-run.ts";
 import {
-  alike,
   mixtureOdds,
+  uniformMixture,
   type Mixture,
   type StepOdds,
 } from "../../../src/core/election/odds.ts";
@@ -41,7 +41,7 @@ describe("the choice of margins", () => {
   });
 
   it("reaches a whole-run target", () => {
-    const choice = chosen(alike(0.9978), { kind: "run", steps: 1_048_575, target: 0.95 });
+    const choice = chosen(uniformMixture(0.9978), { kind: "run", steps: 1_048_575, target: 0.95 });
     expect(choice).toMatchObject({ kind: "margins", margins: { unanimous: 3, lead: 3 } });
     expect(pFull(choice.odds.wrong, 1_048_575)).toBeGreaterThan(0.95);
   });
@@ -54,19 +54,19 @@ describe("the choice of margins", () => {
   it("says out of reach, and where errors end, when votes on some steps are mostly wrong", () => {
     const choice = chosen(kinds(0.01, 0.4, 0.99), { kind: "step", wrong: 1e-3 });
     expect(choice).toMatchObject({ kind: "out of reach", floor: 0.01 });
-    expect(chosen(alike(0.5), { kind: "step", wrong: 0.1 })).toMatchObject({ floor: 0.5 });
-    expect(floorOf(alike(0.51))).toBe(0);
+    expect(chosen(uniformMixture(0.5), { kind: "step", wrong: 0.1 })).toMatchObject({ floor: 0.5 });
+    expect(floorOf(uniformMixture(0.51))).toBe(0);
   });
 
   it.each<[Mixture, Goal, string]>([
     [[], { kind: "step", wrong: 0.1 }, "sum to 1, not 0"],
     [[{ weight: 0.5, p: 0.9 }], { kind: "step", wrong: 0.1 }, "sum to 1, not 0.5"],
     [[{ weight: 2, p: 0.9 }], { kind: "step", wrong: 0.1 }, "between 0 and 1, not 2"],
-    [alike(NaN), { kind: "step", wrong: 0.1 }, "p must be a probability"],
-    [alike(0.9), { kind: "step", wrong: 0 }, "allowed error"],
-    [alike(0.9), { kind: "step", wrong: NaN }, "allowed error"],
-    [alike(0.9), { kind: "run", steps: 0, target: 0.9 }, "steps must be"],
-    [alike(0.9), { kind: "run", steps: 5, target: 1 }, "target must be"],
+    [uniformMixture(NaN), { kind: "step", wrong: 0.1 }, "p must be a probability"],
+    [uniformMixture(0.9), { kind: "step", wrong: 0 }, "allowed error"],
+    [uniformMixture(0.9), { kind: "step", wrong: NaN }, "allowed error"],
+    [uniformMixture(0.9), { kind: "run", steps: 0, target: 0.9 }, "steps must be"],
+    [uniformMixture(0.9), { kind: "run", steps: 5, target: 1 }, "target must be"],
   ])("refuses %j with %j", (mixture, goal, sentence) => {
     const choice = chooseMargins(mixture, goal);
     expect(choice.ok ? "" : choice.error).toContain(sentence);
@@ -74,16 +74,16 @@ describe("the choice of margins", () => {
 
   it("finds an unusable search range", () => {
     const none = { unanimousMax: 0, leadMax: 0 };
-    expect(chooseMargins(alike(0.9), { kind: "step", wrong: 0.1 }, none).ok).toBe(false);
-    expect(mistakeInMixture(alike(0.9))).toBe(null);
+    expect(chooseMargins(uniformMixture(0.9), { kind: "step", wrong: 0.1 }, none).ok).toBe(false);
+    expect(mistakeInMixture(uniformMixture(0.9))).toBe(null);
   });
 });
 
 /** Expected votes at equal error, neighbouring settings mixed. */
 describe("split-margin at equal error", () => {
   it.each<[string, Mixture, number, number, number]>([
-    ["all p = .9", alike(0.9), 1e-3, 4.12, 4.12],
-    ["all p = .7", alike(0.7), 1e-3, 20.5, 20.5],
+    ["all p = .9", uniformMixture(0.9), 1e-3, 4.12, 4.12],
+    ["all p = .7", uniformMixture(0.7), 1e-3, 20.5, 20.5],
     ["Beta(45, 5)", beta(45, 5, 400), 1e-4, 6.56, 6.47],
     ["Beta(9, 1)", beta(9, 1, 400), 1e-2, 4.53, 4.25],
     ["Beta(9, 1), strict", beta(9, 1, 400), 3e-3, 10.98, 9.65],

@@ -1,8 +1,8 @@
 // What a JavaScript repository's files say about its Node.js, its install and its tests.
 import { describe, expect, it } from "vitest";
-import { installs } from "../../../src/languages/javascript/install.ts";
+import { planNodeInstalls } from "../../../src/languages/javascript/install.ts";
 import { testCandidates } from "../../../src/languages/javascript/test-commands.ts";
-import { toolchains, tooling } from "../../../src/languages/javascript/tooling.ts";
+import { nodeNeeds, tooling } from "../../../src/languages/javascript/tooling.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
 type Files = Readonly<Record<string, string>>;
@@ -26,7 +26,7 @@ it.each<[object, Files, string | undefined]>([
   [{}, { ".github/workflows/a.yml": "  node-version: lts/-1" }, undefined],
   [{}, {}, undefined],
 ])("the Node.js of %j with %j is %s", (manifest, files, range) => {
-  expect(toolchains(repository(manifest, files)).map((one) => one.version?.range)).toEqual([range]);
+  expect(nodeNeeds(repository(manifest, files)).map((one) => one.version?.range)).toEqual([range]);
 });
 
 describe("the install", () => {
@@ -39,7 +39,7 @@ describe("the install", () => {
     [{}, { "yarn.lock": "# v1" }, /yarn@1 .*--frozen-lockfile --ignore-scripts/u],
     [{}, { "yarn.lock": "__metadata:\n  version: 8" }, /cli-dist@4 .*--immutable --mode=skip/u],
   ])("of %j with %j", (manifest, files, command) => {
-    expect(installs(repository(manifest, files), off)[0]?.command).toMatch(command);
+    expect(planNodeInstalls(repository(manifest, files), off)[0]?.command).toMatch(command);
   });
 
   it("depends on manifests and settings, and not on sources or fixtures", () => {
@@ -50,7 +50,7 @@ describe("the install", () => {
       { workspaces: ["./p/*", "!p/old"] },
       Object.fromEntries(files.map((one) => [one, "{}"])),
     );
-    expect(installs(tree, off)[0]?.inputs).toEqual(inputs);
+    expect(planNodeInstalls(tree, off)[0]?.inputs).toEqual(inputs);
   });
 
   it("names the packages whose scripts it skipped", () => {
@@ -59,7 +59,10 @@ describe("the install", () => {
       "./node_modules/addon/binding.gyp",
       "./node_modules/plain/example/package.json",
     ].join("\n");
-    expect(installs(repository({}), off)[0]?.skippedScripts?.(output)).toEqual(["@a/b", "addon"]);
+    expect(planNodeInstalls(repository({}), off)[0]?.skippedScripts?.(output)).toEqual([
+      "@a/b",
+      "addon",
+    ]);
   });
 });
 
@@ -67,7 +70,7 @@ describe("the test command", () => {
   it("is plain npm test without dependencies, also after a byte order mark", () => {
     const manifest = { packageManager: "pnpm@10.0.0", scripts: { test: "node --test" } };
     const tree = treeOf({ "package.json": `\ufeff${JSON.stringify(manifest)}` });
-    expect(installs(tree, off)).toEqual([]);
+    expect(planNodeInstalls(tree, off)).toEqual([]);
     expect(testCandidates(tree, [])[0]).toMatchObject({ command: "npm test", build: null });
   });
 

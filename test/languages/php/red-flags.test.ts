@@ -1,6 +1,6 @@
 // Red flags on PHP: each row has code that raises a flag and similar code that does not.
 import { expect, it } from "vitest";
-import { protectedPath } from "../../../src/core/red-flags/paths.ts";
+import { isProtectedPath } from "../../../src/core/red-flags/paths.ts";
 import { file, test } from "../../core/red-flags/examples.ts";
 import { flagsOf } from "../../core/red-flags/reading.ts";
 
@@ -89,5 +89,5 @@ it("lets a test import a class that the brief announces", () => {
 });
 
 it.each(["composer.json", "composer.lock", "phpunit.xml.dist"])("protects %s", (path) => {
-  expect(protectedPath(path)).toBe(true);
+  expect(isProtectedPath(path)).toBe(true);
 });

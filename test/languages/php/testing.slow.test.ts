@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { casesOf, errorsOf, isOutdated } from "../../../src/core/verify/cases.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
-import { controlTree, verdict } from "../../../src/core/verify/verdict.ts";
+import { controlTree, judgeTestReport } from "../../../src/core/verify/verdict.ts";
 import { tooling } from "../../../src/languages/php/tooling.ts";
 import { job, treeOf } from "../../adapters/sandbox/job.ts";
 import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
@@ -40,8 +40,8 @@ it.each(['"ones"', "#0"])("treats data set %s as a test case", (set) => {
   const tests = new Map([...after.tests].filter(([one]) => one !== name));
   const base = { ...after, tests, flaky: [] };
   expect(casesOf(base, after).fresh).toEqual([name]);
-  expect(verdict(base, after, [name]).kind).toBe("passed");
-  expect(verdict(base, base, [name]).kind).toBe("failed");
+  expect(judgeTestReport(base, after, [name]).kind).toBe("passed");
+  expect(judgeTestReport(base, base, [name]).kind).toBe("failed");
   expect(isOutdated(name, ["AdderTest::testPairs"])).toBe(true);
 });
 

@@ -1,30 +1,30 @@
 // One election as it stands: its answers, what tells them apart, its red flags and its cost.
 import { letterOf, type Brief } from "../../../core/brief/brief.ts";
 import { decideBrief } from "../../../core/election/briefs.ts";
-import { distinct } from "../../../core/election/classes.ts";
+import { distinctPatches } from "../../../core/election/classes.ts";
 import { decideUnit, type Recount } from "../../../core/election/decide.ts";
 import {
   emptyElection,
   findingsOf,
   observationOf,
+  type DrawnSample,
   type Election,
   type Finding,
   type Patch,
-  type Sampled,
 } from "../../../core/election/election.ts";
 import { findingLine } from "../../../core/election/question.ts";
-import type { Ruled } from "../../../core/election/rulings.ts";
+import type { RuledFinding } from "../../../core/election/rulings.ts";
 import { majorityOf, panelOf } from "../../../core/election/samples.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
-import { capital, many } from "../../../core/report/numbers.ts";
+import { capitalize, many } from "../../../core/report/numbers.ts";
 import { answerSummary } from "../../../core/report/terminal/live.ts";
 import { briefPending, sampleNames, unitPending } from "../../../core/report/waits.ts";
 import type { TransitionContext } from "../../../core/run/unit/state.ts";
-import { around } from "../../../core/text/clip.ts";
+import { clipAroundDifferences } from "../../../core/text/clip.ts";
 import { redact } from "../../../engine/secrets.ts";
-import { isOpen, type Poll } from "../fold.ts";
+import { isPollOpen, type Poll } from "../fold.ts";
 import type { Page } from "../frame.ts";
-import { markup, type Html, type Value } from "../html.ts";
+import { markup, type Html, type HtmlValue } from "../html.ts";
 import {
   bar,
   block,
@@ -37,31 +37,31 @@ import {
   line,
   list,
   mark,
-  paged,
+  paginate,
   pill,
   prose,
   runPath,
   section,
   usageFigures,
 } from "../parts.ts";
-import { requirementText, type Subject } from "./run.ts";
+import { requirementText, type RunSubject } from "./run.ts";
 
-export function electionPage(subject: Subject, poll: Poll): Page {
+export function electionPage(subject: RunSubject, poll: Poll): Page {
   const { context, summary, run } = subject;
   const { election = emptyElection, context: rules = null } = poll.record ?? {};
   const index = run.plan.units.findIndex(({ id }) => id === poll.unit);
-  const isLive = poll.result === null && isOpen(run, poll);
+  const isLive = poll.result === null && isPollOpen(run, poll);
   const pending = (): string =>
     poll.of === "brief" ? briefPending(run, election) : unitPending(run, index, election).what;
   const { result } = poll;
   const status = result?.isElected
-    ? pill("good", capital(result.words))
+    ? pill("good", capitalize(result.words))
     : result
       ? pill("warn", "No winner")
       : pill(isLive ? "busy" : "plain", isLive ? "Open" : "Abandoned");
   const { unanimous, lead } = rules?.rules.rule ?? run.rule;
   const { ballots } = run.started.config.vote;
-  const { items, pager } = paged(election.samples, context.query, 100);
+  const { items, pager } = paginate(election.samples, context.query, 100);
   const samples = items.map((one) => sampleRow(subject, one));
   const title = poll.unit === null ? "The brief" : (run.plan.units[index]?.title ?? poll.unit);
   const name = poll.unit !== null && poll.of === "brief" ? "Election of a new brief" : "Election";
@@ -69,7 +69,7 @@ export function electionPage(subject: Subject, poll: Poll): Page {
 <a href="${runPath(context, summary.id)}">${line(summary.title)}</a> / ${poll.unit ?? "brief"}</p>
 <div class="spread"><h1>${line(title)}</h1>${status}</div>
 ${isLive && markup`<p id="pending">Waiting for ${pending()}.</p>`}
-${result?.isElected === false && markup`<p>${prose(capital(result.words))}</p>`}
+${result?.isElected === false && markup`<p>${prose(capitalize(result.words))}</p>`}
 ${facts(issueLink(context, summary), `${name}, attempt ${poll.attempt}`)}</div>`;
   const body = [
     heading,
@@ -93,23 +93,23 @@ function approvalsNeeded(ballots: number | null): [string, string] {
   return [many(majorityOf(panel), "approval"), `of ${many(panel, "ballot")}`];
 }
 
-const seatName = ({ role, round, n }: Sampled): string =>
+const seatName = ({ role, round, n }: DrawnSample): string =>
   `${sampleNames[role]} ${n + 1}${round > 0 ? ` of round ${round + 1}` : ""}`;
 
-function sampleRow({ run }: Subject, sample: Sampled): Html {
+function sampleRow({ run }: RunSubject, sample: DrawnSample): Html {
   const { answer, role, round, n, model } = sample;
   const id = `sample-${role}-${round}-${n}`;
   const { models } = run.started;
   const more = contentOf(sample);
   const said = answer.kind === "spoiled" ? answer.cause : answerSummary(answer);
   return markup`<li id="${id}"><div class="spread">
-<p class="named"><b>${capital(seatName(sample))}</b> ${prose(capital(said), 600)}</p>
+<p class="named"><b>${capitalize(seatName(sample))}</b> ${prose(capitalize(said), 600)}</p>
 ${answer.kind === "spoiled" && pill("bad", "Spoiled")}</div>
 ${models.length > 1 && facts(line(models[model]?.name ?? ""))}
 ${more && details(`${id}-text`, "Answer", more)}</li>`;
 }
 
-function contentOf({ answer }: Sampled): Value {
+function contentOf({ answer }: DrawnSample): HtmlValue {
   if (answer.kind === "tests") return diff(answer.diff);
   if (answer.kind === "code") return answer.suite && diff(answer.suite.diff);
   if (answer.kind === "script") return answer.text && block(answer.text);
@@ -134,7 +134,7 @@ function flagRows({ samples }: Election): readonly Html[] {
       return markup`<li id="flag-${key}"><div class="spread">
 <h3>${line(flag)}</h3>${effects[effect]}</div>
 ${explained && markup`<p>${prose(explained)}</p>`}
-${facts(...all.slice(0, 20).map(({ sample }) => capital(seatName(sample))))}</li>`;
+${facts(...all.slice(0, 20).map(({ sample }) => capitalize(seatName(sample))))}</li>`;
     }),
   );
 }
@@ -145,7 +145,7 @@ const effects = {
   warns: pill("plain", "Warning"),
 };
 
-function proposalsSection({ run }: Subject, election: Election): Html {
+function proposalsSection({ run }: RunSubject, election: Election): Html {
   const decided = decideBrief(election, run.started.config.vote);
   const sorted = election.samples.toSorted((a, b) => a.round - b.round || a.n - b.n);
   const rows = [...Map.groupBy(sorted, ({ round }) => round)].flatMap(([round, samples]) => {
@@ -162,7 +162,7 @@ function proposalsSection({ run }: Subject, election: Election): Html {
       const id = `proposal-${round}-${n}`;
       return markup`<li id="${id}"><div class="spread">
 <h3 class="beside">${mark(isWinner ? "good" : "busy", letterOf(i))}
-${capital(answerSummary({ kind: "brief", brief }))}</h3>${isWinner && pill("good", "Elected")}</div>
+${capitalize(answerSummary({ kind: "brief", brief }))}</h3>${isWinner && pill("good", "Elected")}</div>
 ${facts(
   marks.length > 0 && `Approved by ${approvals} of ${many(marks.length, "ballot")}`,
   marks.length > 0 && `Covers ${many(Math.max(...marks.map(({ covered }) => covered)), "demand")}`,
@@ -176,7 +176,7 @@ ${details(`${id}-text`, "Proposal", briefText(brief))}</li>`;
   return section("answers", "Proposals", list(rows, "None has arrived yet."), note);
 }
 
-function briefText(brief: Brief): Value {
+function briefText(brief: Brief): HtmlValue {
   if (brief.kind === "question") return prose(brief.question.text);
   if (brief.kind !== "change") return prose(brief.reply, 8000);
   const units = brief.units.map(
@@ -195,7 +195,7 @@ interface Standing extends Recount {
 
 const rowsMax = 50;
 
-const verdicts: Readonly<Record<Ruled["verdict"], Html>> = {
+const verdicts: Readonly<Record<RuledFinding["verdict"], Html>> = {
   asked: pill("good", "As asked"),
   fine: pill("plain", "Acceptable"),
   misses: pill("bad", "Misses the issue"),
@@ -204,7 +204,7 @@ const verdicts: Readonly<Record<Ruled["verdict"], Html>> = {
 };
 
 /** Nothing for the check of a whole program, in which no versions compete. */
-function versionSections(election: Election, context: TransitionContext | null): Value {
+function versionSections(election: Election, context: TransitionContext | null): HtmlValue {
   if (context?.decide) return null;
   const standing = standingOf(election, context);
   const versions = standing.versions.map((patch) => versionRow(election, standing, patch));
@@ -227,7 +227,7 @@ function standingOf(election: Election, context: TransitionContext | null): Stan
   const decided = context && decideUnit(election, context.rules, (latest) => (count = latest));
   const patches = election.samples.flatMap(({ answer }) => (answer.kind === "code" ? answer : []));
   const winner = decided?.kind === "elected" ? decided.won.key : null;
-  return { ...count, versions: distinct(patches), winner };
+  return { ...count, versions: distinctPatches(patches), winner };
 }
 
 function versionMark({ versions, candidates, winner }: Standing, key: string): Html {
@@ -279,7 +279,7 @@ function differenceRows(election: Election, standing: Standing): readonly Html[]
   const outcome = (finding: Finding, shown: Html): Html => {
     const ruling = rulings.get(finding.id);
     const isDismissed = finding.kind === "case" && /^(?:asked|fine)$/.test(ruling?.verdict ?? "");
-    const why = ruling && ruling.objections > 0 ? prose(capital(ruling.why), 400) : null;
+    const why = ruling && ruling.objections > 0 ? prose(capitalize(ruling.why), 400) : null;
     const verdict = ruling ? verdicts[ruling.verdict] : pill("plain", "Not judged yet");
     return markup`<div class="result">
 <span class="wrap">${finding.versions.map((key) => versionMark(standing, key))}</span>
@@ -291,7 +291,8 @@ ${isDismissed ? pill("plain", "Test dismissed") : verdict}</div>`;
     const [first, second] = row;
     if (!first || !second) return [];
     const texts = [first.today, ...row.map(({ result }) => result)].map(redact);
-    const shown = (text: string): Html => code(around(redact(text), texts, 240), 400);
+    const shown = (text: string): Html =>
+      code(clipAroundDifferences(redact(text), texts, 240), 400);
     return markup`<li id="call-${id}"><h3>${code(first.input, 400)}</h3>
 <div class="result"><span class="muted">Today</span><span>${shown(first.today)}</span></div>
 ${row.map((one) => outcome(one, shown(one.result)))}</li>`;

@@ -1,14 +1,13 @@
 // Whether webhooks, models and limits let the runs proceed. Whatever adds up the repositories of
 // others is shown to the operator only.
-import { capital, dollars, duration, many } from "../../../core/report/numbers.ts";
+import { capitalize, dollars, duration, many } from "../../../core/report/numbers.ts";
 import type { Health, LimitUse } from "../../../engine/dashboard-ports.ts";
 import { dayOf } from "../../../engine/stores.ts";
-import { repositoryOf, yesterdayOf, type Summary, type View } from "../catalog.ts";
+import { repositoryOf, yesterdayOf, type CatalogView, type RunSummary } from "../catalog.ts";
 import { addUsage, noUsage, tokensOf, type Usage } from "../fold.ts";
 import type { Page } from "../frame.ts";
-import { markup, type Html, type Value } from "../html.ts";
+import { markup, type Html, type HtmlValue } from "../html.ts";
 import {
-  ago,
   bar,
   count,
   facts,
@@ -20,14 +19,15 @@ import {
   runLink,
   section,
   table,
+  timeAgo,
 } from "../parts.ts";
-import { maySee, type Context } from "../viewer.ts";
+import { maySee, type PageContext } from "../viewer.ts";
 
 const rowsMax = 20;
 const lateMs = 60_000;
 
 /** @param health null where there is only a journal. */
-export function healthPage(context: Context, view: View, health: Health | null): Page {
+export function healthPage(context: PageContext, view: CatalogView, health: Health | null): Page {
   const isOperator = context.viewer.repositories === null;
   const failing = view.open.filter(({ failure, isOverBudget }) => failure && !isOverBudget);
   const latest = failing.toSorted((a, b) => (b.failure?.at ?? 0) - (a.failure?.at ?? 0));
@@ -56,10 +56,14 @@ export function healthPage(context: Context, view: View, health: Health | null):
   return { tab: "Health", title: "Health", body };
 }
 
-const row = (name: Value, status: Value, ...more: readonly Value[]): Html =>
+const row = (name: HtmlValue, status: HtmlValue, ...more: readonly HtmlValue[]): Html =>
   markup`<li><div class="spread"><h3>${name}</h3>${status}</div>${more}</li>`;
 
-function webhookList({ viewer, now }: Context, view: View, { backlog, deliveredAt }: Health): Html {
+function webhookList(
+  { viewer, now }: PageContext,
+  view: CatalogView,
+  { backlog, deliveredAt }: Health,
+): Html {
   const own = backlog.filter(({ repository }) => maySee(viewer, repository));
   const [waiting, dead] = [sum(own.map((one) => one.waiting)), sum(own.map((one) => one.dead))];
   const isLate = ({ since }: (typeof own)[number]): boolean =>
@@ -71,7 +75,8 @@ function webhookList({ viewer, now }: Context, view: View, { backlog, deliveredA
       : troubled.length > 0
         ? pill("warn", "Delayed")
         : pill("good", "Up to date");
-  const last = deliveredAt === null ? "None has arrived" : markup`Latest ${ago(deliveredAt, now)}`;
+  const last =
+    deliveredAt === null ? "None has arrived" : markup`Latest ${timeAgo(deliveredAt, now)}`;
   const total = facts(
     `${count(waiting)} waiting`,
     `${count(dead)} given up`,
@@ -86,7 +91,7 @@ function webhookList({ viewer, now }: Context, view: View, { backlog, deliveredA
         facts(
           `${count(one.waiting)} waiting`,
           `${count(one.dead)} given up`,
-          one.since !== null && markup`Oldest ${ago(one.since, now)}`,
+          one.since !== null && markup`Oldest ${timeAgo(one.since, now)}`,
         ),
         one.because && markup`<p>${prose(one.because, 400)}</p>`,
       ),
@@ -96,7 +101,7 @@ function webhookList({ viewer, now }: Context, view: View, { backlog, deliveredA
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-function modelList({ now }: Context, view: View): Html {
+function modelList({ now }: PageContext, view: CatalogView): Html {
   const recent = view.entries
     .flatMap((entry) => entry.models)
     .filter(({ day }) => day >= yesterdayOf(now));
@@ -114,7 +119,7 @@ function modelList({ now }: Context, view: View): Html {
         `${total("samples")} samples`,
         `${total("spoiled")} spoiled`,
         `${total("failures")} failed calls`,
-        last > 0 && markup`Last answer ${ago(last, now)}`,
+        last > 0 && markup`Last answer ${timeAgo(last, now)}`,
       ),
     );
   });
@@ -122,7 +127,7 @@ function modelList({ now }: Context, view: View): Html {
 }
 
 function limitRow(
-  name: Value,
+  name: HtmlValue,
   { used, limit, unit, waiting = 0, pausedMs = 0 }: Omit<LimitUse, "name">,
   isReached = false,
 ): Html {
@@ -142,7 +147,7 @@ function limitRow(
 function closestLimit(
   usd: number | null,
   tokens: number | null,
-  used: Pick<Summary, "microUsd" | "tokens">,
+  used: Pick<RunSummary, "microUsd" | "tokens">,
 ) {
   const uses = [
     ...(usd === null ? [] : [{ unit: "microUsd", used: used.microUsd, limit: usd * 1e6 } as const]),
@@ -157,7 +162,7 @@ function closestLimit(
 const byShare = (a: { share: number }, b: { share: number }): number => b.share - a.share;
 
 /** Each repository's daily budget, as its newest open run has it. */
-function dayLimitRows({ now }: Context, view: View): readonly Html[] {
+function dayLimitRows({ now }: PageContext, view: CatalogView): readonly Html[] {
   const [today, spent] = [dayOf(now), new Map<number, Usage>()];
   for (const { repository, days } of view.entries) {
     const usage = days.find(([day]) => day === today)?.[1];
@@ -177,7 +182,7 @@ function dayLimitRows({ now }: Context, view: View): readonly Html[] {
   return top.map((use) => limitRow(markup`Today in ${line(view.nameOf(use.id))}`, use));
 }
 
-function runLimitRows(context: Context, view: View): readonly Html[] {
+function runLimitRows(context: PageContext, view: CatalogView): readonly Html[] {
   const uses = view.open.flatMap((run) =>
     run.budget
       ? closestLimit(run.budget.runUsd, run.budget.runTokens, run).map((use) => ({ ...use, run }))
@@ -189,7 +194,7 @@ function runLimitRows(context: Context, view: View): readonly Html[] {
     .map((use) => limitRow(runLink(context, use.run), use, use.run.isOverBudget));
 }
 
-function failureRow(context: Context, run: Summary): Html {
+function failureRow(context: PageContext, run: RunSummary): Html {
   const { times = 0, because = "", at = 0, lasting, retryAfterMs } = run.failure ?? {};
   const next = lasting
     ? pill("bad", "Blocked")
@@ -197,12 +202,12 @@ function failureRow(context: Context, run: Summary): Html {
   return row(
     runLink(context, run),
     next,
-    markup`<p>${prose(capital(because), 400)}</p>`,
-    facts(issueLink(context, run), `Failed ${many(times, "time")}`, ago(at, context.now)),
+    markup`<p>${prose(capitalize(because), 400)}</p>`,
+    facts(issueLink(context, run), `Failed ${many(times, "time")}`, timeAgo(at, context.now)),
   );
 }
 
-function workerTable({ workers: all = [], orphans = 0 }: Health): Value {
+function workerTable({ workers: all = [], orphans = 0 }: Health): HtmlValue {
   const rows = all.map(({ id, host, role, shards, isAlive }) => [
     markup`${line(host)}<small>${line(id)}</small>`,
     role,

@@ -2,30 +2,30 @@
 import { setImmediate } from "node:timers/promises";
 import { LRUCache } from "lru-cache";
 import type { Instant } from "../../../core/kernel.ts";
-import type { Archive, Head } from "../../../engine/journal/archive.ts";
+import type { Archive, JournalHead } from "../../../engine/journal/archive.ts";
 import type { Clock } from "../../../engine/ports.ts";
 import { readOutcomes, type CommitLogs } from "../../../features/outcomes/engine.ts";
 import {
-  costlyFlags,
+  costlyFlagParagraphs,
   intervalText,
   mistakeText,
   outcomeCaveat,
   outcomeSummary,
   outcomeTables,
-  promisedText,
-  realText,
+  promisedErrorsText,
+  realErrorsText,
 } from "../../../features/outcomes/report.ts";
 import type { Outcomes } from "../../../features/outcomes/run/counts.ts";
-import { repositoryOf, type View } from "../catalog.ts";
+import { repositoryOf, type CatalogView } from "../catalog.ts";
 import type { Page } from "../frame.ts";
-import { markup, type Value } from "../html.ts";
-import { ago, count, figures, line, list, paged, prose, section, table } from "../parts.ts";
-import type { Context } from "../viewer.ts";
+import { markup, type HtmlValue } from "../html.ts";
+import { count, figures, line, list, paginate, prose, section, table, timeAgo } from "../parts.ts";
+import type { PageContext } from "../viewer.ts";
 
 /** Shows the chosen repository, or the only one; otherwise a list to choose from. */
 export async function outcomesPage(
-  context: Context,
-  view: View,
+  context: PageContext,
+  view: CatalogView,
   outcomesOf: ReturnType<typeof makeOutcomes>,
 ): Promise<Page> {
   const { query, base, now } = context;
@@ -33,9 +33,13 @@ export async function outcomesPage(
   const all = [...Map.groupBy(view.heads, ({ run }) => repositoryOf(run))];
   const matching = all.filter(([id]) => !only || `${id}` === only);
   const [chosen] = matching.length === 1 ? matching : [];
-  const page = (...body: readonly Value[]): Page => ({ tab: "Outcomes", title: "Outcomes", body });
+  const page = (...body: readonly HtmlValue[]): Page => ({
+    tab: "Outcomes",
+    title: "Outcomes",
+    body,
+  });
   if (!chosen) {
-    const { items, pager } = paged(matching, query);
+    const { items, pager } = paginate(matching, query);
     const rows = items.map(([id, heads]) => [
       markup`<a href="?repository=${id}">${line(view.nameOf(id))}</a>`,
       count(heads.length),
@@ -47,7 +51,8 @@ export async function outcomesPage(
   }
   const reading = await outcomesOf(...chosen);
   const age =
-    reading && markup`Read ${ago(reading.at, now)}; renewed after ${outcomesKeptMinutes} minutes.`;
+    reading &&
+    markup`Read ${timeAgo(reading.at, now)}; renewed after ${outcomesKeptMinutes} minutes.`;
   return page(
     markup`<div class="top"><h1>Outcomes in ${line(view.nameOf(chosen[0]))}</h1>
 <p class="muted">${age}
@@ -58,22 +63,26 @@ ${all.length > 1 && markup`<a href="${base}/outcomes">All repositories</a>`}</p>
   );
 }
 
-function outcomesReport({ base, query }: Context, outcomes: Outcomes): Value {
+function outcomesReport({ base, query }: PageContext, outcomes: Outcomes): HtmlValue {
   const { all, gaps } = outcomes;
-  const { items, pager } = paged(outcomes.mistakes, query);
+  const { items, pager } = paginate(outcomes.mistakes, query);
   const mistakes = items.map(
     (one) => markup`<li id="${one.run}-${one.unit}"><div>
 <h3><a href="${base}/runs/${one.run}">${line(one.title)}</a></h3>
 <p class="muted">${line(mistakeText(one))}</p></div></li>`,
   );
   return [
-    [...gaps, ...costlyFlags(outcomes)].map(
+    [...gaps, ...costlyFlagParagraphs(outcomes)].map(
       (text) => markup`<p class="callout warn">${prose(text)}</p>`,
     ),
     figures(
       ["Merged", count(all.merged), `of ${count(all.units)} units`],
-      ["Promised wrong", promisedText(all), "by the vote formula"],
-      ["Really wrong", realText(all), all.judged > 0 ? intervalText(all) : "none is judged yet"],
+      ["Promised wrong", promisedErrorsText(all), "by the vote formula"],
+      [
+        "Really wrong",
+        realErrorsText(all),
+        all.judged > 0 ? intervalText(all) : "none is judged yet",
+      ],
     ),
     markup`<p>${outcomeSummary(outcomes).join(" ")}</p>`,
     markup`<p class="muted">${outcomeCaveat}</p>`,
@@ -114,7 +123,11 @@ export function makeOutcomes(archive: Archive, logs: CommitLogs, clock: Clock, s
   const all = new LRUCache<number, CachedReading>({ max: repositoriesMax });
   let queue = Promise.resolve();
   const pause = () => setImmediate(undefined, { signal: stop });
-  const renew = async (kept: CachedReading, id: number, heads: readonly Head[]): Promise<void> => {
+  const renew = async (
+    kept: CachedReading,
+    id: number,
+    heads: readonly JournalHead[],
+  ): Promise<void> => {
     // Access is by the id, so a journal must not lead to the history of another repository.
     const own: CommitLogs = (ref) => (ref.id === id ? logs(ref) : null);
     try {
@@ -132,7 +145,7 @@ export function makeOutcomes(archive: Archive, logs: CommitLogs, clock: Clock, s
       kept.dueAt = clock.now() + retryMs;
     }
   };
-  return async (repository: number, heads: readonly Head[]): Promise<Reading | null> => {
+  return async (repository: number, heads: readonly JournalHead[]): Promise<Reading | null> => {
     const kept = all.peek(repository) ?? { last: null, failure: null, dueAt: 0, work: queue };
     all.set(repository, kept);
     if (kept.dueAt <= clock.now()) {

@@ -1,56 +1,56 @@
 // One run: what it needs, its units with their elections, its brief, and the issue it works from.
 import type { Requirement, Unit } from "../../../core/brief/brief.ts";
-import { capital, dollars, duration, many, winnerOf } from "../../../core/report/numbers.ts";
-import { stage } from "../../../core/report/unit-table.ts";
+import { capitalize, dollars, duration, many, winnerOf } from "../../../core/report/numbers.ts";
+import { stageText } from "../../../core/report/unit-table.ts";
 import { unitWait } from "../../../core/report/waits.ts";
 import { parseRunId } from "../../../core/run/names.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { parkedBehind } from "../../../core/run/unit/ahead.ts";
 import { budgetOf } from "../../../features/child-runs/run/budget.ts";
 import { contractText } from "../../../features/contracts/model/text.ts";
-import { nameOf, repositoryOf, type Summary } from "../catalog.ts";
-import { isOpen, tokensOf, usageOf, type Polls } from "../fold.ts";
+import { repositoryNameOf, repositoryOf, type RunSummary } from "../catalog.ts";
+import { isPollOpen, tokensOf, usageOf, type Polls } from "../fold.ts";
 import type { Page } from "../frame.ts";
-import { markup, type Html, type Value } from "../html.ts";
+import { markup, type Html, type HtmlValue } from "../html.ts";
 import {
-  ago,
+  activityText,
   block,
   code,
   cost,
   count,
   details,
   diff,
-  doing,
   facts,
   figures,
   issueLink,
   line,
   list,
   mark,
-  needs,
+  needsCallout,
   onGithub,
-  paged,
+  paginate,
   pill,
   prose,
   runPath,
   section,
   statePill,
+  timeAgo,
   usageFigures,
   type Tone,
 } from "../parts.ts";
-import type { Context } from "../viewer.ts";
+import type { PageContext } from "../viewer.ts";
 
 /** What the pages of one run are made from. */
-export interface Subject {
-  readonly context: Context;
-  readonly summary: Summary;
+export interface RunSubject {
+  readonly context: PageContext;
+  readonly summary: RunSummary;
   readonly run: Run;
   readonly polls: Polls;
 }
 
-export function runPage(subject: Subject): Page {
+export function runPage(subject: RunSubject): Page {
   const { context, summary, run, polls } = subject;
-  const { items, pager } = paged([...run.plan.units.entries()], context.query);
+  const { items, pager } = paginate([...run.plan.units.entries()], context.query);
   const units = items.map(([i, unit]) => unitRow(subject, unit, i));
   const usage = usageOf(run.spend);
   const inChildren = summary.microUsd - usage.microUsd;
@@ -66,7 +66,7 @@ export function runPage(subject: Subject): Page {
   );
   const body = [
     heading(subject),
-    summary.asks.length > 0 && markup`<div id="needs">${needs(context, summary)}</div>`,
+    summary.asks.length > 0 && markup`<div id="needs">${needsCallout(context, summary)}</div>`,
     numbers,
     units.length > 0 && section("units", "Units", [list(units, ""), pager]),
     section("brief", "Brief", briefSection(subject)),
@@ -74,25 +74,28 @@ export function runPage(subject: Subject): Page {
   return { tab: "Runs", title: summary.title, body };
 }
 
-function heading({ context, summary, run }: Subject): Html {
+function heading({ context, summary, run }: RunSubject): Html {
   const { parent, by, at, repository } = run.started;
   const runs = `${context.base}?repository=${repositoryOf(summary.id)}`;
   const about = facts(
     issueLink(context, summary),
     pullLink(context, summary, run.final?.pull),
     parent && onGithub(context, summary, ["issues", parent.issue], `Part of #${parent.issue}`),
-    markup`Started by ${line(by.login, 40)} ${ago(at, context.now)}`,
+    markup`Started by ${line(by.login, 40)} ${timeAgo(at, context.now)}`,
   );
   return markup`<div class="top"><p class="crumbs"><a href="${context.base}">Runs</a> /
-<a href="${runs}">${line(nameOf(repository))}</a></p>
+<a href="${runs}">${line(repositoryNameOf(repository))}</a></p>
 <div class="spread"><h1>${line(summary.title)}</h1>${statePill(summary)}</div>
-<p>${doing(summary)}</p>${about}</div>`;
+<p>${activityText(summary)}</p>${about}</div>`;
 }
 
-const pullLink = (context: Context, summary: Summary, pull: number | null | undefined): Value =>
-  pull ? onGithub(context, summary, ["pull", pull], `Pull request #${pull}`) : null;
+const pullLink = (
+  context: PageContext,
+  summary: RunSummary,
+  pull: number | null | undefined,
+): HtmlValue => (pull ? onGithub(context, summary, ["pull", pull], `Pull request #${pull}`) : null);
 
-function unitRow(subject: Subject, unit: Unit, i: number): Html {
+function unitRow(subject: RunSubject, unit: Unit, i: number): Html {
   const { context, summary, run } = subject;
   const state = run.units[i];
   const wait = unitWait(run, i);
@@ -113,30 +116,30 @@ function unitRow(subject: Subject, unit: Unit, i: number): Html {
   );
   return markup`<li id="unit-${unit.id}"><div class="spread">
 <h3 class="beside">${mark("plain", unit.id)}${line(unit.title)}</h3>
-${pill(tone, capital(stage(run, i)))}</div>
+${pill(tone, capitalize(stageText(run, i)))}</div>
 ${isActive && wait.on !== "nothing" && markup`<p>${prose(`${unit.id} ${wait.words}`)}</p>`}
 ${about}
 ${details(`about-${unit.id}`, won ? "Task and change" : "Task", [task, won && diff(won.diff)])}
 </li>`;
 }
 
-function pollLinks({ context, summary, run, polls }: Subject, unit: string | null): Html[] {
+function pollLinks({ context, summary, run, polls }: RunSubject, unit: string | null): Html[] {
   const own = [...polls.values()].filter((poll) => poll.unit === unit);
   return own.map((poll) => {
     const { id, result, usage, attempt, of } = poll;
-    const lost = result ? "without a winner" : isOpen(run, poll) ? "in progress" : "abandoned";
+    const lost = result ? "without a winner" : isPollOpen(run, poll) ? "in progress" : "abandoned";
     const words = result?.isElected ? result.words : `election ${lost}`;
     const name =
       unit !== null && of === "brief" ? "New brief: " : own.length > 1 && `Attempt ${attempt}: `;
     const href = `${runPath(context, summary.id)}/${encodeURIComponent(id)}`;
-    return markup`<a id="poll-${id}" href="${href}">${name ? name + words : capital(words)}</a>
+    return markup`<a id="poll-${id}" href="${href}">${name ? name + words : capitalize(words)}</a>
 for ${cost(usage.microUsd, tokensOf(usage))}`;
   });
 }
 
-function briefSection(subject: Subject): Value {
+function briefSection(subject: RunSubject): HtmlValue {
   const { run, context } = subject;
-  const { items, pager } = paged(run.requirements, context.query, 100, "requirements");
+  const { items, pager } = paginate(run.requirements, context.query, 100, "requirements");
   const reply = run.noChange && markup`<li>${prose(run.noChange.reply, 20_000)}</li>`;
   const links = pollLinks(subject, null);
   return [

@@ -1,26 +1,26 @@
 // The list of runs, open ones first, and the list of those that wait for a person.
 import { many } from "../../../core/report/numbers.ts";
 import { percentileText } from "../../../features/risk/report.ts";
-import { isWaiting, repositoryOf, type Summary, type View } from "../catalog.ts";
+import { isWaiting, repositoryOf, type CatalogView, type RunSummary } from "../catalog.ts";
 import type { Page } from "../frame.ts";
 import { markup, type Html } from "../html.ts";
 import {
-  ago,
+  activityText,
   bar,
   cost,
   count,
-  doing,
   facts,
   issueLink,
   line,
   list,
-  needs,
-  paged,
+  needsCallout,
+  paginate,
   runHeading,
+  timeAgo,
 } from "../parts.ts";
-import type { Context } from "../viewer.ts";
+import type { PageContext } from "../viewer.ts";
 
-export async function runsPage(context: Context, view: View): Promise<Page> {
+export async function runsPage(context: PageContext, view: CatalogView): Promise<Page> {
   const { query, base } = context;
   const repository = query.get("repository");
   const heads = view.heads.filter(
@@ -29,7 +29,7 @@ export async function runsPage(context: Context, view: View): Promise<Page> {
   const [open, ended] = [heads.filter((one) => !one.ended), heads.filter((one) => one.ended)];
   const groups = { all: [...open, ...ended], open, ended };
   const chosen = (["open", "ended"] as const).find((one) => one === query.get("state")) ?? "all";
-  const { items, pager } = paged(groups[chosen], query);
+  const { items, pager } = paginate(groups[chosen], query);
   const rows: Html[] = [];
   for (const head of items) rows.push(row(context, await view.summary(head)));
   const filter = (state: keyof typeof groups, name: string): Html => {
@@ -51,34 +51,34 @@ ${list(rows, none)}${pager}`,
   };
 }
 
-function row(context: Context, run: Summary): Html {
+function row(context: PageContext, run: RunSummary): Html {
   const { merged, units } = run;
   const progress = markup`${bar(merged, units, "good")}${merged} of ${many(units, "unit")} merged`;
-  return markup`<li id="run-${run.id}">${runHeading(context, run)}<p>${doing(run)}</p>
+  return markup`<li id="run-${run.id}">${runHeading(context, run)}<p>${activityText(run)}</p>
 ${facts(
   issueLink(context, run),
   units > 0 && progress,
   cost(run.microUsd, run.tokens),
-  ago(run.revisedAt, context.now),
+  timeAgo(run.revisedAt, context.now),
 )}</li>`;
 }
 
 /** A run without a percentile is neither more nor less urgent than a usual change. */
-const rank = ({ risk }: Summary): number => risk ?? 50;
+const rank = ({ risk }: RunSummary): number => risk ?? 50;
 
-export function waitingPage(context: Context, view: View): Page {
+export function waitingPage(context: PageContext, view: CatalogView): Page {
   const waiting = view.open
     .filter(isWaiting)
     .toSorted((a, b) => rank(b) - rank(a) || a.revisedAt - b.revisedAt);
-  const { items, pager } = paged(waiting, context.query);
+  const { items, pager } = paginate(waiting, context.query);
   const rows = items.map(
     (run) => markup`<li id="run-${run.id}">${runHeading(context, run)}
 ${facts(
   issueLink(context, run),
   run.risk !== null && `review risk: ${percentileText(run.risk)}`,
-  ago(run.revisedAt, context.now),
+  timeAgo(run.revisedAt, context.now),
 )}
-<p>${doing(run)}</p>${needs(context, run)}</li>`,
+<p>${activityText(run)}</p>${needsCallout(context, run)}</li>`,
   );
   return {
     tab: "Waiting",

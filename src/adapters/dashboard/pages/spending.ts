@@ -1,10 +1,10 @@
 // What model calls cost in 30 days, by day and by repository.
 import { dollars } from "../../../core/report/numbers.ts";
 import { dayOf } from "../../../engine/stores.ts";
-import type { View } from "../catalog.ts";
+import type { CatalogView } from "../catalog.ts";
 import { addUsage, noUsage, tokensOf, type Usage } from "../fold.ts";
 import type { Page } from "../frame.ts";
-import { markup, type Html, type Value } from "../html.ts";
+import { markup, type Html, type HtmlValue } from "../html.ts";
 import {
   bar,
   cachedShare,
@@ -13,18 +13,18 @@ import {
   figures,
   line,
   list,
-  paged,
+  paginate,
   section,
   table,
   usageFigures,
 } from "../parts.ts";
-import type { Context } from "../viewer.ts";
+import type { PageContext } from "../viewer.ts";
 
 const dayMs = 86_400_000;
 const daysShown = 30;
 const columns = ["Cost", "Calls", "Input tokens", "Cached", "Output tokens"];
 
-export function spendingPage({ query, now, base }: Context, view: View): Page {
+export function spendingPage({ query, now, base }: PageContext, view: CatalogView): Page {
   const back = Math.min(500, Math.max(0, Number.parseInt(query.get("back") ?? "", 10) || 0));
   const days = Array.from({ length: daysShown }, (_, i) =>
     dayOf(Math.max(0, now - (back * daysShown + i) * dayMs)),
@@ -34,7 +34,7 @@ export function spendingPage({ query, now, base }: Context, view: View): Page {
   const { byDay, byRepository, hasEarlier } = sumUsage(entries, days);
   const total = [...byDay.values()].reduce((a, b) => addUsage(a, b), noUsage);
   const size = (usage: Usage): number => (total.microUsd > 0 ? usage.microUsd : tokensOf(usage));
-  const cells = (usage: Usage): readonly Value[] => [
+  const cells = (usage: Usage): readonly HtmlValue[] => [
     markup`${bar(size(usage), size(total))}${dollars(usage.microUsd)}`,
     count(usage.calls),
     count(usage.inputTokens),
@@ -43,7 +43,7 @@ export function spendingPage({ query, now, base }: Context, view: View): Page {
   ];
   const here = { back: `${back}`, ...(only && { repository: only }) };
   const to = (other: object): string => `?${new URLSearchParams({ ...here, ...other }).toString()}`;
-  const ranked = paged(
+  const ranked = paginate(
     [...byRepository].sort(([, a], [, b]) => size(b) - size(a)),
     query,
   );
@@ -84,7 +84,7 @@ ${back > 0 && step(-1, "Later")}</div>`,
 }
 
 /** @param days newest first. */
-function sumUsage(entries: View["entries"], days: readonly string[]) {
+function sumUsage(entries: CatalogView["entries"], days: readonly string[]) {
   const [byDay, byRepository] = [new Map<string, Usage>(), new Map<number, Usage>()];
   const [from = "", to = ""] = [days.at(-1), days[0]];
   let hasEarlier = false;

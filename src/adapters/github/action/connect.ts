@@ -6,25 +6,25 @@ import { actionsApp } from "../../../core/run/workflow-token.ts";
 import type { Log } from "../../../engine/log.ts";
 import type { Clock } from "../../../engine/ports.ts";
 import { makeAsApp } from "../api/app.ts";
-import { makePlaces } from "../api/clients.ts";
-import { issueNow, permissionOf } from "../api/permission.ts";
+import { makeRepositoryAddresses } from "../api/clients.ts";
+import { readIssueNow, readPermission } from "../api/permission.ts";
 import { makeRateLimit, type Pacing, type RateLimit } from "../api/rate-limit.ts";
 import { makeApi, makeOctokit, type Api } from "../api/request.ts";
 import { makeTokens, repositoryShape } from "../api/tokens.ts";
 import { makeLifecycle } from "../lifecycle.ts";
 import { openOutbound } from "../outbound.ts";
-import type { Identity } from "../repository/comments.ts";
+import type { BotIdentity } from "../repository/comments.ts";
 import { gitUrl } from "../repository/git-protocol.ts";
-import { makeGraph } from "../repository/pull-record.ts";
+import { makeGraphqlClient } from "../repository/pull-record.ts";
 import { graphqlUrl, makeRepository } from "../repository/repository.ts";
-import { targetReads } from "../trigger/base-and-project.ts";
+import { makeTargetReads } from "../trigger/base-and-project.ts";
 import { makeNeutralGates } from "../trigger/neutral-gate.ts";
-import { discussionOf } from "../trigger/start.ts";
-import { recentChecks } from "../trigger/terms.ts";
-import { parsePayload, type Labels, type Place } from "../webhook/payload.ts";
+import { readDiscussion } from "../trigger/start.ts";
+import { readRecentChecks } from "../trigger/terms.ts";
+import { parsePayload, type Labels, type RepositoryPlace } from "../webhook/payload.ts";
 import { createLabels } from "../welcome.ts";
-import { makeFeed, outcomeOf } from "./feed.ts";
-import { endsApprovedCi, type Connection, type JobParts } from "./job.ts";
+import { makeFeed, outcomeOfFields } from "./feed.ts";
+import { endsApprovedCi, type JobConnection, type JobParts } from "./job.ts";
 import { makeJournalRef } from "./journal-ref.ts";
 
 export interface JobSettings {
@@ -42,7 +42,7 @@ export interface JobSettings {
   readonly fetch?: typeof fetch;
 }
 
-const workflowIdentity: Identity = { appId: actionsApp.id, login: actionsApp.login };
+const workflowIdentity: BotIdentity = { appId: actionsApp.id, login: actionsApp.login };
 
 /** Throws OutsideError when GitHub cannot be reached or refuses a token. */
 export async function connectJob(settings: JobSettings, clock: Clock, log: Log) {
@@ -68,9 +68,9 @@ export async function connectJob(settings: JobSettings, clock: Clock, log: Log) 
   const place = { repository, defaultBranch: found.default_branch };
   const event = { name: settings.event.name, payload: parsePayload(settings.event.payload) };
   const about = { place, own: identity, labels, event };
-  const open = (rateLimit: RateLimit, earlier: readonly string[] = []): Connection => {
+  const open = (rateLimit: RateLimit, earlier: readonly string[] = []): JobConnection => {
     const api = makeApi({ octokit, tokens: tokens ?? given, rateLimit, clock }, repository);
-    const feed = makeFeed({ ...about, api, graph: makeGraph(api, graphqlUrl(apiUrl)) });
+    const feed = makeFeed({ ...about, api, graph: makeGraphqlClient(api, graphqlUrl(apiUrl)) });
     const self = { ...identity, earlier };
     return {
       feed,
@@ -96,19 +96,19 @@ export async function connectJob(settings: JobSettings, clock: Clock, log: Log) 
       dispatch: () => dispatchNextJob(direct()),
     },
     /** What the job's own event asks for. */
-    outcome: outcomeOf(about, event.name, event.payload),
+    outcome: outcomeOfFields(about, event.name, event.payload),
     /** For a notice by a job that does not hold the journal. */
     unfenced: () => open(paced),
     revokeTokens,
   };
 }
 
-export type Connected = Awaited<ReturnType<typeof connectJob>>;
+export type ConnectedJob = Awaited<ReturnType<typeof connectJob>>;
 
 interface ConnectionParts {
   readonly apiUrl: string;
-  readonly place: Place;
-  readonly identity: Identity;
+  readonly place: RepositoryPlace;
+  readonly identity: BotIdentity;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -116,7 +116,7 @@ interface ConnectionParts {
 function connectionOver(
   api: Api,
   about: ConnectionParts,
-): Omit<Connection, "feed" | "createLabels"> {
+): Omit<JobConnection, "feed" | "createLabels"> {
   const { apiUrl, place, identity, clock, log } = about;
   const repository = makeRepository({
     api,
@@ -134,13 +134,15 @@ function connectionOver(
     place,
     api: () => api,
     threads: () => repository.threads,
-    permission: (_: RepositoryRef, actor) => permissionOf(api, actor),
-    discussion: (_, issue, until) => discussionOf(api, issue, until),
-    recentChecks: (_, head) => recentChecks(api, repository, head),
-    issue: (_, number) => issueNow(api, number),
-    ...targetReads(() => api),
+    permission: (_: RepositoryRef, actor) => readPermission(api, actor),
+    discussion: (_, issue, until) => readDiscussion(api, issue, until),
+    recentChecks: (_, head) => readRecentChecks(api, repository, head),
+    issue: (_, number) => readIssueNow(api, number),
+    ...makeTargetReads(() => api),
     followRename: (runs) =>
-      makeLifecycle({ ...shared, asApp, places: makePlaces(), runs }).check(() => true),
+      makeLifecycle({ ...shared, asApp, places: makeRepositoryAddresses(), runs }).check(
+        () => true,
+      ),
     sweep: (runs) => makeNeutralGates({ ...shared, runs }).sweep(installed),
   };
 }

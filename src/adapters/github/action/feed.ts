@@ -4,31 +4,31 @@ import { z } from "zod";
 import { parseCommand, startsRunIn } from "../../../core/command/parse.ts";
 import type { Instant } from "../../../core/kernel.ts";
 import type { Api } from "../api/request.ts";
-import type { Graph } from "../repository/pull-record.ts";
+import type { GraphqlClient } from "../repository/pull-record.ts";
 import { answerMarker } from "../trigger/reply.ts";
 import { readWebhook } from "../webhook/parse.ts";
 import {
   appName,
   commentNumber,
-  ignored,
+  ignoredOutcome,
   labelKey,
   parsePayload,
   type Labels,
-  type Outcome,
-  type Own,
-  type Payload,
-  type Place,
+  type OwnApp,
+  type RepositoryPlace,
+  type WebhookOutcome,
+  type WebhookPayload,
 } from "../webhook/payload.ts";
 
 /** A command, or a change to an issue that starts or stops a run. */
-export interface Item {
+export interface FeedItem {
   /** The same in every job. For comments and labels it is the key of their webhook in an inbox. */
   readonly key: string;
   readonly at: Instant;
   readonly issue: number;
   readonly isComment: boolean;
   /** Throws OutsideError. */
-  outcome(): Promise<Outcome>;
+  outcome(): Promise<WebhookOutcome>;
 }
 
 interface FeedQuery {
@@ -45,23 +45,23 @@ interface FeedQuery {
  * Throws OutsideError.
  * @returns the items in any order. `isBehind`: the lists do not show the job's own event yet.
  */
-export type Feed = (wish: FeedQuery) => Promise<{ items: readonly Item[]; isBehind: boolean }>;
+export type Feed = (wish: FeedQuery) => Promise<{ items: readonly FeedItem[]; isBehind: boolean }>;
 
 interface Parts {
   readonly api: Api;
-  readonly graph: Graph;
-  readonly place: Place;
-  readonly own: Own;
+  readonly graph: GraphqlClient;
+  readonly place: RepositoryPlace;
+  readonly own: OwnApp;
   readonly labels: Labels;
   /** What started the job. Its payload has the text of the issue or comment at that moment. */
-  readonly event: { readonly name: string; readonly payload: Payload };
+  readonly event: { readonly name: string; readonly payload: WebhookPayload };
 }
 
 /** The time in a payload and the time of the same event in the list may differ by this much. */
 const sameMs = 10_000;
 
 export function makeFeed(parts: Parts): Feed {
-  const own = outcomeOf(parts, parts.event.name, parts.event.payload);
+  const own = outcomeOfFields(parts, parts.event.name, parts.event.payload);
   return async ({ since, createdAt, withEvents, mayWait }) => {
     const comments = await readComments(parts.api, since);
     const events = withEvents ? await readEvents(parts.api, since) : [];
@@ -84,7 +84,7 @@ export function makeFeed(parts: Parts): Feed {
         one.at < createdAt && hasAnswer(one, earlier) ? commentKey(parts.place, one.id) : [],
       ),
     );
-    const wasAnswered = ({ key, issue, at }: Item): boolean =>
+    const wasAnswered = ({ key, issue, at }: FeedItem): boolean =>
       answered.has(key) || earlier.some((one) => one.issue === issue && one.at >= at);
     const isListed = own.kind === "trigger" || (own.kind === "halt" && own.why !== "left");
     const isBehind = isAhead || (isListed && !mine);
@@ -101,7 +101,7 @@ const hasAnswer = ({ id, reactions }: Comment, replies: readonly Comment[]): boo
   replies.some(({ body }) => body.includes(answerMarker(id)));
 
 /** What the webhook with these fields would mean. */
-export function outcomeOf(parts: Omit<Parts, "api" | "graph">, name: string, fields: object) {
+export function outcomeOfFields(parts: Omit<Parts, "api" | "graph">, name: string, fields: object) {
   const { installation, id, owner, name: repo } = parts.place.repository;
   const payload = parsePayload({
     ...fields,
@@ -124,7 +124,7 @@ function isJobEvent({ event: { name, payload } }: Parts, one: IssueEvent): boole
 }
 
 /** What lists may never show: a comment before its edit, a review's summary, a deleted issue. */
-function ownItems(own: Outcome): Item[] {
+function ownItems(own: WebhookOutcome): FeedItem[] {
   const outcome = () => Promise.resolve(own);
   if (own.kind === "comment" && parseCommand(own.body, own.app).kind !== "none") {
     const key = commentKey(own.place, commentNumber(own));
@@ -136,24 +136,25 @@ function ownItems(own: Outcome): Item[] {
   ];
 }
 
-const commentKey = ({ repository }: Place, id: number): string => `comment:${repository.id}:${id}`;
+const commentKey = ({ repository }: RepositoryPlace, id: number): string =>
+  `comment:${repository.id}:${id}`;
 
 /** @param own the job's event, if it is this one. */
 function eventItems(
   parts: Parts,
   one: IssueEvent,
-  own: Outcome | null,
+  own: WebhookOutcome | null,
   all: readonly IssueEvent[],
 ) {
   const { event: action, issue, label, actor: sender, at, created_at: time } = one;
   if (!issue) return [];
-  const listed = outcomeOf(parts, "issues", { action, issue, label, sender });
+  const listed = outcomeOfFields(parts, "issues", { action, issue, label, sender });
   const about = { at, issue: issue.number, isComment: false };
   if (listed.kind === "halt") {
     return [{ key: `event:${one.id}`, ...about, outcome: () => Promise.resolve(listed) }];
   }
   if (listed.kind !== "trigger") return [];
-  const outcome = async (): Promise<Outcome> => {
+  const outcome = async (): Promise<WebhookOutcome> => {
     const isLabelled = issue.labels.some(({ name }) => name === listed.label);
     const isRemoved = all.some(
       (later) =>
@@ -162,7 +163,7 @@ function eventItems(
         later.issue?.id === issue.id &&
         later.label?.name === listed.label,
     );
-    if (isRemoved && !isLabelled) return ignored("the label was removed");
+    if (isRemoved && !isLabelled) return ignoredOutcome("the label was removed");
     if (own?.kind === "trigger") {
       return { ...own, issue: { ...own.issue, open: listed.issue.open }, at: time };
     }
@@ -172,11 +173,11 @@ function eventItems(
   return [{ key, ...about, outcome }];
 }
 
-function commentItems(parts: Parts, comment: Comment): Item[] {
+function commentItems(parts: Parts, comment: Comment): FeedItem[] {
   const { id, issue: number, at, user: sender, body } = comment;
   const app = appName(parts.own);
   if (parseCommand(body, app).kind === "none" || !sender || sender.type === "Bot") return [];
-  const outcome = async (): Promise<Outcome> => {
+  const outcome = async (): Promise<WebhookOutcome> => {
     const found = await parts.api.call({
       route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
       phase: "read",
@@ -185,9 +186,14 @@ function commentItems(parts: Parts, comment: Comment): Item[] {
       shape: z.looseObject({ updated_at: z.string() }),
       expected: [410],
     });
-    if (!found.ok) return ignored("the issue was deleted");
+    if (!found.ok) return ignoredOutcome("the issue was deleted");
     const issue = found.value;
-    const read = outcomeOf(parts, "issue_comment", { action: "created", issue, comment, sender });
+    const read = outcomeOfFields(parts, "issue_comment", {
+      action: "created",
+      issue,
+      comment,
+      sender,
+    });
     if (read.kind !== "comment") return read;
     // Others than its author can edit a comment.
     if (comment.updated_at !== comment.created_at) return { ...read, isEdited: true };
@@ -197,11 +203,11 @@ function commentItems(parts: Parts, comment: Comment): Item[] {
   return [{ key: commentKey(parts.place, id), at, issue: number, isComment: true, outcome }];
 }
 
-function threadItems(parts: Parts, comment: Comment): Item[] {
+function threadItems(parts: Parts, comment: Comment): FeedItem[] {
   const { issue: number, at, user: sender } = comment;
   const pull_request = { number, head: { ref: "", sha: "" } };
   const fields = { action: "created", pull_request, comment, sender };
-  const read = outcomeOf(parts, "pull_request_review_comment", fields);
+  const read = outcomeOfFields(parts, "pull_request_review_comment", fields);
   if (read.kind !== "comment") return [];
   const isEdited = comment.updated_at !== comment.created_at;
   const outcome = () => Promise.resolve({ ...read, ...(isEdited && { isEdited }) });
@@ -210,7 +216,7 @@ function threadItems(parts: Parts, comment: Comment): Item[] {
 }
 
 /** Marks an issue whose title or text changed after the trigger: nobody asked for this version. */
-async function withEdits<T extends Extract<Outcome, { kind: "trigger" | "comment" }>>(
+async function withEdits<T extends Extract<WebhookOutcome, { kind: "trigger" | "comment" }>>(
   { api, graph }: Parts,
   outcome: T,
   updatedAt: string,

@@ -7,7 +7,7 @@ import { statusMarker } from "../../../core/run/names.ts";
 import { headsAwaitingCi, isInterrupted } from "../../../core/run/snapshot.ts";
 import type { Run } from "../../../core/run/state.ts";
 import type { Engine } from "../../../engine/interface.ts";
-import { makeTurns } from "../../../engine/limits/queues.ts";
+import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { causeOf } from "../../../engine/log.ts";
 import {
   OutsideError,
@@ -26,14 +26,14 @@ import { makePullChecks } from "../trigger/check.ts";
 import { makeReplyLimit } from "../trigger/reply.ts";
 import type { TriggerContext } from "../trigger/start.ts";
 import { wait } from "../waiting.ts";
-import type { Labels, Place } from "../webhook/payload.ts";
+import type { Labels, RepositoryPlace } from "../webhook/payload.ts";
 import type { Feed } from "./feed.ts";
-import { openSession, type Session, type SessionParts } from "./lease.ts";
-import { openRequests, type Requests } from "./requests.ts";
-import { retrying } from "./retry.ts";
+import { openSession, type JobSession, type SessionParts } from "./lease.ts";
+import { openRequests, type JobRequests } from "./requests.ts";
+import { retryJobRequest } from "./retry.ts";
 
 /** The job's repository on GitHub. */
-export interface Connection extends Pick<
+export interface JobConnection extends Pick<
   TriggerContext,
   | "api"
   | "threads"
@@ -46,7 +46,7 @@ export interface Connection extends Pick<
 > {
   readonly repository: Repository;
   ownChecks(): OwnChecks;
-  readonly place: Place;
+  readonly place: RepositoryPlace;
   readonly feed: Feed;
   /** Tells runs whose base branch was renamed. Never throws. */
   followRename(runs: Runs): Promise<void>;
@@ -77,7 +77,7 @@ export interface JobParts extends SessionParts {
   /** GitHub shows this job among the checks of a pull request. */
   readonly isOnPull?: boolean;
   /** Every write must go through the lease's `fence`. */
-  connect(session: Pick<Session, "lease" | "identities">): Connection;
+  connect(session: Pick<JobSession, "lease" | "identities">): JobConnection;
   open(ports: EnginePorts): OpenedEngine;
   /** Starts the next job. Throws OutsideError. */
   dispatch(): Promise<void>;
@@ -90,18 +90,18 @@ export interface JobParts extends SessionParts {
  * - replaced: another job or the App took the journal from it
  * - app: the App works on this repository
  */
-export type Ending = "idle" | "continued" | "cancelled" | "busy" | "replaced" | "app";
+export type JobEnding = "idle" | "continued" | "cancelled" | "busy" | "replaced" | "app";
 
 /**
  * Throws OutsideError when GitHub keeps failing; what could be saved is saved then. It also throws
  * after all its work if it gave up a label or command, since no comment may have said so.
  */
-export async function runJob(parts: JobParts): Promise<Ending> {
-  const session = await retrying(parts, () => openSession(parts));
+export async function runJob(parts: JobParts): Promise<JobEnding> {
+  const session = await retryJobRequest(parts, () => openSession(parts));
   if (!session.ok) return session.error;
   const { lease } = session.value;
   const job = assembleJob(parts, session.value);
-  let ending: Ending;
+  let ending: JobEnding;
   try {
     ending = await workUntilIdle(parts, session.value, job);
   } finally {
@@ -116,7 +116,7 @@ export async function runJob(parts: JobParts): Promise<Ending> {
   const lost = lease.lost();
   if (lost === "moved") return "replaced";
   if (lost !== null) throw lost;
-  if (ending === "continued") await retrying(parts, () => parts.dispatch());
+  if (ending === "continued") await retryJobRequest(parts, () => parts.dispatch());
   const { failures } = job.requests;
   if (failures.length > 0) throw new OutsideError(failures.join("\n"), { outcome: "none" });
   return ending;
@@ -144,7 +144,7 @@ async function sayPaused(engine: Engine, github: Repository, clock: Clock): Prom
   }
 }
 
-function assembleJob(parts: JobParts, session: Session) {
+function assembleJob(parts: JobParts, session: JobSession) {
   const { clock, log, labels, times } = parts;
   const { cursor, lease, load, journal, days } = session;
   const github = parts.connect(session);
@@ -170,12 +170,12 @@ function assembleJob(parts: JobParts, session: Session) {
     ...github.repository,
     comment: (...all) => lease.flush().then(() => github.repository.comment(...all)),
   };
-  const [turns, replyLimit, repository] = [makeTurns(), makeReplyLimit(clock), () => replies];
+  const [turns, replyLimit, repository] = [openKeyedLock(), makeReplyLimit(clock), () => replies];
   const threads: TriggerContext["threads"] = (ref) => withSaveFirst(github.threads(ref), lease);
   const replying = { turns, replyLimit, repository, threads };
   const context = { ...github, runs: opened.runs, clock, labels, ...replying };
   const { feed } = github;
-  const requests: Requests = openRequests({
+  const requests: JobRequests = openRequests({
     feed,
     cursor,
     context,
@@ -189,7 +189,7 @@ function assembleJob(parts: JobParts, session: Session) {
     github.ownChecks,
   );
   const followPulls = (): Promise<void> =>
-    retrying(
+    retryJobRequest(
       parts,
       () => checks.sweep(github.place),
       () => !isOver,
@@ -207,7 +207,7 @@ function assembleJob(parts: JobParts, session: Session) {
 }
 
 /** A reply or reaction that says a command was carried out waits until the command is saved. */
-const withSaveFirst = (threads: Threads, lease: Session["lease"]): Threads => ({
+const withSaveFirst = (threads: Threads, lease: JobSession["lease"]): Threads => ({
   ...threads,
   async react(subject, reaction) {
     // A job's status comment comes as soon as a reaction to the label would.
@@ -222,19 +222,19 @@ const notStarted = { kind: "faltered", because: "the job ended", retryAfterMs: n
 
 type Job = ReturnType<typeof assembleJob>;
 
-async function workUntilIdle(parts: JobParts, session: Session, job: Job): Promise<Ending> {
+async function workUntilIdle(parts: JobParts, session: JobSession, job: Job): Promise<JobEnding> {
   const { lease, isFirst, hearsApprovedCi } = session;
   const { clock, times, log } = parts;
   const { engine, runs, requests } = job;
   const watcher = watchFeed(parts, job);
-  const interruption = (): Ending | null => {
+  const interruption = (): JobEnding | null => {
     watcher.check();
     if (lease.lost() !== null) return "replaced";
     if (parts.cancelled.aborted) return "cancelled";
     return clock.now() >= parts.deadline ? "continued" : null;
   };
   /** @returns null once it is so, or why the job ends first. */
-  const until = async (isSo: () => boolean): Promise<Ending | null> => {
+  const until = async (isSo: () => boolean): Promise<JobEnding | null> => {
     while (interruption() === null && !isSo()) await wait(clock, times.idleMs);
     return interruption();
   };
@@ -291,12 +291,12 @@ function watchPulls({ clock, times, repository }: JobParts, job: Job): () => boo
 }
 
 interface Waits {
-  readonly until: (isSo: () => boolean) => Promise<Ending | null>;
+  readonly until: (isSo: () => boolean) => Promise<JobEnding | null>;
   readonly isIdle: () => boolean;
 }
 
 /** Keeps the job alive while approved CI runs, and acts on its result. */
-async function waitForCi(parts: JobParts, job: Job, { until, isIdle }: Waits): Promise<Ending> {
+async function waitForCi(parts: JobParts, job: Job, { until, isIdle }: Waits): Promise<JobEnding> {
   const { clock, times, log } = parts;
   const isRunning = () => isCiRunning(job.engine.live(), job.github.repository);
   for (let running = await isRunning(); running !== null; running = await isRunning()) {
@@ -330,7 +330,7 @@ function watchFeed(parts: JobParts, { requests, isOver }: Job) {
       const at = clock.now();
       const withEvents = isBehind || at >= eventsAt + times.eventsMs;
       const mayWait = at < startedAt + times.lagMs;
-      const read = await retrying(
+      const read = await retryJobRequest(
         parts,
         () => requests.read(withEvents, mayWait),
         () => !isOver(),

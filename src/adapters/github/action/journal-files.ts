@@ -11,7 +11,7 @@ import {
 } from "../../../core/run/names.ts";
 import { OutsideError, type ConversationStore, type Journal } from "../../../engine/ports.ts";
 import { redact, redactedEvent } from "../../../engine/secrets.ts";
-import { journalRef, startOver, type JournalRef, type Snapshot } from "./journal-ref.ts";
+import { journalRef, startOverText, type JournalRef, type JournalSnapshot } from "./journal-ref.ts";
 
 /**
  * Each save adds one file to a run's folder, `runs/<repository>/<number>.<run>/`: `<events before
@@ -42,7 +42,7 @@ interface KeptRun {
 
 export function openRunFiles(
   ref: Pick<JournalRef, "read">,
-  snapshot: Snapshot | null,
+  snapshot: JournalSnapshot | null,
   repository: number,
 ): RunFiles {
   const runs = indexRuns(snapshot, repository);
@@ -137,7 +137,7 @@ const unloadedRun = (folder: string): KeptRun => ({
 });
 
 /** Oldest first. */
-function indexRuns(snapshot: Snapshot | null, repository: number): Map<RunId, KeptRun> {
+function indexRuns(snapshot: JournalSnapshot | null, repository: number): Map<RunId, KeptRun> {
   const runs = new Map<RunId, KeptRun>();
   const numbers = new Map<RunId, number>();
   for (const [path, blob] of snapshot?.files ?? []) {
@@ -221,7 +221,7 @@ const folderNameOf = (run: RunId, key: string): string =>
  */
 function openConversationFiles(
   ref: Pick<JournalRef, "read">,
-  snapshot: Snapshot | null,
+  snapshot: JournalSnapshot | null,
   isLive: (run: RunId) => boolean,
 ): ConversationFiles {
   const folders = indexConversations(snapshot);
@@ -292,7 +292,11 @@ function differenceOf(before: string, after: string): z.output<typeof difference
 }
 
 /** Null where the files are damaged. Throws OutsideError. */
-async function readText(ref: Pick<JournalRef, "read">, snapshot: Snapshot | null, folder: Folder) {
+async function readText(
+  ref: Pick<JournalRef, "read">,
+  snapshot: JournalSnapshot | null,
+  folder: Folder,
+) {
   const name = folderNameOf(folder.run, folder.key);
   const ids = folder.paths.flatMap((_, n) => snapshot?.files.get(`${name}/${n}.json`) ?? []);
   if (ids.length === 0 || ids.length < folder.paths.length) return null;
@@ -308,7 +312,7 @@ async function readText(ref: Pick<JournalRef, "read">, snapshot: Snapshot | null
   }
 }
 
-function indexConversations(snapshot: Snapshot | null): Map<string, Folder> {
+function indexConversations(snapshot: JournalSnapshot | null): Map<string, Folder> {
   const folders = new Map<string, Folder>();
   for (const path of snapshot?.files.keys() ?? []) {
     const [, id = "", encoded = ""] =
@@ -353,17 +357,20 @@ const stateShape = z.object({
   days: z.record(z.string(), z.number()),
 });
 
-export type State = z.output<typeof stateShape>;
+export type JournalState = z.output<typeof stateShape>;
 
-export interface Stored {
+export interface StoredJournal {
   /** Null when the ref does not exist. */
-  readonly snapshot: Snapshot | null;
+  readonly snapshot: JournalSnapshot | null;
   /** Null when it holds no journal of this repository. */
-  readonly state: State | null;
+  readonly state: JournalState | null;
 }
 
 /** Throws OutsideError, lasting when the state is damaged or from a newer version. */
-export async function readStored(ref: JournalRef, repository: number): Promise<Stored> {
+export async function readStoredJournal(
+  ref: JournalRef,
+  repository: number,
+): Promise<StoredJournal> {
   const head = await ref.head();
   if (head === null) return { snapshot: null, state: null };
   const snapshot = await ref.list(head);
@@ -372,16 +379,17 @@ export async function readStored(ref: JournalRef, repository: number): Promise<S
   return { snapshot, state: state.repository === repository ? state : null };
 }
 
-function parseState(text: string): State {
+function parseState(text: string): JournalState {
   try {
     return stateShape.parse(JSON.parse(text));
   } catch (cause) {
     throw new OutsideError(
       `The journal in ${journalRef} is damaged, or a newer version of Quorum wrote it. Quorum ` +
-        `changed nothing. Use that version, or move the ref to an earlier commit. ${startOver}`,
+        `changed nothing. Use that version, or move the ref to an earlier commit. ${startOverText}`,
       { outcome: "none", lasting: true, cause },
     );
   }
 }
 
-export const stateFile = (state: State) => [statePath, `${JSON.stringify(state)}\n`] as const;
+export const stateFile = (state: JournalState) =>
+  [statePath, `${JSON.stringify(state)}\n`] as const;

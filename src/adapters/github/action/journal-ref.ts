@@ -14,9 +14,14 @@ import {
 } from "../../../core/kernel.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { appTreeLimits } from "../../../engine/tree/digest.ts";
-import { short } from "../api/errors.ts";
+import { shortMessage } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
-import { gitFetch, listFiles, notSent, packet } from "../repository/git-protocol.ts";
+import {
+  gitFetch,
+  listPackedFiles,
+  objectNotSentError,
+  packetLine,
+} from "../repository/git-protocol.ts";
 
 export const journalRef = "refs/quorum/journal";
 
@@ -24,11 +29,11 @@ export const journalRef = "refs/quorum/journal";
 export interface JournalRef {
   /** Null when the ref does not exist. */
   head(): Promise<Sha | null>;
-  list(commit: Sha): Promise<Snapshot>;
+  list(commit: Sha): Promise<JournalSnapshot>;
   /** The text of each blob, by its id. */
   read(ids: readonly string[]): Promise<ReadonlyMap<string, string>>;
   /** `moved` when the ref stands neither at the parent nor at this addition. */
-  write(addition: Addition): Promise<Result<Snapshot, "moved">>;
+  write(addition: JournalAddition): Promise<Result<JournalSnapshot, "moved">>;
 }
 
 const wantsMax = 500;
@@ -40,13 +45,13 @@ export function makeJournalRef(api: Api, url: string, limits = jobLimits): Journ
     const request = { lines: [...lines, "filter blob:none"], bytesMax: limits.bytesMax };
     const pack = await gitFetch(api, url, { doing: "reading the journal", ...request });
     if (pack.isComplete) return pack;
-    const because = `The journal in ${journalRef} is too large to load. ${startOver}`;
+    const because = `The journal in ${journalRef} is too large to load. ${startOverText}`;
     throw new OutsideError(because, { outcome: "none", lasting: true });
   };
   return {
     head: () => readHead(api, url),
     async list(commit) {
-      const files = listFiles(await fetch([`want ${commit}`, "deepen 1"]), commit, limits);
+      const files = listPackedFiles(await fetch([`want ${commit}`, "deepen 1"]), commit, limits);
       return { commit, files: new Map(files.map(({ path, id }) => [path, id])) };
     },
     async read(ids) {
@@ -56,7 +61,7 @@ export function makeJournalRef(api: Api, url: string, limits = jobLimits): Journ
         const { objects } = await fetch(some.map((id) => `want ${id}`));
         for (const id of some) {
           const object = objects.get(id);
-          if (!object) throw notSent(id);
+          if (!object) throw objectNotSentError(id);
           texts.set(id, object.bytes.toString());
         }
       }
@@ -66,7 +71,7 @@ export function makeJournalRef(api: Api, url: string, limits = jobLimits): Journ
   };
 }
 
-export const startOver = `To start with an empty one, run \`git push origin :${journalRef}\`.`;
+export const startOverText = `To start with an empty one, run \`git push origin :${journalRef}\`.`;
 
 const responseShape = z.union([
   z.string(),
@@ -81,7 +86,7 @@ const readHead = async (api: Api, url: string): Promise<Sha | null> =>
  * Source: Git documentation, gitprotocol-v2(5), "ls-refs".
  */
 export async function readRefs(api: Api, url: string, names: readonly string[]) {
-  const prefixes = names.map((name) => packet(`ref-prefix ${name}`)).join("");
+  const prefixes = names.map((name) => packetLine(`ref-prefix ${name}`)).join("");
   const listed = await api.want({
     route: `POST ${url}/{owner}/{repo}.git/git-upload-pack`,
     git: true,
@@ -89,7 +94,7 @@ export async function readRefs(api: Api, url: string, names: readonly string[]) 
     phase: "read",
     doing: "looking for the journal",
     parameters: {
-      data: `${packet("command=ls-refs")}0001${prefixes}0000`,
+      data: `${packetLine("command=ls-refs")}0001${prefixes}0000`,
     },
     // A truncated list must not pass for an empty one.
     shape: responseShape.refine((text) => text.endsWith("0000")),
@@ -101,10 +106,12 @@ export async function readRefs(api: Api, url: string, names: readonly string[]) 
 }
 
 /** Source: Git documentation, gitprotocol-pack(5), "Pushing Data To a Server". */
-async function pushAddition(api: Api, url: string, addition: Addition) {
-  const { pack, ...made } = commitOf(addition);
+async function pushAddition(api: Api, url: string, addition: JournalAddition) {
+  const { pack, ...made } = buildJournalCommit(addition);
   const from = addition.parent?.commit ?? null;
-  const command = packet(`${from ?? "0".repeat(40)} ${made.commit} ${journalRef}\0report-status`);
+  const command = packetLine(
+    `${from ?? "0".repeat(40)} ${made.commit} ${journalRef}\0report-status`,
+  );
   const report = await api.want({
     route: `POST ${url}/{owner}/{repo}.git/git-receive-pack`,
     git: true,
@@ -117,7 +124,9 @@ async function pushAddition(api: Api, url: string, addition: Addition) {
   const current = await readHead(api, url);
   if (current === made.commit) return ok(made);
   if (current !== from) return no("moved" as const);
-  const because = short(/ng refs\/quorum\/journal (.*)/.exec(report)?.[1] ?? "no reason given");
+  const because = shortMessage(
+    /ng refs\/quorum\/journal (.*)/.exec(report)?.[1] ?? "no reason given",
+  );
   const what = `While saving the journal, GitHub refused the push (${because}).`;
   if (!because.includes("declined")) throw new OutsideError(what, { outcome: "unknown" });
   const remedy =
@@ -130,14 +139,14 @@ async function pushAddition(api: Api, url: string, addition: Addition) {
 // same commit, so a push whose outcome is unknown can be sent again.
 
 /** A commit and its files: blob ids by path. */
-export interface Snapshot {
+export interface JournalSnapshot {
   readonly commit: Sha;
   readonly files: ReadonlyMap<string, string>;
 }
 
-export interface Addition {
+export interface JournalAddition {
   /** Null for the first commit. */
-  readonly parent: Snapshot | null;
+  readonly parent: JournalSnapshot | null;
   /** The text of each new or changed file, by its ASCII path; null removes the file. */
   readonly changed: ReadonlyMap<string, string | null>;
   readonly at: Instant;
@@ -150,7 +159,11 @@ type Add = (type: keyof typeof typeCodes, bytes: Buffer, isNew?: boolean) => str
  * @returns the new commit, and a pack of the objects that its parent lacks.
  * Source: Pro Git, "Git Objects"; gitformat-pack(5).
  */
-export function commitOf({ parent, changed, at }: Addition): Snapshot & { readonly pack: Buffer } {
+export function buildJournalCommit({
+  parent,
+  changed,
+  at,
+}: JournalAddition): JournalSnapshot & { readonly pack: Buffer } {
   const packed = new Map<string, Buffer>();
   const add: Add = (type, bytes, isNew = true) => {
     const id = hash("sha1", Buffer.concat([Buffer.from(`${type} ${bytes.length}\0`), bytes]));

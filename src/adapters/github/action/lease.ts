@@ -6,19 +6,19 @@ import { causeOf, type Log } from "../../../engine/log.ts";
 import { OutsideError, type Clock, type Journal } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { dayOf, memoryDays, type DayStore } from "../../../engine/stores.ts";
-import type { Identity } from "../repository/comments.ts";
+import type { BotIdentity } from "../repository/comments.ts";
 import { wait } from "../waiting.ts";
-import { reachMs } from "../webhook/redeliver.ts";
+import { redeliveryReachMs } from "../webhook/redeliver.ts";
 import {
   openRunFiles,
-  readStored,
+  readStoredJournal,
   stateFile,
+  type JournalState,
   type RunFiles,
-  type State,
-  type Stored,
+  type StoredJournal,
 } from "./journal-files.ts";
-import type { Addition, JournalRef, Snapshot } from "./journal-ref.ts";
-import type { Cursor } from "./requests.ts";
+import type { JournalAddition, JournalRef, JournalSnapshot } from "./journal-ref.ts";
+import type { FeedCursor } from "./requests.ts";
 import { leaseMs, type JobTimes } from "./retry.ts";
 
 interface Lease {
@@ -40,9 +40,9 @@ interface Parts {
   readonly log: Log;
   readonly times: JobTimes;
   readonly job: string;
-  readonly snapshot: Snapshot | null;
+  readonly snapshot: JournalSnapshot | null;
   readonly files: Pick<RunFiles, "takeUnsaved" | "hasUnsaved">;
-  readonly state: () => Omit<State, "lease">;
+  readonly state: () => Omit<JournalState, "lease">;
 }
 
 /** About two minutes, in waits of at most 4 s: a cancelled job must get one more try. */
@@ -146,7 +146,7 @@ function makeSaver(parts: Parts, until: () => Instant) {
 }
 
 /** Sends the very same commit again, which finds an earlier try that arrived after all. */
-async function writeWithRetries({ ref, clock, log, times }: Parts, addition: Addition) {
+async function writeWithRetries({ ref, clock, log, times }: Parts, addition: JournalAddition) {
   for (let tries = 1; ; tries += 1) {
     try {
       const written = await ref.write(addition);
@@ -162,13 +162,13 @@ async function writeWithRetries({ ref, clock, log, times }: Parts, addition: Add
 
 // Takes the journal for one job: waits for the job before it, loads, and takes the lease.
 
-export interface Session {
+export interface JobSession {
   readonly journal: Journal;
   readonly days: DayStore;
-  readonly cursor: Cursor;
+  readonly cursor: FeedCursor;
   readonly lease: Lease;
   /** All accounts that jobs have written as, this job's included. */
-  readonly identities: readonly Identity[];
+  readonly identities: readonly BotIdentity[];
   /** No job has worked in this repository before. */
   readonly isFirst: boolean;
   /** The end of approved CI is known to start a job here. */
@@ -182,7 +182,7 @@ export interface SessionParts {
   readonly repository: number;
   /** Names this job in the lease. */
   readonly job: string;
-  readonly identity: Identity;
+  readonly identity: BotIdentity;
   /** The end of approved CI has started this job. */
   readonly endsApprovedCi?: boolean;
   readonly clock: Clock;
@@ -200,12 +200,12 @@ const historyMax = 20;
  */
 export async function openSession(
   parts: SessionParts,
-): Promise<Result<Session, "app" | "busy" | "cancelled">> {
+): Promise<Result<JobSession, "app" | "busy" | "cancelled">> {
   const { clock, times } = parts;
   const giveUpAt = clock.now() + times.queueMs;
   let seen = { commit: "", at: 0 };
   while (!parts.cancelled.aborted) {
-    const stored = await readStored(parts.ref, parts.repository);
+    const stored = await readStoredJournal(parts.ref, parts.repository);
     if (stored.state?.app) return no("app");
     const [commit, now] = [stored.snapshot?.commit ?? "", clock.now()];
     if (commit !== seen.commit) {
@@ -224,14 +224,14 @@ export async function openSession(
 /** Null when another job was faster. */
 async function takeSession(
   parts: SessionParts,
-  { snapshot, state }: Stored,
-): Promise<Session | null> {
+  { snapshot, state }: StoredJournal,
+): Promise<JobSession | null> {
   const { ref, repository, identity, clock } = parts;
   const files = openRunFiles(ref, snapshot, repository);
   await files.load((_, { ended, newer }) => !ended || newer < historyMax);
   const cursor = {
     createdAt: state?.createdAt ?? clock.now(),
-    since: state?.since ?? clock.now() - reachMs,
+    since: state?.since ?? clock.now() - redeliveryReachMs,
     handled: state?.handled ?? {},
     unsent: new Map(state?.unsent),
   };

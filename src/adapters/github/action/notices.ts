@@ -1,19 +1,19 @@
 // What a job that does no work says on the issue, where the person who asked for it is looking.
 import { parseCommand } from "../../../core/command/parse.ts";
-import { quoted } from "../../../core/command/replies.ts";
+import { quoteWord } from "../../../core/command/replies.ts";
 import type { Clock } from "../../../engine/ports.ts";
 import { atLeast } from "../api/permission.ts";
-import type { Connected } from "./connect.ts";
-import { readStored, stateFile } from "./journal-files.ts";
+import type { ConnectedJob } from "./connect.ts";
+import { readStoredJournal, stateFile } from "./journal-files.ts";
 
 /**
  * Where the App has taken over, the first label or command in the repository is told so.
  * Throws OutsideError.
  * @returns the notice; null where the App has not taken over.
  */
-export async function yieldToApp(github: Connected, clock: Clock): Promise<string | null> {
+export async function yieldToApp(github: ConnectedJob, clock: Clock): Promise<string | null> {
   const { ref, repository } = github.parts;
-  const { snapshot, state } = await readStored(ref, repository);
+  const { snapshot, state } = await readStoredJournal(ref, repository);
   if (!state?.app) return null;
   const words = appWorksText(state.app.login);
   const issue = state.app.told ? null : await findAskingIssue(github);
@@ -26,7 +26,10 @@ export async function yieldToApp(github: Connected, clock: Clock): Promise<strin
 }
 
 /** Tells a person with write access why nothing happens. Throws OutsideError. */
-export async function explainSetup(github: Connected, problems: readonly string[]): Promise<void> {
+export async function explainSetup(
+  github: ConnectedJob,
+  problems: readonly string[],
+): Promise<void> {
   const issue = await findAskingIssue(github);
   if (issue === null) return;
   const words = [
@@ -41,7 +44,7 @@ export async function explainSetup(github: Connected, problems: readonly string[
 const noticeMarker = (name: string): string => `<!-- quorum-workflow:${name} -->`;
 
 /** The issue on which a person with write access set this job off with a label or command. */
-async function findAskingIssue({ outcome, unfenced }: Connected): Promise<number | null> {
+async function findAskingIssue({ outcome, unfenced }: ConnectedJob): Promise<number | null> {
   if (outcome.kind !== "trigger" && outcome.kind !== "comment") return null;
   if (outcome.kind === "comment" && parseCommand(outcome.body, outcome.app).kind === "none")
     return null;
@@ -50,6 +53,6 @@ async function findAskingIssue({ outcome, unfenced }: Connected): Promise<number
 }
 
 const appWorksText = (login: string): string =>
-  `The GitHub App ${quoted(login)} works on this repository, so the Quorum workflow does ` +
+  `The GitHub App ${quoteWord(login)} works on this repository, so the Quorum workflow does ` +
   "nothing. You can delete the workflow file. To use the workflow instead, let the open runs " +
   "finish, uninstall the App, then run `git push origin :refs/quorum/journal`.";

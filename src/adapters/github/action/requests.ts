@@ -1,20 +1,20 @@
 // Carries out what people ask for during a job: each item of the feed once, in order on its issue.
 import type { Instant } from "../../../core/kernel.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
-import { answer } from "../trigger/command.ts";
-import { ageMsMax, labelled, type TriggerContext } from "../trigger/start.ts";
-import { halt } from "../trigger/stop.ts";
-import type { Outcome } from "../webhook/payload.ts";
-import type { Feed, Item } from "./feed.ts";
-import type { State } from "./journal-files.ts";
-import { retrying } from "./retry.ts";
+import { handleComment } from "../trigger/command.ts";
+import { ageMsMax, handleLabel, type TriggerContext } from "../trigger/start.ts";
+import { handleHalt } from "../trigger/stop.ts";
+import type { WebhookOutcome } from "../webhook/payload.ts";
+import type { Feed, FeedItem } from "./feed.ts";
+import type { JournalState } from "./journal-files.ts";
+import { retryJobRequest } from "./retry.ts";
 
 /** What the next job needs to continue; `Requests` changes it in place. */
-export interface Cursor extends Pick<State, "since" | "handled" | "createdAt"> {
+export interface FeedCursor extends Pick<JournalState, "since" | "handled" | "createdAt"> {
   readonly unsent: Map<number, string>;
 }
 
-export interface Requests {
+export interface JobRequests {
   /** Reads the feed and starts on what is new. Throws OutsideError. */
   read(withEvents: boolean, mayWait?: boolean): Promise<{ readonly isBehind: boolean }>;
   /** Every command that was written before this instant has taken effect. */
@@ -27,7 +27,7 @@ export interface Requests {
 
 interface Parts {
   readonly feed: Feed;
-  readonly cursor: Cursor;
+  readonly cursor: FeedCursor;
   readonly context: TriggerContext;
   readonly log: Log;
   /** Loads the runs of an issue. */
@@ -36,7 +36,7 @@ interface Parts {
 }
 
 interface PendingItem {
-  readonly item: Item;
+  readonly item: FeedItem;
   /** `seenAt` before it was found. */
   readonly seenAt: Instant;
   isApplied: boolean;
@@ -45,7 +45,7 @@ interface PendingItem {
 /** For lists that lag, and for GitHub's clock. The cursor moves in such steps. */
 const marginMs = 600_000;
 
-export function openRequests(parts: Parts): Requests {
+export function openRequests(parts: Parts): JobRequests {
   const { feed, cursor, context } = parts;
   const pending = new Map<string, PendingItem>();
   /** By issue: resolves when its newest item has taken effect. */
@@ -53,7 +53,7 @@ export function openRequests(parts: Parts): Requests {
   const failures: string[] = [];
   let readAt = -Infinity;
 
-  const begin = (item: Item): void => {
+  const begin = (item: FeedItem): void => {
     const one = { item, seenAt: readAt, isApplied: false };
     const [before, applied] = [last.get(item.issue), Promise.withResolvers<void>()];
     const apply = (): void => {
@@ -69,7 +69,7 @@ export function openRequests(parts: Parts): Requests {
       apply();
     });
   };
-  const isNew = ({ key }: Item) => !pending.has(key) && !Object.hasOwn(cursor.handled, key);
+  const isNew = ({ key }: FeedItem) => !pending.has(key) && !Object.hasOwn(cursor.handled, key);
   const unapplied = () => [...pending.values()].filter((one) => !one.isApplied);
 
   return {
@@ -98,11 +98,11 @@ export function openRequests(parts: Parts): Requests {
 }
 
 /** GitHub's times are whole seconds. */
-const inOrder = (a: Item, b: Item): number =>
+const inOrder = (a: FeedItem, b: FeedItem): number =>
   a.at - b.at || Number(a.isComment) - Number(b.isComment);
 
 /** Keys are kept for as long as a job that is run again could bring their event. */
-function advanceCursor(cursor: Cursor, to: Instant): void {
+function advanceCursor(cursor: FeedCursor, to: Instant): void {
   cursor.since = Math.max(cursor.since, (Math.floor(to / marginMs) - 1) * marginMs);
   const kept = Object.entries(cursor.handled).filter(([, at]) => at >= cursor.since - ageMsMax);
   cursor.handled = Object.fromEntries(kept);
@@ -111,7 +111,7 @@ function advanceCursor(cursor: Cursor, to: Instant): void {
 /** @returns false when the job ended first, which leaves the item to the next one. */
 async function handleWithRetries(
   parts: Parts,
-  item: Item,
+  item: FeedItem,
   replying: () => void,
   failures: string[],
 ) {
@@ -125,7 +125,11 @@ async function handleWithRetries(
       : await actOnOutcome({ ...context, replying }, outcome, cursor.unsent);
   };
   try {
-    const result = await retrying({ clock: context.clock, log }, handle, () => !parts.isOver());
+    const result = await retryJobRequest(
+      { clock: context.clock, log },
+      handle,
+      () => !parts.isOver(),
+    );
     if (result !== null) log.info({ key, issue, result }, "event handled");
     return result !== null;
   } catch (error) {
@@ -139,11 +143,15 @@ async function handleWithRetries(
   }
 }
 
-async function actOnOutcome(context: TriggerContext, outcome: Outcome, unsent: Cursor["unsent"]) {
-  if (outcome.kind === "trigger") return await labelled(context, outcome);
-  if (outcome.kind === "comment") return await answer(context, outcome, unsent);
+async function actOnOutcome(
+  context: TriggerContext,
+  outcome: WebhookOutcome,
+  unsent: FeedCursor["unsent"],
+) {
+  if (outcome.kind === "trigger") return await handleLabel(context, outcome);
+  if (outcome.kind === "comment") return await handleComment(context, outcome, unsent);
   if (outcome.kind !== "halt") return outcome.kind === "ignored" ? outcome.why : "ignored";
-  const result = await halt(context, outcome);
+  const result = await handleHalt(context, outcome);
   // A merge by hand closes the issue, and no event tells a job about the merge itself.
   context.runs.wake({ repositoryId: outcome.place.repository.id, issue: outcome.issue.number });
   return result;

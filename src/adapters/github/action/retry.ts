@@ -3,7 +3,7 @@
 import { causeOf, type Log } from "../../../engine/log.ts";
 import type { Clock } from "../../../engine/ports.ts";
 import { wait } from "../waiting.ts";
-import { againAt } from "../webhook/dispatch.ts";
+import { nextDeliveryTryAt } from "../webhook/dispatch.ts";
 
 /** In milliseconds. */
 export const jobTimes = {
@@ -34,7 +34,10 @@ export const jobTimes = {
 export type JobTimes = Readonly<typeof jobTimes>;
 
 /** The same waits, so many times shorter. */
-export function faster<Times extends Record<keyof Times, number>>(times: Times, speed: number) {
+export function speedUpTimes<Times extends Record<keyof Times, number>>(
+  times: Times,
+  speed: number,
+) {
   const shorter = Object.entries<number>(times).map(([name, ms]) => [name, Math.ceil(ms / speed)]);
   return { ...times, ...Object.fromEntries(shorter) } satisfies Times;
 }
@@ -47,7 +50,7 @@ export const leaseMs = ({ holdMs, requestMs, lagMs }: JobTimes): number =>
  * Throws the last error when it is lasting, after ten tries, or when no retry is wanted.
  * @param isWanted by default five tries, since a runner is paid by the minute.
  */
-export async function retrying<T>(
+export async function retryJobRequest<T>(
   { clock, log }: { readonly clock: Clock; readonly log: Log },
   job: () => Promise<T>,
   isWanted = (tries: number): boolean => tries < 5,
@@ -56,7 +59,7 @@ export async function retrying<T>(
     try {
       return await job();
     } catch (error) {
-      const again = againAt(tries, error, clock.now());
+      const again = nextDeliveryTryAt(tries, error, clock.now());
       if (again === null || !isWanted(tries)) throw error;
       log.warn({ tries, because: causeOf(error) }, "a request to GitHub will be retried");
       await wait(clock, again - clock.now());

@@ -8,22 +8,22 @@ import { causeOf, type Log } from "../../../engine/log.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
 import { httpFetch } from "../../http.ts";
 import { events, permissions as manifestPermissions } from "../manifest.ts";
-import type { Identity } from "../repository/comments.ts";
-import { accountName, isAllowed, type Accounts, type GithubSettings } from "../settings.ts";
+import type { BotIdentity } from "../repository/comments.ts";
+import { accountName, isAccountAllowed, type Accounts, type GithubSettings } from "../settings.ts";
 import {
-  archived,
+  appLacksText,
+  archivedText,
   Denied,
-  lacking as appLacksText,
   NotFound,
-  outsideError,
   readFailure,
   timeoutMs,
+  toOutsideError,
 } from "./errors.ts";
 import { makeOctokit } from "./request.ts";
 import * as answers from "./responses.ts";
-import { makeTokens, permissions, repositoryShape, type Tokens } from "./tokens.ts";
+import { makeTokens, phasePermissions, repositoryShape, type Tokens } from "./tokens.ts";
 
-export interface Attempt {
+export interface DeliveryAttempt {
   /** Decimal digits: delivery ids exceed 2^53. */
   readonly id: string;
   readonly guid: string;
@@ -33,17 +33,19 @@ export interface Attempt {
   readonly action?: string | null | undefined;
 }
 
-export type Installed = RepositoryRef & { readonly defaultBranch: string };
+export type InstalledRepository = RepositoryRef & { readonly defaultBranch: string };
 
 export interface AsApp {
-  identity(): Promise<Identity>;
+  identity(): Promise<BotIdentity>;
   /** One page of deliveries, newest first, and the next page's cursor. Null reads the first. */
-  attempts(cursor: string | null): Promise<{ attempts: readonly Attempt[]; next: string | null }>;
+  attempts(
+    cursor: string | null,
+  ): Promise<{ attempts: readonly DeliveryAttempt[]; next: string | null }>;
   redeliver(id: string): Promise<void>;
   /** Everything that the app can work on. An installation that fails is logged and left out. */
-  repositories(): Promise<readonly Installed[]>;
+  repositories(): Promise<readonly InstalledRepository[]>;
   /** Where a repository is now. Throws Denied when the app cannot work on it. */
-  locate(ref: RepositoryRef): Promise<Installed>;
+  locate(ref: RepositoryRef): Promise<InstalledRepository>;
 }
 
 const attemptShape = z.object({
@@ -69,7 +71,10 @@ const repositoriesShape = z
   .object({ repositories: z.array(repositoryShape) })
   .transform((answer) => answer.repositories);
 
-const installedIn = (installation: number, one: z.output<typeof repositoryShape>): Installed => ({
+const installedIn = (
+  installation: number,
+  one: z.output<typeof repositoryShape>,
+): InstalledRepository => ({
   installation,
   id: one.id,
   owner: one.owner.login,
@@ -79,7 +84,11 @@ const installedIn = (installation: number, one: z.output<typeof repositoryShape>
 
 /** The permissions that every run needs and the installation has not accepted. */
 function missingPermissionsText(granted: Readonly<Record<string, string>>): string {
-  const needed = Object.entries({ ...permissions.read, ...permissions.talk, ...permissions.refs });
+  const needed = Object.entries({
+    ...phasePermissions.read,
+    ...phasePermissions.talk,
+    ...phasePermissions.refs,
+  });
   const missing = needed.filter(([name, level]) => ![level, "write"].includes(granted[name] ?? ""));
   return missing.map((one) => one.join("=")).join(", ");
 }
@@ -110,7 +119,7 @@ const makeSend =
         const message = `While ${doing}, GitHub's response could not be read.`;
         throw new OutsideError(message, { outcome: "none", cause: error });
       }
-      throw outsideError(readFailure(error), doing, false, clock.now());
+      throw toOutsideError(readFailure(error), doing, false, clock.now());
     }
   };
 
@@ -186,7 +195,9 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
       const all = await readPages((page) =>
         asApp("GET /app/installations", { per_page: perPage, page }, installationsShape),
       );
-      const active = all.filter((one) => !one.suspended_at && isAllowed(accounts, one.account));
+      const active = all.filter(
+        (one) => !one.suspended_at && isAccountAllowed(accounts, one.account),
+      );
       const lists = [];
       for (const { id } of active) {
         try {
@@ -211,7 +222,7 @@ async function locateRepository(
   tokens: Tokens,
   accounts: Accounts,
   ref: RepositoryRef,
-): Promise<Installed> {
+): Promise<InstalledRepository> {
   const suggested = await send(
     "GET /repos/{owner}/{repo}/installation",
     `bearer ${await tokens.app()}`,
@@ -224,13 +235,13 @@ async function locateRepository(
   });
   const installation = suggested?.data.id ?? ref.installation;
   const found = await tokens.describe({ ...ref, installation });
-  if (!isAllowed(accounts, found.owner.login)) {
+  if (!isAccountAllowed(accounts, found.owner.login)) {
     throw new Denied(
       `The account ${found.owner.login} may not use this app: ask its operator to add the ` +
         "account to QUORUM_ACCOUNTS, then comment `/quorum retry`.",
     );
   }
-  if (found.archived === true) throw new Denied(archived);
+  if (found.archived === true) throw new Denied(archivedText);
   const missing = suggested ? missingPermissionsText(suggested.data.permissions) : "";
   if (missing !== "") throw new Denied(appLacksText(missing));
   return installedIn(installation, found);
@@ -294,18 +305,18 @@ function registrationFailureText(
 
 // Compares the app's registration and installations with what app.yml asks for.
 
-export const grants = z.object({
+export const grantsShape = z.object({
   permissions: z.record(z.string(), z.string()).default({}),
   events: z.array(z.string()).default([]),
 });
 
-const appShape = grants.extend({
+const appShape = grantsShape.extend({
   id: z.number(),
   slug: z.string().optional(),
   owner: accountName,
 });
 
-const installationShape = grants.extend({
+const installationShape = grantsShape.extend({
   account: accountName,
   suspended_at: z.string().nullish(),
 });
@@ -328,8 +339,8 @@ function registrationOf(
   accounts: Accounts,
 ): Registration {
   const installedOn = installations.map((one) => one.account);
-  const allowed = installations.filter((one) => isAllowed(accounts, one.account));
-  const unregistered = lacking(app);
+  const allowed = installations.filter((one) => isAccountAllowed(accounts, one.account));
+  const unregistered = missingGrants(app);
   const warnings = [
     ...reachWarnings(app.owner, installedOn, accounts),
     ...allowed.flatMap((one) => [...installationWarnings(one, unregistered)]),
@@ -344,7 +355,7 @@ function registrationOf(
 }
 
 /** The first few of many names. */
-export const someOf = (names: readonly string[]): string =>
+export const firstNamesText = (names: readonly string[]): string =>
   names.slice(0, 10).join(", ") + (names.length > 10 ? ` and ${names.length - 10} more` : "");
 
 /** GitHub's API does not say whether an app is public. */
@@ -362,14 +373,14 @@ function* reachWarnings(owner: string, installedOn: readonly string[], accounts:
       "list the allowed ones in QUORUM_ACCOUNTS"
     );
   }
-  const ignored = installedOn.filter((one) => !isAllowed(accounts, one));
+  const ignored = installedOn.filter((one) => !isAccountAllowed(accounts, one));
   if (ignored.length > 0) {
-    yield `installations that are not in QUORUM_ACCOUNTS are ignored: ${someOf(ignored)}`;
+    yield `installations that are not in QUORUM_ACCOUNTS are ignored: ${firstNamesText(ignored)}`;
   }
   const absent = accounts?.filter((one) => !installedOn.some((on) => on.toLowerCase() === one));
   if (absent?.length && installedOn.length > 0) {
     yield (
-      `QUORUM_ACCOUNTS lists accounts that have not installed the app: ${someOf(absent)}. ` +
+      `QUORUM_ACCOUNTS lists accounts that have not installed the app: ${firstNamesText(absent)}. ` +
       `Check their spelling; a private app can only be installed on ${owner}`
     );
   }
@@ -379,7 +390,7 @@ function* installationWarnings(one: Installation, unregistered: readonly string[
   if (one.suspended_at) {
     yield `the installation on ${one.account} is suspended: unsuspend it in its settings`;
   }
-  const unaccepted = lacking(one).filter((what) => !unregistered.includes(what));
+  const unaccepted = missingGrants(one).filter((what) => !unregistered.includes(what));
   if (unaccepted.length > 0) {
     yield (
       `the installation on ${one.account} lacks ${unaccepted.join(", ")}: ` +
@@ -391,7 +402,7 @@ function* installationWarnings(one: Installation, unregistered: readonly string[
 const levels = ["read", "write", "admin"];
 
 /** What app.yml asks for and is not granted, in Markdown. */
-export function lacking(granted: z.output<typeof grants>): string[] {
+export function missingGrants(granted: z.output<typeof grantsShape>): string[] {
   const has = (name: string, level: string): boolean =>
     levels.indexOf(granted.permissions[name] ?? "") >= levels.indexOf(level);
   return [

@@ -44,7 +44,7 @@ export function keepClients<Client extends object>(clock: Pick<Clock, "now">) {
 }
 
 /** Each repository's current name and installation, by its id. */
-export interface Places {
+export interface RepositoryAddresses {
   learn(ref: RepositoryRef): void;
   /** The same repository under its newest name and installation, as far as is known. */
   current(ref: RepositoryRef): RepositoryRef;
@@ -53,7 +53,7 @@ export interface Places {
 }
 
 /** A run keeps the name that its repository had when it began; GitHub redirects it for a while. */
-export function makePlaces(): Places {
+export function makeRepositoryAddresses(): RepositoryAddresses {
   const known = new Map<number, RepositoryRef>();
   return {
     learn: (ref) => void known.set(ref.id, ref),

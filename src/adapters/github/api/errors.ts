@@ -9,7 +9,7 @@ export const timeoutMs = 20_000;
 export class NotFound extends OutsideError {}
 
 /** What is known about a failed request; `status` is null when no answer came. */
-export interface Failure {
+export interface RequestFailure {
   readonly status: number | null;
   readonly message: string;
   readonly headers: Readonly<Record<string, string>>;
@@ -25,7 +25,7 @@ const answeredShape = z.object({
 });
 
 /** Reads whatever octokit threw: an answer with a status, or a connection that broke. */
-export function readFailure(error: unknown): Failure {
+export function readFailure(error: unknown): RequestFailure {
   const read = answeredShape.safeParse(error);
   const message = redact(error instanceof Error ? error.message : String(error));
   if (!read.success || read.data.response === undefined) {
@@ -53,7 +53,7 @@ function codeOf(error: unknown): string | null {
  * The wait to a reset is measured on GitHub's own clock (the Date header) where it is given.
  * Source: GitHub docs, "Rate limits for the REST API", exceeding the rate limit.
  */
-export function rateLimitMs(failure: Failure, now: number): number | null {
+export function rateLimitMs(failure: RequestFailure, now: number): number | null {
   if ((failure.status !== 403 && failure.status !== 429) || denialOf(failure)) return null;
   const { headers } = failure;
   const after = Number(headers["retry-after"]);
@@ -81,8 +81,8 @@ const neverSent = new Set(["ECONNREFUSED", "ENOTFOUND", "EAI_AGAIN", "UND_ERR_CO
  * @param write whether the request changes something: then a broken answer leaves its outcome open.
  * @param isWorkflow whether it was sent with a workflow's token.
  */
-export function outsideError(
-  failure: Failure,
+export function toOutsideError(
+  failure: RequestFailure,
   doing: string,
   write: boolean,
   now: number,
@@ -93,7 +93,7 @@ export function outsideError(
   const say = (what: string, then: string): string => `While ${doing}, ${what}. ${then}`;
   if (status === null) {
     const outcome = failure.code !== null && neverSent.has(failure.code) ? "none" : open;
-    const what = `GitHub did not respond (${failure.code ?? short(failure.message)})`;
+    const what = `GitHub did not respond (${failure.code ?? shortMessage(failure.message)})`;
     return new OutsideError(say(what, "Quorum retries automatically."), { outcome });
   }
   const how = failure.code === "GraphQL" ? "with a GraphQL error" : String(status);
@@ -105,7 +105,7 @@ export function outsideError(
     const then = `Quorum waits for ${whose} and resumes automatically.`;
     return new OutsideError(say(what, then), { outcome: "none", retryAfterMs: limited });
   }
-  const what = `GitHub answered ${how} (${short(failure.message)})`;
+  const what = `GitHub answered ${how} (${shortMessage(failure.message)})`;
   const denial = denialOf(failure);
   if (denial !== null) return new Denied(say(what, denial));
   if (status >= 500) {
@@ -121,7 +121,7 @@ export function outsideError(
 }
 
 /** What a person can do where trying again cannot help; null where it can. */
-function adviceFor(failure: Failure, isWorkflow: boolean): string | null {
+function adviceFor(failure: RequestFailure, isWorkflow: boolean): string | null {
   switch (failure.status) {
     case 401:
       return isWorkflow
@@ -145,19 +145,20 @@ function adviceFor(failure: Failure, isWorkflow: boolean): string | null {
   }
 }
 
-function forbiddenAdvice({ message, headers }: Failure, isWorkflow: boolean): string {
+function forbiddenAdvice({ message, headers }: RequestFailure, isWorkflow: boolean): string {
   // The header also comes with refusals that have another cause.
   if (!/not accessible by/i.test(message)) return rejectedText;
-  const needed = short(headers["x-accepted-github-permissions"] ?? "");
-  return isWorkflow ? workflowLacks(needed) : lacking(needed);
+  const needed = shortMessage(headers["x-accepted-github-permissions"] ?? "");
+  return isWorkflow ? workflowLacks(needed) : appLacksText(needed);
 }
 
 const rejectedText = "GitHub rejected the request: fix the cause, then comment `/quorum retry`.";
 
 /** GitHub's words without the link behind them, at most 300 characters. */
-export const short = (text: string): string => (text.split(" - https://")[0] ?? text).slice(0, 300);
+export const shortMessage = (text: string): string =>
+  (text.split(" - https://")[0] ?? text).slice(0, 300);
 
-export function malformed(doing: string, write: boolean): OutsideError {
+export function malformedResponseError(doing: string, write: boolean): OutsideError {
   return new OutsideError(
     `While ${doing}, GitHub's response could not be read. Quorum retries automatically.`,
     { outcome: write ? "unknown" : "none" },
@@ -173,7 +174,8 @@ export class Denied extends OutsideError {
   }
 }
 
-export const archived = "The repository is archived: unarchive it, then comment `/quorum retry`.";
+export const archivedText =
+  "The repository is archived: unarchive it, then comment `/quorum retry`.";
 
 /** GitHub tells them apart only by its message, and single sign-on also by a header. */
 const denials: readonly (readonly [sign: RegExp, remedy: string])[] = [
@@ -191,7 +193,7 @@ const denials: readonly (readonly [sign: RegExp, remedy: string])[] = [
     /suspended/i,
     "The installation is suspended: unsuspend it in its settings, then comment `/quorum retry`.",
   ],
-  [/archived/i, archived],
+  [/archived/i, archivedText],
 ];
 
 /** @returns the cause and its remedy, or null when the response shows none of these causes. */
@@ -206,7 +208,7 @@ export function denialOf(response: {
 }
 
 /** @param needed as GitHub's header writes it: "contents=write". Empty when it is not known. */
-export const lacking = (needed: string): string =>
+export const appLacksText = (needed: string): string =>
   `The app lacks a permission here${needed && ` (it needs ${needed})`}: accept the app's ` +
   "permissions in the installation's settings, then comment `/quorum retry`.";
 
@@ -230,7 +232,10 @@ const graphqlErrorShape = z.object({
 const graphqlErrorsShape = z.object({ errors: z.array(graphqlErrorShape) });
 
 /** @returns null when there is no error, or only such as the caller has to judge. */
-export function graphqlFailure(body: unknown, headers: Failure["headers"]): Failure | null {
+export function graphqlFailure(
+  body: unknown,
+  headers: RequestFailure["headers"],
+): RequestFailure | null {
   for (const one of graphqlErrorsShape.safeParse(body).data?.errors ?? []) {
     const status = restStatusOf(one);
     if (status !== null) return { status, message: one.message, headers, code: "GraphQL" };

@@ -1,15 +1,15 @@
 // What GitHub says right now, where a webhook may be stale: what somebody may do in a repository,
 // matched by numeric id, and the state of an issue.
-import type { Level } from "../../../core/command/command.ts";
+import type { AccessLevel } from "../../../core/command/command.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import type { IssueNow } from "../webhook/payload.ts";
 import type { Api } from "./request.ts";
 import * as answers from "./responses.ts";
 
 /** Ascending; `triage` may label but not push. */
-const levels: readonly Level[] = ["none", "read", "triage", "write", "admin"];
+const levels: readonly AccessLevel[] = ["none", "read", "triage", "write", "admin"];
 
-export const atLeast = (has: Level, needs: Level): boolean =>
+export const atLeast = (has: AccessLevel, needs: AccessLevel): boolean =>
   levels.indexOf(has) >= levels.indexOf(needs);
 
 /**
@@ -17,7 +17,7 @@ export const atLeast = (has: Level, needs: Level): boolean =>
  * one. Throws OutsideError when GitHub gives no answer: then nobody may do anything.
  * Source: GitHub docs, "Get repository permissions for a user"; `triage` shows as role_name only.
  */
-export async function permissionOf(api: Api, actor: Actor): Promise<Level> {
+export async function readPermission(api: Api, actor: Actor): Promise<AccessLevel> {
   const ask = () =>
     api.call({
       route: "GET /repos/{owner}/{repo}/collaborators/{username}/permission",
@@ -40,7 +40,7 @@ export async function permissionOf(api: Api, actor: Actor): Promise<Level> {
  * @returns null when it was deleted, or moved to where the app may not look; an issue of another id
  * when it was moved elsewhere. Throws OutsideError when GitHub cannot say.
  */
-export async function issueNow(api: Api, number: number): Promise<IssueNow | null> {
+export async function readIssueNow(api: Api, number: number): Promise<IssueNow | null> {
   const answer = await api.call({
     route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
     phase: "read",

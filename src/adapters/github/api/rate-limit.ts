@@ -1,7 +1,7 @@
 // Rate limits for one installation: writes are serial and spaced, reads run a few at a time.
 import pLimit from "p-limit";
 import type { Instant } from "../../../core/kernel.ts";
-import type { Limit, Limits, Rule, Window } from "../../../engine/limits/limits.ts";
+import type { Limit, LimitRule, Limits, RateWindow } from "../../../engine/limits/limits.ts";
 import { localLimits } from "../../../engine/limits/local.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
 import { wait } from "../waiting.ts";
@@ -50,7 +50,7 @@ const hourMs = 3_600_000;
  */
 export const hourWindow = (max: number) => ({ max, ms: hourMs, spare: Math.floor(max / 10) });
 
-const ruleOf = (pacing: Pacing): Rule => ({
+const ruleOf = (pacing: Pacing): LimitRule => ({
   atOnceMax: 1,
   windows: [
     { max: 1, ms: pacing.spacingMs },
@@ -107,14 +107,14 @@ export function makeRateLimit(
 }
 
 /** The rule of an allowance for one kind of write, which refuses instead of waiting. */
-export const allowance = (window: Window): Rule => ({
+export const allowanceRule = (window: RateWindow): LimitRule => ({
   atOnceMax: Infinity,
   windows: [window],
   waitMsMax: 0,
 });
 
 /** Counts one write. @returns false if the allowance is used up. Throws OutsideError. */
-export async function spend(limit: Limit, repository: number): Promise<boolean> {
+export async function spendAllowance(limit: Limit, repository: number): Promise<boolean> {
   const entry = await limit.enter({ repository });
   if (entry.kind === "ended") throw new OutsideError(entry.because, { outcome: "none" });
   if (entry.kind === "slot") entry.leave();

@@ -12,19 +12,19 @@ import {
   denialOf,
   Denied,
   graphqlFailure,
-  malformed,
-  outsideError,
+  malformedResponseError,
   rateLimitMs,
   readFailure,
   resetMs,
   timeoutMs,
-  type Failure,
+  toOutsideError,
+  type RequestFailure,
 } from "./errors.ts";
 import type { RateLimit } from "./rate-limit.ts";
-import type { Phase, Tokens } from "./tokens.ts";
+import type { TokenPhase, Tokens } from "./tokens.ts";
 
 /** A status that the caller takes as an answer. */
-export interface Refusal {
+export interface ExpectedRefusal {
   readonly status: number;
   readonly message: string;
 }
@@ -32,7 +32,7 @@ export interface Refusal {
 interface Call<T> {
   /** "GET /repos/{owner}/{repo}/…"; owner and repo are filled in. */
   readonly route: string;
-  readonly phase: Phase;
+  readonly phase: TokenPhase;
   /** What is being done, as a gerund, for messages. */
   readonly doing: string;
   readonly parameters?: Readonly<Record<string, unknown>>;
@@ -52,16 +52,16 @@ export interface Api {
   /**
    * Throws OutsideError, with `unknown` where a write may have been done. Never repeats a write.
    */
-  call<T>(call: Call<T>): Promise<Result<T, Refusal>>;
+  call<T>(call: Call<T>): Promise<Result<T, ExpectedRefusal>>;
   /** Like call, for calls that expect no refusal. */
   want<T>(call: Omit<Call<T>, "expected">): Promise<T>;
   /** Every page of a list. Throws OutsideError when there are more than 30 pages of 100. */
   list<T>(call: Omit<Call<readonly T[]>, "expected">): Promise<readonly T[]>;
   /** Sends a request outside the API as it is, without a token, a rate limit or a second try. */
   readonly fetch: typeof fetch;
-  token(phase: Phase): Promise<string>;
+  token(phase: TokenPhase): Promise<string>;
   /** False where the installation has not granted what the phase needs. */
-  isPermitted(phase: Phase): Promise<boolean>;
+  isPermitted(phase: TokenPhase): Promise<boolean>;
   /** Like list, but empty where the installation lacks the permission or the feature. */
   listIfPermitted<T>(call: Omit<Call<readonly T[]>, "expected">): Promise<readonly T[]>;
 }
@@ -84,7 +84,7 @@ export function makeOctokit(baseUrl: string, fetcher: typeof fetch): Octokit {
     baseUrl,
     userAgent: "quorum",
     // Without a log of its own, each response with a `Deprecation` header warns on the console.
-    request: { fetch: conditional(withDiscovery(fetcher)), log },
+    request: { fetch: withConditionalRequests(withDiscovery(fetcher)), log },
     log,
   });
   octokit.hook.before("request", (options) => {
@@ -140,7 +140,7 @@ const gitHeaders = (token: string, service = "git-upload-pack") => ({
 });
 
 /** The body of a response, not parsed yet. */
-type RawResponse = Result<unknown, Failure>;
+type RawResponse = Result<unknown, RequestFailure>;
 
 /** Sends a request once. It is repeated only where GitHub no longer accepts the token. */
 function makeSend(
@@ -205,7 +205,12 @@ function makeSend(
 const isUnauthorized = (sent: RawResponse): boolean => !sent.ok && sent.error.status === 401;
 
 /** Whether the repository may have moved or left the installation, which GitHub does not say. */
-function mayHaveMoved(call: Call<unknown>, failure: Failure, write: boolean, now: number): boolean {
+function mayHaveMoved(
+  call: Call<unknown>,
+  failure: RequestFailure,
+  write: boolean,
+  now: number,
+): boolean {
   const { status } = failure;
   if (status !== 403 && status !== 404) return false;
   if (rateLimitMs(failure, now) !== null) return false;
@@ -241,19 +246,19 @@ function interpretResponse<T>(
   if (sent.ok) {
     const read = call.shape.safeParse(sent.value);
     if (read.success) return ok(read.data);
-    throw malformed(call.doing, write);
+    throw malformedResponseError(call.doing, write);
   }
   const { status, message } = sent.error;
   const isExpected = status !== null && call.expected?.includes(status) === true;
   const isGeneral = rateLimitMs(sent.error, now) !== null || denialOf(sent.error) !== null;
-  if (isExpected && !isGeneral) return no<Refusal>({ status, message });
-  throw outsideError(sent.error, call.doing, write, now, usesWorkflowToken(ref));
+  if (isExpected && !isGeneral) return no<ExpectedRefusal>({ status, message });
+  throw toOutsideError(sent.error, call.doing, write, now, usesWorkflowToken(ref));
 }
 
 export function makeApi(parts: Parts, repository: RepositoryRef): Api {
   const { rateLimit, clock } = parts;
   const send = makeSend(parts, repository);
-  const share = makeShare<RawResponse>();
+  const share = makeSharedReads<RawResponse>();
 
   const read = (one: Call<unknown>): Promise<RawResponse> => {
     const job = () => rateLimit.read(() => send(one));
@@ -261,7 +266,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
     return one.raw ? job() : share(JSON.stringify([one.route, one.phase, one.parameters]), job);
   };
 
-  const once = async <T>(one: Call<T>, write: boolean): Promise<Result<T, Refusal>> => {
+  const once = async <T>(one: Call<T>, write: boolean): Promise<Result<T, ExpectedRefusal>> => {
     const sending = write ? rateLimit.write(() => send(one), repository.id) : read(one);
     const sent = await explainRefusal(parts, repository, { call: one, write }, sending).finally(
       parts.onRequest,
@@ -269,7 +274,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
     return interpretResponse(one, sent, write, clock.now(), repository);
   };
 
-  const reread = async <T>(call: Call<T>): Promise<Result<T, Refusal>> => {
+  const reread = async <T>(call: Call<T>): Promise<Result<T, ExpectedRefusal>> => {
     for (let tries = 1; ; tries += 1) {
       try {
         return await once(call, false);
@@ -282,18 +287,18 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
     }
   };
 
-  const call = <T>(one: Call<T>): Promise<Result<T, Refusal>> =>
+  const call = <T>(one: Call<T>): Promise<Result<T, ExpectedRefusal>> =>
     one.readOnly || one.route.startsWith("GET ") ? reread(one) : once(one, true);
 
   const want = async <T>(one: Call<T>): Promise<T> => {
     const answer = await call(one);
     if (answer.ok) return answer.value;
-    throw malformed(one.doing, !one.route.startsWith("GET "));
+    throw malformedResponseError(one.doing, !one.route.startsWith("GET "));
   };
 
   const list: Api["list"] = (one) => readAllPages(call, one);
 
-  const isPermitted = (phase: Phase): Promise<boolean> =>
+  const isPermitted = (phase: TokenPhase): Promise<boolean> =>
     rateLimit
       .read(() => parts.tokens.grants(repository, phase))
       // The request itself reports any other refusal, with its cause.
@@ -305,7 +310,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
       : [];
 
   const plainFetch: typeof fetch = parts.octokit.request.endpoint.DEFAULTS.request?.fetch;
-  const token = (phase: Phase) => parts.tokens.token(repository, phase);
+  const token = (phase: TokenPhase) => parts.tokens.token(repository, phase);
 
   return { repository, call, want, list, isPermitted, listIfPermitted, fetch: plainFetch, token };
 }
@@ -346,7 +351,10 @@ interface KeptResponse {
  * which the primary rate limit does not count, into that response.
  * @param charactersMax the size of all kept responses; the least recently used go first.
  */
-export function conditional(fetcher: typeof fetch, charactersMax = 16_000_000): typeof fetch {
+export function withConditionalRequests(
+  fetcher: typeof fetch,
+  charactersMax = 16_000_000,
+): typeof fetch {
   const kept = new LRUCache<string, KeptResponse>({
     maxSize: charactersMax,
     // One large tree or file must not push out everything that is polled.
@@ -408,7 +416,7 @@ type SharedRead<T> = (key: string, read: () => Promise<T>) => Promise<T>;
  * Callers that arrive while a read is in flight share the next one, which begins when that ends.
  * So a read after a write or a webhook is always fresh, and any number at once cost two requests.
  */
-export function makeShare<T>(): SharedRead<T> {
+export function makeSharedReads<T>(): SharedRead<T> {
   const inFlight = new Map<string, Promise<unknown>>();
   const waiting = new Map<string, Promise<T>>();
 

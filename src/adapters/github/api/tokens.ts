@@ -6,21 +6,22 @@ import { sharedRepository } from "../../../core/config/shared.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
 import {
+  appLacksText,
   Denied,
-  lacking,
-  malformed,
-  outsideError,
+  malformedResponseError,
   readFailure,
-  short,
+  shortMessage,
   timeoutMs,
-  type Failure,
+  toOutsideError,
+  type RequestFailure,
 } from "./errors.ts";
 
 /** read: look · refs: objects and branches · talk: comments, pull requests, checks · merge. */
-export type Phase = "read" | "refs" | "talk" | "merge" | "actions" | "shared" | "rerun" | "issues";
+export type TokenPhase =
+  "read" | "refs" | "talk" | "merge" | "actions" | "shared" | "rerun" | "issues";
 
 /** The least that each phase needs. `list` names the repositories of an installation. */
-export const permissions = {
+export const phasePermissions = {
   read: {
     metadata: "read",
     contents: "read",
@@ -67,9 +68,9 @@ const tokenShape = z.object({
 
 export interface Tokens {
   /** A token for exactly this repository. Throws OutsideError when GitHub gives none. */
-  token(repository: RepositoryRef, phase: Phase): Promise<string>;
+  token(repository: RepositoryRef, phase: TokenPhase): Promise<string>;
   /** Whether the installation accepted a phase's permissions. Throws like token() otherwise. */
-  grants(repository: RepositoryRef, phase: Phase): Promise<boolean>;
+  grants(repository: RepositoryRef, phase: TokenPhase): Promise<boolean>;
   /** A token that can list an installation's repositories and nothing else. */
   listing(installation: number): Promise<string>;
   /** The repository with this id as GitHub shows it now. Throws like token(). */
@@ -86,14 +87,18 @@ class NotGranted extends Denied {}
 const doing = "asking for an installation token";
 
 /** Why GitHub gives no token, in words about the installation rather than about the request. */
-function tokenError(failure: Failure, phase: Phase | "list", now: number): OutsideError {
-  const what = `While ${doing}, GitHub answered ${failure.status} (${short(failure.message)}).`;
+function tokenError(
+  failure: RequestFailure,
+  phase: TokenPhase | "list",
+  now: number,
+): OutsideError {
+  const what = `While ${doing}, GitHub answered ${failure.status} (${shortMessage(failure.message)}).`;
   if (failure.status === 422 && (phase === "shared" || /permission/i.test(failure.message))) {
-    const needed = Object.entries(permissions[phase]).map((one) => one.join("="));
-    return new NotGranted(`${what} ${lacking(needed.join(", "))}`);
+    const needed = Object.entries(phasePermissions[phase]).map((one) => one.join("="));
+    return new NotGranted(`${what} ${appLacksText(needed.join(", "))}`);
   }
   const remedy = remedies[failure.status ?? 0];
-  return remedy ? new Denied(`${what} ${remedy}`) : outsideError(failure, doing, false, now);
+  return remedy ? new Denied(`${what} ${remedy}`) : toOutsideError(failure, doing, false, now);
 }
 
 const remedies: Readonly<Record<number, string>> = {
@@ -117,10 +122,10 @@ async function isGranted(token: Promise<string>): Promise<boolean> {
 }
 
 function throwUnreadable(): never {
-  throw malformed(doing, false);
+  throw malformedResponseError(doing, false);
 }
 
-function scopeOf(repository: number | null, phase: Phase | "list") {
+function scopeOf(repository: number | null, phase: TokenPhase | "list") {
   if (phase === "shared") return { repositories: [sharedRepository] };
   return repository === null ? {} : { repository_ids: [repository] };
 }
@@ -145,16 +150,20 @@ export function makeTokens(
     try {
       return (signed = { token: (await auth({ type: "app" })).token, at }).token;
     } catch (error) {
-      throw outsideError(readFailure(error), "signing as the app", false, clock.now());
+      throw toOutsideError(readFailure(error), "signing as the app", false, clock.now());
     }
   };
 
-  const mint = async (installation: number, repository: number | null, phase: Phase | "list") => {
+  const mint = async (
+    installation: number,
+    repository: number | null,
+    phase: TokenPhase | "list",
+  ) => {
     const answer = await octokit
       .request("POST /app/installations/{installation_id}/access_tokens", {
         installation_id: installation,
         ...scopeOf(repository, phase),
-        permissions: permissions[phase],
+        permissions: phasePermissions[phase],
         headers: { authorization: `bearer ${await sign()}` },
         request: { signal: AbortSignal.timeout(timeoutMs) },
       })
@@ -164,7 +173,7 @@ export function makeTokens(
     return tokenShape.safeParse(answer.data).data ?? throwUnreadable();
   };
 
-  const keep = (installation: number, repository: number | null, phase: Phase | "list") => {
+  const keep = (installation: number, repository: number | null, phase: TokenPhase | "list") => {
     const key = `${installation}/${repository ?? "*"}/${phase}`;
     const found = kept.get(key);
     if (found && found.until > clock.now()) return found.token;

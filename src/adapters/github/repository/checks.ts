@@ -5,13 +5,13 @@ import { z } from "zod";
 import {
   hasFailed,
   type Check,
-  type Unapproved,
-  type Upcoming,
+  type UnapprovedRun,
+  type UpcomingChecks,
 } from "../../../core/gate/checks.ts";
 import { shortSha, type Instant, type Sha } from "../../../core/kernel.ts";
 import { checkName, gateName, runOfCheck } from "../../../core/run/names.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
-import { makeTurns } from "../../../engine/limits/queues.ts";
+import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import {
   OutsideError,
   type CheckDraft,
@@ -69,7 +69,7 @@ export function makeChecks(api: Api, appId: number, hasButtons = true): CheckPor
 
 /** The writes to one commit are made one after another, so that none undoes a newer one. */
 function makeOwnChecks(api: Api, appId: number): Pick<Repository, "check"> & OwnChecks {
-  const turns = makeTurns();
+  const turns = openKeyedLock();
   /** What this process wrote last, which a read may not show yet. */
   const known = new Map<string, { readonly id: number; readonly draft: CheckDraft }>();
   const writtenOn = (head: Sha) => [...known.values()].filter(({ draft }) => draft.head === head);
@@ -378,11 +378,11 @@ export async function readUpcoming(
   appId: number,
   head: Sha,
   branch: string,
-): Promise<Upcoming> {
+): Promise<UpcomingChecks> {
   const { workflows, suites, hasChecks } = await readWorkflowsAndSuites(api, appId, head);
   const isHere = (one: WorkflowRun | Suite): boolean => (one.head_branch ?? branch) === branch;
   const jobless = workflows.filter((run) => mayLackJobs(run) && !hasChecks(run.check_suite_id));
-  const unapproved: Unapproved[] = [
+  const unapproved: UnapprovedRun[] = [
     ...jobless
       .filter((run) => mayBeHeld(run) && isHere(run))
       .filter((run) => !workflows.some((other) => isHere(other) && replaces(other, run)))
@@ -468,7 +468,7 @@ function replaces(other: WorkflowRun, run: WorkflowRun): boolean {
 const readBytesMax = 32 * 1024 * 1024;
 const keptBytesMax = 1024 * 1024;
 
-export function makeJobs(api: Api): Jobs {
+export function makeWorkflowJobs(api: Api): Jobs {
   return {
     // A log only helps, so nothing but a rate limit is worth waiting for.
     log: (job) =>

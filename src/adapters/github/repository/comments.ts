@@ -12,7 +12,7 @@ import * as answers from "../api/responses.ts";
 const bodyMax = 65_000;
 
 /** Who we are to GitHub: `login` is the app's bot account. */
-export interface Identity {
+export interface BotIdentity {
   readonly appId: number;
   readonly login: string;
   /** Logins that Quorum wrote as in this repository before. Anybody may have named them. */
@@ -20,7 +20,7 @@ export interface Identity {
 }
 
 /** Only the bots among the earlier logins count. No person's login has brackets. */
-export const earlierBots = ({ earlier = [] }: Identity): readonly string[] =>
+export const earlierBots = ({ earlier = [] }: BotIdentity): readonly string[] =>
   earlier.filter((login) => /^[\w-]{1,100}\[bot\]$/.test(login));
 
 interface Authored {
@@ -30,7 +30,7 @@ interface Authored {
 
 /** Whether Quorum wrote a comment or an issue, under its account of now or an earlier one. */
 export const isWrittenBy = (
-  identity: Identity,
+  identity: BotIdentity,
   { user, performed_via_github_app: app }: Authored,
 ): boolean =>
   app?.id === identity.appId ||
@@ -39,7 +39,7 @@ export const isWrittenBy = (
 type Commenter = Repository["comment"];
 
 /** Only comments of our own are looked at: the marker in anybody else's comment means nothing. */
-export function makeCommenter(api: Api, identity: () => Promise<Identity>): Commenter {
+export function makeCommenter(api: Api, identity: () => Promise<BotIdentity>): Commenter {
   const known = new Map<string, { readonly id: number; readonly digest: string }>();
 
   const findAndWrite: Commenter = async (issue, marker, body, how) => {
@@ -76,7 +76,7 @@ function bodyWith(marker: string, text: string): string {
 
 async function findOwnComments(
   api: Api,
-  identity: Identity,
+  identity: BotIdentity,
   issue: number,
   marker: string,
 ): Promise<readonly answers.Comment[]> {
@@ -158,7 +158,7 @@ const skewMs = 24 * 3_600_000;
  */
 export function makeIssues(
   api: Api,
-  identity: () => Promise<Identity>,
+  identity: () => Promise<BotIdentity>,
 ): Pick<Repository, "openIssue"> {
   return {
     async openIssue(draft) {
@@ -175,7 +175,7 @@ export function makeIssues(
 }
 
 /** Oldest first. */
-async function listOwnIssues(api: Api, identity: Identity, since: number) {
+async function listOwnIssues(api: Api, identity: BotIdentity, since: number) {
   const all = await api.list({
     route: "GET /repos/{owner}/{repo}/issues",
     phase: "read",

@@ -8,8 +8,8 @@ import { z } from "zod";
 import { parseStoredPath, type Mode, type Path } from "../../../core/tree.ts";
 import { causeOf } from "../../../engine/log.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import { tooLarge, type TreeLimits } from "../../../engine/tree/digest.ts";
-import { short } from "../api/errors.ts";
+import { treeTooLargeError, type TreeLimits } from "../../../engine/tree/digest.ts";
+import { shortMessage } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 
 interface FetchRequest {
@@ -30,10 +30,10 @@ export const gitUrl = (apiUrl: string): string =>
  * Throws OutsideError. An unknown object is not a lasting failure, since a replica may lag.
  * Source: Git documentation, gitprotocol-v2(5), "fetch".
  */
-export async function gitFetch(api: Api, url: string, fetch: FetchRequest): Promise<Pack> {
+export async function gitFetch(api: Api, url: string, fetch: FetchRequest): Promise<GitPack> {
   const { doing, lines, bytesMax, signal } = fetch;
-  const packets = [...lines, "no-progress", "done"].map(packet).join("");
-  const data = `${packet("command=fetch")}0001${packets}0000`;
+  const packets = [...lines, "no-progress", "done"].map(packetLine).join("");
+  const data = `${packetLine("command=fetch")}0001${packets}0000`;
   const body = await api.want({
     route: `POST ${url}/{owner}/{repo}.git/git-upload-pack`,
     git: true,
@@ -49,7 +49,7 @@ export async function gitFetch(api: Api, url: string, fetch: FetchRequest): Prom
     return await readPack(extractPack(chunks, signal), bytesMax);
   } catch (error) {
     throw new OutsideError(
-      `While ${doing}, the download failed (${short(causeOf(error))}). ` +
+      `While ${doing}, the download failed (${shortMessage(causeOf(error))}). ` +
         "Quorum retries automatically.",
       { outcome: "none", cause: error },
     );
@@ -59,7 +59,7 @@ export async function gitFetch(api: Api, url: string, fetch: FetchRequest): Prom
   }
 }
 
-export const packet = (line: string): string =>
+export const packetLine = (line: string): string =>
   `${(line.length + 5).toString(16).padStart(4, "0")}${line}\n`;
 
 /** The pack inside a response. After the line `packfile`, band 1 is data and band 3 an error. */
@@ -92,7 +92,7 @@ interface GitObject {
   readonly bytes: Buffer;
 }
 
-export interface Pack {
+export interface GitPack {
   /** By object id. */
   readonly objects: Map<string, GitObject>;
   /** False when reading stopped at the size limit. */
@@ -110,7 +110,10 @@ const recordBytes = 256;
  * Source: Git documentation, gitformat-pack(5).
  * @param bytesMax limit on the sum of the unpacked objects, checked before each is unpacked.
  */
-export async function readPack(chunks: AsyncIterable<Uint8Array>, bytesMax: number): Promise<Pack> {
+export async function readPack(
+  chunks: AsyncIterable<Uint8Array>,
+  bytesMax: number,
+): Promise<GitPack> {
   const reader = makeByteReader(chunks);
   const header = await reader.take(12);
   if (header.toString("latin1", 0, 8) !== "PACK\0\0\0\u0002") throw new Malformed("not a pack");
@@ -265,7 +268,7 @@ function makeByteReader(chunks: AsyncIterable<Uint8Array>): ByteReader {
 
 // Lists the files of a commit from Git's own commit and tree objects.
 
-export interface Listed {
+export interface ListedFile {
   readonly path: Path;
   readonly mode: Mode;
   readonly id: string;
@@ -281,24 +284,28 @@ const entriesPerFileMax = 20;
  * when there are too many files, and not when an object is missing.
  * Source: Pro Git, "Git Objects".
  */
-export function listFiles({ objects }: Pack, commit: string, limits: TreeLimits): Listed[] {
-  const files: Listed[] = [];
+export function listPackedFiles(
+  { objects }: GitPack,
+  commit: string,
+  limits: TreeLimits,
+): ListedFile[] {
+  const files: ListedFile[] = [];
   let entriesLeft = limits.entriesMax * entriesPerFileMax;
   const read = (id: string, type: "commit" | "tree"): Buffer => {
     const object = objects.get(id);
     if (object?.type === type) return object.bytes;
-    throw notSent(id);
+    throw objectNotSentError(id);
   };
   const walk = (tree: string, folder: string): void => {
-    for (const { bits, name, id } of entriesOf(read(tree, "tree"))) {
-      if ((entriesLeft -= 1) < 0) throw tooLarge("too many folders", limits);
+    for (const { bits, name, id } of treeEntriesOf(read(tree, "tree"))) {
+      if ((entriesLeft -= 1) < 0) throw treeTooLargeError("too many folders", limits);
       const text = folder + name;
       const path = text.length > pathCharsMax ? null : parseStoredPath(text);
       if (path === null) continue;
-      const mode = modeOf(bits);
+      const mode = modeOfBits(bits);
       if (mode === "folder") walk(id, `${path}/`);
       else if (files.push({ path, mode, id }) > limits.entriesMax) {
-        throw tooLarge(`more than ${limits.entriesMax} files`, limits);
+        throw treeTooLargeError(`more than ${limits.entriesMax} files`, limits);
       }
     }
   };
@@ -306,7 +313,7 @@ export function listFiles({ objects }: Pack, commit: string, limits: TreeLimits)
   return files;
 }
 
-export const notSent = (id: string): OutsideError =>
+export const objectNotSentError = (id: string): OutsideError =>
   new OutsideError(
     `While reading the repository's files, GitHub did not send the object ${id.slice(0, 12)}. ` +
       "Quorum retries automatically.",
@@ -314,7 +321,7 @@ export const notSent = (id: string): OutsideError =>
   );
 
 /** Each entry is an octal mode, a space, a name, a zero byte and an id of 20 bytes. */
-export function* entriesOf(tree: Buffer) {
+export function* treeEntriesOf(tree: Buffer) {
   for (let at = 0; at < tree.length;) {
     const space = tree.indexOf(32, at);
     const zero = tree.indexOf(0, at);
@@ -338,7 +345,7 @@ export function* entriesOf(tree: Buffer) {
 }
 
 /** As git reads modes: old repositories have others, such as 100664. */
-export function modeOf(bits: number): Mode | "folder" {
+export function modeOfBits(bits: number): Mode | "folder" {
   switch (bits & 0o17_0000) {
     case 0o4_0000:
       return "folder";

@@ -3,12 +3,18 @@
 import { z } from "zod";
 import { OutsideError, type PastReader, type Repository } from "../../../engine/ports.ts";
 import { historyMax } from "../../../features/conventions/model/conventions.ts";
-import { noreply } from "../../../features/conventions/model/find.ts";
+import { noreplyAddress } from "../../../features/conventions/model/find.ts";
 import type { CommitLog, LoggedCommit } from "../../../features/outcomes/engine.ts";
-import type { ChangedFile, Landed } from "../../../features/risk/model.ts";
+import type { ChangedFile, LandedCommit } from "../../../features/risk/model.ts";
 import type { Api } from "../api/request.ts";
-import type { Identity } from "./comments.ts";
-import { entriesOf, gitFetch, modeOf, notSent, type Pack } from "./git-protocol.ts";
+import type { BotIdentity } from "./comments.ts";
+import {
+  gitFetch,
+  modeOfBits,
+  objectNotSentError,
+  treeEntriesOf,
+  type GitPack,
+} from "./git-protocol.ts";
 import { readHead } from "./refs.ts";
 
 const bytesMax = 256 * 1024 * 1024;
@@ -23,7 +29,7 @@ const tooLongError = () =>
 
 /** @param url where the server serves Git, without a slash at its end. */
 export function makeCommitLog(api: Api, url: string, signal: AbortSignal): CommitLog {
-  const fetch = async (lines: readonly string[], room = bytesMax): Promise<Pack> => {
+  const fetch = async (lines: readonly string[], room = bytesMax): Promise<GitPack> => {
     const request = { lines: [...lines, "filter blob:none"], bytesMax: room, signal };
     const pack = await gitFetch(api, url, { doing: "reading the history", ...request });
     if (!pack.isComplete) throw tooLongError();
@@ -50,7 +56,7 @@ export function makeCommitLog(api: Api, url: string, signal: AbortSignal): Commi
         );
         for (const id of some) {
           const bytes = objects.get(id)?.bytes;
-          if (!bytes) throw notSent(id);
+          if (!bytes) throw objectNotSentError(id);
           room -= bytes.length;
           texts.set(id, bytes.toString());
         }
@@ -61,12 +67,12 @@ export function makeCommitLog(api: Api, url: string, signal: AbortSignal): Commi
 }
 
 /** Parents first. Null if the pack ends before the instant is reached. */
-function commitsSince(pack: Pack, head: string, since: number, paths: ReadonlySet<string>) {
+function commitsSince(pack: GitPack, head: string, since: number, paths: ReadonlySet<string>) {
   const wanted = new Set(paths);
   for (const path of paths) {
     for (const { index } of path.matchAll(/\//g)) wanted.add(path.slice(0, index + 1));
   }
-  const compare = comparer(pack, (path) => wanted.has(path));
+  const compare = makeTreeComparer(pack, (path) => wanted.has(path));
   const commits: LoggedCommit[] = [];
   const [seen, stack] = [new Map<string, PackedCommit>(), [{ sha: head, isReady: false }]];
   for (let top = stack.pop(); top; top = stack.pop()) {
@@ -91,7 +97,7 @@ function commitsSince(pack: Pack, head: string, since: number, paths: ReadonlySe
 }
 
 /** @param url where the server serves Git, without a slash at its end. */
-export function makePast(api: Api, url: string): PastReader {
+export function makePastReader(api: Api, url: string): PastReader {
   const doing = "reading the history of the base branch";
   return {
     isShallow: () => Promise.resolve(false),
@@ -105,16 +111,16 @@ export function makePast(api: Api, url: string): PastReader {
       const { objects, isComplete } = await gitFetch(api, url, { doing, lines, ...bounds });
       if (!isComplete) return null;
       const missing = ids.find((id) => !objects.has(id));
-      if (missing) throw notSent(missing);
+      if (missing) throw objectNotSentError(missing);
       return new Map([...objects].map(([id, { bytes }]) => [id, bytes]));
     },
   };
 }
 
 /** Ends at the first commit of which the pack lacks a part. */
-function landedCommitsOf(pack: Pack, head: string, countMax: number) {
-  const commits: Landed[] = [];
-  const compare = comparer(pack);
+function landedCommitsOf(pack: GitPack, head: string, countMax: number) {
+  const commits: LandedCommit[] = [];
+  const compare = makeTreeComparer(pack);
   let commit = parseCommit(pack, head);
   while (commit?.parents[0] && commits.length < countMax) {
     const parent = parseCommit(pack, commit.parents[0]);
@@ -141,7 +147,7 @@ const pathCharsMax = 4096;
 const filesMax = 200_000;
 
 /** Null if the pack lacks it. Source: Pro Git, "Git Objects". */
-function parseCommit({ objects }: Pack, id: string): PackedCommit | null {
+function parseCommit({ objects }: GitPack, id: string): PackedCommit | null {
   const text = objects.get(id)?.bytes.toString();
   if (text === undefined) return null;
   const [header = ""] = text.split("\n\n", 1);
@@ -161,7 +167,10 @@ function parseCommit({ objects }: Pack, id: string): PackedCommit | null {
  * @returns a function from two trees to the files that differ. It returns null where the pack lacks
  * a tree, and once all its calls together exceed the limits.
  */
-export function comparer({ objects }: Pack, isWanted: (path: string) => boolean = () => true) {
+export function makeTreeComparer(
+  { objects }: GitPack,
+  isWanted: (path: string) => boolean = () => true,
+) {
   let [entriesLeft, filesLeft] = [entriesMax, filesMax];
   /** The ids of folders and of regular files, by name. */
   const list = (id: string | null): Map<string, string> | null => {
@@ -169,10 +178,10 @@ export function comparer({ objects }: Pack, isWanted: (path: string) => boolean 
     if (id === null) return entries;
     const tree = objects.get(id);
     if (!tree) return null;
-    for (const entry of entriesOf(tree.bytes)) {
+    for (const entry of treeEntriesOf(tree.bytes)) {
       // A long name costs as much as many short ones.
       if ((entriesLeft -= 1 + (entry.name.length >> 8)) < 0) return null;
-      const mode = modeOf(entry.bits);
+      const mode = modeOfBits(entry.bits);
       if (mode !== "folder" && !mode.startsWith("100")) continue;
       entries.set(mode === "folder" ? `${entry.name}/` : entry.name, entry.id);
     }
@@ -211,7 +220,7 @@ const commitsShape = z.array(
 /** @param url the repository's web address. */
 export function makeHistory(
   api: Api,
-  identity: () => Promise<Identity>,
+  identity: () => Promise<BotIdentity>,
   url: string,
 ): Required<Pick<Repository, "history" | "author">> {
   return {
@@ -244,7 +253,7 @@ export function makeHistory(
           shape: z.object({ id: z.number() }),
         }),
       );
-      return account && noreply({ id: account.id, login }, url);
+      return account && noreplyAddress({ id: account.id, login }, url);
     },
   };
 }

@@ -5,19 +5,25 @@ import type { MergeMethod } from "../../../core/gate/branch-rules.ts";
 import type { Pass } from "../../../core/gate/gate.ts";
 import { assert, no, ok, type Result, type Sha } from "../../../core/kernel.ts";
 import { plain } from "../../../core/report/markdown.ts";
-import { isOwnBranch, ownBranch } from "../../../core/run/names.ts";
+import { isOwnBranch, requireOwnBranch } from "../../../core/run/names.ts";
 import { OutsideError, type Repository } from "../../../engine/ports.ts";
-import { short } from "../api/errors.ts";
-import type { Api, Refusal } from "../api/request.ts";
+import { shortMessage } from "../api/errors.ts";
+import type { Api, ExpectedRefusal } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
-import { markReady, mergeCommitOf, readPull, type Graph, type Pull } from "./pull-record.ts";
+import {
+  markPullReady,
+  readMergeCommit,
+  readPull,
+  type GraphqlClient,
+  type PullRecord,
+} from "./pull-record.ts";
 import { fastForward, readHead } from "./refs.ts";
 
 type MergeResult = Awaited<ReturnType<Repository["merge"]>>;
 
 interface Parts {
   readonly api: Api;
-  readonly graph: Graph;
+  readonly graph: GraphqlClient;
   readonly rules: Repository["rules"];
 }
 
@@ -38,7 +44,7 @@ export function makeMerges(parts: Parts): Pick<Repository, "merge" | "mergeState
       }
       const { mergeQueue, methods } = await parts.rules(pass.target);
       if (isBehind && !mergeQueue) return no("head moved");
-      await markReady(graph, pull);
+      await markPullReady(graph, pull);
       return await (mergeQueue
         ? enqueue(graph, pull, pass)
         : mergeByAllowedMethod(parts, pass, methods));
@@ -46,26 +52,30 @@ export function makeMerges(parts: Parts): Pick<Repository, "merge" | "mergeState
     mergeState: (number) => readMergeState(graph, number),
     async dequeue(number) {
       const pull = await readPull(api, number);
-      ownBranch(pull.head.ref);
+      requireOwnBranch(pull.head.ref);
       const doing = `removing pull request #${number} from the merge queue`;
       const call = "dequeuePullRequest(input: {id: $id})";
       const done = await graph.mutate(doing, call, { id: pull.node_id });
       if (done.ok || (await readMergeState(graph, number)) !== "queued") return;
-      const message = `While ${doing}, GitHub refused (${short(done.error)}). Remove it yourself.`;
+      const message = `While ${doing}, GitHub refused (${shortMessage(done.error)}). Remove it yourself.`;
       throw new OutsideError(message, { outcome: "none" });
     },
   };
 }
 
 /** The result where there is nothing to merge any more; null where the merge may be sent. */
-async function findEarlyResult(api: Api, pull: Pull, pass: Pass): Promise<MergeResult | null> {
-  ownBranch(pull.head.ref);
+async function findEarlyResult(
+  api: Api,
+  pull: PullRecord,
+  pass: Pass,
+): Promise<MergeResult | null> {
+  requireOwnBranch(pull.head.ref);
   assert(pull.head.repo?.id === api.repository.id, "a pass for a fork's pull request");
   if (pull.state === "closed" && pull.merged_at === null) return no("closed");
   if (pull.base.ref !== pass.target) return no("retargeted");
   if (pull.head.sha !== pass.head) return no("head moved");
   if (pull.merged_at === null) return null;
-  const commit = await mergeCommitOf(api, pull);
+  const commit = await readMergeCommit(api, pull);
   if (commit !== null) return ok(commit);
   throw new OutsideError("GitHub does not name the merge commit yet", { outcome: "none" });
 }
@@ -88,7 +98,11 @@ async function mergeByAllowedMethod(
 
 const wrongMethodMessage = /(?:commits|merges) are not allowed|not contain merge commits/i;
 
-async function sendMerge(api: Api, pass: Pass, method: MergeMethod): Promise<Result<Sha, Refusal>> {
+async function sendMerge(
+  api: Api,
+  pass: Pass,
+  method: MergeMethod,
+): Promise<Result<Sha, ExpectedRefusal>> {
   const answer = await api.call({
     route: "PUT /repos/{owner}/{repo}/pulls/{pull_number}/merge",
     phase: "merge",
@@ -109,7 +123,7 @@ async function sendMerge(api: Api, pass: Pass, method: MergeMethod): Promise<Res
 
 const inQueue = { queued: true, because: "it is in the merge queue" };
 
-async function enqueue(graph: Graph, pull: Pull, pass: Pass): Promise<MergeResult> {
+async function enqueue(graph: GraphqlClient, pull: PullRecord, pass: Pass): Promise<MergeResult> {
   const doing = `adding pull request #${pass.pull} to the merge queue`;
   const call = "enqueuePullRequest(input: {pullRequestId: $id, expectedHeadOid: $head})";
   const done = await graph.mutate(doing, call, { id: pull.node_id, head: pass.head });
@@ -120,10 +134,14 @@ async function enqueue(graph: Graph, pull: Pull, pass: Pass): Promise<MergeResul
 }
 
 /** A rule that people can satisfy on the pull request defers the merge; any other one fails it. */
-async function deferOrFail(graph: Graph, pass: Pass, message: string): Promise<MergeResult> {
+async function deferOrFail(
+  graph: GraphqlClient,
+  pass: Pass,
+  message: string,
+): Promise<MergeResult> {
   const state = await readMergeState(graph, pass.pull);
   if (state === "queued") return no(inQueue);
-  const because = short(message.replace(/^Repository rule violations found/, ""))
+  const because = shortMessage(message.replace(/^Repository rule violations found/, ""))
     .replace(/\s+/g, " ")
     .trim();
   if (state === "blocked") return no({ queued: false, because });
@@ -138,7 +156,10 @@ const stateShape = z.object({
   }),
 });
 
-async function readMergeState(graph: Graph, number: number): ReturnType<Repository["mergeState"]> {
+async function readMergeState(
+  graph: GraphqlClient,
+  number: number,
+): ReturnType<Repository["mergeState"]> {
   const doing = `reading whether pull request #${number} can be merged`;
   const read = await graph.read({
     doing,
@@ -147,7 +168,7 @@ async function readMergeState(graph: Graph, number: number): ReturnType<Reposito
     shape: stateShape,
   });
   if (!read.ok) {
-    const message = `While ${doing}, GitHub refused (${short(read.error)}).`;
+    const message = `While ${doing}, GitHub refused (${shortMessage(read.error)}).`;
     throw new OutsideError(message, { outcome: "none" });
   }
   const { closed, isInMergeQueue, mergeStateStatus } = read.value.pullRequest;

@@ -3,13 +3,13 @@
 import { z } from "zod";
 import { no, ok, parseSha, type Result, type Sha } from "../../../core/kernel.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import { short } from "../api/errors.ts";
+import { shortMessage } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 
-export type Pull = z.output<typeof answers.pull>;
+export type PullRecord = z.output<typeof answers.pull>;
 
-export const readPull = (api: Api, number: number): Promise<Pull> =>
+export const readPull = (api: Api, number: number): Promise<PullRecord> =>
   api.want({
     route: "GET /repos/{owner}/{repo}/pulls/{pull_number}",
     phase: "read",
@@ -22,7 +22,7 @@ export const readPull = (api: Api, number: number): Promise<Pull> =>
  * From the `merged` event, because newer API versions have no `merge_commit_sha`.
  * @returns null while the pull request is not merged, or its event is not listed yet.
  */
-export async function mergeCommitOf(api: Api, pull: Pull): Promise<Sha | null> {
+export async function readMergeCommit(api: Api, pull: PullRecord): Promise<Sha | null> {
   if (pull.merged_at === null) return null;
   const events = await api.list({
     route: "GET /repos/{owner}/{repo}/issues/{issue_number}/events",
@@ -36,14 +36,14 @@ export async function mergeCommitOf(api: Api, pull: Pull): Promise<Sha | null> {
 }
 
 /** Takes a draft out of draft, which asks its code owners for a review. */
-export async function markReady(graph: Graph, pull: Pull): Promise<void> {
+export async function markPullReady(graph: GraphqlClient, pull: PullRecord): Promise<void> {
   if (pull.draft !== true) return;
   const doing = `taking pull request #${pull.number} out of draft`;
   const call = "markPullRequestReadyForReview(input: {pullRequestId: $id})";
   const done = await graph.mutate(doing, call, { id: pull.node_id });
   if (done.ok) return;
   throw new OutsideError(
-    `While ${doing}, GitHub refused (${short(done.error)}). ` +
+    `While ${doing}, GitHub refused (${shortMessage(done.error)}). ` +
       "Mark it as ready for review, then comment `/quorum retry`.",
     { outcome: "none", lasting: true },
   );
@@ -109,7 +109,7 @@ export const listRecentPulls = (api: Api): Promise<readonly PullNow[]> =>
     shape: z.array(pullNowShape),
   });
 
-export interface Graph {
+export interface GraphqlClient {
   /** Reads fields of the repository. `error` is GitHub's message; failures throw OutsideError. */
   read<T>(query: Query<T>): Promise<Result<T, string>>;
   /** Changes a pull request, given by its node id as `$id`; `$head` is a commit. */
@@ -131,7 +131,7 @@ interface MutationTarget {
 
 const errorsShape = z.array(z.object({ message: z.string() })).optional();
 
-export function makeGraph(api: Api, url: string): Graph {
+export function makeGraphqlClient(api: Api, url: string): GraphqlClient {
   const route = `POST ${url}`;
   return {
     async read({ doing, fields, shape, ...more }) {

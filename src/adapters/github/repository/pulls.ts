@@ -3,7 +3,7 @@
 import { hash } from "node:crypto";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { compareLines } from "../../../core/patch/diff.ts";
-import { isOwnBranch, ownBranch, runOfBranch } from "../../../core/run/names.ts";
+import { isOwnBranch, requireOwnBranch, runOfBranch } from "../../../core/run/names.ts";
 import { pullsSetting, usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import {
   OutsideError,
@@ -13,23 +13,29 @@ import {
 } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { withTicksOf } from "../../../features/conventions/report.ts";
-import { short, workflowLacks } from "../api/errors.ts";
-import type { Api, Refusal } from "../api/request.ts";
+import { shortMessage, workflowLacks } from "../api/errors.ts";
+import type { Api, ExpectedRefusal } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
-import { isWrittenBy, type Identity } from "./comments.ts";
-import { markReady, mergeCommitOf, readPull, type Graph, type Pull } from "./pull-record.ts";
+import { isWrittenBy, type BotIdentity } from "./comments.ts";
+import {
+  markPullReady,
+  readMergeCommit,
+  readPull,
+  type GraphqlClient,
+  type PullRecord,
+} from "./pull-record.ts";
 import { deleteBranch } from "./refs.ts";
-import type { Reviews } from "./reviews.ts";
+import type { ReviewReader } from "./reviews.ts";
 
 type Pulls = Pick<Repository, "propose" | "pull" | "describe" | "close" | "openPulls">;
 
-export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
+export function makePulls(api: Api, reviews: ReviewReader, graph: GraphqlClient): Pulls {
   /** Every repository on github.com has drafts, but a server that refuses them still gets work. */
   let hasDrafts = true;
 
-  const open = async (draft: PullDraft): Promise<Result<number, Refusal>> => {
+  const open = async (draft: PullDraft): Promise<Result<number, ExpectedRefusal>> => {
     const isDraft = draft.draft && hasDrafts;
-    const answer = await postPull(api, { ...draft, body: stamped(draft), draft: isDraft });
+    const answer = await postPull(api, { ...draft, body: stampedBody(draft), draft: isDraft });
     if (answer.ok || !isDraft || !noDraftsMessage.test(answer.error.message)) return answer;
     hasDrafts = false;
     return await open(draft);
@@ -37,7 +43,7 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
 
   return {
     async propose(draft) {
-      ownBranch(draft.head);
+      requireOwnBranch(draft.head);
       const there = await findPull(api, draft);
       if (there !== null && (isOpenOrMerged(there) || (await reopenPull(api, there, draft)))) {
         return ok(there.number);
@@ -54,7 +60,7 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
     async pull(number) {
       const pull = await readPull(api, number);
       const state = pull.merged_at === null ? pull.state : "merged";
-      const mergeCommit = await mergeCommitOf(api, pull);
+      const mergeCommit = await readMergeCommit(api, pull);
       const blocksMerge = ["behind", "dirty"].includes(pull.mergeable_state ?? "");
       const against = { base: pull.base.ref, blocksMerge };
       return {
@@ -67,16 +73,16 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
     },
     async describe(number, draft) {
       const pull = await readPull(api, number);
-      ownBranch(pull.head.ref);
+      requireOwnBranch(pull.head.ref);
       const words = descriptionFor(pull, draft);
       if (pull.title !== words.title || pull.body !== words.body) {
         await rewritePull(api, number, { ...draft, ...words });
       }
-      if (!draft.draft && pull.state === "open") await markReady(graph, pull);
+      if (!draft.draft && pull.state === "open") await markPullReady(graph, pull);
     },
     async close(number) {
       const pull = await readPull(api, number);
-      ownBranch(pull.head.ref);
+      requireOwnBranch(pull.head.ref);
       if (pull.state === "open") await closePull(api, number);
     },
     async openPulls(base) {
@@ -92,8 +98,8 @@ export function makePulls(api: Api, reviews: Reviews, graph: Graph): Pulls {
   };
 }
 
-const descriptionFor = ({ title, body }: Pull, draft: PullDraft) =>
-  reworded({ title, body: body ?? "" }, draft);
+const descriptionFor = ({ title, body }: PullRecord, draft: PullDraft) =>
+  mergeDescriptions({ title, body: body ?? "" }, draft);
 
 const noDraftsMessage = /draft pull requests are not supported/i;
 
@@ -101,7 +107,7 @@ const noDraftsMessage = /draft pull requests are not supported/i;
 const lagMessage = /"code":"invalid"|no commits between|sha can't be blank|ref must be a branch/i;
 
 /** The open pull request from head to base, or a merged or else the newest closed one. */
-async function findPull(api: Api, draft: PullDraft): Promise<Pull | null> {
+async function findPull(api: Api, draft: PullDraft): Promise<PullRecord | null> {
   const found = await api.list({
     route: "GET /repos/{owner}/{repo}/pulls",
     phase: "read",
@@ -116,10 +122,11 @@ async function findPull(api: Api, draft: PullDraft): Promise<Pull | null> {
   return ours.find((one) => one.state === "open") ?? ours.find(isOpenOrMerged) ?? ours[0] ?? null;
 }
 
-const isOpenOrMerged = (pull: Pull): boolean => pull.state === "open" || pull.merged_at !== null;
+const isOpenOrMerged = (pull: PullRecord): boolean =>
+  pull.state === "open" || pull.merged_at !== null;
 
 /** @returns false where GitHub cannot reopen it because its branch was recreated. */
-async function reopenPull(api: Api, pull: Pull, draft: PullDraft): Promise<boolean> {
+async function reopenPull(api: Api, pull: PullRecord, draft: PullDraft): Promise<boolean> {
   const { number } = pull;
   const done = await api.call({
     route: "PATCH /repos/{owner}/{repo}/pulls/{pull_number}",
@@ -142,7 +149,7 @@ async function findExistingPull(api: Api, draft: PullDraft): Promise<Result<numb
   );
 }
 
-async function postPull(api: Api, draft: PullDraft): Promise<Result<number, Refusal>> {
+async function postPull(api: Api, draft: PullDraft): Promise<Result<number, ExpectedRefusal>> {
   const answer = await api.call({
     route: "POST /repos/{owner}/{repo}/pulls",
     phase: "talk",
@@ -160,7 +167,7 @@ async function postPull(api: Api, draft: PullDraft): Promise<Result<number, Refu
 function forbiddenError(message: string): OutsideError {
   const why = /not permitted to create/i.test(message)
     ? `, because "${pullsSetting}" is off.`
-    : ` (${short(message)}). ${workflowLacks("pull_requests=write")}`;
+    : ` (${shortMessage(message)}). ${workflowLacks("pull_requests=write")}`;
   return new OutsideError(`GitHub refused the pull request${why}`, {
     outcome: "none",
     lasting: true,
@@ -185,11 +192,11 @@ const closePull = (api: Api, number: number) =>
     shape: answers.anything,
   });
 
-const refusalText = (refusal: Refusal): string =>
+const refusalText = (refusal: ExpectedRefusal): string =>
   `GitHub refused the pull request (${refusal.message.slice(0, 300)})`;
 
 /** Finds the open pull requests of a run, and deletes its merged branches. */
-export function makeLeftovers(api: Api, identity: () => Promise<Identity>): Leftovers {
+export function makeLeftovers(api: Api, identity: () => Promise<BotIdentity>): Leftovers {
   const { id } = api.repository;
   const listOpen = () =>
     api.list({
@@ -248,18 +255,18 @@ function withStamp(body: string, wanted: Description): string {
 }
 
 /** The description of a new pull request. */
-export function stamped(wanted: Description): string {
+export function stampedBody(wanted: Description): string {
   const body = withStamp(wanted.body, wanted);
   return body.length > bodyMax ? wanted.body : body;
 }
 
 /** `wanted`, with a person's title, their paragraphs, and without those that they removed. */
-export function reworded(there: Description, wanted: Description): Description {
+export function mergeDescriptions(there: Description, wanted: Description): Description {
   const [title, ...written] = stamp.exec(there.body)?.[1]?.split(" ") ?? [];
   if (title === undefined) {
     // An earlier version left no stamp. Without its summary, a person replaced the description.
     if (there.body.trim() !== "" && !there.body.includes("Machine-readable summary")) return there;
-    return { title: wanted.title, body: withTicksOf(there.body, stamped(wanted)) };
+    return { title: wanted.title, body: withTicksOf(there.body, stampedBody(wanted)) };
   }
   const theirs = editsOf(written, paragraphsOf(there.body.replace(stamp, "")));
   const ours = editsOf(written, paragraphsOf(wanted.body));

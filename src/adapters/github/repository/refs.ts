@@ -3,7 +3,7 @@
 import { z } from "zod";
 import type { Pass } from "../../../core/gate/gate.ts";
 import { assert, no, ok, sha, shortSha, type Result, type Sha } from "../../../core/kernel.ts";
-import { ownBranch } from "../../../core/run/names.ts";
+import { requireOwnBranch } from "../../../core/run/names.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import type { Change, Entry } from "../../../core/tree.ts";
 import {
@@ -13,10 +13,10 @@ import {
   type Repository,
 } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
-import { short } from "../api/errors.ts";
-import type { Api, Refusal } from "../api/request.ts";
+import { shortMessage } from "../api/errors.ts";
+import type { Api, ExpectedRefusal } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
-import { earlierBots, type Identity } from "./comments.ts";
+import { earlierBots, type BotIdentity } from "./comments.ts";
 
 type Refs = Pick<Repository, "head" | "createBranch" | "commit">;
 
@@ -25,12 +25,12 @@ export function makeRefs(api: Api): Refs {
   return {
     head,
     async createBranch(branch, at) {
-      const current = await head(ownBranch(branch));
+      const current = await head(requireOwnBranch(branch));
       if (current !== null) return current === at ? ok(at) : no("moved");
       return await putBranch(api, branch, at, null);
     },
     async commit(draft) {
-      ownBranch(draft.branch);
+      requireOwnBranch(draft.branch);
       const { expected } = draft;
       const keeps = expected === null || draft.parents.includes(expected);
       assert(keeps, "a commit that drops its branch");
@@ -66,7 +66,7 @@ export async function readHead(api: Api, branch: string): Promise<Sha | null> {
   // A 409 also means that the repository is unavailable for the moment.
   const { status, message } = answer.error;
   if (status === 409 && !/empty/i.test(message)) {
-    const what = `While reading the branch ${branch}, GitHub answered 409 (${short(message)}).`;
+    const what = `While reading the branch ${branch}, GitHub answered 409 (${shortMessage(message)}).`;
     throw new OutsideError(`${what} Quorum retries automatically.`, { outcome: "none" });
   }
   await requireRepository(api);
@@ -92,7 +92,7 @@ async function requireRepository(api: Api): Promise<void> {
 
 /** Moves a branch of ours to the head that a pass names. Null where a rule forbids pushing. */
 export async function fastForward(api: Api, { target: branch, head, onto }: Pass) {
-  const moved = await moveBranch(api, ownBranch(branch), head, onto);
+  const moved = await moveBranch(api, requireOwnBranch(branch), head, onto);
   if (moved.ok) return moved;
   if (moved.error === "moved") return no("head moved" as const);
   if (ruleMessage.test(moved.error.message)) return null;
@@ -101,7 +101,7 @@ export async function fastForward(api: Api, { target: branch, head, onto }: Pass
 
 /** Leaves a branch that has moved on from `head`, and one that a rule protects. */
 export async function deleteBranch(api: Api, branch: string, head: Sha): Promise<void> {
-  if ((await readHead(api, ownBranch(branch))) !== head) return;
+  if ((await readHead(api, requireOwnBranch(branch))) !== head) return;
   await api.call({
     route: "DELETE /repos/{owner}/{repo}/git/refs/{ref}",
     phase: "refs",
@@ -133,7 +133,7 @@ async function moveBranch(
   branch: string,
   to: Sha,
   from: Sha | null,
-): Promise<Result<Sha, "moved" | Refusal>> {
+): Promise<Result<Sha, "moved" | ExpectedRefusal>> {
   const answer = await api.call({
     route:
       from === null
@@ -159,8 +159,8 @@ const ruleMessage = /rule violation|protected (?:branch|ref)/i;
 /** The refusal contradicts what was just read, so one of the two lags. */
 const lagMessage = /does not exist|already exists|not a fast.forward|not found/i;
 
-function branchRefusedError(branch: string, { status, message }: Refusal): OutsideError {
-  const words = short(message).replace(/\s+/g, " ").trim();
+function branchRefusedError(branch: string, { status, message }: ExpectedRefusal): OutsideError {
+  const words = shortMessage(message).replace(/\s+/g, " ").trim();
   const what = `While writing the branch ${branch}, GitHub refused (${words}).`;
   if (lagMessage.test(message) || (status === 409 && !ruleMessage.test(message))) {
     return new OutsideError(`${what} Quorum retries automatically.`, { outcome: "none" });
@@ -254,7 +254,7 @@ const comparisonShape = z.object({
  * Compares two commits: their merge base, the changed paths, and the commits of others. Reads the
  * first 100 commits and 300 files. The function throws OutsideError when GitHub fails.
  */
-export function makeCompare(api: Api, identity: () => Promise<Identity>): Repository["compare"] {
+export function makeCompare(api: Api, identity: () => Promise<BotIdentity>): Repository["compare"] {
   return async (target, head) => {
     const found = await api.want({
       route: "GET /repos/{owner}/{repo}/compare/{basehead}",

@@ -5,23 +5,23 @@ import { appTreeLimits } from "../../../engine/tree/digest.ts";
 import type { Api } from "../api/request.ts";
 import { makeSources } from "../linked-material.ts";
 import { readAdvisories } from "./advisories.ts";
-import { makeChecks, makeJobs, readUpcoming, type OwnChecks } from "./checks.ts";
-import { makeCommenter, makeIssues, type Identity } from "./comments.ts";
+import { makeChecks, makeWorkflowJobs, readUpcoming, type OwnChecks } from "./checks.ts";
+import { makeCommenter, makeIssues, type BotIdentity } from "./comments.ts";
 import { gitUrl } from "./git-protocol.ts";
-import { makeHistory, makePast } from "./history.ts";
+import { makeHistory, makePastReader } from "./history.ts";
 import { makeMerges } from "./merge.ts";
-import { makeGraph } from "./pull-record.ts";
+import { makeGraphqlClient } from "./pull-record.ts";
 import { makeLeftovers, makePulls } from "./pulls.ts";
 import { makeCompare, makeRefs } from "./refs.ts";
 import { makeRemarks, makeReviews } from "./reviews.ts";
 import { makeRules } from "./rules.ts";
 import { makeThreads, type Threads } from "./threads.ts";
-import { makeTreeReader, sharedFiles, type KeepTree } from "./tree.ts";
+import { makeTreeReader, readSharedFiles, type KeepTree } from "./tree.ts";
 
 interface RepositoryParts {
   readonly api: Api;
   readonly appId: number;
-  readonly identity: () => Promise<Identity>;
+  readonly identity: () => Promise<BotIdentity>;
   /** GITHUB_API_URL, without a slash at its end. */
   readonly apiUrl: string;
   /** Whether check runs get buttons, which need webhooks. By default, an App's do. */
@@ -39,19 +39,19 @@ export function makeRepository({
   keepTree,
   buttons = !usesWorkflowToken(api.repository),
 }: RepositoryParts): Repository & OwnChecks & { readonly threads: Threads } {
-  const graph = makeGraph(api, graphqlUrl(apiUrl));
+  const graph = makeGraphqlClient(api, graphqlUrl(apiUrl));
   const rules = makeRules(api, graph);
   const url = `${gitUrl(apiUrl)}/${api.repository.owner}/${api.repository.name}`;
   return {
     url,
     usesWorkflowToken: usesWorkflowToken(api.repository),
     rules,
-    sharedFiles: (paths) => sharedFiles(api, paths),
+    sharedFiles: (paths) => readSharedFiles(api, paths),
     tree: makeTreeReader(api, appTreeLimits, gitUrl(apiUrl), keepTree),
     compare: makeCompare(api, identity),
     comment: makeCommenter(api, identity),
     ...makeHistory(api, identity, url),
-    past: makePast(api, gitUrl(apiUrl)),
+    past: makePastReader(api, gitUrl(apiUrl)),
     sources: makeSources(api, gitUrl(apiUrl)),
     threads: makeThreads(api, graph, identity),
     ...makeIssues(api, identity),
@@ -60,7 +60,7 @@ export function makeRepository({
     ...makeMerges({ api, graph, rules }),
     ...makeChecks(api, appId, buttons),
     leftovers: makeLeftovers(api, identity),
-    jobs: makeJobs(api),
+    jobs: makeWorkflowJobs(api),
     remarks: makeRemarks({ api, graph, identity }),
     advisories: (query) => readAdvisories(api, query),
     upcoming: (head, branch) => readUpcoming(api, appId, head, branch),

@@ -4,19 +4,19 @@ import { z } from "zod";
 import { hasOrders, isBareSummary, isCourtesy } from "../../../core/command/parse.ts";
 import type { Sha } from "../../../core/kernel.ts";
 import type { Actor } from "../../../core/run/started.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
-import type { PullState, RemarkPort, Submitted } from "../../../engine/ports.ts";
+import type { PullState, RemarkPort, SubmittedReview } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import type { Remark } from "../../../features/review-comments/prompts.ts";
 import { replyMarker } from "../../../features/review-comments/report.ts";
-import { atLeast, permissionOf } from "../api/permission.ts";
+import { atLeast, readPermission } from "../api/permission.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
-import { isWrittenBy, type Identity } from "./comments.ts";
-import type { Graph } from "./pull-record.ts";
+import { isWrittenBy, type BotIdentity } from "./comments.ts";
+import type { GraphqlClient } from "./pull-record.ts";
 
-export type Reviews = (
+export type ReviewReader = (
   pull: number,
   head: Sha,
   hasComments: boolean,
@@ -34,7 +34,7 @@ interface LatestReview {
  * Reviews of people without write access count neither way: on a public repository anybody may
  * review. A bot's request for changes blocks, its approval does not count.
  */
-export function makeReviews(api: Api): Reviews {
+export function makeReviews(api: Api): ReviewReader {
   /** Approvals that did not count. Asking again at every poll would let anybody cost requests. */
   const refused = new Set<number>();
   const counts = async ({ id, by }: LatestReview): Promise<boolean> => {
@@ -86,7 +86,7 @@ const decidingStates = new Set(["APPROVED", "CHANGES_REQUESTED", "DISMISSED"]);
 const submittedStates = new Set(["APPROVED", "CHANGES_REQUESTED", "COMMENTED"]);
 
 const hasWriteAccess = async (api: Api, by: Actor): Promise<boolean> =>
-  atLeast(await permissionOf(api, by), "write");
+  atLeast(await readPermission(api, by), "write");
 
 const [textMax, hunkLinesMax, earlierMax] = [3000, 12, 4];
 
@@ -105,8 +105,8 @@ type ReviewComment = z.output<typeof commentShape>;
 
 interface Parts {
   readonly api: Api;
-  readonly graph: Graph;
-  readonly identity: () => Promise<Identity>;
+  readonly graph: GraphqlClient;
+  readonly identity: () => Promise<BotIdentity>;
 }
 
 /** Reads what people with write access wrote in reviews, and replies in their threads. */
@@ -142,17 +142,17 @@ const listComments = (api: Api, pull: number): Promise<readonly ReviewComment[]>
   });
 
 const safeText = (body: string, max = textMax): string =>
-  clipped(redact(sanitize(body).text).trim(), max);
+  clipText(redact(sanitize(body).text).trim(), max);
 const threadOf = (comment: ReviewComment): number => comment.in_reply_to_id ?? comment.id;
 const keyOf = ({ id }: ReviewComment): string => `comment ${id}`;
 
 async function readRemarks(
   { api, graph, identity }: Parts,
   pull: number,
-  given: readonly Submitted[],
+  given: readonly SubmittedReview[],
 ) {
   const mayWrite = makeMayWrite(api);
-  const reviews: Submitted[] = [];
+  const reviews: SubmittedReview[] = [];
   for (const one of given) if (await mayWrite(one.by)) reviews.push(one);
   if (reviews.length === 0) return { remarks: [], mayLag: false };
   const [self, all] = [await identity(), await listComments(api, pull)];
@@ -164,7 +164,7 @@ async function readRemarks(
   }
   const asks = (body: string): boolean =>
     !isCourtesy(safeText(body)) && !hasOrders(body, self.login.replace("[bot]", ""));
-  const isIn = (one: ReviewComment) => (review: Submitted) =>
+  const isIn = (one: ReviewComment) => (review: SubmittedReview) =>
     review.id === one.pull_request_review_id;
   const comments = trusted.filter(
     (one) => reviews.some(isIn(one)) && asks(one.body) && !isAnswered(one, trusted, self),
@@ -178,7 +178,7 @@ async function readRemarks(
       .filter((one) => !resolved.includes(threadOf(one)))
       .map((one) => remarkOf(one, trusted)),
   ];
-  const isBare = (review: Submitted): boolean =>
+  const isBare = (review: SubmittedReview): boolean =>
     !review.approves && review.body === "" && !all.some((one) => isIn(one)(review));
   return { remarks, mayLag: reviews.some(isBare) };
 }
@@ -198,7 +198,7 @@ function makeMayWrite(api: Api): (person: Actor | null) => Promise<boolean> {
 function isAnswered(
   comment: ReviewComment,
   trusted: readonly ReviewComment[],
-  self: Identity,
+  self: BotIdentity,
 ): boolean {
   const later = trusted.filter((one) => threadOf(one) === threadOf(comment) && one.id > comment.id);
   const marker = replyMarker({ key: keyOf(comment) });
@@ -218,7 +218,7 @@ function remarkOf(comment: ReviewComment, trusted: readonly ReviewComment[]): Re
     .map((one) => ({ by: one.user?.login ?? "", text: safeText(one.body, 600) }));
   // A hunk ends at the line of its comment.
   const lines = redact(comment.diff_hunk).split("\n").slice(-hunkLinesMax);
-  const hunk = lines.map((line) => clipped(line, 160)).join("\n");
+  const hunk = lines.map((line) => clipText(line, 160)).join("\n");
   const thread = { id, path: comment.path, line: comment.line ?? null, hunk, earlier };
   return {
     key: keyOf(comment),
@@ -234,7 +234,10 @@ const threadShape = z.object({
 });
 
 /** The ids of their first comments, among the newest 100; none where GitHub rejects the query. */
-async function listResolvedThreads(graph: Graph, number: number): Promise<readonly number[]> {
+async function listResolvedThreads(
+  graph: GraphqlClient,
+  number: number,
+): Promise<readonly number[]> {
   const found = await graph.read({
     doing: `reading the review threads of #${number}`,
     fields:

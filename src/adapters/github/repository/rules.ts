@@ -1,12 +1,12 @@
 // Reads a branch's rules: rulesets by REST; settings and classic branch protection by GraphQL,
 // because their REST routes need the administration permission.
 import { z } from "zod";
-import { layered, noRules, type BranchRules } from "../../../core/gate/branch-rules.ts";
+import { noRules, strictestRules, type BranchRules } from "../../../core/gate/branch-rules.ts";
 import { isOwnBranch } from "../../../core/run/names.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import type { Repository } from "../../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
-import type { Graph } from "./pull-record.ts";
+import type { GraphqlClient } from "./pull-record.ts";
 
 type Layer = Partial<BranchRules>;
 
@@ -66,7 +66,7 @@ const settingsShape = z.object({
 });
 
 /** What a plan or an older server does not offer counts as no rule. */
-export function makeRules(api: Api, graph: Graph): Repository["rules"] {
+export function makeRules(api: Api, graph: GraphqlClient): Repository["rules"] {
   return async (branch) => {
     const doing = `reading the rules of ${branch}`;
     const listed = await api.listIfPermitted({
@@ -80,7 +80,7 @@ export function makeRules(api: Api, graph: Graph): Repository["rules"] {
     // A workflow's token cannot be on a bypass list.
     const mayBypass = isOwnBranch(branch) && !usesWorkflowToken(api.repository);
     const rules = mayBypass ? await keepBindingRules(api, known, doing) : known;
-    return layered([
+    return strictestRules([
       ...rules.map((rule) => layerByRuleType[rule.type]?.(rule.parameters) ?? {}),
       ...(await readSettingsLayers(graph, branch, doing)),
     ]);
@@ -111,7 +111,7 @@ async function keepBindingRules(
 }
 
 async function readSettingsLayers(
-  graph: Graph,
+  graph: GraphqlClient,
   branch: string,
   doing: string,
 ): Promise<readonly Layer[]> {

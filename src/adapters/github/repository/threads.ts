@@ -4,10 +4,10 @@ import type { Instant } from "../../../core/kernel.ts";
 import { issueOf, runOfBranch } from "../../../core/run/names.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
-import { isWrittenBy, type Identity } from "./comments.ts";
-import { readPull, type Graph, type Pull } from "./pull-record.ts";
+import { isWrittenBy, type BotIdentity } from "./comments.ts";
+import { readPull, type GraphqlClient, type PullRecord } from "./pull-record.ts";
 
-export interface Posted {
+export interface PostedComment {
   readonly id: number;
   readonly body: string;
   readonly isOwn: boolean;
@@ -17,7 +17,7 @@ export interface Posted {
   readonly at: Instant;
 }
 
-export interface Subject {
+export interface ReactionSubject {
   readonly kind: "issue" | "comment" | "reviewComment";
   /** The number of an issue, the id of a comment. */
   readonly id: number;
@@ -28,10 +28,10 @@ export type Reaction = "eyes" | "+1" | "confused";
 /** Every method throws OutsideError when GitHub fails. */
 export interface Threads {
   /** The comments on an issue or pull request, or in one of its review threads; oldest first. */
-  read(issue: number, thread?: number): Promise<readonly Posted[]>;
+  read(issue: number, thread?: number): Promise<readonly PostedComment[]>;
   writeInThread(reply: ThreadReply): Promise<void>;
   /** GitHub keeps one reaction of a kind for each account, so it can be repeated. */
-  react(subject: Subject, reaction: Reaction): Promise<void>;
+  react(subject: ReactionSubject, reaction: Reaction): Promise<void>;
   /** The head branch of a pull request; null if it is in a fork. */
   branchOf(pull: number): Promise<string | null>;
   /** The open pull requests that would close an issue, as `#7` or `owner/name#7`. */
@@ -48,8 +48,13 @@ const reactionRoutes = {
 
 const commentShape = answers.comments.element.extend({ updated_at: z.string() });
 
-export function makeThreads(api: Api, graph: Graph, identity: () => Promise<Identity>): Threads {
-  const branchIn = ({ head }: Pull) => (head.repo?.id === api.repository.id ? head.ref : null);
+export function makeThreads(
+  api: Api,
+  graph: GraphqlClient,
+  identity: () => Promise<BotIdentity>,
+): Threads {
+  const branchIn = ({ head }: PullRecord) =>
+    head.repo?.id === api.repository.id ? head.ref : null;
   return {
     async read(issue, thread) {
       const all = await (thread === undefined
@@ -107,7 +112,7 @@ const linkedPullShape = z.object({
 /** Linked by a keyword or by hand. Empty where GitHub rejects the query, as an old server may. */
 async function listClosingPulls(
   api: Api,
-  graph: Graph,
+  graph: GraphqlClient,
   number: number,
 ): Promise<readonly string[]> {
   const found = await graph.read({

@@ -9,15 +9,15 @@ import { sharedRepository } from "../../../core/config/shared.ts";
 import { shortSha, type Sha } from "../../../core/kernel.ts";
 import type { Entry, Path, Tree } from "../../../core/tree.ts";
 import {
-  decode,
-  overBytes,
-  requireWithin,
-  tooLarge,
+  decodeContent,
+  requireWithinTreeLimits,
+  tooManyBytesError,
+  treeTooLargeError,
   type TreeLimits,
 } from "../../../engine/tree/digest.ts";
 import type { Api } from "../api/request.ts";
-import type { Phase } from "../api/tokens.ts";
-import { gitFetch, listFiles, notSent, type Listed } from "./git-protocol.ts";
+import type { TokenPhase } from "../api/tokens.ts";
+import { gitFetch, listPackedFiles, objectNotSentError, type ListedFile } from "./git-protocol.ts";
 
 /** By object id; the size is in bytes. */
 type Blobs = Map<string, { readonly content: Entry["content"]; readonly size: number }>;
@@ -76,7 +76,7 @@ export function makeTreeReader(
     }
     if (missing.size > 0) await downloadBlobs(source, at, missing, blobs);
     const sizes = files.map(({ path, id }) => ({ path, size: blobs.get(id)?.size ?? 0 }));
-    requireWithin(sizes, limits);
+    requireWithinTreeLimits(sizes, limits);
     const tree = assembleTree(files, blobs);
     const bytes = sizes.reduce((sum, { size }) => sum + size, 0);
     blobsOf.set(tree, blobs);
@@ -92,14 +92,14 @@ export function makeTreeReader(
   return async (at) => find(at) ?? (await oneAtATime(read, at));
 }
 
-async function fetchListing({ api, url, limits }: TreeSource, at: Sha): Promise<Listed[]> {
+async function fetchListing({ api, url, limits }: TreeSource, at: Sha): Promise<ListedFile[]> {
   const pack = await gitFetch(api, url, {
     doing: `listing the files of ${shortSha(at)}`,
     lines: [`want ${at}`, "deepen 1", "filter blob:none"],
     bytesMax: limits.entriesMax * listingBytesPerFile,
   });
-  if (!pack.isComplete) throw tooLarge("too many files and folders to list", limits);
-  return listFiles(pack, at, limits);
+  if (!pack.isComplete) throw treeTooLargeError("too many files and folders to list", limits);
+  return listPackedFiles(pack, at, limits);
 }
 
 async function downloadBlobs(
@@ -121,17 +121,17 @@ async function downloadBlobs(
       path,
       size: objects.get(id)?.bytes.length ?? 0,
     }));
-    throw overBytes(sizes, limits);
+    throw tooManyBytesError(sizes, limits);
   }
   for (const id of missing.keys()) {
     const object = objects.get(id);
-    if (object?.type !== "blob") throw notSent(id);
-    blobs.set(id, { content: decode(object.bytes, limits), size: object.bytes.length });
+    if (object?.type !== "blob") throw objectNotSentError(id);
+    blobs.set(id, { content: decodeContent(object.bytes, limits), size: object.bytes.length });
     objects.delete(id);
   }
 }
 
-function assembleTree(files: readonly Listed[], blobs: Blobs): Tree {
+function assembleTree(files: readonly ListedFile[], blobs: Blobs): Tree {
   const tree = new Map<Path, Entry>();
   for (const { path, mode, id } of files) {
     const content = mode === "160000" ? id : blobs.get(id)?.content;
@@ -171,7 +171,7 @@ export function keepRecentTrees(bytesMax = 16 * 1024 * 1024, treesMin = 6): Keep
 // A few small files of one folder, in the repository or in its account's `.github`.
 
 interface FileSource {
-  readonly phase: Phase;
+  readonly phase: TokenPhase;
   readonly parameters: { readonly repo?: string; readonly ref?: string };
 }
 
@@ -195,7 +195,7 @@ const blobShape = z
  * size of a settings file is not downloaded, and only its length tells of it. Throws OutsideError
  * when GitHub fails.
  */
-export async function readFiles(
+export async function readSmallFiles(
   api: Api,
   paths: readonly string[],
   { phase, parameters }: FileSource,
@@ -229,9 +229,9 @@ export async function readFiles(
 }
 
 /** Any token can read a public repository; a private one needs the app installed on it. */
-export async function sharedFiles(api: Api, paths: readonly string[]) {
+export async function readSharedFiles(api: Api, paths: readonly string[]) {
   const parameters = { repo: sharedRepository };
-  const found = await readFiles(api, paths, { phase: "read", parameters });
+  const found = await readSmallFiles(api, paths, { phase: "read", parameters });
   if (found.size > 0 || !(await api.isPermitted("shared"))) return found;
-  return await readFiles(api, paths, { phase: "shared", parameters });
+  return await readSmallFiles(api, paths, { phase: "shared", parameters });
 }

@@ -7,20 +7,20 @@ import type { Engine } from "../../../engine/interface.ts";
 import { OutsideError, type Journal } from "../../../engine/ports.ts";
 import { dayOf, type DayStore, type TakeoverStore } from "../../../engine/stores.ts";
 import { appTreeLimits } from "../../../engine/tree/digest.ts";
-import { openRunFiles, type RunFiles, type State } from "../action/journal-files.ts";
+import { openRunFiles, type JournalState, type RunFiles } from "../action/journal-files.ts";
 import {
   journalRef,
   makeJournalRef,
-  startOver,
+  startOverText,
   type JournalRef,
-  type Snapshot,
+  type JournalSnapshot,
 } from "../action/journal-ref.ts";
 import type { Api } from "../api/request.ts";
 import type { TryOut } from "./try-out.ts";
-import { permitted, vet, type Events, type Terms } from "./vet.ts";
+import { endUnlessPermitted, vetRun, type ImportTerms, type RunEvents } from "./vet.ts";
 
 /** Where imported runs go, and the operator's terms for them. */
-export interface Home {
+export interface ImportTarget {
   readonly store: TakeoverStore;
   readonly journal: Journal;
   readonly days: DayStore;
@@ -30,7 +30,7 @@ export interface Home {
   readonly tryOut: TryOut;
 }
 
-export interface Refused {
+export interface RefusedRun {
   readonly run: RunId;
   readonly isOpen: boolean;
   readonly because: string;
@@ -45,11 +45,11 @@ const runsMax = 1000;
  * @returns the runs that were left out.
  */
 export async function importRuns(
-  { journal, tryOut }: Home,
-  source: { readonly ref: Pick<JournalRef, "read">; readonly snapshot: Snapshot },
-  terms: Terms,
+  { journal, tryOut }: ImportTarget,
+  source: { readonly ref: Pick<JournalRef, "read">; readonly snapshot: JournalSnapshot },
+  terms: ImportTerms,
   barred: string | null,
-): Promise<readonly Refused[]> {
+): Promise<readonly RefusedRun[]> {
   const { id: repository } = terms.repository;
   const files = openRunFiles(source.ref, source.snapshot, repository);
   const open = new Set(files.journal.live());
@@ -58,7 +58,7 @@ export async function importRuns(
   );
   // Open runs first, then the newest, so that the limits leave out the oldest ended runs.
   const byNeed = missing.toReversed().toSorted((a, b) => Number(open.has(b)) - Number(open.has(a)));
-  const [fit, refused]: [Map<RunId, Events>, Refused[]] = [new Map(), []];
+  const [fit, refused]: [Map<RunId, RunEvents>, RefusedRun[]] = [new Map(), []];
   const refuse = (run: RunId, because: string): void => {
     fit.delete(run);
     refused.push({ run, isOpen: open.has(run), because });
@@ -74,7 +74,7 @@ export async function importRuns(
 
   const runs = missing.flatMap((id) => {
     const events = fit.get(id);
-    return events ? [{ id, ...permitted(events, terms) }] : [];
+    return events ? [{ id, ...endUnlessPermitted(events, terms) }] : [];
   });
   await journal.flush();
   const added = runs.filter(({ id, events }) => journal.append(id, 0, events).ok);
@@ -93,10 +93,14 @@ async function listRuns(files: RunFiles): Promise<RunId[]> {
   return all;
 }
 
-async function readRun(files: RunFiles, id: RunId, terms: Terms): Promise<Result<Events, string>> {
+async function readRun(
+  files: RunFiles,
+  id: RunId,
+  terms: ImportTerms,
+): Promise<Result<RunEvents, string>> {
   try {
     await files.load((one) => one === id);
-    return vet(id, [...files.journal.read(id)].flat(), terms);
+    return vetRun(id, [...files.journal.read(id)].flat(), terms);
   } catch (error) {
     if (!(error instanceof OutsideError)) return no("its events are not valid");
     if (!error.lasting) throw error;
@@ -108,7 +112,11 @@ async function readRun(files: RunFiles, id: RunId, terms: Terms): Promise<Result
  * Raises the repository's own spending of today, and lowers nothing. The operator's total stays as
  * it is, because the operator did not pay for the workflow jobs.
  */
-export async function importSpending(days: DayStore, state: State, { repository, now }: Terms) {
+export async function importSpending(
+  days: DayStore,
+  state: JournalState,
+  { repository, now }: ImportTerms,
+) {
   const account = `${dayOf(now)} repository ${repository.id}`;
   for (const key of [account, `${account} tokens`]) {
     const spent = Math.min(state.days[key] ?? 0, 1e15);
@@ -128,7 +136,7 @@ const objectBytes = 64;
  * @param bytesMax for all reads together; a file counts each time that it is named. Beyond it,
  * `read` throws a lasting OutsideError.
  */
-export function boundedRef(api: Api, url: string, bytesMax: number): JournalRef {
+export function makeBoundedJournalRef(api: Api, url: string, bytesMax: number): JournalRef {
   const ref = makeJournalRef(api, url, limits);
   let left = bytesMax;
   return {
@@ -160,6 +168,6 @@ function bytesOf(json: string): number {
 const tooLargeError = (bytesMax: number): OutsideError =>
   new OutsideError(
     `The journal in ${journalRef} is too large to load: it takes more than ` +
-      `${bytesMax / mebibyte} MiB. ${startOver}`,
+      `${bytesMax / mebibyte} MiB. ${startOverText}`,
     { outcome: "none", lasting: true },
   );

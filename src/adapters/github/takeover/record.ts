@@ -27,15 +27,21 @@ const schema = z.object({
   owed: z.record(z.string(), z.number()),
 });
 
-export type Takeover = Readonly<z.output<typeof schema>>;
+export type TakeoverRecord = Readonly<z.output<typeof schema>>;
 
-export function readRecord(store: TakeoverStore, repository: number): Takeover | null {
+export function readTakeoverRecord(
+  store: TakeoverStore,
+  repository: number,
+): TakeoverRecord | null {
   const json = store.read(repository);
   return json === null ? null : schema.parse(JSON.parse(json));
 }
 
-export const writeRecord = (store: TakeoverStore, repository: number, record: Takeover): void =>
-  store.write(repository, JSON.stringify(record));
+export const writeTakeoverRecord = (
+  store: TakeoverStore,
+  repository: number,
+  record: TakeoverRecord,
+): void => store.write(repository, JSON.stringify(record));
 
 /** The time of a label in its webhook and in GitHub's list of events may differ by this much. */
 const sameMs = 10_000;
@@ -46,7 +52,7 @@ const skewMs = 60_000;
  * Whether a job or the takeover has a command or label. A forged key cannot hide a later one.
  * @param key of a comment, or the `labelKey` of a label, which lacks its time.
  */
-export function isTaken(record: Takeover, key: string, at: Instant): boolean {
+export function isHandledByTakeover(record: TakeoverRecord, key: string, at: Instant): boolean {
   if (at > record.at + skewMs) return false;
   const isSame = ([other, time]: readonly [string, Instant]): boolean =>
     key.endsWith(":") ? other.startsWith(key) && Math.abs(time - at) <= sameMs : other === key;

@@ -5,36 +5,46 @@ import { neutral } from "../../../core/report/markdown.ts";
 import { issueOf, shortName } from "../../../core/run/names.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import { makeFeed, type Feed, type Item } from "../action/feed.ts";
-import { readStored, stateFile, type State, type Stored } from "../action/journal-files.ts";
-import { journalRef, startOver, type JournalRef, type Snapshot } from "../action/journal-ref.ts";
+import { makeFeed, type Feed, type FeedItem } from "../action/feed.ts";
+import {
+  readStoredJournal,
+  stateFile,
+  type JournalState,
+  type StoredJournal,
+} from "../action/journal-files.ts";
+import {
+  journalRef,
+  startOverText,
+  type JournalRef,
+  type JournalSnapshot,
+} from "../action/journal-ref.ts";
 import { openRequests } from "../action/requests.ts";
 import { jobTimes, leaseMs } from "../action/retry.ts";
 import type { Api } from "../api/request.ts";
-import type { Identity } from "../repository/comments.ts";
+import type { BotIdentity } from "../repository/comments.ts";
 import { gitUrl } from "../repository/git-protocol.ts";
-import { makeGraph } from "../repository/pull-record.ts";
+import { makeGraphqlClient } from "../repository/pull-record.ts";
 import { graphqlUrl } from "../repository/repository.ts";
-import { reply } from "../trigger/reply.ts";
+import { postReply } from "../trigger/reply.ts";
 import { ageMsMax, type TriggerContext } from "../trigger/start.ts";
 import { wait } from "../waiting.ts";
-import type { Place } from "../webhook/payload.ts";
+import type { RepositoryPlace } from "../webhook/payload.ts";
 import {
-  boundedRef,
   importRuns,
   importSpending,
+  makeBoundedJournalRef,
   mebibyte,
-  type Home,
-  type Refused,
+  type ImportTarget,
+  type RefusedRun,
 } from "./import.ts";
-import { readRecord, writeRecord, type Takeover } from "./record.ts";
+import { readTakeoverRecord, writeTakeoverRecord, type TakeoverRecord } from "./record.ts";
 
 export interface TakeoverParts extends CatchUpParts {
-  readonly home: Home;
+  readonly home: ImportTarget;
 }
 
 /** What this process knows of one repository. */
-export interface Known {
+export interface TakeoverMemory {
   /** Where the ref stood when nothing was left to do about it. */
   settled?: Sha | undefined;
   /** When this process first saw its claim. No job has renewed the lease since. */
@@ -42,9 +52,9 @@ export interface Known {
   isCatchingUp?: boolean;
 }
 
-export interface Steps extends TakeoverParts {
-  readonly place: Place;
-  readonly known: Known;
+export interface TakeoverContext extends TakeoverParts {
+  readonly place: RepositoryPlace;
+  readonly known: TakeoverMemory;
   readonly isOver: () => boolean;
   /** Runs one import at a time in the process, which bounds their memory. */
   readonly inTurn: <T>(job: () => Promise<T>) => Promise<T>;
@@ -59,13 +69,13 @@ const noticesMax = 10;
  * @param isWanted whether to claim the repository if no job has begun a journal.
  * @returns when to call it again; null when the App may act.
  */
-export async function takeOver(steps: Steps, isWanted: () => Promise<boolean>) {
+export async function takeOver(steps: TakeoverContext, isWanted: () => Promise<boolean>) {
   const { home, place, known, context } = steps;
   const { id: repository } = place.repository;
   const [{ login }, now] = [await steps.identity(), () => context.clock.now()];
-  const claiming = ({ createdAt }: State): void => {
-    const before = readRecord(home.store, repository) ?? emptyRecord;
-    writeRecord(home.store, repository, { ...before, createdAt, step: "claiming" });
+  const claiming = ({ createdAt }: JournalState): void => {
+    const before = readTakeoverRecord(home.store, repository) ?? emptyRecord;
+    writeTakeoverRecord(home.store, repository, { ...before, createdAt, step: "claiming" });
     known.claimedAt = undefined;
   };
   const open = () => openRef(steps, stateBytesMax);
@@ -76,13 +86,13 @@ export async function takeOver(steps: Steps, isWanted: () => Promise<boolean>) {
     isWanted,
     claiming,
   });
-  const record = readRecord(home.store, repository);
+  const record = readTakeoverRecord(home.store, repository);
   if (record?.step === "claiming") {
     if (snapshot && state?.app?.login === login && state.createdAt === record.createdAt) {
       const freeAt = Math.min(state.lease.until, (known.claimedAt ??= now()) + leaseMs(jobTimes));
       if (freeAt > now()) return freeAt;
       await importAll(steps, record, state, snapshot);
-    } else writeRecord(home.store, repository, { ...record, step: "done" });
+    } else writeTakeoverRecord(home.store, repository, { ...record, step: "done" });
   }
   if (state?.app) known.settled = snapshot?.commit;
   return null;
@@ -98,10 +108,15 @@ const emptyRecord = {
   owed: {},
 };
 
-const openRef = (steps: Steps, bytesMax: number) =>
-  boundedRef(steps.api(steps.place.repository), gitUrl(steps.apiUrl), bytesMax);
+const openRef = (steps: TakeoverContext, bytesMax: number) =>
+  makeBoundedJournalRef(steps.api(steps.place.repository), gitUrl(steps.apiUrl), bytesMax);
 
-async function importAll(steps: Steps, before: Takeover, state: State, snapshot: Snapshot) {
+async function importAll(
+  steps: TakeoverContext,
+  before: TakeoverRecord,
+  state: JournalState,
+  snapshot: JournalSnapshot,
+) {
   const { home, place, context, log } = steps;
   const { repository } = place;
   const live = home.engine.snapshots(repository.id);
@@ -112,7 +127,7 @@ async function importAll(steps: Steps, before: Takeover, state: State, snapshot:
     ownIssues: live.flatMap(({ isImported, issue }) => (isImported ? [] : issue)),
   };
   // A restart resumes the imported runs at once, and they must know their comments by then.
-  writeRecord(home.store, repository.id, record);
+  writeTakeoverRecord(home.store, repository.id, record);
   const url = `${gitUrl(steps.apiUrl)}/${repository.owner}/${repository.name}`;
   const { pushUnverified, pace } = home;
   const terms = { repository, url, pushUnverified, pace, now: context.clock.now() };
@@ -127,9 +142,9 @@ async function importAll(steps: Steps, before: Takeover, state: State, snapshot:
   const imported = { ...record, since, handled, unsent, at: context.clock.now() };
   const items = await readMissed(steps, place, imported);
   const owed = Object.fromEntries(items.map(({ key, at }) => [key, at]));
-  writeRecord(home.store, repository.id, { ...imported, owed, step: "imported" });
+  writeTakeoverRecord(home.store, repository.id, { ...imported, owed, step: "imported" });
   log.info({ repository: repository.id, refused: refused.length }, "taken over from the Action");
-  await finish(steps, items);
+  await startCatchUp(steps, items);
   void explainRefusedRuns(steps, refused);
 }
 
@@ -137,16 +152,19 @@ async function importAll(steps: Steps, before: Takeover, state: State, snapshot:
  * Starts on the labels and commands that no job handled, unless that has begun. Throws
  * OutsideError.
  */
-export async function finish(steps: Steps, read?: Awaited<ReturnType<typeof readMissed>>) {
+export async function startCatchUp(
+  steps: TakeoverContext,
+  read?: Awaited<ReturnType<typeof readMissed>>,
+) {
   const { home, place, known, log, isOver } = steps;
   const { id: repository } = place.repository;
-  const record = readRecord(home.store, repository);
+  const record = readTakeoverRecord(home.store, repository);
   if (record?.step !== "imported" || known.isCatchingUp) return;
   const listed = read ?? (await readMissed(steps, place, record));
   const items = listed.filter(({ key }) => Object.hasOwn(record.owed, key));
-  const save = (next: Takeover): void => {
-    const isCurrent = readRecord(home.store, repository)?.step === "imported";
-    if (isCurrent) writeRecord(home.store, repository, next);
+  const save = (next: TakeoverRecord): void => {
+    const isCurrent = readTakeoverRecord(home.store, repository)?.step === "imported";
+    if (isCurrent) writeTakeoverRecord(home.store, repository, next);
   };
   known.isCatchingUp = true;
   void catchUp(steps, record, items, { save, isOver })
@@ -155,7 +173,10 @@ export async function finish(steps: Steps, read?: Awaited<ReturnType<typeof read
 }
 
 /** Tells the issues of open runs that were not imported. Never rejects. */
-async function explainRefusedRuns({ context, place, log }: Steps, refused: readonly Refused[]) {
+async function explainRefusedRuns(
+  { context, place, log }: TakeoverContext,
+  refused: readonly RefusedRun[],
+) {
   const first = refused.toSorted((a, b) => Number(b.isOpen) - Number(a.isOpen));
   for (const { run, isOpen, because } of first.slice(0, noticesMax)) {
     log.warn({ run, because }, "a run of the Action was not imported");
@@ -165,8 +186,8 @@ async function explainRefusedRuns({ context, place, log }: Steps, refused: reado
       `in \`${journalRef}\`: ${neutral(because)}. Its branches and pull requests are unchanged. ` +
       "`/quorum run` starts a new run.";
     const where = { place, issue: { number: issueOf(run) } };
-    await reply(context, where, `<!-- quorum:takeover ${run} -->`, words).catch((error: unknown) =>
-      log.warn({ run, because: causeOf(error) }, "the issue was not told"),
+    await postReply(context, where, `<!-- quorum:takeover ${run} -->`, words).catch(
+      (error: unknown) => log.warn({ run, because: causeOf(error) }, "the issue was not told"),
     );
   }
 }
@@ -181,7 +202,7 @@ interface Claim {
   /** Whether to claim a repository in which no job has begun a journal. */
   readonly isWanted: () => Promise<boolean>;
   /** Called before each try to claim the journal of jobs. */
-  readonly claiming: (state: State) => void;
+  readonly claiming: (state: JournalState) => void;
 }
 
 const triesMax = 5;
@@ -191,14 +212,14 @@ const journalPath = /^(?:state\.json|runs\/\d{1,15}\/[\w.-]{1,40}\/(?:ended|\d{1
  * Throws OutsideError, lasting for a journal that cannot be read or written.
  * @returns what the ref holds afterwards, which may be another App's claim.
  */
-async function claimJournal(open: () => JournalRef, wish: Claim): Promise<Stored> {
+async function claimJournal(open: () => JournalRef, wish: Claim): Promise<StoredJournal> {
   for (let tries = 0; tries < triesMax; tries += 1) {
     const ref = open();
-    const { snapshot, state } = await readStored(ref, wish.repository);
+    const { snapshot, state } = await readStoredJournal(ref, wish.repository);
     if (state ? state.app : !(await wish.isWanted())) return { snapshot, state };
     if ([...(snapshot?.files.keys() ?? [])].some((path) => !journalPath.test(path))) {
       const because = `The journal in ${journalRef} holds files that Quorum did not write.`;
-      throw new OutsideError(`${because} ${startOver}`, { outcome: "none", lasting: true });
+      throw new OutsideError(`${because} ${startOverText}`, { outcome: "none", lasting: true });
     }
     if (state) wish.claiming(state);
     const claimed = { ...(state ?? emptyState(wish)), app: { login: wish.login, told: false } };
@@ -211,7 +232,7 @@ async function claimJournal(open: () => JournalRef, wish: Claim): Promise<Stored
   });
 }
 
-const emptyState = ({ repository, now }: Claim): State => ({
+const emptyState = ({ repository, now }: Claim): JournalState => ({
   format: 1,
   repository,
   createdAt: now(),
@@ -230,17 +251,17 @@ interface CatchUpParts {
   readonly context: TriggerContext;
   readonly log: Log;
   readonly apiUrl: string;
-  api(ref: Place["repository"]): Api;
-  identity(): Promise<Identity>;
+  api(ref: RepositoryPlace["repository"]): Api;
+  identity(): Promise<BotIdentity>;
 }
 
 const checkMs = 500;
 
 /** What the repository's lists hold and no job has handled. Throws OutsideError. */
-async function readMissed(parts: CatchUpParts, place: Place, record: Takeover) {
+async function readMissed(parts: CatchUpParts, place: RepositoryPlace, record: TakeoverRecord) {
   const { labels, clock } = parts.context;
   const [api, own] = [parts.api(place.repository), await parts.identity()];
-  const graph = makeGraph(api, graphqlUrl(parts.apiUrl));
+  const graph = makeGraphqlClient(api, graphqlUrl(parts.apiUrl));
   const feed = makeFeed({ api, graph, place, own, labels, event: { name: "", payload: {} } });
   const since = Math.max(record.since, clock.now() - ageMsMax);
   const { items } = await feed({ since, createdAt: record.createdAt, withEvents: true });
@@ -251,15 +272,15 @@ async function readMissed(parts: CatchUpParts, place: Place, record: Takeover) {
 
 interface Progress {
   /** Stores the record; called whenever an item is finished. */
-  save(record: Takeover): void;
+  save(record: TakeoverRecord): void;
   readonly isOver: () => boolean;
 }
 
 /** Retries each item as the inbox would. Rejects only if `save` throws. */
 async function catchUp(
   { context, log }: CatchUpParts,
-  record: Takeover,
-  items: readonly Item[],
+  record: TakeoverRecord,
+  items: readonly FeedItem[],
   progress: Progress,
 ): Promise<void> {
   const { isOver } = progress;

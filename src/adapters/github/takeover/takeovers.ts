@@ -3,30 +3,41 @@ import pLimit from "p-limit";
 import { parseCommand, startsRunIn } from "../../../core/command/parse.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import { isOwnBranch, type RepositoryRef } from "../../../core/run/names.ts";
-import { makeTurns } from "../../../engine/limits/queues.ts";
+import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { causeOf } from "../../../engine/log.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { journalRef, readRefs } from "../action/journal-ref.ts";
-import type { Installed } from "../api/app.ts";
+import type { InstalledRepository } from "../api/app.ts";
 import { Denied } from "../api/errors.ts";
 import { atLeast } from "../api/permission.ts";
 import { gitUrl } from "../repository/git-protocol.ts";
-import { reply } from "../trigger/reply.ts";
+import { postReply } from "../trigger/reply.ts";
 import type { TriggerContext } from "../trigger/start.ts";
 import { commitUsesAction, treeUsesAction } from "../trigger/workflows.ts";
-import { commentNumber, labelKey, type Outcome, type Place } from "../webhook/payload.ts";
-import { boundedRef, mebibyte } from "./import.ts";
-import { isTaken, readRecord, writeRecord } from "./record.ts";
-import { finish, takeOver, type Known, type Steps, type TakeoverParts } from "./takeover.ts";
+import {
+  commentNumber,
+  labelKey,
+  type RepositoryPlace,
+  type WebhookOutcome,
+} from "../webhook/payload.ts";
+import { makeBoundedJournalRef, mebibyte } from "./import.ts";
+import { isHandledByTakeover, readTakeoverRecord, writeTakeoverRecord } from "./record.ts";
+import {
+  startCatchUp,
+  takeOver,
+  type TakeoverContext,
+  type TakeoverMemory,
+  type TakeoverParts,
+} from "./takeover.ts";
 
 export interface Takeovers {
   /**
    * Why the App does not act on a webhook, for the log; null if it does. Throws OutsideError
    * when the delivery has to wait.
    */
-  readonly excuse: (outcome: Outcome, context: TriggerContext) => Promise<string | null>;
+  readonly excuse: (outcome: WebhookOutcome, context: TriggerContext) => Promise<string | null>;
   /** Takes the repository over if that is due. Never throws. @returns whether the App may act. */
-  sweep(repo: Installed): Promise<boolean>;
+  sweep(repo: InstalledRepository): Promise<boolean>;
   /** Whether a job or the takeover has the label that was added then. @param key its `labelKey`. */
   seen(repository: number, key: string, at: Instant): boolean;
   /** Starts nothing new; resolves when the steps in progress are finished. */
@@ -40,7 +51,7 @@ export const noTakeovers: Takeovers = {
   stop: () => Promise.resolve(),
 };
 
-type PersonRequest = Extract<Outcome, { readonly kind: "trigger" | "comment" | "halt" }>;
+type PersonRequest = Extract<WebhookOutcome, { readonly kind: "trigger" | "comment" | "halt" }>;
 
 /** Added to a delivery's wait, so that it comes back after the import rather than during it. */
 const importMs = 5000;
@@ -51,7 +62,7 @@ export function makeTakeovers(parts: TakeoverParts): Takeovers {
   const { settle, attempt, stop, all } = makeSettler(parts);
 
   /** Null when the App may act; otherwise why it never will. */
-  const refusal = async (place: Place, need: WorkflowSearch): Promise<string | null> => {
+  const refusal = async (place: RepositoryPlace, need: WorkflowSearch): Promise<string | null> => {
     const standing = await settle(place, need);
     if (standing.kind !== "waiting") return standing.kind === "refused" ? standing.because : null;
     throw new OutsideError("The App waits for the workflow's last job to end.", {
@@ -66,7 +77,7 @@ export function makeTakeovers(parts: TakeoverParts): Takeovers {
   ): Promise<string | null> => {
     const { place, issue } = request;
     const { id } = place.repository;
-    const before = readRecord(home.store, id);
+    const before = readTakeoverRecord(home.store, id);
     const isOpen = runs.runsOf(id, issue.number).some(({ standing }) => standing !== "over");
     // A stop for a run of the App never waits for Git.
     if (isOpen && (before?.step !== "claiming" || before.ownIssues.includes(issue.number))) {
@@ -75,13 +86,15 @@ export function makeTakeovers(parts: TakeoverParts): Takeovers {
       const because = await refusal(place, startsRun(request) ? "tree" : "workflows");
       if (because !== null && !isOpen) return await refuseRequest(replying, request, because);
     }
-    const record = readRecord(home.store, id);
+    const record = readTakeoverRecord(home.store, id);
     if (!record || request.kind === "halt" || record.ownIssues.includes(issue.number)) return null;
     const key =
       request.kind === "comment"
         ? `comment:${id}:${commentNumber(request)}`
         : labelKey(id, issue.id, request.label);
-    return isTaken(record, key, Date.parse(request.at)) ? "handled before the takeover" : null;
+    return isHandledByTakeover(record, key, Date.parse(request.at))
+      ? "handled before the takeover"
+      : null;
   };
 
   return {
@@ -109,8 +122,8 @@ export function makeTakeovers(parts: TakeoverParts): Takeovers {
       return standing?.kind === "free";
     },
     seen(repository, key, at) {
-      const record = readRecord(home.store, repository);
-      return record !== null && isTaken(record, key, at);
+      const record = readTakeoverRecord(home.store, repository);
+      return record !== null && isHandledByTakeover(record, key, at);
     },
     stop,
   };
@@ -120,10 +133,10 @@ export function makeTakeovers(parts: TakeoverParts): Takeovers {
 function makeSettler(parts: TakeoverParts) {
   const { context, log } = parts;
   const all = new Map<number, InspectionMemory & { cancel?: () => void }>();
-  const [turns, inTurn, active] = [makeTurns(), pLimit(1), new Set<Promise<unknown>>()];
+  const [turns, inTurn, active] = [openKeyedLock(), pLimit(1), new Set<Promise<unknown>>()];
   let isOver = false;
 
-  const settle = (place: Place, need: WorkflowSearch): Promise<Standing> => {
+  const settle = (place: RepositoryPlace, need: WorkflowSearch): Promise<Standing> => {
     const { id } = place.repository;
     const known = all.get(id) ?? {};
     all.set(id, known);
@@ -142,7 +155,7 @@ function makeSettler(parts: TakeoverParts) {
     active.add(job);
     return job;
   };
-  const attempt = (place: Place, need: WorkflowSearch): Promise<Standing | null> =>
+  const attempt = (place: RepositoryPlace, need: WorkflowSearch): Promise<Standing | null> =>
     settle(place, need).catch((error: unknown) => {
       const fields = { repository: place.repository.id, because: causeOf(error) };
       if (!isOver) log.warn(fields, "takeover interrupted");
@@ -156,7 +169,7 @@ function makeSettler(parts: TakeoverParts) {
   return { settle, attempt, stop, all };
 }
 
-const isRequest = (outcome: Outcome): outcome is PersonRequest =>
+const isRequest = (outcome: WebhookOutcome): outcome is PersonRequest =>
   outcome.kind === "comment"
     ? parseCommand(outcome.body, outcome.app).kind !== "none"
     : outcome.kind === "trigger" || outcome.kind === "halt";
@@ -170,7 +183,7 @@ async function refuseRequest(context: TriggerContext, request: PersonRequest, be
     request.kind !== "halt" && atLeast(await context.permission(place.repository, sender), "write");
   const what = "The App cannot take this repository over from the workflow, so it did nothing.";
   const words = `${what} ${because}`;
-  if (isHeard) await reply(context, request, "<!-- quorum:takeover -->", words);
+  if (isHeard) await postReply(context, request, "<!-- quorum:takeover -->", words);
   return "the journal of the Action was refused";
 }
 
@@ -192,12 +205,12 @@ type Standing =
  */
 type WorkflowSearch = "journal" | "workflows" | "tree";
 
-interface InspectionMemory extends Known {
+interface InspectionMemory extends TakeoverMemory {
   workflow?: { readonly commit: Sha; readonly usesAction: boolean };
   refused?: { readonly journal: Sha | null; readonly because: string; readonly until: Instant };
 }
 
-type Inspection = Steps & { readonly known: InspectionMemory };
+type Inspection = TakeoverContext & { readonly known: InspectionMemory };
 
 const free = { kind: "free" } as const;
 /** A refusal may come from GitHub and end by itself, so it is remembered only this long. */
@@ -207,7 +220,7 @@ const refusedMs = 240_000;
 async function inspectRepository(steps: Inspection, need: WorkflowSearch): Promise<Standing> {
   const { known, place, home, log } = steps;
   const { id: repository } = place.repository;
-  const record = readRecord(home.store, repository);
+  const record = readTakeoverRecord(home.store, repository);
   const refs = await readJournalAndHead(steps).catch(async (error: unknown) => {
     if (!(error instanceof OutsideError) || record?.step === "claiming") throw error;
     if (error instanceof Denied) return error;
@@ -220,13 +233,13 @@ async function inspectRepository(steps: Inspection, need: WorkflowSearch): Promi
   const [journal = null, head = null] = refs;
   const isWanted = () => hasWorkflow(steps, head, need);
   if (journal === null && record?.step === "claiming") {
-    writeRecord(home.store, repository, { ...record, step: "done" });
+    writeTakeoverRecord(home.store, repository, { ...record, step: "done" });
   }
   if (journal === null ? await isWanted() : journal !== known.settled) {
     const standing = await advanceTakeover(steps, journal, isWanted);
     if (standing.kind !== "free") return standing;
   }
-  await finish(steps);
+  await startCatchUp(steps);
   return free;
 }
 
@@ -281,7 +294,11 @@ async function hasWorkflow(
   const { known, context, place } = steps;
   if (commit === null || need === "journal") return false;
   if (known.workflow?.commit === commit) return known.workflow.usesAction;
-  const git = boundedRef(steps.api(place.repository), gitUrl(steps.apiUrl), 16 * mebibyte);
+  const git = makeBoundedJournalRef(
+    steps.api(place.repository),
+    gitUrl(steps.apiUrl),
+    16 * mebibyte,
+  );
   const usesAction = await (need === "tree"
     ? context.repository(place.repository).tree(commit).then(treeUsesAction, nullIfLasting)
     : commitUsesAction(git, commit).catch(() => null));
@@ -290,7 +307,11 @@ async function hasWorkflow(
 }
 
 /** Whether the repository has a journal that the App has not imported. Never throws. */
-async function hasUnimportedJournal(parts: TakeoverParts, ref: RepositoryRef, known?: Known) {
+async function hasUnimportedJournal(
+  parts: TakeoverParts,
+  ref: RepositoryRef,
+  known?: TakeoverMemory,
+) {
   const [journal = null] = await readRefs(parts.api(ref), gitUrl(parts.apiUrl), [journalRef]).catch(
     () => [],
   );

@@ -1,13 +1,13 @@
 // The program of try-out.ts: reads one run a line, and writes what is wrong with it, or nothing.
 import { readFileSync, writeSync } from "node:fs";
 import { flat } from "../../../core/report/markdown.ts";
-import { status } from "../../../core/report/status-comment.ts";
-import { explain } from "../../../core/report/why.ts";
-import { allDue } from "../../../core/run/next.ts";
+import { statusReply } from "../../../core/report/status-comment.ts";
+import { explainRun } from "../../../core/report/why.ts";
+import { allDueActions } from "../../../core/run/next.ts";
 import { causeOf } from "../../../engine/log.ts";
-import { foldAll, type Events } from "./vet.ts";
+import { foldAll, type RunEvents } from "./vet.ts";
 
-const parseEvents = (line: string) => JSON.parse(line) as Events;
+const parseEvents = (line: string) => JSON.parse(line) as RunEvents;
 
 /** For all runs together, since the App folds them again on its only thread. */
 const cpuSecondsMax = 10;
@@ -18,9 +18,9 @@ const folded: unknown[] = [];
 function verdictOn(line: string): string {
   try {
     const run = foldAll(parseEvents(line));
-    status(run);
-    explain(run, run.at);
-    folded.push(run, allDue(run));
+    statusReply(run);
+    explainRun(run, run.at);
+    folded.push(run, allDueActions(run));
     const isLate = process.cpuUsage(start).user > cpuSecondsMax * 1e6;
     return isLate ? `reading the journal up to it takes more than ${cpuSecondsMax} s` : "";
   } catch (error) {

@@ -7,10 +7,10 @@ import { packageFile } from "../../../core/package-files.ts";
 import { parsePath, type Entry, type Path, type Tree } from "../../../core/tree.ts";
 import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import type { Events } from "./vet.ts";
+import type { RunEvents } from "./vet.ts";
 
 /** @returns for each run why it cannot be folded, or null. Throws OutsideError. */
-export type TryOut = (runs: readonly Events[]) => Promise<readonly (string | null)[]>;
+export type TryOut = (runs: readonly RunEvents[]) => Promise<readonly (string | null)[]>;
 
 const heapMebibytes = 512;
 const limitMs = 30_000;
@@ -18,7 +18,7 @@ const jobsMax = 3;
 const exhaustedText = `reading it takes more than ${heapMebibytes} MiB or ${limitMs / 1000} s`;
 const tooManyText = `${jobsMax} other runs of its journal took too much memory or time`;
 
-export const tryOutIn =
+export const makeTryOut =
   (sandbox: Sandbox | null): TryOut =>
   async (runs) => {
     if (sandbox === null) return runs.map(() => "the App has no sandbox in which to check it");
@@ -33,7 +33,7 @@ export const tryOutIn =
 /** The verdicts on the runs before the one that ended the job. */
 async function tryOutInOneJob(
   sandbox: Sandbox,
-  runs: readonly Events[],
+  runs: readonly RunEvents[],
 ): Promise<(string | null)[]> {
   const tree = await treeWith(runs.map((run) => JSON.stringify(run)).join("\n"));
   const node = `node --max-old-space-size=${heapMebibytes}`;

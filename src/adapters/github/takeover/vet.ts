@@ -15,7 +15,7 @@ import { conventionsShape } from "../../../features/conventions/model/convention
 import { materialShape } from "../../../features/linked-material/model/material.ts";
 
 /** What the App decides, whatever a run says. */
-export interface Terms {
+export interface ImportTerms {
   readonly repository: RepositoryRef;
   /** The repository's web address. */
   readonly url: string;
@@ -24,7 +24,7 @@ export interface Terms {
   readonly now: Instant;
 }
 
-export type Events = readonly [Started, ...Event[]];
+export type RunEvents = readonly [Started, ...Event[]];
 
 const amount = z.number().min(0).max(Number.MAX_SAFE_INTEGER);
 const limit = (max: number) => z.number().min(0).max(max).nullable();
@@ -70,7 +70,11 @@ const startedShape = z.object({
 });
 
 /** Does not fold the events. @returns them as the App stores them, or why it does not. */
-export function vet(id: RunId, events: readonly Event[], terms: Terms): Result<Events, string> {
+export function vetRun(
+  id: RunId,
+  events: readonly Event[],
+  terms: ImportTerms,
+): Result<RunEvents, string> {
   const [started, ...rest] = events;
   const first = startedShape.safeParse(started);
   const odd = events.find((one) => !eventShape.safeParse(one).success);
@@ -100,7 +104,11 @@ export function vet(id: RunId, events: readonly Event[], terms: Terms): Result<E
   return ok([past(begun), ...rest.map(past)]);
 }
 
-function findForeignName(id: RunId, [started, ...rest]: Events, repository: number): string | null {
+function findForeignName(
+  id: RunId,
+  [started, ...rest]: RunEvents,
+  repository: number,
+): string | null {
   const { run, parent, issue } = started;
   const children = rest.flatMap((event) => (event.kind === "childStarted" ? [event.run] : []));
   const named = [run, ...(parent ? [parent.run, parent.top?.run ?? run] : []), ...children];
@@ -134,12 +142,12 @@ const exceedsBudget = (event: Event): boolean =>
     .safeParse(event.amount).success;
 
 /** Throws if the events are no run's. */
-export function foldAll([started, ...rest]: Events): Run {
+export function foldAll([started, ...rest]: RunEvents): Run {
   return rest.reduce((run, event) => evolve(run, event), evolve(null, started));
 }
 
 /** Ends an open run that the App must not continue. Throws like `foldAll`. */
-export function permitted(events: Events, { pushUnverified, now: at }: Terms) {
+export function endUnlessPermitted(events: RunEvents, { pushUnverified, now: at }: ImportTerms) {
   const [started, ...rest] = events;
   const run = foldAll(events);
   if (isOver(run)) return { events, isOver: true };

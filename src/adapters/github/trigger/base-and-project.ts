@@ -1,46 +1,46 @@
 // Finds a run's base branch and project. Settings never come from the chosen branch.
 import { z } from "zod";
-import type { Level } from "../../../core/command/command.ts";
+import type { AccessLevel } from "../../../core/command/command.ts";
 import {
   choiceIn,
   chooseProject,
   doubtfulBases,
-  resembles,
+  resemblesBranch,
   settingsFor,
   type BaseChoice,
-  type Choice,
+  type IssueChoice,
 } from "../../../core/config/base-and-project.ts";
 import { parseBaseBranch, type Config } from "../../../core/config/config.ts";
 import type { Settings } from "../../../core/config/shared.ts";
 import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
 import { code } from "../../../core/report/markdown.ts";
 import {
-  contradiction,
-  origin,
+  choiceOriginText,
+  contradictionText,
   projectRefusal,
-  suggestion,
+  suggestionText,
 } from "../../../core/report/repository.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import type { Actor, Started } from "../../../core/run/started.ts";
-import { nearest } from "../../../core/text/nearest.ts";
+import { nearestWord } from "../../../core/text/nearest.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { OutsideError, type Repository } from "../../../engine/ports.ts";
 import { atLeast } from "../api/permission.ts";
 import type { Api } from "../api/request.ts";
-import type { IssueSeen, Place } from "../webhook/payload.ts";
+import type { RepositoryPlace, WebhookIssue } from "../webhook/payload.ts";
 import * as refusals from "./refusals.ts";
 
 export interface TargetContext {
   repository(ref: RepositoryRef): Repository;
-  permission(ref: RepositoryRef, actor: Actor): Promise<Level>;
+  permission(ref: RepositoryRef, actor: Actor): Promise<AccessLevel>;
   branches(ref: RepositoryRef): Promise<readonly string[]>;
   /** Who last added a label to an issue; null if GitHub does not say. */
   labeller(ref: RepositoryRef, issue: number, label: string): Promise<Actor | null>;
 }
 
 interface TargetRequest {
-  readonly place: Place;
-  readonly issue: IssueSeen;
+  readonly place: RepositoryPlace;
+  readonly issue: WebhookIssue;
   readonly mode: "plan" | "auto";
 }
 
@@ -49,7 +49,7 @@ interface Commit {
   readonly tree: Tree;
 }
 
-export interface Target extends Commit {
+export interface RunTarget extends Commit {
   readonly branch: string;
   readonly config: Config;
   /** About files that are meant as settings and are not read. */
@@ -66,7 +66,7 @@ export async function readTarget(
   context: TargetContext,
   wish: TargetRequest,
   main: Commit & Settings,
-): Promise<Result<Target, string>> {
+): Promise<Result<RunTarget, string>> {
   try {
     const found = await chooseTarget(context, wish, main);
     return found.ok ? found : no(refusals.byRules(found.error));
@@ -81,9 +81,9 @@ const chooseTarget: typeof readTarget = async (context, wish, main) => {
   const { place, issue } = wish;
   const doubtful = doubtfulBases(issue);
   const branches = doubtful.length > 0 ? await context.branches(place.repository) : [];
-  const isBranch = (name: string): boolean => branches.some((one) => resembles(name, one));
+  const isBranch = (name: string): boolean => branches.some((one) => resemblesBranch(name, one));
   const read = choiceIn("base", issue, isBranch);
-  if (!read.ok) return no(contradiction("base", read.error));
+  if (!read.ok) return no(contradictionText("base", read.error));
   const choice = read.value;
   const usual = main.config.base ?? place.defaultBranch;
   const branch = choice?.value ?? usual;
@@ -120,7 +120,7 @@ async function readBranchHead(repository: Repository, name: string): Promise<Com
 async function isChosenByMaintainer(
   context: TargetContext,
   { place, issue }: TargetRequest,
-  choice: Choice | null,
+  choice: IssueChoice | null,
 ) {
   if (choice?.label === undefined) return true;
   const by = await context.labeller(place.repository, issue.number, choice.label);
@@ -129,11 +129,11 @@ async function isChosenByMaintainer(
 
 async function explainUnknownBranch(
   context: TargetContext,
-  { repository }: Place,
+  { repository }: RepositoryPlace,
   name: string,
-  choice: Choice | null,
+  choice: IssueChoice | null,
 ): Promise<string> {
-  const named = choice ? origin(choice) : `${code(name)} in the settings (\`base\`)`;
+  const named = choice ? choiceOriginText(choice) : `${code(name)} in the settings (\`base\`)`;
   const start = `The base branch is chosen by ${named}, but`;
   if (/^quorum\//iu.test(name)) return `${start} Quorum's own branches are no base. Choose another`;
   const all = await context.branches(repository);
@@ -142,10 +142,10 @@ async function explainUnknownBranch(
     return `${start} Quorum does not support the characters of that name. Choose another`;
   }
   const near =
-    nearest(name, usable) ??
+    nearestWord(name, usable) ??
     usable.find((one) => one.endsWith(`/${name}`) || name.endsWith(`/${one}`));
   const prose = choice?.by === "line" ? ", or reword the line if it means something else" : "";
-  return `${start} there is no such branch.${suggestion(near ?? null)} Correct the name${prose}`;
+  return `${start} there is no such branch.${suggestionText(near ?? null)} Correct the name${prose}`;
 }
 
 const eventShape = z.object({
@@ -155,7 +155,7 @@ const eventShape = z.object({
 });
 
 /** The reads that only a choice needs. They throw OutsideError. */
-export const targetReads = (
+export const makeTargetReads = (
   api: (ref: RepositoryRef) => Api,
 ): Pick<TargetContext, "branches" | "labeller"> => ({
   async branches(ref) {

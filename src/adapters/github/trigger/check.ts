@@ -2,13 +2,13 @@
 // fixes them. Webhooks and lists are only hints: each decision reads the pull request again, so a
 // lost, late or repeated event changes nothing.
 import { hash } from "node:crypto";
-import { quoted } from "../../../core/command/replies.ts";
+import { quoteWord } from "../../../core/command/replies.ts";
 import { projectHolding, settingsFor } from "../../../core/config/base-and-project.ts";
 import { parseBaseBranch } from "../../../core/config/config.ts";
 import { settingsPaths } from "../../../core/config/file.ts";
 import { resolveSettings } from "../../../core/config/shared.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
-import { code, fit } from "../../../core/report/markdown.ts";
+import { code, fitLines } from "../../../core/report/markdown.ts";
 import {
   checkName,
   gateCheckId,
@@ -19,7 +19,7 @@ import {
 } from "../../../core/run/names.ts";
 import type { Actor, CheckedPull } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
-import { loading } from "../../../engine/journal/fold.ts";
+import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError, type CheckDraft } from "../../../engine/ports.ts";
 import type { CheckResult } from "../../../features/check/model.ts";
 import { findingMarkdown } from "../../../features/check/report.ts";
@@ -27,18 +27,18 @@ import { readMaterial } from "../../../features/linked-material/engine.ts";
 import { atLeast } from "../api/permission.ts";
 import type { OwnChecks } from "../repository/checks.ts";
 import { listRecentPulls, readPullNow, type PullNow } from "../repository/pull-record.ts";
-import { readFiles } from "../repository/tree.ts";
-import { checkLabel, type Place } from "../webhook/payload.ts";
-import { reachMs } from "../webhook/redeliver.ts";
+import { readSmallFiles } from "../repository/tree.ts";
+import { checkLabel, type RepositoryPlace } from "../webhook/payload.ts";
+import { redeliveryReachMs } from "../webhook/redeliver.ts";
 import * as refusals from "./refusals.ts";
-import type { Commented } from "./reply.ts";
-import { digest, limitRefusal, readBase, request, type TriggerContext } from "./start.ts";
+import type { CommentOutcome } from "./reply.ts";
+import { limitRefusal, readBase, requestRun, runSuffixOf, type TriggerContext } from "./start.ts";
 
 /** On whose authority a commit is checked, or why it is not. */
 type Mandate = { readonly by: Actor } & Pick<CheckedPull, "isCommanded" | "refusal">;
 
 interface CheckCommand {
-  readonly place: Place;
+  readonly place: RepositoryPlace;
   readonly number: number;
   /** Has write access. */
   readonly sender: Actor;
@@ -57,7 +57,7 @@ export function requestCheck(context: TriggerContext, command: CheckCommand) {
   const { id } = place.repository;
   return context.turns(`${id}/${number}`, async (): Promise<Result<string, string>> => {
     const runs = context.runs.runsOf(id, number);
-    if (runs.some((one) => one.id.endsWith(digest(key)))) return ok("exists");
+    if (runs.some((one) => one.id.endsWith(runSuffixOf(key)))) return ok("exists");
     const pull = await readPullNow(context.api(place.repository), number);
     if (pull.state !== "open") return no("This pull request is closed, so nothing was checked.");
     const isUnseen =
@@ -74,17 +74,17 @@ const pushedSinceText =
   "Nothing was checked, because there has been a push since. Look at the newest commit, then " +
   "comment `/quorum check`.";
 
-async function readLastCheck({ runs }: TriggerContext, place: Place, number: number) {
+async function readLastCheck({ runs }: TriggerContext, place: RepositoryPlace, number: number) {
   const [newest] = runs.runsOf(place.repository.id, number);
-  return newest ? await loading(() => runs.read(newest.id)) : null;
+  return newest ? await retryUntilLoaded(() => runs.read(newest.id)) : null;
 }
 
 /** Both throw OutsideError when they have to be tried again. */
 export interface PullChecks {
   /** Ends the check of an outdated commit, and starts the one that is due. */
-  follow(place: Place, hint: PullNow): Promise<void>;
+  follow(place: RepositoryPlace, hint: PullNow): Promise<void>;
   /** The same for the pull requests that changed lately, and those that are being checked. */
-  sweep(place: Place): Promise<void>;
+  sweep(place: RepositoryPlace): Promise<void>;
 }
 
 /** How long a pull request may show its head from before a push. */
@@ -93,13 +93,13 @@ const lagMs = 60_000;
 /** @param prepare makes a pull request's earlier runs readable; false leaves it to a sweep. */
 export function makePullChecks(
   context: TriggerContext,
-  prepare: (place: Place, number: number) => Promise<boolean>,
-  checksOf: (ref: Place["repository"]) => OwnChecks,
+  prepare: (place: RepositoryPlace, number: number) => Promise<boolean>,
+  checksOf: (ref: RepositoryPlace["repository"]) => OwnChecks,
 ): PullChecks {
   const isCovered = makeCoverage(context);
 
   /** A check run belongs to a commit, and anybody can open another pull request with it. */
-  async function isJudgedElsewhere({ repository }: Place, { number, head }: PullNow) {
+  async function isJudgedElsewhere({ repository }: RepositoryPlace, { number, head }: PullNow) {
     const own = context.runs
       .runsOf(repository.id, number)
       .map(({ id }) => gateCheckId(id, "check", head));
@@ -107,7 +107,7 @@ export function makePullChecks(
     return shown.some((one) => one.name === checkName && !own.includes(one.external_id ?? ""));
   }
 
-  const update = async (place: Place, number: number, hint?: PullNow): Promise<void> => {
+  const update = async (place: RepositoryPlace, number: number, hint?: PullNow): Promise<void> => {
     if (!(await prepare(place, number))) return;
     await context.turns(`${place.repository.id}/${number}`, async () => {
       const pull = await readPullNow(context.api(place.repository), number);
@@ -148,7 +148,9 @@ export function makePullChecks(
         if (isCheck && !open.some(({ number }) => number === issue))
           await update(place, issue).catch(keep);
       }
-      for (const pull of open.filter(({ updatedAt }) => updatedAt > clock.now() - reachMs)) {
+      for (const pull of open.filter(
+        ({ updatedAt }) => updatedAt > clock.now() - redeliveryReachMs,
+      )) {
         const [newest] = runs.runsOf(place.repository.id, pull.number);
         if (!newest || !isOfHead(newest.id, pull)) await follow(place, pull).catch(keep);
       }
@@ -185,12 +187,12 @@ const settingKeptMs = 300_000;
 /** @returns whether `pulls.check` applies to a pull request. */
 function makeCoverage(context: TriggerContext) {
   const known = new Map<number, { readonly until: Instant; readonly isOn: boolean }>();
-  return async ({ repository: ref }: Place, pull: PullNow): Promise<boolean> => {
+  return async ({ repository: ref }: RepositoryPlace, pull: PullNow): Promise<boolean> => {
     if (pull.isDraft || pull.state !== "open") return false;
     const [repository, now] = [context.repository(ref), context.clock.now()];
     if ((known.get(ref.id)?.until ?? 0) <= now) {
       const source = { phase: "read", parameters: {} } as const;
-      const files = await readFiles(context.api(ref), settingsPaths, source);
+      const files = await readSmallFiles(context.api(ref), settingsPaths, source);
       const settings = await resolveSettings(files, repository.sharedFiles);
       const isOn = settings.ok && settings.value.config.pulls?.check === true;
       known.set(ref.id, { until: now + settingKeptMs, isOn });
@@ -205,7 +207,7 @@ function makeCoverage(context: TriggerContext) {
 /** Null if nobody asked for a check. Whoever did must still have write access. */
 async function findMandate(
   context: TriggerContext,
-  { repository }: Place,
+  { repository }: RepositoryPlace,
   pull: PullNow,
   last: Run | null,
   isCovered: boolean,
@@ -234,7 +236,7 @@ async function findMandate(
   const refusal =
     pull.branch === null
       ? "each commit from a fork is checked only on a maintainer's command"
-      : `${quoted(first.by.login)} has no write access, which a check needs`;
+      : `${quoteWord(first.by.login)} has no write access, which a check needs`;
   return { ...first, refusal };
 }
 
@@ -246,7 +248,7 @@ async function endCheck({ runs, clock }: TriggerContext, run: Run | null): Promi
 /** The settings are those of the default branch, whatever the pull request says. */
 async function startCheck(
   context: TriggerContext,
-  place: Place,
+  place: RepositoryPlace,
   pull: PullNow,
   { by, ...mandate }: Mandate,
   cause: string,
@@ -268,7 +270,7 @@ async function startCheck(
   const material = await readMaterial(issue, sources, { author, until: clock.now() });
   return await context.turns(`starts ${place.repository.id}`, async () => {
     const wish = { place, issue, sender: by, mode: "auto" } as const;
-    const limit = await loading(() => limitRefusal(runs, config, wish, clock.now()));
+    const limit = await retryUntilLoaded(() => limitRefusal(runs, config, wish, clock.now()));
     if (limit !== null) return refuse(limit);
     const last = await readLastCheck(context, place, number);
     await endCheck(context, last);
@@ -278,7 +280,7 @@ async function startCheck(
       kind: "started",
       format: 2,
       at: clock.now(),
-      run: runId(place.repository, number, nameOfHead(pull) + digest(cause)),
+      run: runId(place.repository, number, nameOfHead(pull) + runSuffixOf(cause)),
       repository: place.repository,
       check: { head, branch, ...mandate, ...(probes.length > 0 && { probes }) },
       issue,
@@ -289,7 +291,7 @@ async function startCheck(
       config,
       mode: "auto",
       ciRoute: "none",
-      ...(await loading(() => runs.terms(config))),
+      ...(await retryUntilLoaded(() => runs.terms(config))),
     });
     return ok(started);
   });
@@ -304,7 +306,7 @@ async function startCheck(
  */
 export async function fixFindings(
   context: TriggerContext,
-  { place, issue: { number }, sender, at: written }: Commented,
+  { place, issue: { number }, sender, at: written }: CommentOutcome,
   nth: number | null,
   key: string,
 ): Promise<Result<string, string>> {
@@ -328,7 +330,7 @@ export async function fixFindings(
     });
     return told.ok ? ok("") : told;
   }
-  if (parseBaseBranch(branch) === null) return no(`Quorum cannot work on ${quoted(branch)}.`);
+  if (parseBaseBranch(branch) === null) return no(`Quorum cannot work on ${quoteWord(branch)}.`);
 
   const marker = `<!-- quorum:fix ${check.started.run} ${nth ?? "all"} -->`;
   const title = `Restore the behaviour that #${number} changed by accident`;
@@ -352,7 +354,7 @@ export async function fixFindings(
     isPull: false,
   };
   const wish = { place, issue, sender, mode: "auto", cause: key, at: Date.parse(written) } as const;
-  const started = await request(context, wish);
+  const started = await requestRun(context, wish);
   return started.ok
     ? ok(`#${issue.number} has the run for this fix. Its pull request goes into ${code(branch)}.`)
     : no(`About #${issue.number}: ${started.error}`);
@@ -368,7 +370,7 @@ function describeFix({ verdict, findings, brokenTests }: CheckResult, nth: numbe
     ...chosen.map((one) => findingMarkdown({ ...one, others: 0 })),
     ...tests.map((name) => `The test ${code(name)} must pass again, unchanged.`),
   ];
-  return [fixTask, ...fit(parts, 12_000, (left) => `${left} more are left for later.`)].join(
+  return [fixTask, ...fitLines(parts, 12_000, (left) => `${left} more are left for later.`)].join(
     "\n\n",
   );
 }

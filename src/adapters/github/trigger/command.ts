@@ -1,22 +1,28 @@
 // Carries out the commands of a comment in order, and answers with reactions and at most one reply.
 // A button of Quorum's check is carried out as the command that it stands for.
-import type { Effect, Level } from "../../../core/command/command.ts";
-import { parseCommands, type Parsed } from "../../../core/command/parse.ts";
+import type { AccessLevel, CommandEffect } from "../../../core/command/command.ts";
+import { parseCommands, type ParsedCommand } from "../../../core/command/parse.ts";
 import * as replies from "../../../core/command/replies.ts";
 import { commandOf } from "../../../core/command/table.ts";
 import { assert, no, ok, unreachable, type Result } from "../../../core/kernel.ts";
 import { settingsInEffect } from "../../../core/report/settings.ts";
 import { issueOf, runOfBranch, runOfCheck, type RunId } from "../../../core/run/names.ts";
-import { loading } from "../../../engine/journal/fold.ts";
+import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { atLeast } from "../api/permission.ts";
 import type { OwnChecks } from "../repository/checks.ts";
 import type { Reaction } from "../repository/threads.ts";
-import { commentNumber, type Outcome } from "../webhook/payload.ts";
+import { commentNumber, type WebhookOutcome } from "../webhook/payload.ts";
 import { fixFindings, requestCheck } from "./check.ts";
-import { reread } from "./edited.ts";
-import { answerInThread, react, refusedMark, reply, type Commented } from "./reply.ts";
-import { ageMsMax, readBase, request, type TriggerContext } from "./start.ts";
+import { rereadIssue } from "./edited.ts";
+import {
+  addReaction,
+  answerInThread,
+  postReply,
+  refusedMark,
+  type CommentOutcome,
+} from "./reply.ts";
+import { ageMsMax, readBase, requestRun, type TriggerContext } from "./start.ts";
 
 /** Bounds the replies of deliveries that were given up. */
 const unsentMax = 1000;
@@ -28,15 +34,16 @@ const unsentMax = 1000;
  * command that found no open run is in no journal, and must not reach a run that started since.
  * @returns what came of it, for the log.
  */
-export async function answer(
+export async function handleComment(
   context: TriggerContext,
-  comment: Commented,
+  comment: CommentOutcome,
   unsent: Map<number, string>,
 ): Promise<string> {
   const id = commentNumber(comment);
   const kind = comment.thread === undefined ? "comment" : "reviewComment";
   const show = async (reaction: Reaction): Promise<void> => {
-    if (!comment.review) await react(context, comment, { kind, id: comment.commentId }, reaction);
+    if (!comment.review)
+      await addReaction(context, comment, { kind, id: comment.commentId }, reaction);
   };
   let [words, result] = [unsent.get(id), "answered"];
   let acknowledged = Promise.resolve();
@@ -67,8 +74,8 @@ export async function answer(
 
 interface Invocation {
   readonly context: TriggerContext;
-  readonly comment: Commented;
-  readonly level: Level;
+  readonly comment: CommentOutcome;
+  readonly level: AccessLevel;
 }
 
 /** `words` are empty for a command that took effect; `result` is for the log. */
@@ -83,7 +90,7 @@ type CommandResult = Result<Answer, string>;
 const answerWith = (words: string): CommandResult => ok({ words, result: "answered" });
 
 /** What follows a refused command may rely on it, so only stops and questions still count. */
-async function carryOutAll(invocation: Invocation, all: readonly Parsed[]): Promise<Answer> {
+async function carryOutAll(invocation: Invocation, all: readonly ParsedCommand[]): Promise<Answer> {
   if (invocation.comment.isEdited)
     return { words: `${refusedMark}\n${editedText}`, result: "refused" };
   const words = new Set<string>();
@@ -102,13 +109,13 @@ async function carryOutAll(invocation: Invocation, all: readonly Parsed[]): Prom
   return { words: result === "refused" ? `${refusedMark}\n${text}` : text, result };
 }
 
-const isAlwaysSafe = ({ command }: Extract<Parsed, { kind: "command" }>): boolean =>
+const isAlwaysSafe = ({ command }: Extract<ParsedCommand, { kind: "command" }>): boolean =>
   command.verb === "stop" || command.needs === "triage";
 
 /** @param key the same for every delivery of this command. */
 async function carryOutCommand(
   invocation: Invocation,
-  parsed: Parsed,
+  parsed: ParsedCommand,
   key: string,
 ): Promise<CommandResult> {
   if (parsed.kind === "unknown") return no(replies.unknownReply(parsed.word, parsed.near));
@@ -124,7 +131,7 @@ async function carryOutCommand(
 
 async function performEffect(
   invocation: Invocation,
-  effect: Effect,
+  effect: CommandEffect,
   key: string,
 ): Promise<CommandResult> {
   const { context, comment } = invocation;
@@ -141,7 +148,7 @@ async function performEffect(
     case "start": {
       if (issue.isPull) return no(startsOnIssuesText);
       const wish = { ...effect, place, issue, sender, cause: key, at: Date.parse(comment.at) };
-      const started = await request(context, wish);
+      const started = await requestRun(context, wish);
       return started.ok ? ok({ words: "", result: started.value }) : started;
     }
     case "check": {
@@ -159,8 +166,8 @@ async function performEffect(
       const run = await findRun(context, comment);
       if (run === null) return no(issue.isPull ? noRunOnPullText : noRunText);
       if (effect.kind === "report")
-        return answerWith(await loading(() => context.runs.words(run, effect.about)));
-      if (effect.event.kind === "approved") await reread(context, run, comment, true);
+        return answerWith(await retryUntilLoaded(() => context.runs.words(run, effect.about)));
+      if (effect.event.kind === "approved") await rereadIssue(context, run, comment, true);
       // A request in a review thread is read with its review, which also tells its line.
       if (effect.event.kind === "fixRequested" && comment.thread !== undefined)
         return answerWith("");
@@ -176,7 +183,7 @@ async function performEffect(
 }
 
 /** Only its branch ties a pull request to a run: anybody can write a text or name a fork's. */
-async function findRun({ runs, ...context }: TriggerContext, { place, issue }: Commented) {
+async function findRun({ runs, ...context }: TriggerContext, { place, issue }: CommentOutcome) {
   const { id } = place.repository;
   if (!issue.isPull) {
     const all = runs.runsOf(id, issue.number);
@@ -201,7 +208,7 @@ const noRunOnPullText =
   "This pull request belongs to no run in progress, so nothing was done. To start one, write " +
   "the command on the issue: `/quorum run`.";
 
-type ButtonPress = Extract<Outcome, { readonly kind: "pressed" }>;
+type ButtonPress = Extract<WebhookOutcome, { readonly kind: "pressed" }>;
 
 /**
  * Carries out a button. Only a refusal gets a comment: the gate itself shows a success. "Re-run" is
@@ -210,7 +217,7 @@ type ButtonPress = Extract<Outcome, { readonly kind: "pressed" }>;
  * @param key identifies the delivery by its signed body.
  * @returns what came of it, for the log.
  */
-export async function press(
+export async function handleButton(
   context: TriggerContext,
   checks: OwnChecks,
   { place, head, sender, button, externalId }: ButtonPress,
@@ -229,13 +236,13 @@ export async function press(
   if (!sender || !atLeast(level, "triage")) return "not permitted";
   const refuse = async (words: string): Promise<string> => {
     const issue = { number: issueOf(run) };
-    await reply(context, { place, issue }, `<!-- quorum:answer ${key} -->`, words);
+    await postReply(context, { place, issue }, `<!-- quorum:answer ${key} -->`, words);
     return "refused";
   };
   const command = commandOf(isRerun ? "retry" : button);
   assert(command !== null, `the button ${button} has no command`);
   if (!atLeast(level, command.needs)) return await refuse(replies.notPermittedReply(command));
-  if (isRerun && (await loading(() => runs.read(run)))?.started.check) {
+  if (isRerun && (await retryUntilLoaded(() => runs.read(run)))?.started.check) {
     const again = { place, number: issueOf(run), sender, key, seen: head };
     const started = await requestCheck(context, again);
     return started.ok ? started.value : await refuse(started.error);

@@ -1,15 +1,15 @@
 // Tells a run what its issue says now: after an edit, and before an approval.
 import type { RunId } from "../../../core/run/names.ts";
-import { loading } from "../../../engine/journal/fold.ts";
+import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { readMaterial } from "../../../features/linked-material/engine.ts";
 import { atLeast } from "../api/permission.ts";
-import type { IssueSeen, Outcome, Place } from "../webhook/payload.ts";
+import type { RepositoryPlace, WebhookIssue, WebhookOutcome } from "../webhook/payload.ts";
 import type { TriggerContext } from "./start.ts";
 
 /** An issue as a webhook carried it, at GitHub's time `at`. */
 interface IssueInWebhook {
-  readonly place: Place;
-  readonly issue: IssueSeen;
+  readonly place: RepositoryPlace;
+  readonly issue: WebhookIssue;
   readonly at: string;
 }
 
@@ -17,9 +17,9 @@ interface IssueInWebhook {
  * Throws OutsideError when it has to be tried again.
  * @returns what came of it, for the log.
  */
-export async function edited(
+export async function handleIssueEdit(
   context: TriggerContext,
-  edit: Extract<Outcome, { readonly kind: "edited" }>,
+  edit: Extract<WebhookOutcome, { readonly kind: "edited" }>,
 ): Promise<string> {
   const { place, issue, editor } = edit;
   // Under the issue's lock, so that a run which is just starting from the old text hears of it.
@@ -28,7 +28,7 @@ export async function edited(
     const run = runs.find((one) => one.standing !== "over");
     if (run === undefined) return "no run";
     const level = editor === null ? "none" : await context.permission(place.repository, editor);
-    await reread(context, run.id, edit, atLeast(level, "write"));
+    await rereadIssue(context, run.id, edit, atLeast(level, "write"));
     return "compared";
   });
 }
@@ -37,7 +37,7 @@ export async function edited(
  * Webhooks come late and reads lag, so the newer of the two counts. Throws OutsideError.
  * @param trusted somebody with write access caused this.
  */
-export async function reread(
+export async function rereadIssue(
   context: TriggerContext,
   run: RunId,
   { place, issue, at }: IssueInWebhook,
@@ -50,7 +50,7 @@ export async function reread(
   const { title, body, updatedAt } = carried.updatedAt > now.updatedAt ? carried : now;
   const read = { at: context.clock.now(), title, body, updatedAt, trusted };
   const event = { kind: "issueEdited", ...read } as const;
-  const edited = await loading(() => context.runs.plansFrom(run, event));
+  const edited = await retryUntilLoaded(() => context.runs.plansFrom(run, event));
   const { sources } = context.repository(place.repository);
   const trust = { author: issue.author, until: updatedAt };
   const material = edited && (await readMaterial(edited, sources, trust));

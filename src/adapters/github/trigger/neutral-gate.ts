@@ -13,7 +13,7 @@ import {
 } from "../../../core/run/names.ts";
 import type { Limit } from "../../../engine/limits/limits.ts";
 import { localLimits } from "../../../engine/limits/local.ts";
-import { makeTurns } from "../../../engine/limits/queues.ts";
+import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import type { Log } from "../../../engine/log.ts";
 import {
   OutsideError,
@@ -21,12 +21,12 @@ import {
   type Clock,
   type Repository,
 } from "../../../engine/ports.ts";
-import { allowance, spend } from "../api/rate-limit.ts";
+import { allowanceRule, spendAllowance } from "../api/rate-limit.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import { gateIds, suiteCheck, type OwnChecks } from "../repository/checks.ts";
 import type { Runs } from "../runs.ts";
-import type { PullSeen } from "../webhook/payload.ts";
+import type { OpenPullHead } from "../webhook/payload.ts";
 
 interface GateParts {
   readonly runs: Runs;
@@ -37,7 +37,7 @@ interface GateParts {
 
 /** Results are for the log. Every method throws OutsideError when it has to be tried again. */
 export interface NeutralGates {
-  pull(pull: PullSeen): Promise<string>;
+  pull(pull: OpenPullHead): Promise<string>;
   mergeGroup(ref: RepositoryRef, head: Sha, pull: number): Promise<string>;
   /** For the pull requests that were open before the rule, or whose webhook was lost. */
   sweep(repo: RepositoryRef & { readonly defaultBranch: string }): Promise<void>;
@@ -57,8 +57,8 @@ export function makeNeutralGates(
 ): NeutralGates {
   const isRequired = makeIsGateRequired(parts);
   const list = makePullLister(parts);
-  const rule = allowance({ max: postsPerHourMax, ms: 3_600_000 });
-  const post = async (pull: PullSeen) => {
+  const rule = allowanceRule({ max: postsPerHourMax, ms: 3_600_000 });
+  const post = async (pull: OpenPullHead) => {
     const limit = limits.open(`installation ${pull.repository.installation} gate`, rule);
     return limit.view().readyInMs > 0 ? "later" : await postNeutralGate(parts, pull, limit);
   };
@@ -88,7 +88,7 @@ export function makeNeutralGates(
       if (!open) return;
       const done = new Set(open.map(({ head }) => head).filter((h) => gated.get(repo.id)?.has(h)));
       gated.set(repo.id, done);
-      const due: PullSeen[] = [];
+      const due: OpenPullHead[] = [];
       const rest = open.filter(({ head }) => !done.has(head));
       for (const [base, pulls] of Map.groupBy(rest, (pull) => pull.base)) {
         const ageMs = base === repo.defaultBranch ? 0 : sweptMs;
@@ -107,7 +107,7 @@ export function makeNeutralGates(
 /** Null while a long list is paused: a sweep is skipped for each page after the first. */
 function makePullLister(parts: GateParts) {
   const skips = new Map<number, number>();
-  return async (ref: RepositoryRef): Promise<readonly PullSeen[] | null> => {
+  return async (ref: RepositoryRef): Promise<readonly OpenPullHead[] | null> => {
     const left = skips.get(ref.id) ?? 0;
     skips.set(ref.id, Math.max(0, left - 1));
     if (left > 0) return null;
@@ -136,14 +136,20 @@ function makeIsGateRequired(parts: GateParts) {
 }
 
 /** Whether a live run judges this commit or branch, whichever pull request shows it. */
-const isJudgedByLiveRun = ({ runs }: GateParts, { repository, head, branch }: PullSeen): boolean =>
-  runs.judges(repository.id, head, branch);
+const isJudgedByLiveRun = (
+  { runs }: GateParts,
+  { repository, head, branch }: OpenPullHead,
+): boolean => runs.judges(repository.id, head, branch);
 
-async function postNeutralGate(parts: GateParts, pull: PullSeen, limit: Limit): Promise<string> {
+async function postNeutralGate(
+  parts: GateParts,
+  pull: OpenPullHead,
+  limit: Limit,
+): Promise<string> {
   let whyNot = "has a gate";
   const isWanted = async (): Promise<boolean> => {
     const isUnits = (await isOnLiveBranch(parts, pull)) || isJudgedByLiveRun(parts, pull);
-    if (!isUnits && (await spend(limit, pull.repository.id))) return true;
+    if (!isUnits && (await spendAllowance(limit, pull.repository.id))) return true;
     whyNot = isUnits ? "a live run's" : "later";
     return false;
   };
@@ -152,7 +158,10 @@ async function postNeutralGate(parts: GateParts, pull: PullSeen, limit: Limit): 
 }
 
 /** A run may not know its own branch's head yet: its push is unrecorded, or it was a person's. */
-async function isOnLiveBranch(parts: GateParts, { repository, head }: PullSeen): Promise<boolean> {
+async function isOnLiveBranch(
+  parts: GateParts,
+  { repository, head }: OpenPullHead,
+): Promise<boolean> {
   if (parts.runs.live(repository.id).length === 0) return false;
   const refs = await parts.api(repository).want({
     route: "GET /repos/{owner}/{repo}/git/matching-refs/{ref}",
@@ -166,7 +175,10 @@ async function isOnLiveBranch(parts: GateParts, { repository, head }: PullSeen):
     .some(({ ref }) => parts.runs.judges(repository.id, head, ref.slice("refs/heads/".length)));
 }
 
-function neutralGateOf({ runs }: GateParts, { repository, head, branch }: PullSeen): CheckDraft {
+function neutralGateOf(
+  { runs }: GateParts,
+  { repository, head, branch }: OpenPullHead,
+): CheckDraft {
   const run = runOfBranch(repository.id, branch ?? "");
   const isOurs = run && runs.runsOf(repository.id, issueOf(run)).some(({ id }) => id === run);
   const words = isOurs ? neutralGates.unverified : neutralGates.foreign;
@@ -186,7 +198,7 @@ const conclusions = ["success", "failure", "action_required", "neutral", "cancel
 function copyResult(
   own: readonly answers.CheckRun[],
   name: string,
-  pull: PullSeen,
+  pull: OpenPullHead,
 ): CheckDraft | null {
   const found = own.find((one) => one.name === name && runOfCheck(one.external_id ?? ""));
   const conclusion = conclusions.find((one) => one === found?.conclusion);
@@ -212,14 +224,16 @@ const sideShape = z.object({
 });
 
 const pullShape = (repository: RepositoryRef) =>
-  z.object({ head: sideShape, base: sideShape }).transform(({ head, base }, context): PullSeen => {
-    const sha = parseSha(head.sha);
-    if (sha === null) context.addIssue({ code: "custom", message: "not a sha" });
-    const branch = head.repo?.id === repository.id ? head.ref : null;
-    return { repository, head: sha ?? z.NEVER, branch, base: base.ref };
-  });
+  z
+    .object({ head: sideShape, base: sideShape })
+    .transform(({ head, base }, context): OpenPullHead => {
+      const sha = parseSha(head.sha);
+      if (sha === null) context.addIssue({ code: "custom", message: "not a sha" });
+      const branch = head.repo?.id === repository.id ? head.ref : null;
+      return { repository, head: sha ?? z.NEVER, branch, base: base.ref };
+    });
 
-const readPull = (api: Api, number: number): Promise<PullSeen> =>
+const readPull = (api: Api, number: number): Promise<OpenPullHead> =>
   api.want({
     route: "GET /repos/{owner}/{repo}/pulls/{pull_number}",
     phase: "read",
@@ -228,7 +242,7 @@ const readPull = (api: Api, number: number): Promise<PullSeen> =>
     shape: pullShape(api.repository),
   });
 
-const listPulls = (api: Api): Promise<readonly PullSeen[]> =>
+const listPulls = (api: Api): Promise<readonly OpenPullHead[]> =>
   api.list({
     route: "GET /repos/{owner}/{repo}/pulls",
     phase: "read",
@@ -264,9 +278,11 @@ const nothingToCheck = {
  * @returns what to do about a suite that GitHub created; its result is for the log. A repository
  * costs at most 21 writes a day, even if GitHub refuses the preference. Throws OutsideError.
  */
-export function makeSuites(parts: SuiteParts): (ref: RepositoryRef, head: Sha) => Promise<string> {
+export function makeSuiteCompleter(
+  parts: SuiteParts,
+): (ref: RepositoryRef, head: Sha) => Promise<string> {
   const days = new Map<number, { readonly until: Instant; left: number }>();
-  const turns = makeTurns();
+  const turns = openKeyedLock();
   return (ref, head) =>
     turns(String(ref.id), async () => {
       let day = days.get(ref.id);

@@ -1,6 +1,6 @@
 // What Quorum says when a label or command starts no run, and what the person can do.
 import { specificationHint } from "../../../core/brief/issue.ts";
-import { quoted } from "../../../core/command/replies.ts";
+import { quoteWord } from "../../../core/command/replies.ts";
 import type { InvalidSettings } from "../../../core/config/file.ts";
 import { mistakeList } from "../../../core/report/settings.ts";
 import { shortName, type RunId } from "../../../core/run/names.ts";
@@ -8,7 +8,7 @@ import { shortName, type RunId } from "../../../core/run/names.ts";
 const again = "then add the label again or comment `/quorum run`.";
 
 export const notAllowed = (login: string): string =>
-  `${quoted(login)} may not start a run: it needs write access to this repository. Nothing was ` +
+  `${quoteWord(login)} may not start a run: it needs write access to this repository. Nothing was ` +
   "started. Somebody with write access can comment `/quorum run`.";
 
 export const noRoom = (): string =>
@@ -35,16 +35,16 @@ export const wordyIssue = (refusal: string): string =>
   `No run was started. ${refusal} Or shorten it or split it into several issues, ${again}`;
 
 export const alreadyRunning = (id: RunId): string =>
-  `Run ${quoted(shortName(id))} is already working on this issue, so no second one was started. ` +
+  `Run ${quoteWord(shortName(id))} is already working on this issue, so no second one was started. ` +
   "`/quorum status` shows its progress; after `/quorum stop` a new one can be started.";
 
 export const noBranch = (branch: string): string =>
-  `The branch ${quoted(branch)} does not exist or has no commit yet, so no run was started. ` +
+  `The branch ${quoteWord(branch)} does not exist or has no commit yet, so no run was started. ` +
   `Push a first commit to it, ${again}`;
 
 export const malformedConfig = ({ path, mistakes }: InvalidSettings): string =>
   [
-    `${quoted(path)} on the default branch has mistakes; no run was started:`,
+    `${quoteWord(path)} on the default branch has mistakes; no run was started:`,
     "",
     mistakeList(mistakes),
     "",
@@ -54,7 +54,7 @@ export const malformedConfig = ({ path, mistakes }: InvalidSettings): string =>
 export const unreadable = (because: string): string => `${because}\n\nNo run was started.`;
 
 export const missedLabel = (label: string): string =>
-  `The webhook for the label ${quoted(label)} did not reach Quorum, and the issue has ` +
+  `The webhook for the label ${quoteWord(label)} did not reach Quorum, and the issue has ` +
   "changed since, so Quorum does not know which text was meant. No run was started: add the " +
   "label again or comment `/quorum run`.";
 

@@ -1,17 +1,17 @@
 // Quorum's replies and reactions. One person's commands that follow each other share one reply,
 // which keeps the marker of each, so that none is answered twice.
-import { quoted } from "../../../core/command/replies.ts";
+import { quoteWord } from "../../../core/command/replies.ts";
 import type { Instant } from "../../../core/kernel.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import { localLimits } from "../../../engine/limits/local.ts";
-import type { Turns } from "../../../engine/limits/queues.ts";
+import type { KeyedLock } from "../../../engine/limits/queues.ts";
 import type { Clock, Repository } from "../../../engine/ports.ts";
-import { allowance, hourWindow, spend } from "../api/rate-limit.ts";
-import type { Posted, Reaction, Subject, Threads } from "../repository/threads.ts";
-import type { IssueSeen, Outcome, Place } from "../webhook/payload.ts";
+import { allowanceRule, hourWindow, spendAllowance } from "../api/rate-limit.ts";
+import type { PostedComment, Reaction, ReactionSubject, Threads } from "../repository/threads.ts";
+import type { RepositoryPlace, WebhookIssue, WebhookOutcome } from "../webhook/payload.ts";
 
 export interface ReplyContext {
-  readonly turns: Turns;
+  readonly turns: KeyedLock;
   readonly replyLimit: ReplyLimit;
   repository(ref: RepositoryRef): Repository;
   threads(ref: RepositoryRef): Threads;
@@ -20,17 +20,17 @@ export interface ReplyContext {
 }
 
 interface IssueAddress {
-  readonly place: Place;
-  readonly issue: Pick<IssueSeen, "number">;
+  readonly place: RepositoryPlace;
+  readonly issue: Pick<WebhookIssue, "number">;
 }
 
-export type Commented = Extract<Outcome, { readonly kind: "comment" }>;
+export type CommentOutcome = Extract<WebhookOutcome, { readonly kind: "comment" }>;
 
 /**
  * Writes one comment per marker. Call it outside the issue's lock, which a stop needs.
  * @returns false when the limit is reached and nothing was written.
  */
-export async function reply(
+export async function postReply(
   context: ReplyContext,
   { place, issue }: IssueAddress,
   marker: string,
@@ -46,10 +46,10 @@ export async function reply(
 }
 
 /** Never rejects, and is not retried: nothing depends on a reaction, and the log has each write. */
-export async function react(
+export async function addReaction(
   context: ReplyContext,
   on: IssueAddress,
-  to: Subject,
+  to: ReactionSubject,
   reaction: Reaction,
 ) {
   const { repository } = on.place;
@@ -81,7 +81,7 @@ const sharedCharsMax = 30_000;
  * refusal, or of a reaction to a review.
  * @returns false when the limit is reached and nothing was written.
  */
-export function answerInThread(context: ReplyContext, command: Commented, words: string) {
+export function answerInThread(context: ReplyContext, command: CommentOutcome, words: string) {
   const { place, issue, commentId, sender, thread } = command;
   const threads = context.threads(place.repository);
   const [marker, at] = [answerMarker(commentId), Date.parse(command.at)];
@@ -111,7 +111,7 @@ export function answerInThread(context: ReplyContext, command: Commented, words:
   });
 }
 
-const markersOf = ({ isOwn, body }: Posted): readonly string[] =>
+const markersOf = ({ isOwn, body }: PostedComment): readonly string[] =>
   (isOwn && leadingMarkers.exec(body)?.[0].trimEnd().split("\n")) || [];
 
 /**
@@ -119,10 +119,10 @@ const markersOf = ({ isOwn, body }: Posted): readonly string[] =>
  * else is never edited, because they may not have read it yet.
  */
 function findEditableReply(
-  all: readonly Posted[],
-  { sender, at }: Commented,
+  all: readonly PostedComment[],
+  { sender, at }: CommentOutcome,
   words: string,
-): Posted | null {
+): PostedComment | null {
   const own = all.flatMap(({ id, by }) => (by === sender.id ? answerMarker(id) : []));
   const last = all
     .slice(-1 - commentsBelowMax)
@@ -135,7 +135,7 @@ function findEditableReply(
 const carriedOutText = "The command was carried out. See the status comment for progress.";
 
 const editNote = (login: string): string =>
-  `<sub>Edited to answer a later command by ${quoted(login)}.</sub>`;
+  `<sub>Edited to answer a later command by ${quoteWord(login)}.</sub>`;
 
 // Limits replies to labels and commands, so that a loop or flood leaves writes for the runs.
 
@@ -180,9 +180,9 @@ export function makeReplyLimit(clock: Clock, shared = localLimits(clock)): Reply
   const counted = new Map<string, Set<CountedReply>>();
 
   async function count({ installation, id }: RepositoryRef, kind: WriteKind, onIssue: number) {
-    const rule = allowance(hourWindow(limits[kind].installationMax));
+    const rule = allowanceRule(hourWindow(limits[kind].installationMax));
     const limit = shared.open(`installation ${installation} ${kind}`, rule);
-    if (!(await spend(limit, id))) return null;
+    if (!(await spendAllowance(limit, id))) return null;
     return kind === "reply" ? limitNotice(onIssue, limit.view().starts) : "";
   }
 

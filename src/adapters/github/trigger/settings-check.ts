@@ -7,8 +7,8 @@ import { isOwnBranch, type RepositoryRef } from "../../../core/run/names.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
 import { settingsCheck, type OwnChecks } from "../repository/checks.ts";
-import { readFiles, sharedFiles } from "../repository/tree.ts";
-import type { PullSeen } from "../webhook/payload.ts";
+import { readSharedFiles, readSmallFiles } from "../repository/tree.ts";
+import type { OpenPullHead } from "../webhook/payload.ts";
 import type { ReplyLimit } from "./reply.ts";
 
 interface Parts {
@@ -25,7 +25,7 @@ const filesMax = 10;
  * Throws OutsideError when it has to be tried again.
  * @returns what came of it, for the log.
  */
-export async function checkSettings(parts: Parts, pull: PullSeen, number: number) {
+export async function checkSettings(parts: Parts, pull: OpenPullHead, number: number) {
   if (isOwnBranch(pull.branch ?? "")) return "settings are protected";
   const api = parts.api(pull.repository);
   const isShared = pull.repository.name === sharedRepository;
@@ -48,9 +48,9 @@ export async function checkSettings(parts: Parts, pull: PullSeen, number: number
     return "limit of settings checks reached";
   }
   const atHead = (paths: readonly string[]) =>
-    readFiles(api, paths, { phase: "read", parameters: { ref: pull.head } });
+    readSmallFiles(api, paths, { phase: "read", parameters: { ref: pull.head } });
   // Anybody could name a private preset in a fork, and read in the check what it holds.
-  const others = isFork ? undefined : (paths: readonly string[]) => sharedFiles(api, paths);
+  const others = isFork ? undefined : (paths: readonly string[]) => readSharedFiles(api, paths);
   const shared = isShared ? atHead : others;
   const results = [];
   for (const stem of [...new Set(changed.map(stemOf))].slice(0, filesMax)) {

@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { z } from "zod";
 import { issueRefusal } from "../../../core/brief/issue.ts";
-import { quoted } from "../../../core/command/replies.ts";
+import { quoteWord } from "../../../core/command/replies.ts";
 import type { Config } from "../../../core/config/config.ts";
 import { resolveSettings, type Settings } from "../../../core/config/shared.ts";
 import { guideNotes } from "../../../core/context/guides.ts";
@@ -13,18 +13,24 @@ import { no, ok, type Instant, type Result, type Sha } from "../../../core/kerne
 import { runId, shortName, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
 import type { Actor, IssueSnapshot, Started } from "../../../core/run/started.ts";
 import type { Tree } from "../../../core/tree.ts";
-import { loading } from "../../../engine/journal/fold.ts";
+import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError, type Clock, type Repository } from "../../../engine/ports.ts";
 import { readMaterial } from "../../../features/linked-material/engine.ts";
-import { atLeast, permissionOf } from "../api/permission.ts";
+import { atLeast, readPermission } from "../api/permission.ts";
 import type { Api } from "../api/request.ts";
 import type { Threads } from "../repository/threads.ts";
-import type { Runs, RunSeen } from "../runs.ts";
-import type { IssueNow, IssueSeen, Labels, Outcome, Place } from "../webhook/payload.ts";
-import { readTarget, type Target, type TargetContext } from "./base-and-project.ts";
+import type { Runs, RunStanding } from "../runs.ts";
+import type {
+  IssueNow,
+  Labels,
+  RepositoryPlace,
+  WebhookIssue,
+  WebhookOutcome,
+} from "../webhook/payload.ts";
+import { readTarget, type RunTarget, type TargetContext } from "./base-and-project.ts";
 import * as refusals from "./refusals.ts";
-import { react, reply, type ReplyContext } from "./reply.ts";
-import { ciTerms, readHistoryTerms, readRules, runRefusal, skipsDrafts } from "./terms.ts";
+import { addReaction, postReply, type ReplyContext } from "./reply.ts";
+import { ciTerms, readHistoryTerms, readRunRules, runRefusal, skipsDrafts } from "./terms.ts";
 
 export interface TriggerContext extends ReplyContext, TargetContext {
   readonly runs: Runs;
@@ -32,7 +38,7 @@ export interface TriggerContext extends ReplyContext, TargetContext {
   readonly labels: Labels;
   api(ref: RepositoryRef): Api;
   /** The comments that belong to an issue, up to an instant. */
-  discussion(ref: RepositoryRef, issue: IssueSeen, until: Instant): Promise<Discussion>;
+  discussion(ref: RepositoryRef, issue: WebhookIssue, until: Instant): Promise<Discussion>;
   /** The checks of the latest commits up to a head. */
   recentChecks(ref: RepositoryRef, head: Sha): Promise<Checks>;
   /** An issue as it is now; null when it is gone from there. */
@@ -40,8 +46,8 @@ export interface TriggerContext extends ReplyContext, TargetContext {
 }
 
 interface RunRequest {
-  readonly place: Place;
-  readonly issue: IssueSeen;
+  readonly place: RepositoryPlace;
+  readonly issue: WebhookIssue;
   readonly sender: Actor;
   readonly mode: "plan" | "auto";
   /** What set it off, the same text for the same webhook: the run's name is made from it. */
@@ -57,9 +63,9 @@ const issueBytesMax = 64 * 1024;
 export const ageMsMax = 7 * 24 * 3_600_000;
 
 const runOfRequest = ({ place, issue, cause }: RunRequest): RunId =>
-  runId(place.repository, issue.number, digest(cause));
+  runId(place.repository, issue.number, runSuffixOf(cause));
 
-type LabelOutcome = Extract<Outcome, { readonly kind: "trigger" }>;
+type LabelOutcome = Extract<WebhookOutcome, { readonly kind: "trigger" }>;
 
 /**
  * Starts a run and reacts, or says in one comment why not. A label that no maintainer added is
@@ -67,17 +73,17 @@ type LabelOutcome = Extract<Outcome, { readonly kind: "trigger" }>;
  * to be tried again.
  * @returns what came of it, for the log.
  */
-export async function labelled(context: TriggerContext, label: LabelOutcome): Promise<string> {
+export async function handleLabel(context: TriggerContext, label: LabelOutcome): Promise<string> {
   const { place, issue, sender } = label;
   const cause = `label:${issue.id}:${label.label}:${label.at}`;
   const wish = { ...label, cause, at: Date.parse(label.at) };
   const refuse = async (words: string, isNotice: boolean): Promise<string> => {
     const name = isNotice ? `${place.repository.id}/${issue.number}` : runOfRequest(wish);
     const marker = `<!-- quorum:trigger ${name} -->`;
-    const replied = await reply(context, label, marker, words, isNotice ? "notice" : "reply");
+    const replied = await postReply(context, label, marker, words, isNotice ? "notice" : "reply");
     return replied ? "refused" : "refused; reply limit reached";
   };
-  const started = await request(context, wish);
+  const started = await requestRun(context, wish);
   if (!started.ok) return await refuse(started.error, label.isBot === true);
   // Only an issue template adds a label for somebody who may not triage.
   if (started.value === "not permitted" && sender.id === issue.author?.id) {
@@ -85,13 +91,13 @@ export async function labelled(context: TriggerContext, label: LabelOutcome): Pr
   }
   if (started.value === "started") {
     context.replying?.();
-    await react(context, label, { kind: "issue", id: issue.number }, "eyes");
+    await addReaction(context, label, { kind: "issue", id: issue.number }, "eyes");
   }
   return started.value;
 }
 
 const templateLabelText = (label: string): string =>
-  `The label ${quoted(label)} came with the issue, so no run was started. Someone with write ` +
+  `The label ${quoteWord(label)} came with the issue, so no run was started. Someone with write ` +
   "access can start one by commenting `/quorum run`.";
 
 /**
@@ -99,7 +105,7 @@ const templateLabelText = (label: string): string =>
  * stopped or in review gives way. Throws OutsideError when it has to be tried again.
  * @returns what came of it, for the log; `error` is what to tell the person.
  */
-export const request = (context: TriggerContext, wish: RunRequest) =>
+export const requestRun = (context: TriggerContext, wish: RunRequest) =>
   context.turns(`${wish.place.repository.id}/${wish.issue.number}`, () =>
     checkAndStart(context, wish, runOfRequest(wish)),
   );
@@ -132,7 +138,7 @@ async function checkAndStart(
   }
   const question = await openPullQuestion(context.threads(place.repository), wish, runs);
   if (question !== null) return no(question);
-  const rules = await readRules(context.repository(place.repository), base.value.branch, run);
+  const rules = await readRunRules(context.repository(place.repository), base.value.branch, run);
   const forbidden = runRefusal(place, run, { ...base.value, rules });
   if (forbidden) return no(refusals.byRules(forbidden));
   const snapshot = await readIssue(context, wish);
@@ -140,7 +146,7 @@ async function checkAndStart(
   const mode = await chooseMode(context, wish, base.value);
   // Of two requests at once, the second must see the first's run.
   return await context.turns(`starts ${place.repository.id}`, async () => {
-    const limit = await loading(() =>
+    const limit = await retryUntilLoaded(() =>
       limitRefusal(context.runs, base.value.config, wish, context.clock.now()),
     );
     if (limit !== null) return no(limit);
@@ -187,7 +193,7 @@ async function readIssue(
 async function chooseMode(
   context: TriggerContext,
   wish: RunRequest,
-  { config, chosen }: Target,
+  { config, chosen }: RunTarget,
 ): Promise<RunRequest["mode"]> {
   if (wish.isBot || wish.mode === "plan" || config.approval === "always") return "plan";
   if (config.merge.into !== "base") return "auto";
@@ -197,7 +203,7 @@ async function chooseMode(
   return atLeast(level, "write") ? "auto" : "plan";
 }
 
-function unfitIssueRefusal(issue: IssueSeen): string | null {
+function unfitIssueRefusal(issue: WebhookIssue): string | null {
   if (!issue.open) return refusals.closedIssue();
   if (issue.isEdited) return refusals.editedIssue();
   if (issue.body.trim() === "") return refusals.emptyIssue();
@@ -234,7 +240,7 @@ async function startRun(
   context: TriggerContext,
   wish: RunRequest,
   run: RunId,
-  base: Target & { readonly rules: RunRules | null },
+  base: RunTarget & { readonly rules: RunRules | null },
   read: IssueInputs,
 ): Promise<string> {
   const { place, sender, mode } = wish;
@@ -268,12 +274,12 @@ async function startRun(
     ...(notes.length > 0 && { notes }),
     ciSkipsDrafts: skipsDrafts(base.tree),
     ...(base.rules && { rules: base.rules }),
-    ...(await loading(() => context.runs.terms(config))),
+    ...(await retryUntilLoaded(() => context.runs.terms(config))),
   });
 }
 
 /** Four characters of [a-z0-9], the same for the same text. */
-export function digest(text: string): string {
+export function runSuffixOf(text: string): string {
   const hash = createHash("sha256").update(text).digest();
   return (hash.readUInt32BE(0) % 36 ** 4).toString(36).padStart(4, "0");
 }
@@ -283,7 +289,7 @@ export function digest(text: string): string {
 const pullsShownMax = 5;
 
 interface StartRequest {
-  readonly place: Place;
+  readonly place: RepositoryPlace;
   readonly issue: { readonly number: number };
   readonly sender: Actor;
   readonly mode: "plan" | "auto";
@@ -297,7 +303,7 @@ interface StartRequest {
 async function openPullQuestion(
   threads: Threads,
   { issue, mode, isConfirmed }: StartRequest,
-  earlier: readonly RunSeen[],
+  earlier: readonly RunStanding[],
 ): Promise<string | null> {
   if (isConfirmed) return null;
   // GitHub links only pull requests into the default branch, and no unit's.
@@ -340,7 +346,7 @@ export function limitRefusal(
   const oldest = runs.startedBy(repository, by.id, now - hourMs).at(hourMax - 1);
   if (oldest === undefined) return null;
   return (
-    `No run was started: ${quoted(by.login)} has reached the limit of ${hourMax} started in an ` +
+    `No run was started: ${quoteWord(by.login)} has reached the limit of ${hourMax} started in an ` +
     `hour (\`trigger.runsPerPersonHourMax\`). Comment \`/quorum run\` in ` +
     `${Math.ceil((oldest + hourMs - now) / 60_000)} min.`
   );
@@ -353,7 +359,7 @@ const isListedBot = ({ trigger }: Config, { login }: Actor): boolean =>
 const botNameOf = (login: string): string => login.toLowerCase().replace(/\[bot\]$/, "");
 
 const unlistedBotText = ({ login }: Actor): string =>
-  `The bot ${quoted(botNameOf(login))} added the label, so no run was started. Someone with ` +
+  `The bot ${quoteWord(botNameOf(login))} added the label, so no run was started. Someone with ` +
   "write access can start one by commenting `/quorum run`. A bot that is listed under " +
   "`trigger.bots` in the settings can start an issue's first run, which then waits for approval.";
 
@@ -373,7 +379,7 @@ export const isBareCommand = (body: string): boolean =>
   /^[/@]quorum(?:[^\S\n]+[\w-]+){0,2}(?: anyway)?[.!]?$/i.test(body.trim());
 
 /** GitHub's times are whole seconds, so an edit in the trigger's second may have followed it. */
-export const wasSeen = (created: string, updated: string, until: Instant): boolean =>
+export const wasWrittenBefore = (created: string, updated: string, until: Instant): boolean =>
   updated === created ? Date.parse(updated) <= until : Date.parse(updated) < until;
 
 /**
@@ -381,9 +387,9 @@ export const wasSeen = (created: string, updated: string, until: Instant): boole
  * Throws OutsideError when GitHub cannot say.
  * @param until the trigger: who set it off has not seen what was written or edited later.
  */
-export async function discussionOf(
+export async function readDiscussion(
   api: Api,
-  issue: Pick<IssueSeen, "number" | "author">,
+  issue: Pick<WebhookIssue, "number" | "author">,
   until: Instant,
 ): Promise<Discussion> {
   const all = await api.list({
@@ -395,14 +401,14 @@ export async function discussionOf(
   });
   const known = new Map(issue.author ? [[issue.author.id, true]] : []);
   const counts = async (user: Actor): Promise<boolean> => {
-    const does = known.get(user.id) ?? atLeast(await permissionOf(api, user), "write");
+    const does = known.get(user.id) ?? atLeast(await readPermission(api, user), "write");
     known.set(user.id, does);
     return does;
   };
   const kept: Discussion[number][] = [];
   for (const { user, body, created_at: created, updated_at: updated } of all) {
     if (user === null || user.type === "Bot" || !body || isBareCommand(body)) continue;
-    if (wasSeen(created, updated, until) && (await counts(user)))
+    if (wasWrittenBefore(created, updated, until) && (await counts(user)))
       kept.push({ by: user.login, body });
   }
   return kept;

@@ -1,21 +1,21 @@
 // Stops or ends a run when its issue is closed, deleted, transferred or unlabelled.
-import { quoted } from "../../../core/command/replies.ts";
+import { quoteWord } from "../../../core/command/replies.ts";
 import { unreachable } from "../../../core/kernel.ts";
 import type { Event } from "../../../core/run/event.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import { closeUntouchedPull } from "../../../engine/actions/leftovers.ts";
 import { atLeast } from "../api/permission.ts";
-import { modeOfLabel, type Outcome } from "../webhook/payload.ts";
+import { modeOfLabel, type WebhookOutcome } from "../webhook/payload.ts";
 import type { TriggerContext } from "./start.ts";
 
-type Halt = Extract<Outcome, { readonly kind: "halt" }>;
+type Halt = Extract<WebhookOutcome, { readonly kind: "halt" }>;
 
 /**
  * A webhook may come late, so the issue is read again before anything is stopped. Throws
  * OutsideError when it has to be tried again.
  * @returns what came of it, for the log.
  */
-export const halt = (context: TriggerContext, outcome: Halt): Promise<string> =>
+export const handleHalt = (context: TriggerContext, outcome: Halt): Promise<string> =>
   context.turns(`${outcome.place.repository.id}/${outcome.issue.number}`, async () => {
     const { place, issue } = outcome;
     if (issue.isPull) return "a pull request, not an issue";
@@ -79,7 +79,7 @@ async function findHaltEvent(context: TriggerContext, outcome: Halt): Promise<Ev
     }
     case "left": {
       if (now?.id === issue.id) return null;
-      const because = `${quoted(sender.login)} deleted the issue or moved it elsewhere`;
+      const because = `${quoteWord(sender.login)} deleted the issue or moved it elsewhere`;
       return { kind: "failed", at: context.clock.now(), because };
     }
     default:

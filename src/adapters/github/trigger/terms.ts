@@ -13,9 +13,9 @@ import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
 import { OutsideError, type Repository } from "../../../engine/ports.ts";
 import { historyMax, type Conventions } from "../../../features/conventions/model/conventions.ts";
-import { conventionsIn, noreply } from "../../../features/conventions/model/find.ts";
+import { conventionsIn, noreplyAddress } from "../../../features/conventions/model/find.ts";
 import type { Api } from "../api/request.ts";
-import type { Place } from "../webhook/payload.ts";
+import type { RepositoryPlace } from "../webhook/payload.ts";
 import { ciRoute, ciWithToken } from "./workflows.ts";
 
 interface Base {
@@ -33,7 +33,7 @@ const branchesOf = (base: string, run: RunId) => ({
 
 /** @param more.url the repository's web address. */
 export function ciTerms(
-  place: Place,
+  place: RepositoryPlace,
   run: RunId,
   { branch, tree, config, rules }: Base,
   more: { readonly url: string; readonly hasOtherCi: boolean },
@@ -52,7 +52,7 @@ export function ciTerms(
 }
 
 /** Why no run can succeed, in Markdown; null when one can. */
-export function runRefusal(place: Place, run: RunId, base: Base): string | null {
+export function runRefusal(place: RepositoryPlace, run: RunId, base: Base): string | null {
   const isWorkflow = usesWorkflowToken(place.repository);
   const byRules = base.rules && rulesRefusal(base.rules, base.config, isWorkflow);
   return byRules ?? (isWorkflow ? tokenRefusal(run, base) : null);
@@ -84,7 +84,7 @@ function tokenRefusal(run: RunId, base: Base): string | null {
  * The rules of the base and of the run branch; null when neither has any. Throws OutsideError when
  * GitHub cannot say.
  */
-export async function readRules(
+export async function readRunRules(
   repository: Repository,
   branch: string,
   run: RunId,
@@ -119,7 +119,7 @@ export async function readHistoryTerms(
   const isNamed = requester !== null && config.conventions?.coAuthor !== false;
   const conventions: Conventions = {
     ...found,
-    ...(isNamed && { coAuthor: noreply(requester, repository.url) }),
+    ...(isNamed && { coAuthor: noreplyAddress(requester, repository.url) }),
     ...(signOff && { signOff }),
     ...(requester === null && { local: true }),
   };
@@ -136,7 +136,7 @@ const commitsMax = 3;
  * The checks and statuses of the latest commits up to `head`, which show the CI that a run should
  * expect; none where GitHub refuses to say. Throws OutsideError when it has to be tried again.
  */
-export async function recentChecks(
+export async function readRecentChecks(
   api: Api,
   repository: Pick<Repository, "checks">,
   head: Sha,

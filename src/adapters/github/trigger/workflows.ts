@@ -139,9 +139,9 @@ function filtersOf(on: Triggers, event: string): Filters | undefined {
 }
 
 function passesBranchFilter(read: NonNullable<Filters>, branch: string): boolean {
-  if (read.branches !== undefined) return admits(read.branches, branch);
+  if (read.branches !== undefined) return admitsBranch(read.branches, branch);
   const ignore = read["branches-ignore"];
-  return ignore === undefined || !admits(ignore, branch);
+  return ignore === undefined || !admitsBranch(ignore, branch);
 }
 
 // GitHub's filter patterns for branches. Matching takes at most the pattern's length times the
@@ -158,7 +158,7 @@ type Times = "one" | "optional" | "many";
  * `*`, `**`, `?` (none or one of the character before), `+` (one or more of it), `[a-z]`, `\`.
  * Source: GitHub docs, "Workflow syntax", filter pattern cheat sheet.
  */
-export function matches(pattern: string, name: string): boolean {
+export function matchesBranchPattern(pattern: string, name: string): boolean {
   const pieces = parsePattern(pattern.slice(0, 500));
   /** Positions in the name that the pieces so far can reach. */
   let reached = new Set([0]);
@@ -167,11 +167,11 @@ export function matches(pattern: string, name: string): boolean {
 }
 
 /** Patterns in order: the last one that matches decides, `!` takes away. Empty admits nothing. */
-export function admits(patterns: readonly string[], name: string): boolean {
+export function admitsBranch(patterns: readonly string[], name: string): boolean {
   let admitted = false;
   for (const pattern of patterns) {
     const negative = pattern.startsWith("!");
-    if (matches(negative ? pattern.slice(1) : pattern, name)) admitted = !negative;
+    if (matchesBranchPattern(negative ? pattern.slice(1) : pattern, name)) admitted = !negative;
   }
   return admitted;
 }

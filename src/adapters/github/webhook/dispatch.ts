@@ -49,7 +49,7 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher
       if ((handled += 1) % deliveriesBetweenPauses === 0) await new Promise(setImmediate);
     } catch (error) {
       const cause = rootCauseOf(error);
-      const again = againAt(delivery.tries, cause, clock.now());
+      const again = nextDeliveryTryAt(delivery.tries, cause, clock.now());
       inbox.failed(delivery.delivery, causeOf(cause), again);
       const fields = { delivery: delivery.delivery, event: delivery.event, tries: delivery.tries };
       if (again === null)
@@ -91,7 +91,7 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher
 }
 
 /** Waits of 5 s, 10 s, 20 s … up to 10 minutes, or what GitHub asked for; null gives up. */
-export function againAt(tries: number, cause: unknown, now: Instant): Instant | null {
+export function nextDeliveryTryAt(tries: number, cause: unknown, now: Instant): Instant | null {
   if (tries >= triesMax) return null;
   if (cause instanceof OutsideError && cause.lasting) return null;
   const asked = cause instanceof OutsideError ? (cause.retryAfterMs ?? 0) : 0;
@@ -115,7 +115,7 @@ function rootCauseOf(error: unknown): unknown {
   return error;
 }
 
-export interface Event {
+export interface WebhookEvent {
   readonly delivery: string;
   readonly name: string;
   readonly payload: unknown;
@@ -129,7 +129,7 @@ type Received = Parameters<Probot["receive"]>[0];
  */
 export function makeReceiver(
   settings: GithubSettings,
-  handle: (event: Event) => Promise<void>,
+  handle: (event: WebhookEvent) => Promise<void>,
   log: Log,
 ): (delivery: Delivery) => Promise<void> {
   const app = new Probot({

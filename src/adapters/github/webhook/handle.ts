@@ -7,14 +7,20 @@ import { OutsideError } from "../../../engine/ports.ts";
 import type { OwnChecks } from "../repository/checks.ts";
 import { pullNowShape } from "../repository/pull-record.ts";
 import type { PullChecks } from "../trigger/check.ts";
-import { answer, press } from "../trigger/command.ts";
-import { edited } from "../trigger/edited.ts";
+import { handleButton, handleComment } from "../trigger/command.ts";
+import { handleIssueEdit } from "../trigger/edited.ts";
 import type { NeutralGates } from "../trigger/neutral-gate.ts";
-import { labelled, type TriggerContext } from "../trigger/start.ts";
-import { halt } from "../trigger/stop.ts";
-import type { Event } from "./dispatch.ts";
+import { handleLabel, type TriggerContext } from "../trigger/start.ts";
+import { handleHalt } from "../trigger/stop.ts";
+import type { WebhookEvent } from "./dispatch.ts";
 import { readWebhook } from "./parse.ts";
-import { parsePayload, repositoryOf, type Outcome, type Own, type PullSeen } from "./payload.ts";
+import {
+  parsePayload,
+  repositoryOf,
+  type OpenPullHead,
+  type OwnApp,
+  type WebhookOutcome,
+} from "./payload.ts";
 
 interface HandlerParts {
   readonly context: TriggerContext;
@@ -25,12 +31,12 @@ interface HandlerParts {
   /** GitHub created a check suite for the app. @returns what came of it, for the log. */
   suite(ref: RepositoryRef, head: Sha): Promise<string>;
   /** Checks the settings if the pull request changes them. @returns the same. */
-  settings(pull: PullSeen, number: number): Promise<string>;
-  own(): Own;
+  settings(pull: OpenPullHead, number: number): Promise<string>;
+  own(): OwnApp;
   /** Makes `own` know the app's login. Throws OutsideError. */
   identify?(): Promise<unknown>;
   /** Why the outcome is not to be acted on, for the log; null if it is. Throws OutsideError. */
-  excuse?(outcome: Outcome, context: TriggerContext): Promise<string | null>;
+  excuse?(outcome: WebhookOutcome, context: TriggerContext): Promise<string | null>;
   /** Records a repository's current name and installation. */
   learn(ref: RepositoryRef): void;
   /** Only writes are left of a delivery, which may wait long for the write limit. */
@@ -42,7 +48,7 @@ interface HandlerParts {
 }
 
 /** @returns the handler; it rejects with OutsideError when the delivery has to be handled again. */
-export function makeWebhookHandler(parts: HandlerParts): (event: Event) => Promise<void> {
+export function makeWebhookHandler(parts: HandlerParts): (event: WebhookEvent) => Promise<void> {
   const unsent = new Map<number, string>();
   return async (event) => {
     const payload = parsePayload(event.payload);
@@ -84,22 +90,22 @@ const pullEventShape = z.object({
 
 async function actOnOutcome(
   parts: HandlerParts,
-  outcome: Outcome,
-  event: Event,
+  outcome: WebhookOutcome,
+  event: WebhookEvent,
   unsent: Map<number, string>,
 ): Promise<string> {
   switch (outcome.kind) {
     case "ignored":
       return outcome.why;
     case "trigger":
-      return await labelled(parts.context, outcome);
+      return await handleLabel(parts.context, outcome);
     case "comment":
       if (outcome.review) parts.context.runs.wake(outcome.review);
-      return await answer(parts.context, outcome, unsent);
+      return await handleComment(parts.context, outcome, unsent);
     case "edited":
-      return await edited(parts.context, outcome);
+      return await handleIssueEdit(parts.context, outcome);
     case "halt":
-      return await halt(parts.context, outcome);
+      return await handleHalt(parts.context, outcome);
     case "wake": {
       parts.context.runs.wake(outcome.where);
       const { pull, where } = outcome;
@@ -110,7 +116,12 @@ async function actOnOutcome(
     }
     case "pressed": {
       const key = `check:${digest(JSON.stringify(event.payload))}`;
-      return await press(parts.context, parts.ownChecks(outcome.place.repository), outcome, key);
+      return await handleButton(
+        parts.context,
+        parts.ownChecks(outcome.place.repository),
+        outcome,
+        key,
+      );
     }
     case "suite":
       return await tryToPostCheck(parts, () => parts.suite(outcome.repository, outcome.head));

@@ -3,36 +3,43 @@ import { hasOrders, parseCommand } from "../../../core/command/parse.ts";
 import { hasFailed } from "../../../core/gate/checks.ts";
 import { parseSha } from "../../../core/kernel.ts";
 import { parseButton } from "../../../core/report/gate.ts";
-import type { News } from "../../../core/run/snapshot.ts";
-import type { Where } from "../runs.ts";
+import type { GitHubNews } from "../../../core/run/snapshot.ts";
+import type { NewsAddress } from "../runs.ts";
 import {
   appName,
-  ignored,
+  ignoredOutcome,
   isFromBot,
   modeOfLabel,
   repositoryOf,
   type Labels,
-  type Outcome,
-  type Own,
-  type Payload,
-  type PullSeen,
+  type OpenPullHead,
+  type OwnApp,
+  type WebhookOutcome,
+  type WebhookPayload,
 } from "./payload.ts";
 
 /** @param event the event's name as GitHub sent it. Never throws. */
-export function readWebhook(event: string, payload: Payload, own: Own, labels: Labels): Outcome {
+export function readWebhook(
+  event: string,
+  payload: WebhookPayload,
+  own: OwnApp,
+  labels: Labels,
+): WebhookOutcome {
   const action = payload.action ?? "";
   switch (event) {
     case "issues":
       return readIssueEvent(payload, own, labels);
     case "issue_comment":
-      return action === "created" ? readComment(payload, own) : ignored(`a comment was ${action}`);
+      return action === "created"
+        ? readComment(payload, own)
+        : ignoredOutcome(`a comment was ${action}`);
     case "pull_request_review_comment":
-      return readThreadCommand(payload, own) ?? ignored("no new command");
+      return readThreadCommand(payload, own) ?? ignoredOutcome("no new command");
     case "pull_request_review":
       return readReview(payload, own);
     case "installation":
     case "installation_repositories": {
-      if (!payload.installation || !action) return ignored("not an installation");
+      if (!payload.installation || !action) return ignoredOutcome("not an installation");
       const gone = action === "deleted" || action === "suspend";
       return { kind: "installation", installation: payload.installation.id, gone };
     }
@@ -51,16 +58,17 @@ const haltCauses = new Map<string, "closed" | "left" | "unlabelled">([
 /** After these, a request that GitHub refused before may succeed. */
 const wakingActions = ["reopened", "locked", "unlocked"];
 
-function readIssueEvent(payload: Payload, own: Own, labels: Labels): Outcome {
+function readIssueEvent(payload: WebhookPayload, own: OwnApp, labels: Labels): WebhookOutcome {
   const action = payload.action ?? "";
   if (wakingActions.includes(action)) return readWake("issues", payload, own);
   const about = issueContext(payload);
   const label = payload.label?.name ?? "";
   const mode = modeOfLabel(labels, label);
   if (action === "labeled") {
-    if (!about) return ignored("not about an installed repository's issue and label");
-    if (!mode) return ignored("another label");
-    if (about.sender.login === `${appName(own)}[bot]`) return ignored("Quorum did it itself");
+    if (!about) return ignoredOutcome("not about an installed repository's issue and label");
+    if (!mode) return ignoredOutcome("another label");
+    if (about.sender.login === `${appName(own)}[bot]`)
+      return ignoredOutcome("Quorum did it itself");
     return { kind: "trigger", ...about, label, mode, ...(isFromBot(payload) && { isBot: true }) };
   }
   if (action === "edited" && about) {
@@ -68,31 +76,32 @@ function readIssueEvent(payload: Payload, own: Own, labels: Labels): Outcome {
     return { kind: "edited", ...edit, editor: isFromBot(payload) ? null : sender };
   }
   const why = haltCauses.get(action);
-  if (!why) return ignored(`an issue was ${action}`);
-  if (!about) return ignored("not about an installed repository");
+  if (!why) return ignoredOutcome(`an issue was ${action}`);
+  if (!about) return ignoredOutcome("not about an installed repository");
   const { place, issue, sender } = about;
-  if (sender.login === own.login) return ignored("Quorum did it itself");
-  if (why === "unlabelled" && !mode) return ignored("another label");
-  if (why === "unlabelled" && isFromBot(payload)) return ignored("unlabelled by a bot");
+  if (sender.login === own.login) return ignoredOutcome("Quorum did it itself");
+  if (why === "unlabelled" && !mode) return ignoredOutcome("another label");
+  if (why === "unlabelled" && isFromBot(payload)) return ignoredOutcome("unlabelled by a bot");
   return { kind: "halt", place, issue, sender, why };
 }
 
-function readComment(payload: Payload, own: Own): Outcome {
+function readComment(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
   const about = issueContext(payload);
   const { comment } = payload;
   if (!about || typeof comment?.body !== "string" || !comment.created_at) {
-    return ignored("not a comment in an installed repository");
+    return ignoredOutcome("not a comment in an installed repository");
   }
-  if (isFromBot(payload)) return ignored("written by a bot");
-  if ((comment.performed_via_github_app ?? null) !== null) return ignored("written through an app");
-  if (comment.user?.id !== about.sender.id) return ignored("not sent by its author");
+  if (isFromBot(payload)) return ignoredOutcome("written by a bot");
+  if ((comment.performed_via_github_app ?? null) !== null)
+    return ignoredOutcome("written through an app");
+  if (comment.user?.id !== about.sender.id) return ignoredOutcome("not sent by its author");
   const { id: commentId, body, created_at: at } = comment;
   const app = appName(own);
   return { kind: "comment", ...about, commentId, body, at, ...(app && { app }) };
 }
 
 /** Null unless it is a new comment with a command. Of the pull request, only its number counts. */
-function readThreadCommand(payload: Payload, own: Own): Outcome | null {
+function readThreadCommand(payload: WebhookPayload, own: OwnApp): WebhookOutcome | null {
   const { action, comment, pull_request: pull } = payload;
   if (action !== "created" || !comment || !pull) return null;
   const read = readComment({ ...payload, issue: asIssue(pull) }, own);
@@ -112,7 +121,7 @@ const asIssue = ({ number }: { readonly number: number }) => ({
 const reviewIdsFrom = 2 ** 50;
 
 /** A summary that only asks for changes is read with its review, unless that approves. */
-function readReview(payload: Payload, own: Own): Outcome {
+function readReview(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
   const { action, review, pull_request: pull } = payload;
   const wake = readWake("pull_request_review", payload, own);
   if (wake.kind !== "wake" || action !== "submitted" || !review?.id || !pull) return wake;
@@ -124,7 +133,7 @@ function readReview(payload: Payload, own: Own): Outcome {
 }
 
 /** What all events on an issue have in common; null when any of it is missing. */
-function issueContext(payload: Payload) {
+function issueContext(payload: WebhookPayload) {
   const { issue, sender } = payload;
   const repository = repositoryOf(payload);
   const defaultBranch = payload.repository?.default_branch;
@@ -146,7 +155,11 @@ function issueContext(payload: Payload) {
 // The webhooks that ask something of Quorum's own checks: buttons, suites and the neutral gate.
 
 /** Null for an event that asks nothing of Quorum's checks. */
-function readCheckEvent(event: string, payload: Payload, own: Own): Outcome | null {
+function readCheckEvent(
+  event: string,
+  payload: WebhookPayload,
+  own: OwnApp,
+): WebhookOutcome | null {
   if (event === "merge_group") return readMergeGroup(payload);
   if (event !== "check_run" && event !== "check_suite") return null;
   const [check, repository] = [payload[event], repositoryOf(payload)];
@@ -156,7 +169,7 @@ function readCheckEvent(event: string, payload: Payload, own: Own): Outcome | nu
   if (event === "check_suite" && action === "requested") return { kind: "suite", repository, head };
   if (action !== "rerequested" && action !== "requested_action") return null;
   const button = action === "rerequested" ? "rerun" : parseButton(requested?.identifier ?? "");
-  if (button === null) return ignored("a button that Quorum does not have");
+  if (button === null) return ignoredOutcome("a button that Quorum does not have");
   const isPerson = sender && !isFromBot(payload);
   return {
     kind: "pressed",
@@ -169,17 +182,17 @@ function readCheckEvent(event: string, payload: Payload, own: Own): Outcome | nu
 }
 
 /** Source: GitHub docs, "Managing a merge queue". Only its branch names the pull request. */
-function readMergeGroup(payload: Payload): Outcome {
+function readMergeGroup(payload: WebhookPayload): WebhookOutcome {
   const { action, merge_group: group } = payload;
-  if (action !== "checks_requested") return ignored("a merge group that needs no checks");
+  if (action !== "checks_requested") return ignoredOutcome("a merge group that needs no checks");
   const [repository, head] = [repositoryOf(payload), parseSha(group?.head_sha ?? "")];
   const pull = /\/pr-(\d{1,10})-[0-9a-f]+$/.exec(group?.head_ref ?? "")?.[1];
-  if (!repository || !head || !pull) return ignored("not what merge_group looks like");
+  if (!repository || !head || !pull) return ignoredOutcome("not what merge_group looks like");
   return { kind: "mergeGroup", repository, head, pull: Number(pull) };
 }
 
 /** The open pull request, if the event gave it another head or base. */
-function movedPull(payload: Payload): PullSeen | null {
+function movedPull(payload: WebhookPayload): OpenPullHead | null {
   const { action, changes, pull_request: pull } = payload;
   const hasMoved = ["opened", "synchronize", "reopened"].includes(action ?? "") || changes?.base;
   const [repository, head] = [repositoryOf(payload), parseSha(pull?.head.sha ?? "")];
@@ -191,22 +204,24 @@ function movedPull(payload: Payload): PullSeen | null {
 // The webhooks that only make runs read GitHub again, and what each says about where to look.
 
 /** Ignores Quorum's own writes, which the run already knows about, but not the CI they start. */
-function readWake(event: string, payload: Payload, own: Own): Outcome {
-  if (!Object.hasOwn(wakingEvents, event)) return ignored("an event that Quorum does not use");
-  if (!payload.repository) return ignored("not about a repository");
-  if (payload.sender === null) return ignored("a malformed sender");
+function readWake(event: string, payload: WebhookPayload, own: OwnApp): WebhookOutcome {
+  if (!Object.hasOwn(wakingEvents, event))
+    return ignoredOutcome("an event that Quorum does not use");
+  if (!payload.repository) return ignoredOutcome("not about a repository");
+  if (payload.sender === null) return ignoredOutcome("a malformed sender");
   const where = wakingEvents[event]?.(payload);
-  if (!where) return ignored(`not what ${event} looks like`);
+  if (!where) return ignoredOutcome(`not what ${event} looks like`);
   const check = payload.check_run ?? payload.check_suite;
-  if (check?.app?.id === own.appId) return ignored("Quorum's own check");
-  if (!where.ci && payload.sender?.login === own.login) return ignored("Quorum did it itself");
-  if (decidesNothing(event, payload)) return ignored("it changes no decision");
+  if (check?.app?.id === own.appId) return ignoredOutcome("Quorum's own check");
+  if (!where.ci && payload.sender?.login === own.login)
+    return ignoredOutcome("Quorum did it itself");
+  if (decidesNothing(event, payload)) return ignoredOutcome("it changes no decision");
   const pull = event === "pull_request" ? movedPull(payload) : null;
   const repositoryId = payload.repository.id;
   return { kind: "wake", where: { repositoryId, ...where }, ...(pull && { pull }) };
 }
 
-type Locate = (payload: Payload) => Omit<Where, "repositoryId"> | null | undefined;
+type Locate = (payload: WebhookPayload) => Omit<NewsAddress, "repositoryId"> | null | undefined;
 
 const locatePull: Locate = ({ pull_request: pull }) =>
   pull && { pull: pull.number, branch: pull.head.ref, head: pull.head.sha };
@@ -232,9 +247,9 @@ const wakingEvents: Readonly<Record<string, Locate>> = {
 };
 
 function ciNews(
-  from: Pick<NonNullable<Payload["workflow_run"]>, "head_sha" | "status" | "conclusion">,
+  from: Pick<NonNullable<WebhookPayload["workflow_run"]>, "head_sha" | "status" | "conclusion">,
   check?: string | null,
-): News {
+): GitHubNews {
   const [status, conclusion] = [from.status ?? "completed", from.conclusion ?? null];
   const ended = hasFailed({ status, conclusion }) ? "failed" : "passed";
   const state = status === "completed" ? ended : "started";
@@ -254,7 +269,10 @@ const idleActions = new Set([
   "review_request_removed",
 ]);
 
-function decidesNothing(event: string, { action, changes, review, sender }: Payload): boolean {
+function decidesNothing(
+  event: string,
+  { action, changes, review, sender }: WebhookPayload,
+): boolean {
   // A single comment on a line, and a reply to one, also submit a review.
   if (event === "pull_request_review") {
     return action === "edited" || (review?.state === "commented" && sender?.type === "Bot");

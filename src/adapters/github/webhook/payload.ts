@@ -6,7 +6,7 @@ import type { ButtonVerb } from "../../../core/report/gate.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
-import type { Where } from "../runs.ts";
+import type { NewsAddress } from "../runs.ts";
 
 /** Undefined when absent, null when malformed: a bad field only affects the events that need it. */
 const field = <T extends z.ZodType>(shape: T) => shape.nullish().catch(null);
@@ -85,18 +85,21 @@ const schema = z.object({
   after: field(text),
 });
 
-export type Payload = Partial<z.output<typeof schema>>;
+export type WebhookPayload = Partial<z.output<typeof schema>>;
 
 /** Never throws: a body that is not an object has no fields. */
-export const parsePayload = (body: unknown): Payload => schema.safeParse(body).data ?? {};
+export const parsePayload = (body: unknown): WebhookPayload => schema.safeParse(body).data ?? {};
 
 /** Null unless the payload names both a repository and its installation. */
-export function repositoryOf({ installation, repository: repo }: Payload): RepositoryRef | null {
+export function repositoryOf({
+  installation,
+  repository: repo,
+}: WebhookPayload): RepositoryRef | null {
   if (!installation || !repo?.owner || !repo.name) return null;
   return { installation: installation.id, id: repo.id, owner: repo.owner.login, name: repo.name };
 }
 
-export const isFromBot = ({ sender }: Payload): boolean =>
+export const isFromBot = ({ sender }: WebhookPayload): boolean =>
   !!sender && (sender.type === "Bot" || sender.login.endsWith("[bot]"));
 
 /** The prefix shared by the keys of every time this label was added to this issue. */
@@ -114,7 +117,7 @@ interface DeliveryIdentity {
  * Identifies a delivery by its signed payload, because a replay can change the unsigned headers.
  * @param digest of the raw body, which identifies everything except labels and new comments.
  */
-export function identify(payload: Payload, digest: string): DeliveryIdentity {
+export function identifyDelivery(payload: WebhookPayload, digest: string): DeliveryIdentity {
   const { action, repository, issue, comment, label } = payload;
   const other = { event: null, key: `body:${digest}` };
   if (issue === undefined || payload.pull_request !== undefined) return other;
@@ -130,7 +133,7 @@ export function identify(payload: Payload, digest: string): DeliveryIdentity {
 
 // The outcomes of a webhook: what Quorum has to do because of it, if anything.
 
-export interface Own {
+export interface OwnApp {
   readonly appId: number;
   /** The app's bot account, `name[bot]`; null when it is not known yet. */
   readonly login: string | null;
@@ -152,11 +155,11 @@ export const modeOfLabel = (labels: Labels, name: string): "plan" | "auto" | nul
   null;
 
 /** The name by which people mention the app. `github-actions` is every workflow's. */
-export const appName = ({ login }: Own): string | undefined =>
+export const appName = ({ login }: OwnApp): string | undefined =>
   login === null || login === actionsApp.login ? undefined : login.replace(/\[bot\]$/, "");
 
 /** An issue as the webhook carried it. */
-export interface IssueSeen {
+export interface WebhookIssue {
   readonly id: number;
   readonly number: number;
   readonly title: string;
@@ -181,13 +184,13 @@ export interface IssueNow {
   readonly updatedAt: Instant;
 }
 
-export interface Place {
+export interface RepositoryPlace {
   readonly repository: RepositoryRef;
   readonly defaultBranch: string;
 }
 
 /** An open pull request. */
-export interface PullSeen {
+export interface OpenPullHead {
   readonly repository: RepositoryRef;
   readonly head: Sha;
   /** Null if it comes from a fork. */
@@ -195,12 +198,12 @@ export interface PullSeen {
   readonly base: string;
 }
 
-export type Outcome =
+export type WebhookOutcome =
   | { readonly kind: "ignored"; readonly why: string }
   | {
       readonly kind: "trigger";
-      readonly place: Place;
-      readonly issue: IssueSeen;
+      readonly place: RepositoryPlace;
+      readonly issue: WebhookIssue;
       readonly sender: Actor;
       readonly label: string;
       readonly mode: "plan" | "auto";
@@ -210,8 +213,8 @@ export type Outcome =
     }
   | {
       readonly kind: "comment";
-      readonly place: Place;
-      readonly issue: IssueSeen;
+      readonly place: RepositoryPlace;
+      readonly issue: WebhookIssue;
       readonly sender: Actor;
       readonly commentId: number;
       readonly body: string;
@@ -219,7 +222,7 @@ export type Outcome =
       /** For a comment in a review thread: the id of the thread's first comment. */
       readonly thread?: number;
       /** For the summary of a review, which takes no reactions: what its submission wakes. */
-      readonly review?: Where;
+      readonly review?: NewsAddress;
       /** See `appName`. */
       readonly app?: string;
       /** It was read later, and is no longer what the sender wrote. */
@@ -228,8 +231,8 @@ export type Outcome =
   /** The issue's title or text was edited. */
   | {
       readonly kind: "edited";
-      readonly place: Place;
-      readonly issue: IssueSeen;
+      readonly place: RepositoryPlace;
+      readonly issue: WebhookIssue;
       /** Null for a bot. */
       readonly editor: Actor | null;
       readonly at: string;
@@ -237,17 +240,17 @@ export type Outcome =
   /** The issue was closed, lost a label of Quorum's, or was deleted or transferred. */
   | {
       readonly kind: "halt";
-      readonly place: Place;
-      readonly issue: IssueSeen;
+      readonly place: RepositoryPlace;
+      readonly issue: WebhookIssue;
       readonly sender: Actor;
       readonly why: "closed" | "unlabelled" | "left";
     }
   /** `pull`: the pull request has a new head or base, so it may need a neutral gate. */
-  | { readonly kind: "wake"; readonly where: Where; readonly pull?: PullSeen }
+  | { readonly kind: "wake"; readonly where: NewsAddress; readonly pull?: OpenPullHead }
   /** Somebody used a button of Quorum's check, or "Re-run". */
   | {
       readonly kind: "pressed";
-      readonly place: Place;
+      readonly place: RepositoryPlace;
       readonly head: Sha;
       /** Null for a bot. */
       readonly sender: Actor | null;
@@ -265,7 +268,7 @@ export type Outcome =
     }
   | { readonly kind: "installation"; readonly installation: number; readonly gone: boolean };
 
-export const ignored = (why: string): Outcome => ({ kind: "ignored", why });
+export const ignoredOutcome = (why: string): WebhookOutcome => ({ kind: "ignored", why });
 
 /** Names a comment in keys. Review comments have their own series of ids, so theirs are negated. */
 export const commentNumber = (one: { readonly commentId: number; readonly thread?: number }) =>

@@ -2,7 +2,7 @@
 import type { Inbox } from "../../../engine/inbox.ts";
 import type { Log } from "../../../engine/log.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
-import type { AsApp, Attempt } from "../api/app.ts";
+import type { AsApp, DeliveryAttempt } from "../api/app.ts";
 
 interface Parts {
   readonly asApp: Pick<AsApp, "attempts" | "redeliver">;
@@ -14,7 +14,7 @@ interface Parts {
 }
 
 /** GitHub can deliver again for three days. Source: GitHub docs, "Redelivering webhooks". */
-export const reachMs = 3 * 24 * 3_600_000;
+export const redeliveryReachMs = 3 * 24 * 3_600_000;
 /** This much of the log is read again, for entries that appear late and clocks that differ. */
 const overlapMs = 600_000;
 const pagesMax = 50;
@@ -27,7 +27,7 @@ const attemptsMax = 3;
  */
 export function makeRedeliver(parts: Parts): () => Promise<void> {
   const read = makeLogReader(parts);
-  const known = new Map<string, Attempt>();
+  const known = new Map<string, DeliveryAttempt>();
   let failing = { id: "", rounds: 0 };
   return async () => {
     if (parts.relay?.isConnected() === false) return;
@@ -37,7 +37,7 @@ export function makeRedeliver(parts: Parts): () => Promise<void> {
       }
     }
     for (const one of known.values()) {
-      const expired = timeOf(one) <= parts.clock.now() - reachMs;
+      const expired = timeOf(one) <= parts.clock.now() - redeliveryReachMs;
       if (expired || (await parts.inbox.holds(one.guid))) known.delete(one.id);
     }
     const failed = failedAmong([...known.values()], parts.relay !== undefined);
@@ -57,15 +57,15 @@ export function makeRedeliver(parts: Parts): () => Promise<void> {
 }
 
 /** What a person or a merge queue asked for. Polls make up for the other events. */
-const isNeeded = ({ event, action }: Attempt): boolean =>
+const isNeeded = ({ event, action }: DeliveryAttempt): boolean =>
   event === "issues" ||
   event === "issue_comment" ||
   ["rerequested", "requested_action", "checks_requested"].includes(action ?? "");
 
-const timeOf = (attempt: Attempt): number => Date.parse(attempt.delivered_at);
+const timeOf = (attempt: DeliveryAttempt): number => Date.parse(attempt.delivered_at);
 
 /** The first attempt of each delivery that never arrived and may be repeated, oldest first. */
-function failedAmong(attempts: readonly Attempt[], isRelayed: boolean): Attempt[] {
+function failedAmong(attempts: readonly DeliveryAttempt[], isRelayed: boolean): DeliveryAttempt[] {
   const ordered = attempts.toSorted(
     (a, b) => timeOf(a) - timeOf(b) || Number(BigInt(a.id) - BigInt(b.id)),
   );
@@ -78,12 +78,12 @@ function failedAmong(attempts: readonly Attempt[], isRelayed: boolean): Attempt[
 }
 
 /** Yields the pages that no complete pass has covered. A pass that fails starts over. */
-function makeLogReader({ asApp, clock }: Parts): () => AsyncGenerator<readonly Attempt[]> {
+function makeLogReader({ asApp, clock }: Parts): () => AsyncGenerator<readonly DeliveryAttempt[]> {
   let coveredUntil = -Infinity;
   let paused: { readonly cursor: string | null; readonly startedAt: number } | null = null;
   return async function* () {
     const startedAt = paused?.startedAt ?? clock.now();
-    const since = Math.max(coveredUntil - overlapMs, clock.now() - reachMs);
+    const since = Math.max(coveredUntil - overlapMs, clock.now() - redeliveryReachMs);
     let cursor = paused?.cursor ?? null;
     paused = null;
     for (let page = 0; page < pagesMax; page += 1) {

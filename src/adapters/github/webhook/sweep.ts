@@ -4,16 +4,16 @@ import type { RepositoryRef } from "../../../core/run/names.ts";
 import type { Inbox } from "../../../engine/inbox.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import type { Clock, Repository } from "../../../engine/ports.ts";
-import { everything, type Share } from "../../../engine/stores.ts";
-import type { AsApp, Installed } from "../api/app.ts";
+import { soleShare, type RepositoryShare } from "../../../engine/stores.ts";
+import type { AsApp, InstalledRepository } from "../api/app.ts";
 import type { Api } from "../api/request.ts";
 import type { Runs } from "../runs.ts";
 import type { Takeovers } from "../takeover/takeovers.ts";
 import type { PullChecks } from "../trigger/check.ts";
 import type { NeutralGates } from "../trigger/neutral-gate.ts";
 import { missedLabel } from "../trigger/refusals.ts";
-import { identify, labelKey, parsePayload, type Labels } from "./payload.ts";
-import { makeRedeliver, reachMs } from "./redeliver.ts";
+import { identifyDelivery, labelKey, parsePayload, type Labels } from "./payload.ts";
+import { makeRedeliver, redeliveryReachMs } from "./redeliver.ts";
 
 interface SweepParts {
   readonly asApp: AsApp;
@@ -28,7 +28,7 @@ interface SweepParts {
   api(ref: RepositoryRef): Api;
   repository(ref: RepositoryRef): Repository;
   learn(ref: RepositoryRef): void;
-  readonly share?: Share;
+  readonly share?: RepositoryShare;
   readonly arrived: () => void;
   readonly relay?: { isConnected(): boolean } | undefined;
 }
@@ -44,7 +44,7 @@ const sameMs = 2000;
  * continues from there the next time. It never throws: what fails is logged and done again later.
  */
 export function makeSweep(parts: SweepParts): () => Promise<void> {
-  const { share = everything } = parts;
+  const { share = soleShare } = parts;
   const redeliver = makeRedeliver(parts);
   const read: Labellings = new Map();
   let next = 0;
@@ -57,7 +57,9 @@ export function makeSweep(parts: SweepParts): () => Promise<void> {
   };
   return async () => {
     await share.ifOwned(0, async () => {
-      await guarded("the inbox", async () => parts.inbox.prune(parts.clock.now() - 10 * reachMs));
+      await guarded("the inbox", async () =>
+        parts.inbox.prune(parts.clock.now() - 10 * redeliveryReachMs),
+      );
       await guarded("deliveries", redeliver);
     });
     await guarded("labels", async () => {
@@ -100,7 +102,11 @@ type Labelling = z.output<typeof eventShape>;
 /** By repository and label, then by issue and its last change: an unchanged one is read once. */
 type Labellings = Map<string, ReadonlyMap<string, Labelling>>;
 
-async function findLostLabels(parts: SweepParts, repo: Installed, read: Labellings): Promise<void> {
+async function findLostLabels(
+  parts: SweepParts,
+  repo: InstalledRepository,
+  read: Labellings,
+): Promise<void> {
   for (const label of [parts.labels.plan, parts.labels.auto]) {
     const issues = await parts.api(repo).want({
       route: "GET /repos/{owner}/{repo}/issues",
@@ -127,14 +133,14 @@ async function findLostLabels(parts: SweepParts, repo: Installed, read: Labellin
 /** Puts the webhook that never came into the inbox, made from what GitHub says now. */
 async function rebuildWebhook(
   parts: SweepParts,
-  repo: Installed,
+  repo: InstalledRepository,
   issue: Issue,
   label: string,
   labelled: Labelling,
 ): Promise<void> {
   const at = Date.parse(labelled.created_at);
   const now = parts.clock.now();
-  const young = at > now - reachMs;
+  const young = at > now - redeliveryReachMs;
   const prefix = labelKey(repo.id, issue.id, label);
   if (!young || (await parts.inbox.seen(prefix, at - skewMs))) return;
   if (parts.takeovers.seen(repo.id, prefix, at)) return;
@@ -158,13 +164,18 @@ async function rebuildWebhook(
   };
   const delivery = `sweep-${repo.id}-${issue.number}-${at}`;
   const payload = JSON.stringify(body);
-  const { key } = identify(parsePayload(body), delivery);
+  const { key } = identifyDelivery(parsePayload(body), delivery);
   await parts.inbox.put({ delivery, event: "issues", semanticKey: key, payload, at: now });
   parts.log.info({ repository: repo.id, issue: issue.number }, "lost label found");
   parts.arrived();
 }
 
-async function findLastLabelling(parts: SweepParts, repo: Installed, issue: Issue, label: string) {
+async function findLastLabelling(
+  parts: SweepParts,
+  repo: InstalledRepository,
+  issue: Issue,
+  label: string,
+) {
   const events = await parts.api(repo).list({
     route: "GET /repos/{owner}/{repo}/issues/{issue_number}/events",
     phase: "read",

@@ -3,8 +3,14 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
 import type { Model } from "../../../engine/ports.ts";
 import { modelPerformer, queuedModel } from "./model.ts";
-import { openAsking, openLoop, serve } from "./perform.ts";
-import { deleteUnusedBlobs, openPresence, openQueue, type JobRef, type Place } from "./queue.ts";
+import { openAsking, openLoop, serveQueue } from "./perform.ts";
+import {
+  deleteUnusedBlobs,
+  openPresence,
+  openQueue,
+  type JobRef,
+  type QueueWorker,
+} from "./queue.ts";
 import { openTreeCache, queuedSandbox, sandboxPerformer, type LocalSandbox } from "./sandbox.ts";
 
 interface Jobs {
@@ -29,7 +35,7 @@ const closeMs = 3000;
 
 /** Everything ends with the member's lease. Rejects with OutsideError. */
 export async function openJobs(
-  place: Place,
+  place: QueueWorker,
   local: { readonly model: Model; readonly sandbox: LocalSandbox | null },
   { pollMs = 1000, abortMs = 1000, sandboxWaitMs = 60_000 }: JobOptions = {},
 ): Promise<Jobs> {
@@ -49,9 +55,9 @@ export async function openJobs(
     await db.query(deleteUnusedBlobs);
   });
   const stops = [
-    serve(queue, modelPerformer(local.model), pollMs),
+    serveQueue(queue, modelPerformer(local.model), pollMs),
     ...(local.sandbox
-      ? [serve(queue, sandboxPerformer(local.sandbox, trees, member.id), pollMs)]
+      ? [serveQueue(queue, sandboxPerformer(local.sandbox, trees, member.id), pollMs)]
       : []),
     () => upkeep.stop(),
     () => sweep.stop(),

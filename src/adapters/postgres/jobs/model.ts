@@ -2,26 +2,26 @@
 import type { Draw, Prompt, Sample } from "../../../core/prompts/prompt.ts";
 import { inputTokensMax } from "../../../engine/budget/model-call.ts";
 import type { Model } from "../../../engine/ports.ts";
-import type { Learned } from "../../../engine/stores.ts";
+import type { ServerKnowledge } from "../../../engine/stores.ts";
 import type { Member } from "../member.ts";
-import type { Ask, Performer } from "./perform.ts";
+import type { AskWorker, Performer } from "./perform.ts";
 
 interface ModelRequest {
   readonly prompt: Prompt;
   readonly draw: Draw;
-  readonly learned: Learned | undefined;
+  readonly learned: ServerKnowledge | undefined;
 }
 
 interface ModelResponse {
   readonly sample: Sample;
-  readonly learned: Learned | undefined;
+  readonly learned: ServerKnowledge | undefined;
 }
 
 const falteredSample = (because: string) =>
   ({ kind: "faltered", because, retryAfterMs: null }) as const;
 
 /** Prices and estimates are the local client's, which learns what the performers have learned. */
-export function queuedModel(member: Member, ask: Ask, local: Model): Model {
+export function queuedModel(member: Member, ask: AskWorker, local: Model): Model {
   return {
     ...local,
     async sample(given, draw, ended) {

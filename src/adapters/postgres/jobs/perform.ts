@@ -7,13 +7,13 @@ import type { JobSignal } from "../../../core/verify/sandbox-port.ts";
 import { causeOf } from "../../../engine/log.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import {
-  channel,
+  jobChannel,
   type JobRef,
+  type JobReply,
   type NewJob,
-  type Place,
   type Queue,
   type QueueName,
-  type Reply,
+  type QueueWorker,
 } from "./queue.ts";
 
 export interface Performer<Request> {
@@ -35,10 +35,10 @@ const selectRequest = `
 
 const storeResult = `
   update quorum.job set result = $3, request = '' where id = $1 and performer = $2
-  returning pg_notify('${channel}', asker)`;
+  returning pg_notify('${jobChannel}', asker)`;
 
 /** @returns a function that takes no more jobs, interrupts the running ones and reports them. */
-export function serve<Request>(queue: Queue, performer: Performer<Request>, pollMs: number) {
+export function serveQueue<Request>(queue: Queue, performer: Performer<Request>, pollMs: number) {
   const { db, member, log } = queue;
   const running = new Map<string, { readonly end: AbortController; ended: Promise<void> }>();
   let isClosing = false;
@@ -82,7 +82,7 @@ export function serve<Request>(queue: Queue, performer: Performer<Request>, poll
     await member.persist(() => db.query(storeResult, [id, member.id, result]));
   }
 
-  async function replyTo(request: Buffer, signal: AbortSignal): Promise<Reply<unknown>> {
+  async function replyTo(request: Buffer, signal: AbortSignal): Promise<JobReply<unknown>> {
     try {
       const value = await performer.perform(deserialize(request), signal);
       return { kind: "done", value, isInterrupted: isClosing || performer.capacity() === 0 };
@@ -111,7 +111,7 @@ interface Loop {
 
 /** @param payloads the notifications that wake it. */
 export function openLoop(
-  { db, member, log }: Place,
+  { db, member, log }: QueueWorker,
   { everyMs, payloads = [] }: { readonly everyMs: number; readonly payloads?: readonly string[] },
   step: () => Promise<void>,
 ): Loop {
@@ -136,7 +136,7 @@ export function openLoop(
   }
 
   const timer = setInterval(wake, everyMs).unref();
-  const unlisten = db.listen(channel, (payload) => {
+  const unlisten = db.listen(jobChannel, (payload) => {
     if (payload === null || payloads.includes(payload)) wake();
   });
 
@@ -154,14 +154,14 @@ export function openLoop(
 // The asking side: sends a job, waits for its result, and removes it from the database.
 
 type Answer<T> =
-  | Reply<T>
+  | JobReply<T>
   /** Its performer is gone or did not answer an abort in time. The work may have been done. */
   | { readonly kind: "lost" }
   /** No worker has begun it, and none will. */
   | { readonly kind: "withdrawn" };
 
 /** Never rejects. Once `signal` is aborted, it resolves within `abortMs`. */
-export type Ask = <T>(
+export type AskWorker = <T>(
   job: Pick<NewJob, "queue" | "repository" | "performer">,
   request: unknown,
   signal?: JobSignal,
@@ -185,7 +185,7 @@ const selectAsked = `
 
 const markAborted = `
   update quorum.job set aborted = true where id = any($1) and not aborted
-  returning pg_notify('${channel}', performer)`;
+  returning pg_notify('${jobChannel}', performer)`;
 
 /** Values travel in V8's format, which keeps bytes, NUL characters and lone surrogates. */
 export function openAsking(queue: Queue, pollMs: number, abortMs: number) {
@@ -239,7 +239,7 @@ export function openAsking(queue: Queue, pollMs: number, abortMs: number) {
     if (line.activeCount + line.pendingCount === 0) lines.delete(key);
   }
 
-  const ask: Ask = (fields, request, signal) =>
+  const ask: AskWorker = (fields, request, signal) =>
     new Promise((resolve) => {
       if (signal?.aborted || member.lost.aborted) return resolve({ kind: "withdrawn" });
       const id = randomUUID();

@@ -12,10 +12,10 @@ const queueNames = ["model", "sandbox"] as const;
 export type QueueName = (typeof queueNames)[number];
 
 /** Its payload is the name of a queue that has a new job, or the id of a worker that has news. */
-export const channel = "quorum_jobs";
+export const jobChannel = "quorum_jobs";
 
 /** One worker, which both asks and performs. */
-export interface Place {
+export interface QueueWorker {
   readonly db: Database;
   readonly member: Member;
   readonly log: Log;
@@ -36,13 +36,13 @@ export interface JobRef {
 }
 
 /** What a performer stores as a job's result. */
-export type Reply<T> =
+export type JobReply<T> =
   /** `isInterrupted`: the performer ended the work for a reason of its own. */
   | { readonly kind: "done"; readonly value: T; readonly isInterrupted: boolean }
   | { readonly kind: "failed"; readonly because: string };
 
 /** Each method rejects with OutsideError. */
-export interface Queue extends Place {
+export interface Queue extends QueueWorker {
   /** Safe to repeat. */
   send(job: NewJob): Promise<void>;
   /** Makes this worker the performer of up to `count` jobs. @returns whether any were waiting. */
@@ -60,13 +60,13 @@ const insertJob = `
   values ($1, $2, $3, $4, $5, coalesce(
     (select max(turn) + 1 from quorum.job where queue = $2 and repository = $3 and not taken),
     (select min(turn) from quorum.job where queue = $2 and not taken), 0))
-  on conflict do nothing returning turn, pg_notify('${channel}', queue)`;
+  on conflict do nothing returning turn, pg_notify('${jobChannel}', queue)`;
 
 /** A job for one worker is taken from the start, so pg-boss never sees it. */
 const insertAssignedJob = `
   insert into quorum.job (id, queue, repository, asker, request, turn, taken, performer)
   values ($1, $2, $3, $4, $5, 0, true, (select id from quorum.worker where id = $6 for key share))
-  on conflict do nothing returning pg_notify('${channel}', $6)`;
+  on conflict do nothing returning pg_notify('${jobChannel}', $6)`;
 
 const claimJobs = `
   update quorum.job set taken = true, performer = $2
@@ -80,7 +80,7 @@ const bossDatabaseOf = (query: Query) => ({
 });
 
 /** Installs pg-boss's schema if needed. Waits for the database while the lease holds. */
-export async function openQueue(place: Place): Promise<Queue> {
+export async function openQueue(place: QueueWorker): Promise<Queue> {
   const { db, member } = place;
   const boss = await member.persist(() => startBoss(place));
   return {
@@ -121,7 +121,7 @@ export async function openQueue(place: Place): Promise<Queue> {
 }
 
 /** Its expiry and retries stay off: only the end of a worker's lease frees a job. */
-async function startBoss({ db, log }: Place): Promise<PgBoss> {
+async function startBoss({ db, log }: QueueWorker): Promise<PgBoss> {
   const boss = new PgBoss({
     db: bossDatabaseOf(db.query),
     schema: "quorum_queue",
@@ -144,9 +144,9 @@ async function startBoss({ db, log }: Place): Promise<PgBoss> {
 // Values in quorum.blob, by repository and SHA-256, in pieces that one statement carries easily.
 
 /** The hashes of a value's pieces, joined by commas. */
-export type Ref = string;
+export type BlobRef = string;
 
-export interface Stored<T> {
+export interface StoredBlob<T> {
   readonly value: T;
   readonly bytes: number;
 }
@@ -184,11 +184,11 @@ export const deleteUnusedBlobs = `
     limit 10000 for update skip locked)`;
 
 /** Sends the pieces that the database lacks. Waits for it while the lease holds. */
-export async function put(
-  { db, member }: Place,
+export async function putBlobs(
+  { db, member }: QueueWorker,
   repository: string,
   values: readonly unknown[],
-): Promise<Ref[]> {
+): Promise<BlobRef[]> {
   const batch = new Map<string, Buffer>();
   let size = 0;
   async function flush(): Promise<void> {
@@ -199,7 +199,7 @@ export async function put(
     batch.clear();
     size = 0;
   }
-  const refs: Ref[] = [];
+  const refs: BlobRef[] = [];
   for (const value of values) {
     const [bytes, hashes] = [serialize(value), new Array<string>()];
     for (let from = 0; from < bytes.length; from += pieceBytes) {
@@ -217,11 +217,11 @@ export async function put(
 }
 
 /** @returns null if a piece has been deleted. */
-export async function get<T>(
-  { db, member }: Place,
+export async function getBlobs<T>(
+  { db, member }: QueueWorker,
   repository: string,
-  refs: readonly Ref[],
-): Promise<Map<Ref, Stored<T>> | null> {
+  refs: readonly BlobRef[],
+): Promise<Map<BlobRef, StoredBlob<T>> | null> {
   const wanted = new Set(refs.flatMap((ref) => ref.split(",")));
   const pieces = new Map<string, Buffer>();
   while (wanted.size > 0) {
@@ -245,7 +245,7 @@ export async function get<T>(
 }
 
 /** Whether any worker has a working sandbox, judged by the time at which one last said so. */
-export interface Presence {
+export interface SandboxPresence {
   /**
    * Whether new runs count on a sandbox. It outlasts restarts and outages, so that they make runs
    * wait, and never leave their verification to CI alone.
@@ -260,7 +260,11 @@ export interface Presence {
 const knownMs = 24 * 3_600_000;
 const probeMs = 60_000;
 
-export function openPresence({ db }: Place, local: Sandbox | null, waitMs: number): Presence {
+export function openPresence(
+  { db }: QueueWorker,
+  local: Sandbox | null,
+  waitMs: number,
+): SandboxPresence {
   const watchers = new Map<() => void, number>();
   let ageMs = Infinity;
   let probedAt = performance.now();

@@ -7,22 +7,30 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { Entry, Path, Tree } from "../../../core/tree.ts";
 import type {
   JobSignal,
-  Prepared,
+  PreparedNotes,
   PrepareFailure,
-  Project,
   Sandbox,
   SandboxJob,
   SandboxOutcome,
+  SandboxProject,
 } from "../../../core/verify/sandbox-port.ts";
-import { makeTurns } from "../../../engine/limits/queues.ts";
+import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { causeOf } from "../../../engine/log.ts";
 import { treeDigest } from "../../../engine/tree/trees.ts";
-import type { Ask, Performer } from "./perform.ts";
-import { get, put, trustedMs, type Place, type Presence, type Ref, type Stored } from "./queue.ts";
+import type { AskWorker, Performer } from "./perform.ts";
+import {
+  getBlobs,
+  putBlobs,
+  trustedMs,
+  type BlobRef,
+  type QueueWorker,
+  type SandboxPresence,
+  type StoredBlob,
+} from "./queue.ts";
 
-interface PackedProject extends Omit<Project, "base" | "manifests"> {
-  readonly base: { readonly head: Project["base"]["head"]; readonly tree: Ref };
-  readonly manifests: Ref;
+interface PackedProject extends Omit<SandboxProject, "base" | "manifests"> {
+  readonly base: { readonly head: SandboxProject["base"]["head"]; readonly tree: BlobRef };
+  readonly manifests: BlobRef;
 }
 
 type SandboxRequest =
@@ -56,17 +64,21 @@ const noSandbox = unavailable(
   "No worker has a working sandbox. Start one that has; a worker's log says why it has none.",
 );
 
-const keyOf = ({ id, folder, install, recipe, manifests }: Project): string =>
+const keyOf = ({ id, folder, install, recipe, manifests }: SandboxProject): string =>
   JSON.stringify([id, folder, install, recipe, treeDigest(manifests)]);
 
-export function queuedSandbox(place: Place, ask: Ask, presence: Presence): Required<Sandbox> {
+export function queuedSandbox(
+  place: QueueWorker,
+  ask: AskWorker,
+  presence: SandboxPresence,
+): Required<Sandbox> {
   const trees = openTreeSender(place);
   const preparations = new LRUCache<string, string>({ max: preparationsMax });
   /** The worker that has each workspace's folder. */
   const holders = new Map<string, string>();
-  const withLock = makeTurns();
+  const withLock = openKeyedLock();
 
-  const packProject = async (project: Project): Promise<PackedProject> => ({
+  const packProject = async (project: SandboxProject): Promise<PackedProject> => ({
     ...project,
     base: { head: project.base.head, tree: await trees.whole(project.id, project.base.tree) },
     manifests: await trees.whole(project.id, project.manifests),
@@ -74,7 +86,7 @@ export function queuedSandbox(place: Place, ask: Ask, presence: Presence): Requi
 
   /** Sends the job again when its worker is lost. Throws OutsideError once the lease is lost. */
   async function sendWithRetries<T>(
-    project: Project | undefined,
+    project: SandboxProject | undefined,
     pack: () => Promise<SandboxRequest>,
     signal: AbortSignal,
     holder: string | undefined,
@@ -100,7 +112,7 @@ export function queuedSandbox(place: Place, ask: Ask, presence: Presence): Requi
   }
 
   async function perform<T>(
-    project: Project | undefined,
+    project: SandboxProject | undefined,
     pack: () => Promise<SandboxRequest>,
     given: JobSignal | undefined,
     holder?: string,
@@ -164,11 +176,11 @@ export function queuedSandbox(place: Place, ask: Ask, presence: Presence): Requi
       return name === null ? run(job) : withLock(name, () => run(job));
     },
     release: (name) => withLock(name, () => release(name)),
-    async prepare(project, signal): Promise<Result<Prepared, PrepareFailure>> {
+    async prepare(project, signal): Promise<Result<PreparedNotes, PrepareFailure>> {
       const [key, preparation] = [keyOf(project), randomUUID()];
       const pack = async () =>
         ({ kind: "prepare", project: await packProject(project), preparation }) as const;
-      const response = await perform<Prepared>(project, pack, signal);
+      const response = await perform<PreparedNotes>(project, pack, signal);
       preparations.delete(key);
       if (response.kind !== "done") {
         const { kind: _, ...failure } = response;
@@ -204,13 +216,13 @@ export function sandboxPerformer(
 ): Performer<SandboxRequest> {
   const preparations = new Set<string>();
 
-  async function unpackProject(project: PackedProject): Promise<Project | null> {
+  async function unpackProject(project: PackedProject): Promise<SandboxProject | null> {
     const tree = await trees.whole(project.id, project.base.tree);
     const manifests = await trees.whole(project.id, project.manifests);
     return tree && manifests && { ...project, base: { ...project.base, tree }, manifests };
   }
 
-  async function prepare(project: Project, id: string, signal: AbortSignal) {
+  async function prepare(project: SandboxProject, id: string, signal: AbortSignal) {
     const result = await local.prepare?.(project, signal);
     if (result?.ok === false) return { kind: "unavailable", ...result.error } as const;
     if (preparations.size >= preparationsMax) preparations.clear();
@@ -254,7 +266,7 @@ export function sandboxPerformer(
 // Trees on their way to a worker: a base is stored once, and a job names what differs from it.
 
 /** Null deletes the path. */
-type Difference = readonly (readonly [Path, Ref | null])[];
+type Difference = readonly (readonly [Path, BlobRef | null])[];
 
 const emptyTree: Tree = new Map();
 
@@ -265,14 +277,18 @@ function isSameEntry(a: Entry, b: Entry | undefined): boolean {
   return Buffer.compare(a.content, b.content) === 0;
 }
 
-export function openTreeSender(place: Place) {
-  type Sent = { readonly repository: string; readonly until: number; readonly ref: Promise<Ref> };
+export function openTreeSender(place: QueueWorker) {
+  type Sent = {
+    readonly repository: string;
+    readonly until: number;
+    readonly ref: Promise<BlobRef>;
+  };
   const sent = new WeakMap<Tree, Sent>();
 
   async function difference(repository: string, base: Tree, tree: Tree): Promise<Difference> {
     const changed = [...tree].filter(([path, entry]) => !isSameEntry(entry, base.get(path)));
     const entries = changed.map(([, entry]) => entry);
-    const refs = await put(place, repository, entries);
+    const refs = await putBlobs(place, repository, entries);
     const deleted = [...base.keys()].filter((path) => !tree.has(path));
     return [
       ...changed.map(([path], i) => [path, refs[i] ?? null] as const),
@@ -281,11 +297,11 @@ export function openTreeSender(place: Place) {
   }
 
   /** @returns the reference of the list of its files. */
-  function whole(repository: string, tree: Tree): Promise<Ref> {
+  function whole(repository: string, tree: Tree): Promise<BlobRef> {
     const known = sent.get(tree);
     if (known?.repository === repository && Date.now() < known.until) return known.ref;
     const ref = difference(repository, emptyTree, tree)
-      .then((files) => put(place, repository, [files]))
+      .then((files) => putBlobs(place, repository, [files]))
       .then((refs) => refs.join());
     sent.set(tree, { repository, until: Date.now() + trustedMs, ref });
     ref.catch(() => sent.delete(tree));
@@ -298,7 +314,7 @@ export function openTreeSender(place: Place) {
 interface CachedTree {
   readonly repository: string;
   readonly tree: Tree;
-  readonly entries: ReadonlyMap<Ref, Stored<Entry>>;
+  readonly entries: ReadonlyMap<BlobRef, StoredBlob<Entry>>;
   readonly bytes: number;
   usedAt: number;
 }
@@ -310,7 +326,7 @@ const idleMs = 10 * 60_000;
  * `whole` and `changed` resolve with null if files have been deleted from the database.
  * @param bytesMax of all trees but the one that was used last.
  */
-export function openTreeCache(place: Place, bytesMax = 128 * 1024 * 1024) {
+export function openTreeCache(place: QueueWorker, bytesMax = 128 * 1024 * 1024) {
   /** The least recently used comes first. */
   const cache = new Map<string, CachedTree>();
   const loading = new Map<string, Promise<CachedTree | null>>();
@@ -318,7 +334,7 @@ export function openTreeCache(place: Place, bytesMax = 128 * 1024 * 1024) {
   async function apply(repository: string, base: Tree, files: Difference) {
     const near = [...cache.values()].findLast((one) => one.repository === repository)?.entries;
     const lacking = files.flatMap(([, ref]) => (ref === null || near?.has(ref) ? [] : [ref]));
-    const entries = await get<Entry>(place, repository, lacking);
+    const entries = await getBlobs<Entry>(place, repository, lacking);
     if (entries === null) return null;
     const tree = new Map(base);
     let bytes = 0;
@@ -334,13 +350,13 @@ export function openTreeCache(place: Place, bytesMax = 128 * 1024 * 1024) {
     return { repository, tree, entries, bytes, usedAt: 0 };
   }
 
-  async function load(repository: string, ref: Ref): Promise<CachedTree | null> {
-    const list = (await get<Difference>(place, repository, [ref]))?.get(ref);
+  async function load(repository: string, ref: BlobRef): Promise<CachedTree | null> {
+    const list = (await getBlobs<Difference>(place, repository, [ref]))?.get(ref);
     const loaded = list && (await apply(repository, emptyTree, list.value));
     return loaded ? { ...loaded, bytes: loaded.bytes + list.bytes } : null;
   }
 
-  async function whole(repository: string, ref: Ref): Promise<Tree | null> {
+  async function whole(repository: string, ref: BlobRef): Promise<Tree | null> {
     const key = `${repository} ${ref}`;
     if (!cache.has(key) && !loading.has(key)) loading.set(key, load(repository, ref));
     const cached = cache.get(key) ?? (await loading.get(key)?.finally(() => loading.delete(key)));

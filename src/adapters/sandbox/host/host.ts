@@ -9,25 +9,37 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import { decodeText } from "../../../core/text/encoding.ts";
 import { parseStoredPath, type Tree } from "../../../core/tree.ts";
 import { dependenciesOf } from "../../../core/verify/dependencies.ts";
-import type { PrepareFailure, Project } from "../../../core/verify/sandbox-port.ts";
+import type { PrepareFailure, SandboxProject } from "../../../core/verify/sandbox-port.ts";
 import { supportOf } from "../../../languages/table.ts";
 import type { Install, ToolchainNeed } from "../../../languages/tooling.ts";
 import { insideGit, insideHome, insideTree } from "../bubblewrap.ts";
 import { makeReadable } from "../folders.ts";
-import { hold } from "../install/cache.ts";
-import { combined, type Hosted, type Mount, type Provision, type Workshop } from "../provision.ts";
+import { holdFolder } from "../install/cache.ts";
+import {
+  combineProvisions,
+  type HostProvision,
+  type Mount,
+  type Provision,
+  type Workshop,
+} from "../provision.ts";
 import { systemFolders } from "../refusal.ts";
 import type { Stage } from "../stage.ts";
-import { openScreen, stageGenerated, stageInstalled, type Installed } from "./installed.ts";
-import { once, openToolchains, type Fetch, type Need, type Part } from "./toolchains.ts";
+import { openScreen, stageGenerated, stageInstalled, type InstalledPackages } from "./installed.ts";
+import {
+  oncePerKey,
+  openToolchains,
+  type CondaFetch,
+  type HostNeed,
+  type HostPart,
+} from "./toolchains.ts";
 
 /** The checkout of a local run or of a workflow. */
-export interface Local {
+export interface LocalCheckout {
   /** Absolute. */
   readonly path: string;
   readonly origin: Origin | null;
   /** Only what agrees with the last commit. */
-  readonly installed: readonly Installed[];
+  readonly installed: readonly InstalledPackages[];
   /** Files that jobs get together with what is installed, unless their tree has them. */
   readonly generated?: Tree;
   /** The text of a committed file; null where there is none. */
@@ -35,7 +47,7 @@ export interface Local {
 }
 
 /** The job of a GitHub Actions workflow that Quorum runs in. */
-export interface Workflow {
+export interface HostWorkflow {
   /** Installed files that hold one of these values are withheld. */
   readonly secrets: readonly string[];
   /** Told once of each choice of a toolchain or of packages, and of each withheld file. */
@@ -47,13 +59,13 @@ interface HostOptions {
   readonly node: string;
   /** Says where toolchains are. */
   readonly env: NodeJS.ProcessEnv;
-  readonly local: Local | null;
-  readonly workflow: Workflow | null;
+  readonly local: LocalCheckout | null;
+  readonly workflow: HostWorkflow | null;
 }
 
 /** A result, and until when jobs use it. */
 interface CachedProvision {
-  readonly hosted: Hosted;
+  readonly hosted: HostProvision;
   readonly until: number;
 }
 
@@ -77,20 +89,23 @@ export function openHost(
   const excluded = [insideTree, insideHome, ...(local === null ? [] : [local.path])];
   const toolchains = openToolchains(stage, run, { env, excluded }, node, workflow && { screen });
   const repositoryOf = openRepositories(stage, local?.origin ?? null);
-  const staged = once<Partial<Provision>>();
+  const staged = oncePerKey<Partial<Provision>>();
   const byOptions = new Map<string, WeakMap<Tree, CachedProvision>>();
 
   /** Null if its interpreter does not start inside. */
-  async function provide(one: Installed, { path }: Local): Promise<Provision | null> {
+  async function provide(
+    one: InstalledPackages,
+    { path }: LocalCheckout,
+  ): Promise<Provision | null> {
     const python = one.language === "python" ? await toolchains.at(venvNeed, one.python) : {};
     if (python === null) return null;
     const layer = await staged(one.language, () => stageInstalled(stage, owner, path, one, screen));
-    return combined(python, layer);
+    return combineProvisions(python, layer);
   }
 
   /** The checkout's own packages that serve the project, and the toolchains still to be chosen. */
-  async function useInstalled(project: Project) {
-    const parts: Part[] = [];
+  async function useInstalled(project: SandboxProject) {
+    const parts: HostPart[] = [];
     const covered = new Set<string>();
     const dependencies = dependenciesOf(project);
     let needs = needsOf(project, dependencies);
@@ -111,7 +126,8 @@ export function openHost(
         continue;
       }
       if (one.language === "python") needs = needs.filter(({ program }) => program !== "python3");
-      const isBuiltWith = (need: Need) => builtWith.some(({ program }) => program === need.program);
+      const isBuiltWith = (need: HostNeed) =>
+        builtWith.some(({ program }) => program === need.program);
       needs = needs.map((need) => (isBuiltWith(need) ? { ...need, prefersHost: true } : need));
       parts.push({ provision, lines: [`dependencies: ${one.summary}`], warnings: [] });
       for (const install of installs) covered.add(nameOf(install));
@@ -119,7 +135,7 @@ export function openHost(
     return { parts, covered, needs };
   }
 
-  async function hosted(project: Project, fetch: Fetch): Promise<Hosted> {
+  async function hosted(project: SandboxProject, fetch: CondaFetch): Promise<HostProvision> {
     const { parts, covered, needs } = await useInstalled(project);
     const files = parts.length > 0 ? local?.generated : undefined;
     const generated = files?.size
@@ -133,7 +149,7 @@ export function openHost(
     if (packages.ok) parts.unshift(packages.value);
     for (const line of parts.flatMap((part) => [...part.lines, ...part.warnings])) tell(line);
     return {
-      provision: combined(...parts.map(({ provision }) => provision), generated),
+      provision: combineProvisions(...parts.map(({ provision }) => provision), generated),
       lines: parts.flatMap(({ lines }) => lines),
       identities: parts.flatMap(({ identity, lines }) => identity ?? lines),
       warnings: parts.flatMap(({ warnings }) => warnings),
@@ -157,24 +173,27 @@ export function openHost(
     }
     const git = await repositoryOf(project);
     if (!git.ok) return { ...found, warnings: [...found.warnings, git.error] };
-    return { ...found, provision: combined(found.provision, { mounts: [git.value] }) };
+    return { ...found, provision: combineProvisions(found.provision, { mounts: [git.value] }) };
   };
 }
 
 /** Marks its environments as used. @returns null if it has expired, or one of them was evicted. */
-function takeIfValid(known: CachedProvision | undefined): Hosted | null {
+function takeIfValid(known: CachedProvision | undefined): HostProvision | null {
   if (known === undefined || known.until < Date.now()) return null;
   const entries = known.hosted.provision.mounts.flatMap(({ entry }) => entry ?? []);
-  for (const entry of entries) hold(entry)();
+  for (const entry of entries) holdFolder(entry)();
   return entries.every((entry) => existsSync(entry)) ? known.hosted : null;
 }
 
 const nameOf = ({ manager, source }: Install): string => `${manager} ${source}`;
 
 /** One for each program. The version that a recipe names replaces the detected one. */
-function needsOf(project: Project, all: ReturnType<typeof dependenciesOf>): readonly Need[] {
+function needsOf(
+  project: SandboxProject,
+  all: ReturnType<typeof dependenciesOf>,
+): readonly HostNeed[] {
   const { install, usesOwnNode, recipe } = project;
-  const needs = new Map<string, Need>();
+  const needs = new Map<string, HostNeed>();
   for (const { installs, toolchains } of all) {
     const hasPackages = install.enabled !== false && installs.length > 0;
     for (const need of toolchains) needs.set(need.program, { ...need, hasPackages });
@@ -194,10 +213,10 @@ function needsOf(project: Project, all: ReturnType<typeof dependenciesOf>): read
 
 /** A manifest or lockfile in which the project and the checkout's last commit differ. */
 function findDifferingInput(
-  one: Installed,
+  one: InstalledPackages,
   installs: readonly Install[],
-  project: Project,
-  local: Local,
+  project: SandboxProject,
+  local: LocalCheckout,
 ) {
   const paths = new Set([...installs.flatMap(({ inputs }) => inputs), ...one.inputs]);
   return [...paths].find((name) => {
@@ -226,7 +245,7 @@ const signature = "Quorum <quorum@localhost> 946684800 +0000";
 function openRepositories(stage: Stage, origin: Origin | null) {
   const program = systemFolders.map((folder) => join(folder, "git")).find(existsSync);
   const kept = new Map<string, { from: string; failure: Promise<string | null>; usedAt: number }>();
-  return async ({ id, base }: Project): Promise<Result<Mount, string>> => {
+  return async ({ id, base }: SandboxProject): Promise<Result<Mount, string>> => {
     if (program === undefined) return no("Tests get no `.git`, because git is not installed.");
     const key = `${id} ${base.head}`;
     const from = kept.get(key)?.from ?? stage.newFolder();
@@ -314,9 +333,9 @@ function outputOf(
  */
 async function providePackages(
   packages: readonly string[],
-  fetch: Fetch | null,
-): Promise<Result<Part, PrepareFailure>> {
-  const nothing = { provision: combined(), lines: [], warnings: [] };
+  fetch: CondaFetch | null,
+): Promise<Result<HostPart, PrepareFailure>> {
+  const nothing = { provision: combineProvisions(), lines: [], warnings: [] };
   if (packages.length === 0) return ok(nothing);
   if (fetch === null) {
     const warning = "The recipe's packages are not installed, because `install.enabled` is false.";
@@ -341,5 +360,5 @@ async function providePackages(
   const names = packages.map((text) => /[\w.+-]+/u.exec(text.toLowerCase())?.[0] ?? text);
   const listed = names.map((name) => `${name} ${versions.get(name) ?? ""}`.trim()).join(", ");
   const lines = [`packages: ${listed} from conda-forge`];
-  return ok({ provision: combined(provision, { env }), lines, warnings: [] });
+  return ok({ provision: combineProvisions(provision, { env }), lines, warnings: [] });
 }

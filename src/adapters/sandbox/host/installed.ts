@@ -14,14 +14,14 @@ import {
 import { basename, dirname, join } from "node:path";
 import type { Tree } from "../../../core/tree.ts";
 import { insideTree } from "../bubblewrap.ts";
-import { changeOwner, makeFolders, mirror } from "../folders.ts";
-import type { Layer, Outside } from "../provision.ts";
+import { changeOwner, makeFolders, mirrorFolder } from "../folders.ts";
+import type { HostUser, Layer } from "../provision.ts";
 import type { Stage } from "../stage.ts";
 import { writeTree } from "../write-tree.ts";
 import { rootOf } from "./kits.ts";
 
 /** Folders are relative to the checkout. */
-export type Installed = {
+export type InstalledPackages = {
   readonly summary: string;
   /** Files that decide what is installed, whether the checkout has them or not. */
   readonly inputs: readonly string[];
@@ -42,15 +42,15 @@ const mayHoldSecrets = (path: string): boolean => /^\.(?:cache|vite)$/u.test(pat
 /** Throws when a folder cannot be read. */
 export async function stageInstalled(
   stage: Stage,
-  owner: Outside,
+  owner: HostUser,
   checkout: string,
-  installed: Installed,
-  screen: Screen,
+  installed: InstalledPackages,
+  screen: SecretScreen,
 ): Promise<{ readonly layers: readonly Layer[]; readonly path: readonly string[] }> {
   const layer = { tree: stage.newFolder(), home: stage.newFolder() };
   const copy = async (from: string, folder: string, without: (path: string) => boolean) => {
     makeFolders(layer.tree, folder);
-    await mirror(realpathSync(from), join(layer.tree, folder), {
+    await mirrorFolder(realpathSync(from), join(layer.tree, folder), {
       without: (path) => without(path) || screen.withholds(join(from, path)),
       // A job can change only files that are its own, and the originals must keep their owner.
       mayLink: ({ uid, gid }) => !owner && uid === process.getuid?.() && gid === process.getgid?.(),
@@ -76,7 +76,12 @@ export async function stageInstalled(
 }
 
 /** Throws when a file cannot be written. */
-export async function stageGenerated(stage: Stage, owner: Outside, files: Tree, screen: Screen) {
+export async function stageGenerated(
+  stage: Stage,
+  owner: HostUser,
+  files: Tree,
+  screen: SecretScreen,
+) {
   const layer = { tree: stage.newFolder(), home: stage.newFolder() };
   const harmless = [...files].filter(([, { content }]) => !screen.holdsSecret(content));
   const unwritten = await writeTree(new Map(harmless), layer.tree);
@@ -93,14 +98,17 @@ const credentialFile =
 /** Larger files are programs and data, not the settings or logs of an installer. */
 const searchedBytesMax = 1024 * 1024;
 
-export interface Screen {
+export interface SecretScreen {
   /** @param path of the host; a link is not followed. */
   withholds(path: string): boolean;
   holdsSecret(content: string | Uint8Array): boolean;
 }
 
 /** @param found told of each file that is withheld for its content. */
-export function openScreen(secrets: readonly string[], found: (path: string) => void): Screen {
+export function openScreen(
+  secrets: readonly string[],
+  found: (path: string) => void,
+): SecretScreen {
   const values = [...new Set(secrets)].map((secret) => Buffer.from(secret));
   const isSecret = (bytes: Buffer): boolean => values.some((value) => bytes.includes(value));
   return {

@@ -5,7 +5,7 @@ import { globSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import semver from "semver";
 import { platform } from "../micromamba.ts";
-import { resolved } from "../refusal.ts";
+import { realPathOf } from "../refusal.ts";
 
 interface Kit {
   readonly title: string;
@@ -239,7 +239,7 @@ export const kitOf = (program: string): Kit =>
 
 // The search for installations runs nothing of a repository.
 
-export interface Search {
+export interface ToolchainSearch {
   readonly env: NodeJS.ProcessEnv;
   /** Folders whose programs are never used, such as the checkout. */
   readonly excluded: readonly string[];
@@ -252,10 +252,10 @@ export const rootOf = (file: string): string => dirname(dirname(file));
 const addedByNpm = /\/(?:node_modules\/\.bin|node-gyp-bin)\/?$/u;
 const shim = /\/shims\/[^/]+$|\/(?:rustup|volta-shim|mise|snap)$/u;
 
-const isAllowed = (path: string, { excluded }: Search): boolean =>
+const isAllowed = (path: string, { excluded }: ToolchainSearch): boolean =>
   !excluded.some((folder) => `${path}/`.startsWith(`${folder}/`));
 
-const userPath = (search: Search): readonly string[] =>
+const userPath = (search: ToolchainSearch): readonly string[] =>
   (search.env["PATH"] ?? "")
     .split(":")
     .filter((one) => one.startsWith("/") && !addedByNpm.test(one) && isAllowed(one, search));
@@ -264,24 +264,27 @@ const userPath = (search: Search): readonly string[] =>
  * The real path of the program that a step such as actions/setup-node put on PATH; null if none
  * did. Those steps add folders of the tool cache, which an image's own PATH does not have.
  */
-export function setUpByWorkflow(program: string, env: NodeJS.ProcessEnv): string | null {
+export function findWorkflowProgram(program: string, env: NodeJS.ProcessEnv): string | null {
   const cache = env["RUNNER_TOOL_CACHE"];
   if (!cache) return null;
   const folders = userPath({ env, excluded: [] }).filter((one) => one.startsWith(`${cache}/`));
-  return folders.map((one) => resolved(join(one, program))).find((file) => file !== null) ?? null;
+  return folders.map((one) => realPathOf(join(one, program))).find((file) => file !== null) ?? null;
 }
 
 /** Yields real paths of the program: those on PATH in order, then others, the newest first. */
-export async function* installationsOf(program: string, search: Search): AsyncGenerator<string> {
+export async function* installationsOf(
+  program: string,
+  search: ToolchainSearch,
+): AsyncGenerator<string> {
   for (const file of filesOf(program, search)) {
-    const real = resolved(file);
+    const real = realPathOf(file);
     if (real === null || !isAllowed(real, search)) continue;
     const found = shim.test(real) ? await resolveShim(program, file, search) : real;
     if (found !== null && isAllowed(found, search)) yield found;
   }
 }
 
-function* filesOf(program: string, search: Search): Generator<string> {
+function* filesOf(program: string, search: ToolchainSearch): Generator<string> {
   const { env } = search;
   const { plugins, places, variants = [] } = kitOf(program);
   const path = [...userPath(search), "/usr/local/bin", "/usr/bin"];
@@ -308,16 +311,20 @@ const globNewestFirst = (cwd: string, patterns: readonly string[]): readonly str
     .sort((a, b) => b.localeCompare(a, "en", { numeric: true }))
     .map((name) => join(cwd, name));
 
-async function resolveShim(program: string, file: string, search: Search): Promise<string | null> {
+async function resolveShim(
+  program: string,
+  file: string,
+  search: ToolchainSearch,
+): Promise<string | null> {
   const [name, ...args] = kitOf(program).locate ?? [];
   const said = name === undefined ? "" : await outputOf(join(dirname(file), name), args, search);
-  const real = said.startsWith("/") ? resolved(said) : null;
+  const real = said.startsWith("/") ? realPathOf(said) : null;
   if (real === null || !statSync(real).isDirectory()) return real;
-  return resolved(join(real, "bin", basename(file)));
+  return realPathOf(join(real, "bin", basename(file)));
 }
 
 /** @returns three numbers; null if the installation is incomplete or does not run. */
-export async function versionOf(program: string, file: string, search: Search) {
+export async function versionOf(program: string, file: string, search: ToolchainSearch) {
   const { version, versionIn } = kitOf(program);
   try {
     const said = versionIn?.(rootOf(file)) ?? (await outputOf(file, [version], search));
@@ -328,7 +335,7 @@ export async function versionOf(program: string, file: string, search: Search) {
 }
 
 /** Runs outside the checkout, whose settings could name a program to download or to run. */
-function outputOf(file: string, args: readonly string[], search: Search): Promise<string> {
+function outputOf(file: string, args: readonly string[], search: ToolchainSearch): Promise<string> {
   const offline = { GOTOOLCHAIN: "local", RUSTUP_AUTO_INSTALL: "0", MISE_OFFLINE: "1" };
   const env = { ...search.env, ...offline, PATH: userPath(search).join(":") };
   return new Promise((resolve) => {

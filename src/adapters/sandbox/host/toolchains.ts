@@ -4,13 +4,13 @@ import { existsSync, globSync, lstatSync, readlinkSync, symlinkSync } from "node
 import { basename, dirname, join, relative } from "node:path";
 import semver from "semver";
 import { ok, type Result } from "../../../core/kernel.ts";
-import type { Prepared, PrepareFailure } from "../../../core/verify/sandbox-port.ts";
+import type { PreparedNotes, PrepareFailure } from "../../../core/verify/sandbox-port.ts";
 import type { ToolchainNeed } from "../../../languages/tooling.ts";
 import { insideNode } from "../bubblewrap.ts";
-import { linkOrCopy, makeFolders, mirror } from "../folders.ts";
-import { leastOf, widening } from "../micromamba.ts";
+import { linkOrCopy, makeFolders, mirrorFolder } from "../folders.ts";
+import { leastOf, widerRangesOf } from "../micromamba.ts";
 import {
-  combined,
+  combineProvisions,
   type CondaEnvironment,
   type CondaRequest,
   type Mount,
@@ -18,10 +18,17 @@ import {
   type Workshop,
 } from "../provision.ts";
 import type { Stage } from "../stage.ts";
-import type { Screen } from "./installed.ts";
-import { installationsOf, kitOf, rootOf, setUpByWorkflow, versionOf, type Search } from "./kits.ts";
+import type { SecretScreen } from "./installed.ts";
+import {
+  findWorkflowProgram,
+  installationsOf,
+  kitOf,
+  rootOf,
+  versionOf,
+  type ToolchainSearch,
+} from "./kits.ts";
 
-export interface Part extends Prepared {
+export interface HostPart extends PreparedNotes {
   readonly provision: Provision;
   /** What is provided, where its line also says who asked for it. */
   readonly identity?: string | null;
@@ -32,13 +39,15 @@ export interface Part extends Prepared {
 }
 
 /** Gets an environment from conda-forge for one project. */
-export type Fetch = (request: CondaRequest) => Promise<Result<CondaEnvironment, PrepareFailure>>;
+export type CondaFetch = (
+  request: CondaRequest,
+) => Promise<Result<CondaEnvironment, PrepareFailure>>;
 
 /** The versions of Node that Quorum's own scripts run on. */
 const helperRange = "^22.20 || >=24";
 const otherPlatforms = /^openssl\/archs\/(?!linux-(?:x86_64|aarch64))/u;
 
-export interface Need extends ToolchainNeed {
+export interface HostNeed extends ToolchainNeed {
   /** The project has packages of its own, so it needs none that are installed globally. */
   readonly hasPackages: boolean;
   /** The checkout's packages were built with the host's, so any version of the host comes first. */
@@ -69,19 +78,22 @@ interface HostMatch {
 export function openToolchains(
   stage: Stage,
   run: Workshop["run"],
-  search: Search,
+  search: ToolchainSearch,
   ownNode: string,
-  workflow: { readonly screen: Screen } | null,
+  workflow: { readonly screen: SecretScreen } | null,
 ) {
-  const versions = once<string | null>();
-  const exposed = once<Provision | null>();
-  const searches = once<HostMatch>();
+  const versions = oncePerKey<string | null>();
+  const exposed = oncePerKey<Provision | null>();
+  const searches = oncePerKey<HostMatch>();
 
   /** Null if it does not start inside, as when its libraries lie elsewhere on the host. */
-  async function provide({ program, hasPackages }: Need, file: string): Promise<Provision | null> {
+  async function provide(
+    { program, hasPackages }: HostNeed,
+    file: string,
+  ): Promise<Provision | null> {
     // In a package, it has no npm beside it, and only its headers to add.
     if (file === ownNode && file.includes("/node_modules/")) {
-      return combined({ mounts: hasPackages ? await mountOwnHeaders() : [] });
+      return combineProvisions({ mounts: hasPackages ? await mountOwnHeaders() : [] });
     }
     const provision = await exposeInstallation(
       stage,
@@ -111,15 +123,15 @@ export function openToolchains(
     if (program === "node") yield ownNode;
   }
 
-  const at = (need: Need, file: string) =>
+  const at = (need: HostNeed, file: string) =>
     exposed(`${need.hasPackages} ${file}`, () => provide(need, file));
 
-  async function findOnHost(need: Need): Promise<HostMatch> {
+  async function findOnHost(need: HostNeed): Promise<HostMatch> {
     const { program } = need;
     const broken = new Set<string>();
     const versionAt = (file: string) => versions(file, () => versionOf(program, file, search));
     // The workflow's packages were built for it, and it is what the repository's CI would use.
-    const setUp = workflow && setUpByWorkflow(program, search.env);
+    const setUp = workflow && findWorkflowProgram(program, search.env);
     const its = setUp && (await versionAt(setUp));
     if (setUp && its) {
       const provision = await at(need, setUp);
@@ -129,7 +141,7 @@ export function openToolchains(
       broken.add(setUp);
     }
     const closer: string[] = [];
-    for (const range of widening(need.version?.range ?? "*")) {
+    for (const range of widerRangesOf(need.version?.range ?? "*")) {
       for await (const file of candidates(program)) {
         const [origin, version] = [rootOf(file), await versionAt(file)];
         if (version === null || !satisfies({ origin, version }, range)) continue;
@@ -144,7 +156,7 @@ export function openToolchains(
   }
 
   /** @param fetch null if only the host's toolchains may be used. */
-  async function choose(need: Need, fetch: Fetch | null): Promise<Part> {
+  async function choose(need: HostNeed, fetch: CondaFetch | null): Promise<HostPart> {
     const found = await searches(JSON.stringify(need), () => findOnHost(need));
     if (fetch === null || (need.prefersHost && found.chosen !== null))
       return describeChoice(found, null);
@@ -154,7 +166,11 @@ export function openToolchains(
   }
 
   /** A runtime that is too new for the tool that it has to run is replaced by an older one. */
-  async function chooseAll(needs: readonly Need[], fetch: Fetch | null, fitsRuntimes: boolean) {
+  async function chooseAll(
+    needs: readonly HostNeed[],
+    fetch: CondaFetch | null,
+    fitsRuntimes: boolean,
+  ) {
     const parts = await Promise.all(needs.map((need) => choose(need, fetch)));
     for (const [i, tool] of fitsRuntimes ? needs.entries() : []) {
       const { title, runtime } = kitOf(tool.program);
@@ -181,7 +197,7 @@ export function openToolchains(
 async function fetchToolchain(
   program: string,
   closer: readonly string[],
-  fetch: Fetch,
+  fetch: CondaFetch,
 ): Promise<Result<ChosenToolchain | null, PrepareFailure>> {
   const { conda, env } = kitOf(program);
   const ranges = closer.filter((range) => semver.validRange(range) !== null);
@@ -200,7 +216,7 @@ async function fetchToolchain(
   return ok({
     origin: "conda-forge",
     version: semver.coerce(version)?.version ?? "0.0.0",
-    provision: combined(
+    provision: combineProvisions(
       provision,
       { env: env?.(hasRoot ? join(prefix, root) : prefix) ?? {} },
       { env: (hasCompiler && withCompiler) || {} },
@@ -218,13 +234,13 @@ const satisfies = (
 function describeChoice(
   { asked, chosen, broken }: HostMatch,
   failure: PrepareFailure | null,
-): Part {
+): HostPart {
   const { title } = kitOf(asked.program);
   const { range, source } = asked.version ?? { range: "*", source: null };
   const warnings = [...broken].map((file) => `${file} does not start in the sandbox.`);
   const isTooOld =
     chosen !== null && asked.program === "node" && !semver.satisfies(chosen.version, helperRange);
-  const provision = combined(
+  const provision = combineProvisions(
     chosen?.provision ?? {},
     isTooOld ? { env: { QUORUM_NODE: insideNode } } : {},
   );
@@ -258,7 +274,7 @@ async function exposeInstallation(
   program: string,
   file: string,
   hasPackages: boolean,
-  screen: Screen | null,
+  screen: SecretScreen | null,
 ): Promise<Provision> {
   const { aliases = [], companions = [], system = [], parts, globals, env } = kitOf(program);
   const links = { from: stage.newFolder(), at: `/opt/toolchains/${program}` };
@@ -278,18 +294,18 @@ async function exposeInstallation(
       mounts.push(await mountScreened(stage, join(rootOf(file), part), screen, unneeded));
     }
   }
-  return combined({
+  return combineProvisions({
     mounts: [links, ...mounts],
     path: isShared ? [links.at] : [dirname(file), links.at],
     env: env?.(rootOf(file)) ?? {},
   });
 }
 
-async function mountScreened(stage: Stage, at: string, screen: Screen, unneeded?: RegExp) {
+async function mountScreened(stage: Stage, at: string, screen: SecretScreen, unneeded?: RegExp) {
   const from = stage.newFolder();
   const without = (path: string): boolean =>
     unneeded?.test(join(basename(at), path)) === true || screen.withholds(join(at, path));
-  await mirror(at, from, { without });
+  await mirrorFolder(at, from, { without });
   return { from, at };
 }
 
@@ -310,7 +326,7 @@ async function mountsOf(stage: Stage, file: string, parts: readonly string[], un
 }
 
 /** Does a piece of work once per key. Work that failed is done again. */
-export function once<T>(): (key: string, work: () => Promise<T>) => Promise<T> {
+export function oncePerKey<T>(): (key: string, work: () => Promise<T>) => Promise<T> {
   const started = new Map<string, Promise<T>>();
   return (key, work) => {
     const result = started.get(key) ?? work();

@@ -27,8 +27,8 @@ import {
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { bytesIn, removeFolder } from "../folders.ts";
-import type { Layer, Outside } from "../provision.ts";
-import { isOpen } from "../stage.ts";
+import type { HostUser, Layer } from "../provision.ts";
+import { isTraversable } from "../stage.ts";
 
 const minuteMs = 60_000;
 /** A folder in use is touched every minute; one touched this recently is never removed. */
@@ -44,7 +44,7 @@ export const layerIn = (folder: string): Layer => ({
 });
 
 /** Keeps a folder, which need not exist yet, from eviction. @returns the release function. */
-export function hold(folder: string): () => void {
+export function holdFolder(folder: string): () => void {
   const touch = (): void => {
     try {
       utimesSync(folder, new Date(), new Date());
@@ -69,7 +69,7 @@ const draftIn = (cache: string): string => join(cache, `draft-${randomUUID()}`);
 export async function withDraft<T>(cache: string, fill: (draft: string) => Promise<T>): Promise<T> {
   const draft = draftIn(cache);
   const { tree, home } = layerIn(draft);
-  const release = hold(draft);
+  const release = holdFolder(draft);
   try {
     for (const folder of [draft, tree, home]) {
       await mkdir(folder);
@@ -83,7 +83,7 @@ export async function withDraft<T>(cache: string, fill: (draft: string) => Promi
 }
 
 /** If another process published the same install first, that one stays. */
-export async function publish(draft: string, folder: string, warnings: readonly string[]) {
+export async function publishDraft(draft: string, folder: string, warnings: readonly string[]) {
   const text = JSON.stringify({ bytes: await bytesIn(draft), warnings });
   await writeFile(join(draft, recordFile), text);
   try {
@@ -96,7 +96,7 @@ export async function publish(draft: string, folder: string, warnings: readonly 
 }
 
 /** Removes abandoned drafts, old entries, and the least recently used ones above the size. */
-export async function evict(cache: string, bytesMax: number): Promise<void> {
+export async function evictFromCache(cache: string, bytesMax: number): Promise<void> {
   const folders = (await readdir(cache))
     .filter((name) => ownName.test(name))
     .map((name) => ({ name, idle: idleMs(join(cache, name)) }))
@@ -138,11 +138,11 @@ const rootFolder = "/var/cache/quorum-dependencies";
  * Creates the cache folder, which only Quorum and the sandbox's user may enter.
  * @returns the folder to use. Throws if it cannot be created or belongs to someone else.
  */
-export function makeCacheFolder(wanted: string, owner: Outside): string {
+export function makeCacheFolder(wanted: string, owner: HostUser): string {
   const missing: string[] = [];
   let above = dirname(wanted);
   for (; !existsSync(above); above = dirname(above)) missing.unshift(above);
-  if (owner !== null && wanted !== rootFolder && !isOpen(above)) {
+  if (owner !== null && wanted !== rootFolder && !isTraversable(above)) {
     return makeCacheFolder(rootFolder, owner);
   }
   for (const folder of missing) {

@@ -1,12 +1,12 @@
 // Explains how an install ended: the cause, what to do, and whether a retry can help.
 import { stripVTControlCharacters } from "node:util";
 import type { PrepareFailure, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
-import { listed } from "../../../core/verify/verdict.ts";
+import { firstTestNamesText } from "../../../core/verify/verdict.ts";
 import type { Install } from "../../../languages/tooling.ts";
-import type { Problem } from "./proxy.ts";
-import { mebibyte, resolve, type InstallSettings, type Route } from "./registries.ts";
+import type { DownloadProblem } from "./proxy.ts";
+import { mebibyte, routeRequest, type InstallSettings, type Route } from "./registries.ts";
 
-type Problems = ReadonlyMap<string, Problem>;
+type Problems = ReadonlyMap<string, DownloadProblem>;
 
 const outputCharactersMax = 6000;
 const failedBuildsMax = 10;
@@ -18,14 +18,18 @@ const causePatterns = [
   /\b(?:error|failed)\b/iu,
 ];
 
-export const failure = (install: Install, cause: string, lasting: boolean): PrepareFailure => ({
+export const installFailure = (
+  install: Install,
+  cause: string,
+  lasting: boolean,
+): PrepareFailure => ({
   because: `${install.manager} could not install the dependencies (${install.source}). ${cause}`,
   lasting,
 });
 
-export function tooLarge(install: Install, settings: InstallSettings): PrepareFailure {
+export function tooLargeFailure(install: Install, settings: InstallSettings): PrepareFailure {
   const size = settings.installBytesMax / mebibyte;
-  return failure(install, `They take more than ${size} MiB. Raise QUORUM_INSTALL_MB.`, true);
+  return installFailure(install, `They take more than ${size} MiB. Raise QUORUM_INSTALL_MB.`, true);
 }
 
 export const hasOutage = (problems: Problems): boolean =>
@@ -60,7 +64,7 @@ function failureWith(
   { causes, mayPass }: { readonly causes: readonly string[]; readonly mayPass: boolean },
 ): PrepareFailure | null {
   if (outcome.kind === "unavailable") {
-    return failure(install, outcome.because, outcome.lasting ?? false);
+    return installFailure(install, outcome.because, outcome.lasting ?? false);
   }
   if (outcome.kind === "finished" && outcome.code === 0) return null;
   const limits = {
@@ -75,11 +79,11 @@ function failureWith(
   const text = [...causes, ending].join(" ");
   const isDiskFull = /ENOSPC|No space left on device/iu.test(outcome.output);
   const output = stripVTControlCharacters(outcome.output.slice(-outputCharactersMax));
-  return { ...failure(install, text, !mayPass && !isDiskFull), output };
+  return { ...installFailure(install, text, !mayPass && !isDiskFull), output };
 }
 
 export function describeScripts(install: Install, output: string): string[] {
-  const names = listed(install.skippedScripts?.(output) ?? []);
+  const names = firstTestNamesText(install.skippedScripts?.(output) ?? []);
   const remedy = "If they are needed, set `install.scripts: true` in .github/quorum.yml.";
   return names === "" ? [] : [`The install scripts of ${names} were not run. ${remedy}`];
 }
@@ -102,7 +106,7 @@ export function describeFailedBuilds(outcome: SandboxOutcome): string[] {
 }
 
 /** The addresses that a step without a network asked for, and the settings that allow them. */
-export function describeWishes(
+export function describeWantedAddresses(
   outcome: SandboxOutcome,
   problems: Problems,
   routes: readonly Route[],
@@ -118,14 +122,14 @@ export function describeWishes(
     ...new Map(urls.toReversed().map((url) => [url.origin, url])).values(),
   ].toReversed();
   if (wanted.length === 0) return [];
-  const addresses = listed(wanted.map(({ href }) => href.slice(0, 150)));
+  const addresses = firstTestNamesText(wanted.map(({ href }) => href.slice(0, 150)));
   const entries = wanted
-    .filter((url) => resolve(routes, url) === null)
+    .filter((url) => routeRequest(routes, url) === null)
     .map((url) => `\`- url: ${new URL(".", url).href.slice(0, 150)}\``);
   const allow =
     entries.length === 0
       ? ""
-      : `, and add ${listed(entries)} to the file in QUORUM_REGISTRIES_PATH`;
+      : `, and add ${firstTestNamesText(entries)} to the file in QUORUM_REGISTRIES_PATH`;
   return [
     `Install scripts have no network, and asked for ${addresses}. ` +
       `If the tests need that, set \`install.scripts: true\` in .github/quorum.yml${allow}.`,
@@ -138,7 +142,7 @@ export function describeProblems(
   problems: Problems,
   settings: InstallSettings,
 ): string[] {
-  const explain = (url: string, { kind }: Problem): string => {
+  const explain = (url: string, { kind }: DownloadProblem): string => {
     const isOff = !settings.allowsPublic && install.registries.some((one) => url.startsWith(one));
     return {
       blocked: isOff
@@ -155,7 +159,9 @@ export function describeProblems(
     const hosts = groups.get(explain(url, problem)) ?? new Map<string, string>();
     groups.set(explain(url, problem), hosts.set(url.split("/")[2] ?? "", text));
   }
-  return [...groups].map(([cause, hosts]) => `${cause}: ${listed([...hosts.values()])}.`);
+  return [...groups].map(
+    ([cause, hosts]) => `${cause}: ${firstTestNamesText([...hosts.values()])}.`,
+  );
 }
 
 /** The lines from the first error on, or else the last ones. */

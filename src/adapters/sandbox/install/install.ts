@@ -13,18 +13,18 @@ import type {
 import type { Install } from "../../../languages/tooling.ts";
 import { insideHome, insideTree } from "../bubblewrap.ts";
 import { bytesIn, makeWritable, removePaths } from "../folders.ts";
-import { combined, type Provision, type Workbench, type Workshop } from "../provision.ts";
+import { combineProvisions, type Provision, type Workbench, type Workshop } from "../provision.ts";
 import { layerIn, type Downloads } from "./cache.ts";
 import {
   buildFailureOf,
   describeFailedBuilds,
   describeProblems,
   describeScripts,
-  describeWishes,
-  failure,
+  describeWantedAddresses,
   failureOf,
   hasOutage,
-  tooLarge,
+  installFailure,
+  tooLargeFailure,
 } from "./explain.ts";
 import { mebibyte, type InstallSettings, type Route } from "./registries.ts";
 
@@ -89,7 +89,7 @@ export async function runInstall(
   const { path, env } = environmentOf(install);
   const own = { path, env: withoutProxySettings(stated) };
   const run = (command: string, more: Partial<Provision>) =>
-    workshop.run({ ...job, command }, combined(toolchains, own, more), layer);
+    workshop.run({ ...job, command }, combineProvisions(toolchains, own, more), layer);
 
   /** A proxy without routes relays nothing, and tells which addresses the scripts wanted. */
   async function build(): Promise<Result<readonly string[], PrepareFailure>> {
@@ -102,9 +102,9 @@ export async function runInstall(
       workshop,
       offline,
       install.build,
-      (command, access) => run(command, combined({ env: variables }, access)),
+      (command, access) => run(command, combineProvisions({ env: variables }, access)),
     );
-    const wishes = describeWishes(outcome, problems, routes);
+    const wishes = describeWantedAddresses(outcome, problems, routes);
     const failure = buildFailureOf(install, outcome, wishes, settings);
     return failure === null ? ok([...describeFailedBuilds(outcome), ...wishes]) : no(failure);
   }
@@ -142,10 +142,10 @@ export async function runInstall(
     for (;;) {
       const isRunning = await sleep(diskCheckMs, true, { signal: stop.signal }).catch(() => false);
       const bytes = await bytesIn(draft);
-      if (bytes > settings.installBytesMax) return tooLarge(install, settings);
+      if (bytes > settings.installBytesMax) return tooLargeFailure(install, settings);
       const disk = await statfs(draft).catch(() => null);
       if (disk !== null && disk.bavail * disk.bsize < freeBytesMin) {
-        return failure(install, "The disk is full. Free space or set QUORUM_CACHE.", false);
+        return installFailure(install, "The disk is full. Free space or set QUORUM_CACHE.", false);
       }
       if (!isRunning) return null;
     }
@@ -171,7 +171,7 @@ export async function runOnline(
     workshop,
     { routes, outbound: settings.outbound },
     job.command,
-    (command, access) => workshop.run({ ...job, command }, combined(provision, access)),
+    (command, access) => workshop.run({ ...job, command }, combineProvisions(provision, access)),
   );
   // Package managers succeed without optional packages that they cannot reach, and lock the rest.
   const hasSucceeded = outcome.kind === "finished" && outcome.code === 0 && !hasOutage(problems);

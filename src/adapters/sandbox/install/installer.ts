@@ -8,15 +8,15 @@ import type { JobSignal, PrepareFailure } from "../../../core/verify/sandbox-por
 import type { Workbench } from "../provision.ts";
 import {
   downloadsIn,
-  evict,
-  hold,
+  evictFromCache,
+  holdFolder,
   makeCacheFolder,
   openDownloads,
-  publish,
+  publishDraft,
   readEntry,
   withDraft,
 } from "./cache.ts";
-import { failure } from "./explain.ts";
+import { installFailure } from "./explain.ts";
 import { runInstall, type InstallTask } from "./install.ts";
 import type { InstallSettings } from "./registries.ts";
 
@@ -68,7 +68,7 @@ function keyWithGaps(key: string, { routes }: InstallTask, settings: InstallSett
 
 /** Touches no file until something is to be installed. */
 export function openInstaller(workshop: Workbench, settings: InstallSettings) {
-  const share = sharedWork<InstallLookup>();
+  const share = openSharedWork<InstallLookup>();
   /** Lasting failures and incomplete installs. Jobs reuse them; the next run tries again. */
   const setbacks = new Map<string, InstallLookup>();
 
@@ -84,7 +84,7 @@ export function openInstaller(workshop: Workbench, settings: InstallSettings) {
     if (setback?.ok === false) return setback;
     const [whole, withGaps] = [join(cache, key), join(cache, keyWithGaps(key, task, settings))];
     for (const folder of setback ? [setback.value.folder] : [whole, withGaps]) {
-      const release = hold(folder);
+      const release = holdFolder(folder);
       const entry = await readEntry(folder).finally(release);
       if (entry === null) continue;
       return ok({ folder, warnings: entry.warnings, isCached: true, isComplete: !setback });
@@ -92,8 +92,8 @@ export function openInstaller(workshop: Workbench, settings: InstallSettings) {
     setbacks.delete(key);
     const kept = task.owner && downloadsIn(cache, task.owner);
     // They count as just used, so that they are the last to go.
-    if (kept) hold(kept)();
-    await evict(cache, settings.cacheBytesMax);
+    if (kept) holdFolder(kept)();
+    await evictFromCache(cache, settings.cacheBytesMax);
     const room = Math.min(settings.installBytesMax, settings.cacheBytesMax);
     const downloads = kept === undefined ? undefined : openDownloads(kept, room);
     return withDraft(cache, async (draft) => {
@@ -103,7 +103,7 @@ export function openInstaller(workshop: Workbench, settings: InstallSettings) {
       const { warnings, isComplete, hasGaps } = result.value;
       const lasting = hasGaps ? withGaps : whole;
       const folder = isComplete ? lasting : join(cache, randomBytes(16).toString("hex"));
-      await publish(draft, folder, warnings);
+      await publishDraft(draft, folder, warnings);
       const installed = ok({ folder, warnings, isCached: false, isComplete });
       return isComplete ? installed : remember(key, installed);
     });
@@ -116,12 +116,12 @@ export function openInstaller(workshop: Workbench, settings: InstallSettings) {
     async obtain(key: string, task: InstallTask, signal?: JobSignal): Promise<InstallLookup> {
       try {
         const result = await share(key, signal, (stop) => find(key, task, stop));
-        return result ?? no(failure(task.install, "The install was aborted.", false));
+        return result ?? no(installFailure(task.install, "The install was aborted.", false));
       } catch (error) {
         const cause = error instanceof Error ? error.message : String(error);
         const isLasting = !/^(?:ENOSPC|EMFILE|ENFILE|ENOMEM|EAGAIN|EIO)\b/u.test(cause);
         return no(
-          failure(task.install, `${cause}. Check QUORUM_CACHE and HTTPS_PROXY.`, isLasting),
+          installFailure(task.install, `${cause}. Check QUORUM_CACHE and HTTPS_PROXY.`, isLasting),
         );
       }
     },
@@ -138,7 +138,7 @@ interface Work<T> {
  * Does work once for all who ask at the same time, and aborts it when the last of them has left.
  * @returns a function that joins or starts the work of a key; it gives null once aborted.
  */
-export function sharedWork<T>() {
+export function openSharedWork<T>() {
   const running = new Map<string, Work<T>>();
   return async function join(
     key: string,

@@ -25,7 +25,7 @@ import { verifiedTls } from "../../http.ts";
 import { insideNode } from "../bubblewrap.ts";
 import type { Workshop } from "../provision.ts";
 import { isPackageFile, type Downloads } from "./cache.ts";
-import { resolve, type InstallSettings, type Route } from "./registries.ts";
+import { routeRequest, type InstallSettings, type Route } from "./registries.ts";
 
 interface Network {
   readonly routes: readonly Route[];
@@ -90,7 +90,7 @@ interface RegistryProxy {
   /** The certificate that clients must trust, in PEM format. */
   readonly certificate: string;
   /** By URL, without query or credentials. */
-  readonly problems: ReadonlyMap<string, Problem>;
+  readonly problems: ReadonlyMap<string, DownloadProblem>;
   close(): Promise<void>;
 }
 
@@ -127,12 +127,12 @@ export async function openProxy(
   const authority = await newAuthority();
   const connect = { ...verifiedTls.connect, lookup: lookUpOnce() };
   const dispatcher = new EnvHttpProxyAgent({ ...outbound, ...verifiedTls, connect });
-  const problems = new Map<string, Problem>();
+  const problems = new Map<string, DownloadProblem>();
   const contexts = new Map<string, Promise<SecureContext>>();
   const tunnels = new WeakMap<Duplex, string>();
   const sockets = new Set<Duplex>();
 
-  function record({ origin, pathname }: URL, problem: Problem | null): void {
+  function record({ origin, pathname }: URL, problem: DownloadProblem | null): void {
     if (problem === null) problems.delete(origin + pathname);
     else if (problems.size < problemsMax) problems.set(origin + pathname, problem);
   }
@@ -182,7 +182,7 @@ export async function openProxy(
 // Relaying one request to a registry. Each redirect is checked like a new request.
 
 /** `blocked` by the proxy, `denied` by the registry, or an `outage` that a retry may get past. */
-export type Problem =
+export type DownloadProblem =
   | { readonly kind: "blocked" }
   | { readonly kind: "denied" | "untrusted" | "outage"; readonly detail: string };
 
@@ -191,7 +191,7 @@ interface Relay {
   readonly dispatcher: Dispatcher;
   readonly downloads: Downloads | undefined;
   /** Null: the request succeeded, which settles an earlier problem. */
-  readonly record: (url: URL, problem: Problem | null) => void;
+  readonly record: (url: URL, problem: DownloadProblem | null) => void;
 }
 
 const redirectsMax = 5;
@@ -249,7 +249,7 @@ async function followRedirects(
   response.once("close", () => closed.abort());
   let url = asked;
   for (let redirects = 0; redirects <= redirectsMax; redirects += 1) {
-    const allowed = resolve(routes, url);
+    const allowed = routeRequest(routes, url);
     if (allowed === null) {
       // The path of a redirect may be signed.
       record(redirects === 0 ? url : new URL("/", url), { kind: "blocked" });
@@ -295,7 +295,7 @@ async function followRedirects(
 
 /** Null for what is not kept. A repository that loses a registry also loses its downloads. */
 function downloadName(routes: readonly Route[], url: URL, request: IncomingMessage): string | null {
-  const allowed = resolve(routes, url);
+  const allowed = routeRequest(routes, url);
   const isWhole = request.method === "GET" && request.headers.range === undefined;
   if (allowed === null || !isWhole || !isPackageFile(url)) return null;
   // The sandbox chooses this header, for which a registry may send a description instead.
@@ -307,7 +307,7 @@ const isCheckable = (headers: IncomingHttpHeaders): boolean =>
   !("content-encoding" in headers) &&
   ("content-length" in headers || "transfer-encoding" in headers);
 
-function problemOf(status: number): Problem | null {
+function problemOf(status: number): DownloadProblem | null {
   const detail = `HTTP ${status}`;
   if (status === 401 || status === 403) return { kind: "denied", detail };
   return status >= 500 || status === 408 || status === 429 ? { kind: "outage", detail } : null;

@@ -9,7 +9,7 @@ import { z } from "zod";
 import { complaintsOn } from "../../../core/config/variables.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { registerSecrets } from "../../../engine/secrets.ts";
-import { npm } from "../../../languages/tooling.ts";
+import { npmRegistryUrl } from "../../../languages/tooling.ts";
 import { proxiesIn } from "../../http.ts";
 import { isExecutable } from "../refusal.ts";
 
@@ -149,7 +149,10 @@ export function routesFor(
 }
 
 /** @returns where a request goes; null if it is not allowed. */
-export function resolve(routes: readonly Route[], url: URL): { route: Route; target: URL } | null {
+export function routeRequest(
+  routes: readonly Route[],
+  url: URL,
+): { route: Route; target: URL } | null {
   if (!/^https?:$/u.test(url.protocol) || mayTraverse(url.pathname)) return null;
   const asked = url.origin + url.pathname;
   for (const route of routes) {
@@ -163,7 +166,7 @@ export function resolve(routes: readonly Route[], url: URL): { route: Route; tar
   }
   // Yarn's default registry is an alias of npm's, so operators have only one to configure.
   const isYarn = url.origin === "https://registry.yarnpkg.com";
-  return isYarn ? resolve(routes, new URL(npm + url.pathname + url.search)) : null;
+  return isYarn ? routeRequest(routes, new URL(npmRegistryUrl + url.pathname + url.search)) : null;
 }
 
 /** URL resolves plain dot segments, but servers also decode, fold or strip `;parameters`. */

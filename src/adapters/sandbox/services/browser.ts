@@ -3,12 +3,12 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { decodeText } from "../../../core/text/encoding.ts";
 import type { Tree } from "../../../core/tree.ts";
-import type { Prepared, Project } from "../../../core/verify/sandbox-port.ts";
+import type { PreparedNotes, SandboxProject } from "../../../core/verify/sandbox-port.ts";
 import type { Provision } from "../provision.ts";
-import { resolved } from "../refusal.ts";
+import { realPathOf } from "../refusal.ts";
 import { openStagedFiles, type StagedFiles } from "./services.ts";
 
-export interface Browser extends Prepared {
+export interface Browser extends PreparedNotes {
   readonly provision: Partial<Provision>;
   /** For installs, whose scripts would download a browser of their own. */
   readonly installEnv: Readonly<Record<string, string>>;
@@ -124,10 +124,10 @@ const noBrowser: Browser = { provision: {}, installEnv: {}, lines: [], warnings:
 /** @param places where Chromium may be. Jobs see only what lies below /usr. */
 export function openBrowser(folder: string, places: readonly string[] = usualPlaces) {
   const stage = openStagedFiles(folder);
-  return function browserOf({ recipe, manifests }: Project): Browser {
+  return function browserOf({ recipe, manifests }: SandboxProject): Browser {
     const used = recipe === undefined ? [] : findLaunchers(manifests);
     if (used.length === 0) return noBrowser;
-    const chromium = places.find((place) => resolved(place)?.startsWith("/usr/"));
+    const chromium = places.find((place) => realPathOf(place)?.startsWith("/usr/"));
     if (chromium === undefined) {
       const warning =
         `The project uses ${used[0]}, but this machine has no Chromium, so tests that start ` +

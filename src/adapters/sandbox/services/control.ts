@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import { connect } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Server, Step } from "./server.ts";
+import type { Server, ServerStep } from "./server.ts";
 
 const pollMs = 10;
 const startLimitMs = 100_000;
@@ -38,7 +38,7 @@ function copyFolder(from: string, to: string): void {
   if (failure) throw failure;
 }
 
-async function runStep(server: Server, step: Step): Promise<void> {
+async function runStep(server: Server, step: ServerStep): Promise<void> {
   if (step.kind === "run") {
     let failure: Error | null = null;
     for (const command of step.anyOf) {

@@ -2,7 +2,7 @@
 // images, so a service's values mean here what they mean there.
 import { existsSync, readFileSync } from "node:fs";
 import type { Service } from "../../../core/recipe/recipe.ts";
-import type { Server, Step } from "./server.ts";
+import type { Server, ServerStep } from "./server.ts";
 
 /** One service, and its paths inside the sandbox. */
 interface Site {
@@ -218,7 +218,7 @@ function setUpRedis({ service: { user, password }, port, bin, data, settings }: 
 }
 
 /** Newer versions come without a shell, so this command is written in its wire protocol. */
-function createMongoRoot(user: string, password: string): Step {
+function createMongoRoot(user: string, password: string): ServerStep {
   const int32 = (value: number) => Buffer.from(Int32Array.of(value).buffer).toString("hex");
   const sized = (hex: string, extraBytes: number) => int32(hex.length / 2 + extraBytes) + hex;
   const text = (name: string, value: string) =>
@@ -260,7 +260,7 @@ function setUpMongo({ service: { user, password }, port, bin, data }: Site): Set
   };
 }
 
-export const kinds: Readonly<Record<Service["kind"], Kind>> = {
+export const serviceKinds: Readonly<Record<Service["kind"], Kind>> = {
   postgres: {
     name: "PostgreSQL",
     port: 5432,

@@ -1,7 +1,7 @@
 // How a server is run, as the program inside the sandbox reads it from a file.
 
 /** No step is given to a shell, so a value can never become a command. */
-export type Step =
+export type ServerStep =
   /** The first of the commands that succeeds. */
   | {
       readonly kind: "run";
@@ -25,6 +25,6 @@ export interface Server {
   /** Locks that a killed server leaves behind. The process ids in them mean nothing later. */
   readonly locks: readonly string[];
   /** They make the prepared data: some before its first start, some while it runs. */
-  readonly beforeStart: readonly Step[];
-  readonly afterStart: readonly Step[];
+  readonly beforeStart: readonly ServerStep[];
+  readonly afterStart: readonly ServerStep[];
 }

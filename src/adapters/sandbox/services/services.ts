@@ -12,24 +12,28 @@ import { dirname, extname, join } from "node:path";
 import { assert, no, ok, type Result } from "../../../core/kernel.ts";
 import { packageFile } from "../../../core/package-files.ts";
 import { servicesMax, type Service } from "../../../core/recipe/recipe.ts";
-import type { JobSignal, PrepareFailure, Project } from "../../../core/verify/sandbox-port.ts";
+import type {
+  JobSignal,
+  PrepareFailure,
+  SandboxProject,
+} from "../../../core/verify/sandbox-port.ts";
 import { insideNode } from "../bubblewrap.ts";
 import { makeFolders, makeReadable } from "../folders.ts";
 import {
-  evict,
-  hold,
+  evictFromCache,
+  holdFolder,
   layerIn,
   makeCacheFolder,
-  publish,
+  publishDraft,
   readEntry,
   withDraft,
 } from "../install/cache.ts";
-import { sharedWork } from "../install/installer.ts";
+import { openSharedWork } from "../install/installer.ts";
 import type { InstallSettings } from "../install/registries.ts";
-import { widening } from "../micromamba.ts";
-import { combined, type Provision, type Workshop } from "../provision.ts";
+import { widerRangesOf } from "../micromamba.ts";
+import { combineProvisions, type Provision, type Workshop } from "../provision.ts";
 import { archOf } from "../seccomp.ts";
-import { kinds, mysqlSocket } from "./kinds.ts";
+import { mysqlSocket, serviceKinds } from "./kinds.ts";
 import { assemblePreload } from "./preload.ts";
 import type { Server } from "./server.ts";
 
@@ -61,7 +65,7 @@ const failuresMax = 1000;
 const notInstalled = "It is not installed, because `install.enabled` is false.";
 
 const keyOf = (...parts: unknown[]): string => hash("sha256", JSON.stringify(parts)).slice(0, 32);
-const portOf = ({ kind, port }: Service): number => port ?? kinds[kind].port;
+const portOf = ({ kind, port }: Service): number => port ?? serviceKinds[kind].port;
 
 /** The job's variables are meant for its tests, and could redirect Node or a server. */
 const controlCommand = (
@@ -110,7 +114,7 @@ function listClientFiles(all: readonly PlannedService[]): StagedFiles {
   const names = new Set(["localhost", ...all.flatMap(({ service }) => service.hosts ?? [])]);
   const line = [...names].join(" ");
   const clients = all.toReversed().flatMap(({ service, bin, mounts }) => {
-    const { clients: programs, clientEnv = "" } = kinds[service.kind];
+    const { clients: programs, clientEnv = "" } = serviceKinds[service.kind];
     return programs
       .filter((name) => mounts.some(({ from }) => existsSync(join(from, "bin", name))))
       .map((name) => [`bin/${name}`, `#!/bin/sh\n${clientEnv} exec ${bin}/${name} "$@"\n`]);
@@ -126,7 +130,7 @@ function listClientFiles(all: readonly PlannedService[]): StagedFiles {
 
 export function openServices(workshop: Workshop, settings: InstallSettings) {
   const stage = openStagedFiles(workshop.folder);
-  const share = sharedWork<Result<string, PrepareFailure>>();
+  const share = openSharedWork<Result<string, PrepareFailure>>();
   /** Jobs do without a server whose data could not be prepared; the next run tries again. */
   const failures = new Map<string, PrepareFailure>();
   const common = () => ({ from: stage("common", listCommonFiles), at: `${inside}/common` });
@@ -134,14 +138,14 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
   async function plan(
     service: Service,
     earlier: readonly Service[],
-    project: Project,
+    project: SandboxProject,
     signal?: JobSignal,
   ): Promise<Result<PlannedService, PrepareFailure>> {
     const fault = project.install.enabled === false ? notInstalled : findFault(service, earlier);
     if (fault !== null) return no({ because: fault, lasting: true });
-    const kind = kinds[service.kind];
+    const kind = serviceKinds[service.kind];
     const isTooOld = Number.parseInt(service.version ?? "", 10) < Number(kind.oldest);
-    const ranges = widening((isTooOld ? kind.oldest : service.version) || "*");
+    const ranges = widerRangesOf((isTooOld ? kind.oldest : service.version) || "*");
     const twins = earlier.filter((other) => other.kind === service.kind).length;
     const label = twins === 0 ? service.kind : `${service.kind}${twins + 1}`;
     const packages = [...kind.packages, ...(service.extensions ?? [])];
@@ -169,13 +173,13 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
   async function prepareData(planned: PlannedService, signal: AbortSignal) {
     const cache = makeCacheFolder(settings.folder, workshop.owner);
     const folder = join(cache, planned.key);
-    const release = hold(folder);
+    const release = holdFolder(folder);
     if ((await readEntry(folder).finally(release)) !== null) return ok(folder);
-    await evict(cache, settings.cacheBytesMax);
+    await evictFromCache(cache, settings.cacheBytesMax);
     return withDraft(cache, async (draft): Promise<Result<string, PrepareFailure>> => {
       const command = controlCommand("prepare", [planned]);
       const job = { tree: new Map(), command, limitMs: prepareLimitMs, signal };
-      const provision = combined({ mounts: [common(), ...planned.mounts] });
+      const provision = combineProvisions({ mounts: [common(), ...planned.mounts] });
       const outcome = await workshop.run(job, provision, layerIn(draft));
       if (outcome.kind === "unavailable") return no({ because: outcome.because, lasting: false });
       if (outcome.kind === "limit") {
@@ -185,7 +189,7 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
       if (outcome.code !== 0) return no({ because: `${outcome.output.trim()}.`, lasting: true });
       // Jobs run under several uids.
       await makeReadable(draft);
-      await publish(draft, folder, []);
+      await publishDraft(draft, folder, []);
       return ok(folder);
     });
   }
@@ -237,7 +241,7 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
 
   /** @param isRetried whether what failed before is tried again. */
   return async function serve(
-    project: Project,
+    project: SandboxProject,
     { isRetried, signal }: { readonly isRetried: boolean; readonly signal: JobSignal | undefined },
   ): Promise<ServiceProvision> {
     const services = project.recipe?.services ?? [];
@@ -246,7 +250,7 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
         const planned = await plan(service, services.slice(0, index), project, signal);
         const result = planned.ok ? await withData(planned.value, isRetried, signal) : planned;
         if (result.ok) return result;
-        const subject = `${kinds[service.kind].name}, a service from ${project.recipe?.source}`;
+        const subject = `${serviceKinds[service.kind].name}, a service from ${project.recipe?.source}`;
         return no({
           ...result.error,
           because: `Tests cannot have ${subject}. ${result.error.because}`,

@@ -3,25 +3,30 @@
 import { chmodSync, lchownSync, lstatSync, mkdirSync, renameSync, unlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { checkedOut } from "../../../core/checkout/files.ts";
+import { checkOutFiles } from "../../../core/checkout/files.ts";
 import { packageText } from "../../../core/package-files.ts";
 import { fillTemplate } from "../../../core/text/templates.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
 import type { BuildCache } from "../../../languages/testing.ts";
 import { insideGit } from "../bubblewrap.ts";
-import { bytesIn, changeOwner, removeFolder, removePaths, walk } from "../folders.ts";
+import { bytesIn, changeOwner, removeFolder, removePaths, walkFolder } from "../folders.ts";
 import { layerIn } from "../install/cache.ts";
 import type { Layer, Provision, Workbench } from "../provision.ts";
 import { stampOf } from "../workspaces/changes.ts";
-import { measureIdleSpace, shareBytes, watchSpace, type Site } from "../workspaces/folder.ts";
+import {
+  measureIdleSpace,
+  shareBytes,
+  watchSpace,
+  type WorkspaceSite,
+} from "../workspaces/folder.ts";
 import { ageFiles, writeTree } from "../write-tree.ts";
 import { listOutput } from "./on-demand.ts";
 
-export type Builder = Workbench & Pick<Site, "generated" | "spaceMaxMb">;
+export type Builder = Workbench & Pick<WorkspaceSite, "generated" | "spaceMaxMb">;
 
 /** What is known about a built base. */
-export interface Built {
+export interface BuiltBase {
   /** The modification time that its sources had. */
   readonly sourcesAtMs: number;
   /** No file in its layers is newer. */
@@ -69,7 +74,7 @@ export async function buildBase(
   builder: Builder,
   task: BuildTask,
   draft: string,
-): Promise<Built | SandboxOutcome> {
+): Promise<BuiltBase | SandboxOutcome> {
   const { job, tree, provision, caches } = task;
   const output = layerIn(draft);
   const unwritten = await writeTree(tree, output.tree);
@@ -134,7 +139,7 @@ function statOf(path: string) {
 }
 
 function stampsIn(folder: string, tree: Tree): ReadonlyMap<string, string | undefined> {
-  const files = [...checkedOut(tree)].filter(([, { mode }]) => mode !== "160000");
+  const files = [...checkOutFiles(tree)].filter(([, { mode }]) => mode !== "160000");
   return new Map(
     files.map(([path]) => {
       const found = statOf(join(folder, path));
@@ -229,7 +234,7 @@ function movePaths(builder: Builder, paths: readonly string[], from: Layer, to: 
 async function specialFilesIn(layer: Layer): Promise<readonly Buffer[]> {
   const found: Buffer[] = [];
   for (const folder of [layer.tree, layer.home]) {
-    await walk(folder, (path) => {
+    await walkFolder(folder, (path) => {
       const entry = lstatSync(path);
       if (!entry.isFile() && !entry.isDirectory() && !entry.isSymbolicLink()) found.push(path);
     });

@@ -11,7 +11,7 @@ import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-po
 import { withFiles } from "../../../languages/supervisor.ts";
 import { supportAt } from "../../../languages/table.ts";
 import { insideHome, insideTree } from "../bubblewrap.ts";
-import { walk } from "../folders.ts";
+import { walkFolder } from "../folders.ts";
 import { layerIn } from "../install/cache.ts";
 import type { Mount } from "../provision.ts";
 
@@ -27,7 +27,7 @@ export async function listOutput(folder: string): Promise<boolean> {
   const paths: Buffer[] = [];
   let bytes = 0;
   for (const [top, inside] of Object.entries({ [tree]: insideTree, [home]: insideHome })) {
-    await walk(top, (path) => {
+    await walkFolder(top, (path) => {
       const entry = lstatSync(path);
       // Each call of npm adds a log, and deletes the oldest.
       if (!entry.isFile() || path.includes("/.npm/_logs/")) return;
@@ -61,13 +61,13 @@ const missesFile = new RegExp(
 );
 
 /** A part of `setup`, and the files of the output that it writes on the base. */
-export interface Step {
+export interface BuildStep {
   readonly command: string;
   readonly files: ReadonlySet<string>;
 }
 
 /** A job on a changed tree. `run` adds the base's output and the list of it. */
-export interface Watched {
+export interface WatchedJob {
   readonly job: SandboxJob;
   readonly base: Tree;
   readonly changes: readonly Change[];
@@ -83,9 +83,9 @@ const outputIn = async (folder: string): Promise<readonly string[]> =>
  * @returns no steps if they do not work on their own, or hand each other files that do not last.
  */
 export async function traceSteps(
-  { job, base, folder, run }: Watched,
+  { job, base, folder, run }: WatchedJob,
   commands: readonly string[],
-): Promise<readonly Step[]> {
+): Promise<readonly BuildStep[]> {
   // The pause lets the clock of the file system advance.
   const traced = commands.map(
     (command) => `touch /tmp/quorum-step; sleep 0.02; (${command}\n) >/dev/null 2>&1 || exit
@@ -106,7 +106,7 @@ export async function traceSteps(
  * @returns the outcome and the files of the list that were read or renewed; null if the whole
  * build might give another outcome, no matter which files were read.
  */
-export async function runAfter(steps: readonly Step[], watched: Watched) {
+export async function runAfterSteps(steps: readonly BuildStep[], watched: WatchedJob) {
   const { job, base, changes, folder, run } = watched;
   const mark = randomBytes(16).toString("hex");
   const outdated = steps.flatMap(({ files }) => [...files]).join("\0");
@@ -135,9 +135,9 @@ export async function runAfter(steps: readonly Step[], watched: Watched) {
 /** The chosen steps and all that write one of the files; null if only the whole build will do. */
 export function stepsWriting(
   paths: readonly string[],
-  steps: readonly Step[],
-  chosen: readonly Step[],
-): readonly Step[] | null {
+  steps: readonly BuildStep[],
+  chosen: readonly BuildStep[],
+): readonly BuildStep[] | null {
   const needed = steps.filter(
     (step) => chosen.includes(step) || paths.some((path) => step.files.has(path)),
   );

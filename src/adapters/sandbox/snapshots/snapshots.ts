@@ -15,26 +15,37 @@ import {
   isValidAfter,
   splitBuild,
 } from "../../../core/verify/dependencies.ts";
-import type { Project, SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
+import type {
+  SandboxJob,
+  SandboxOutcome,
+  SandboxProject,
+} from "../../../core/verify/sandbox-port.ts";
 import { changesBetween, treeDigest } from "../../../engine/tree/trees.ts";
-import { walk } from "../folders.ts";
-import { once } from "../host/toolchains.ts";
-import { evict, hold, layerIn, makeCacheFolder, publish, withDraft } from "../install/cache.ts";
-import { sharedWork } from "../install/installer.ts";
+import { walkFolder } from "../folders.ts";
+import { oncePerKey } from "../host/toolchains.ts";
+import {
+  evictFromCache,
+  holdFolder,
+  layerIn,
+  makeCacheFolder,
+  publishDraft,
+  withDraft,
+} from "../install/cache.ts";
+import { openSharedWork } from "../install/installer.ts";
 import type { InstallSettings } from "../install/registries.ts";
-import { combined, type Layer, type Provision } from "../provision.ts";
-import { aborted } from "../supervise.ts";
-import { buildBase, cacheLayerIn, type Builder, type BuildTask, type Built } from "./build.ts";
+import { combineProvisions, type Layer, type Provision } from "../provision.ts";
+import { abortedOutcome } from "../supervise.ts";
+import { buildBase, cacheLayerIn, type Builder, type BuildTask, type BuiltBase } from "./build.ts";
 import {
   listMount,
-  runAfter,
+  runAfterSteps,
   stepsWriting,
   traceSteps,
-  type Step,
-  type Watched,
+  type BuildStep,
+  type WatchedJob,
 } from "./on-demand.ts";
 
-type Snapshot = Built & { readonly folder: string };
+type Snapshot = BuiltBase & { readonly folder: string };
 type SnapshotLookup = Snapshot | SandboxOutcome | null;
 
 /** A job, what it gets in any case, and how its tree differs from the base. */
@@ -63,7 +74,7 @@ const slowBuildMs = 1000;
 const isQuorums = (path: string): boolean => /^\.quorum-|(?:^|\/)quorumscript\//u.test(path);
 
 /** Generators are run to see what they write, and online jobs change what is installed. */
-const mayUseSnapshot = ({ workspace, registries }: SandboxJob, project: Project): boolean =>
+const mayUseSnapshot = ({ workspace, registries }: SandboxJob, project: SandboxProject): boolean =>
   project.recipe !== undefined &&
   workspace?.name !== null &&
   registries === undefined &&
@@ -118,13 +129,13 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
     const request = { job, provision, caches, base, changes };
     const isWorthBuilding = changes.length === 0 || hasCaches || job.buildsOnDemand === true;
     const found = await store(request, [project.base.head, ...scope], isWorthBuilding);
-    if (job.signal?.aborted) return aborted;
+    if (job.signal?.aborted) return abortedOutcome;
     if (found === null || "kind" in found) {
       // On the unchanged base, the job would reach the same limit as the build did.
       const isFinal = found?.kind === "limit" && changes.length === 0 && !job.workspace;
       return isFinal ? found : builder.run(job, provision);
     }
-    const release = hold(found.folder);
+    const release = holdFolder(found.folder);
     const outcome = await runFrom(request, found).finally(release);
     const isSpoiled = outcome.kind === "unavailable" && !job.signal?.aborted;
     return isSpoiled ? builder.run(job, provision) : outcome;
@@ -134,10 +145,10 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
 /** @returns a function that runs a job without the whole build, or gives null if it cannot. */
 function openOnDemand(builder: Builder) {
   /** The steps that a command needs, by the test files left out. Null: the whole build. */
-  const needs = new Map<string, readonly Step[] | null>();
-  const traces = new Map<string, Promise<readonly Step[]>>();
+  const needs = new Map<string, readonly BuildStep[] | null>();
+  const traces = new Map<string, Promise<readonly BuildStep[]>>();
 
-  function stepsOf(watched: Watched, commands: readonly string[]) {
+  function stepsOf(watched: WatchedJob, commands: readonly string[]) {
     if (commands.length < 2) return [];
     const steps = traces.get(watched.folder) ?? traceSteps(watched, commands);
     remember(traces, watched.folder, steps);
@@ -153,7 +164,7 @@ function openOnDemand(builder: Builder) {
       !snapshot.caches.some((index) => caches[index]?.holdsOutput) &&
       deleted.every((path) => isTestPath(path, base));
     if (!isWatchable || snapshot.ms < slowBuildMs) return null;
-    const provision = combined(provisionFor(request, snapshot, true), {
+    const provision = combineProvisions(provisionFor(request, snapshot, true), {
       mounts: [listMount(folder)],
       recordsReads: true,
     });
@@ -170,7 +181,7 @@ function openOnDemand(builder: Builder) {
     const key = hash("sha256", JSON.stringify([folder, job.command, deleted, commands]));
     let chosen = needs.has(key) ? needs.get(key) : [];
     while (chosen) {
-      const ran = await runAfter(chosen, watched);
+      const ran = await runAfterSteps(chosen, watched);
       if (ran?.used.length === 0) return ran.outcome;
       const needed = ran && stepsWriting(ran.used, await stepsOf(watched, commands), chosen);
       if (ran && needed?.length === chosen.length) return ran.outcome;
@@ -202,7 +213,7 @@ function provisionFor(request: Request, snapshot: Snapshot, hasOutput: boolean):
     ...changes.map(({ path }) => path),
     ...valid.flatMap(([, one]) => one.volatile ?? []),
   ];
-  return combined(provision, ...all.map(([, { env = {} }]) => ({ env })), {
+  return combineProvisions(provision, ...all.map(([, { env = {} }]) => ({ env })), {
     snapshot: {
       id: `${folder} ${sourcesAtMs}`,
       layers: [
@@ -216,22 +227,25 @@ function provisionFor(request: Request, snapshot: Snapshot, hasOutput: boolean):
 
 /** @returns a function that finds or builds the snapshot for a job. It never rejects. */
 function openStore(builder: Builder, settings: InstallSettings) {
-  const share = sharedWork<SnapshotLookup>();
+  const share = openSharedWork<SnapshotLookup>();
   const fingerprintOf = openFingerprints(builder.folder);
   const failed = new Map<string, true>();
 
   async function build(request: Request, folder: string, cache: string, signal: AbortSignal) {
     const { job, base, caches } = request;
     const { workspace: _, ...plain } = job;
-    const provision = combined(request.provision, ...caches.map(({ env = {} }) => ({ env })));
+    const provision = combineProvisions(
+      request.provision,
+      ...caches.map(({ env = {} }) => ({ env })),
+    );
     const tree = new Map([...builder.generated, ...base]);
     const task = { job: { ...plain, tree, signal }, tree, provision, caches };
-    await evict(cache, settings.cacheBytesMax);
+    await evictFromCache(cache, settings.cacheBytesMax);
     return withDraft(cache, async (draft) => {
       const built = await buildBase(builder, task, draft);
       if ("kind" in built) return built;
       await writeFile(join(draft, recordFile), JSON.stringify(built));
-      await publish(draft, folder, []);
+      await publishDraft(draft, folder, []);
       return readSnapshot(folder);
     });
   }
@@ -269,7 +283,7 @@ function openStore(builder: Builder, settings: InstallSettings) {
 
 /** Null also if this machine's clock is behind it, because an edit would then look old. */
 async function readSnapshot(folder: string): Promise<Snapshot | null> {
-  const release = hold(folder);
+  const release = holdFolder(folder);
   const built = await readFile(join(folder, recordFile), "utf8")
     .then((text) => record.parse(JSON.parse(text)))
     .catch(() => null)
@@ -284,7 +298,7 @@ const installedPath = /\/(?:node_modules|\.venv)\//u;
  * @param stage holds the copies of a checkout's own files, which each process makes anew.
  */
 export function openFingerprints(stage: string) {
-  const listings = once<string>();
+  const listings = oncePerKey<string>();
   return async ({ tree }: Layer): Promise<string> =>
     tree.startsWith(`${stage}/`)
       ? listings(tree, () => digestFiles(tree))
@@ -298,7 +312,7 @@ export function openFingerprints(stage: string) {
  */
 async function digestFiles(folder: string): Promise<string> {
   const lines: string[] = [];
-  await walk(folder, (path) => {
+  await walkFolder(folder, (path) => {
     const [name, entry] = [path.toString().slice(folder.length), lstatSync(path)];
     if (!entry.isFile()) return;
     const isAsInstalled = installedPath.test(name) && entry.mtimeMs < performance.timeOrigin;

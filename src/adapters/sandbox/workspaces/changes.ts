@@ -24,9 +24,9 @@ import {
   type IgnoreRule,
 } from "../../../core/checkout/attributes.ts";
 import {
-  checkedOut,
+  checkOutFiles,
+  convertForCommit,
   leadsOutside,
-  unconverted,
   withSubmodules,
 } from "../../../core/checkout/files.ts";
 import { toBytes } from "../../../core/text/encoding.ts";
@@ -42,13 +42,13 @@ import {
 } from "../../../core/tree.ts";
 import type { FilesAfter } from "../../../core/verify/sandbox-port.ts";
 import { removeFolder } from "../folders.ts";
-import type { Outside } from "../provision.ts";
+import type { HostUser } from "../provision.ts";
 import { makeFile } from "../write-tree.ts";
 
 /** A workspace's checkout, and what Quorum knows about it. */
-export interface Files {
+export interface WorkspaceFiles {
   readonly root: string;
-  readonly owner: Outside;
+  readonly owner: HostUser;
   /** What each path stands for, even if `setup` changed it. Null: it must be rewritten. */
   readonly held: Map<string, Entry | null>;
   /** Each file that is not ignored, as it was last seen. */
@@ -71,20 +71,20 @@ export const stampOf = ({ ino, size, mode, ctimeMs }: Stats): string =>
   `${ino} ${size} ${mode} ${ctimeMs}`;
 
 /** Compares bytes, so a text equals its encoded form. */
-export const isSameEntry = (a: Entry, b: Entry | null | undefined): boolean =>
+export const hasSameBytes = (a: Entry, b: Entry | null | undefined): boolean =>
   a.mode === b?.mode &&
   (a.content === b.content || Buffer.compare(toBytes(a.content), toBytes(b.content)) === 0);
 
 /** Undoes a `chmod 000`, which would hide a folder from the next command and from Quorum. */
-export function openUp(folder: string, { mode }: Stats = lstatSync(folder)): void {
+export function restoreAccess(folder: string, { mode }: Stats = lstatSync(folder)): void {
   if ((mode & 0o700) !== 0o700) chmodSync(folder, (mode & 0o777) | 0o700);
 }
 
 /** Makes the files equal to a tree, and writes only those that differ. Throws if it cannot. */
-export async function syncFiles(files: Files, tree: Tree): Promise<void> {
+export async function syncFiles(files: WorkspaceFiles, tree: Tree): Promise<void> {
   const { root, owner, held, stamps } = files;
   const pace = startPacing();
-  const wanted = new Map(checkedOut(tree));
+  const wanted = new Map(checkOutFiles(tree));
   const folders = new Set(["."]);
   const give = (path: string) => owner && lchownSync(path, owner.uid, owner.gid);
 
@@ -94,7 +94,7 @@ export async function syncFiles(files: Files, tree: Tree): Promise<void> {
     makeFolder(dirname(path));
     const full = join(root, path);
     const found = lstatSync(full, { throwIfNoEntry: false });
-    if (found?.isDirectory()) openUp(full, found);
+    if (found?.isDirectory()) restoreAccess(full, found);
     else {
       if (found !== undefined) unlinkSync(full);
       mkdirSync(full);
@@ -112,7 +112,7 @@ export async function syncFiles(files: Files, tree: Tree): Promise<void> {
   }
   for (const [path, entry] of wanted) {
     if (entry.mode === "160000") makeFolder(path);
-    else if (!isSameEntry(entry, held.get(path))) {
+    else if (!hasSameBytes(entry, held.get(path))) {
       makeFolder(dirname(path));
       const full = join(root, path);
       const found = lstatSync(full, { throwIfNoEntry: false });
@@ -147,7 +147,7 @@ async function removePath(root: string, path: string): Promise<void> {
   let full = root;
   for (const name of path.split("/")) {
     if (!lstatSync(full, { throwIfNoEntry: false })?.isDirectory()) return;
-    openUp(full);
+    restoreAccess(full);
     above.unshift(full);
     full = join(full, name);
   }
@@ -164,13 +164,13 @@ async function removePath(root: string, path: string): Promise<void> {
 // After a command, touched files are found by their stamps, without reading them.
 
 /** What tools leave behind. A repository's own rules come later, so they can override these. */
-export const litter = [
+export const litterPatterns = [
   "node_modules .venv __pycache__/ *.py[co] *.egg-info/ .pytest_cache/ .mypy_cache/ .ruff_cache/",
   ".hypothesis/ .tox/ .coverage .nyc_output/ .eslintcache .phpunit.result.cache .gradle/ /target/",
   "*.o /a.out /core !/core/ *.orig *.rej *.swp *~ nohup.out",
 ].flatMap((line) => line.split(" "));
 
-const litterRules = parseIgnoreRules(litter.join("\n"));
+const litterRules = parseIgnoreRules(litterPatterns.join("\n"));
 /** Commands can write ignore files, and each new file is held against every rule. */
 const rulesMax = 5000;
 const ignoreFileBytesMax = 128 * 1024;
@@ -208,7 +208,7 @@ export function foldersOf(paths: Iterable<string>): Set<string> {
  * @param built paths that are passed over as well.
  */
 export async function scanFiles(
-  { root, held, stamps }: Files,
+  { root, held, stamps }: WorkspaceFiles,
   layers: readonly string[],
   built: ReadonlySet<string>,
 ): Promise<TouchedFile[]> {
@@ -219,7 +219,7 @@ export async function scanFiles(
   const open: Folder[] = [{ path: "", rules: litterRules, layers, isIgnored: false }];
   for (let folder = open.pop(); folder !== undefined; folder = open.pop()) {
     const at = join(root, folder.path);
-    openUp(at);
+    restoreAccess(at);
     const rules = folder.isIgnored
       ? []
       : [...folder.rules, ...readRules(at, folder.path)].slice(0, rulesMax);
@@ -304,7 +304,7 @@ type LeftOut = FilesAfter["leftOut"][number];
  * file of the tree is restored by the next sync.
  */
 export async function readChanges(
-  { root, held }: Files,
+  { root, held }: WorkspaceFiles,
   tree: Tree,
   touched: readonly TouchedFile[],
 ): Promise<Omit<FilesAfter, "isNew">> {
@@ -327,7 +327,7 @@ export async function readChanges(
     // The sandbox itself added this file to the tree.
     if (path !== null && old === undefined && held.has(name) && !isInSubmodule) continue;
     const seen = found && readEntry(join(root, name), found, held.get(name), bytesLeft);
-    if (typeof seen === "object" && seen !== null && isSameEntry(seen, held.get(name))) continue;
+    if (typeof seen === "object" && seen !== null && hasSameBytes(seen, held.get(name))) continue;
     if (isInSubmodule) leaveOut(name, causes.submodule);
     else if (path === null || (!old && resolvePath(tree, name) !== name))
       leaveOut(name, causes.name);
@@ -338,12 +338,12 @@ export async function readChanges(
     } else if (old?.lfs !== undefined) leaveOut(name, causes.lfs);
     else {
       const isLink = seen.mode === "120000";
-      const bytes = isLink ? seen.content : unconverted(seen.content, attributesOf(name));
+      const bytes = isLink ? seen.content : convertForCommit(seen.content, attributesOf(name));
       const entry = {
         mode: seen.mode,
         content: isUtf8(bytes) ? Buffer.from(bytes).toString() : new Uint8Array(bytes),
       };
-      if (!isSameEntry(entry, old)) changes.set(path, { path, entry });
+      if (!hasSameBytes(entry, old)) changes.set(path, { path, entry });
       bytesLeft -= bytes.length;
       held.set(name, bytes === seen.content ? entry : seen);
     }
@@ -383,7 +383,7 @@ function readEntry(full: string, found: Stats, held: Entry | null | undefined, b
 }
 
 /** Leaves out the folders with the most new files, until few enough remain. */
-function dropCrowds(touched: readonly TouchedFile[], held: Files["held"]) {
+function dropCrowds(touched: readonly TouchedFile[], held: WorkspaceFiles["held"]) {
   const added = touched.filter(({ path }) => !held.has(path));
   const leftOut: LeftOut[] = [];
   if (added.length <= newFilesMax) return { few: touched, leftOut };

@@ -7,38 +7,38 @@ import type { Tree } from "../../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
 import { insideGit } from "../bubblewrap.ts";
 import { bytesIn, entriesIn, revealFolders } from "../folders.ts";
-import type { Kept, Outside, Provision } from "../provision.ts";
+import type { HostUser, KeptFolders, Provision } from "../provision.ts";
 import { ageFiles, explainUnwritten } from "../write-tree.ts";
 import {
   foldersOf,
-  isSameEntry,
-  litter,
-  openUp,
+  hasSameBytes,
+  litterPatterns,
   readChanges,
+  restoreAccess,
   scanFiles,
   syncFiles,
   topmostNew,
-  type Files,
+  type WorkspaceFiles,
 } from "./changes.ts";
 
 /** What workspaces need from the sandbox around them. */
-export interface Site {
+export interface WorkspaceSite {
   newFolder(): string;
   /** Runs the job's command in the folder. Unless it is `unavailable`, no process outlives it. */
-  launch(job: SandboxJob, provision: Provision, kept: Kept): Promise<SandboxOutcome>;
+  launch(job: SandboxJob, provision: Provision, kept: KeptFolders): Promise<SandboxOutcome>;
   canOverlay(): Promise<boolean>;
-  readonly owner: Outside;
+  readonly owner: HostUser;
   /** Files that every job finds, unless its tree has one of that name. */
   readonly generated: Tree;
   readonly spaceMaxMb: number;
 }
 
-export interface Folder {
+export interface WorkspaceFolder {
   readonly top: string;
-  readonly files: Files;
+  readonly files: WorkspaceFiles;
   /** New files and folders of `setup`. They are build output, whoever changes them later. */
   readonly built: Set<string>;
-  layers: Kept["layers"];
+  layers: KeptFolders["layers"];
   /** The disk that it takes, and the most that it may take. */
   bytes: number;
   bytesMax: number;
@@ -59,10 +59,10 @@ const clockTickMs = 10;
 const keptNames = ["tree", "home", "tmp"];
 
 /** As much as a test job's tree, HOME and /tmp hold together. */
-export const shareBytes = ({ spaceMaxMb }: Pick<Site, "spaceMaxMb">): number =>
+export const shareBytes = ({ spaceMaxMb }: Pick<WorkspaceSite, "spaceMaxMb">): number =>
   2 * spaceMaxMb * mebibyte;
 
-export function makeFolder(site: Site): Folder {
+export function makeWorkspaceFolder(site: WorkspaceSite): WorkspaceFolder {
   const top = site.newFolder();
   for (const name of [...keptNames, "tree-work", "home-work"]) {
     mkdirSync(join(top, name), { mode: 0o700 });
@@ -84,8 +84,8 @@ class Unavailable extends Error {
 
 /** One job in one folder. */
 interface Visit {
-  readonly site: Site;
-  readonly folder: Folder;
+  readonly site: WorkspaceSite;
+  readonly folder: WorkspaceFolder;
   readonly job: SandboxJob;
   readonly provision: Provision;
 }
@@ -130,7 +130,11 @@ async function sync({ folder }: Visit, tree: Tree): Promise<void> {
 }
 
 /** Runs a step of Quorum's own. */
-function launch({ site, folder, job, provision }: Visit, command: string, layers: Kept["layers"]) {
+function launch(
+  { site, folder, job, provision }: Visit,
+  command: string,
+  layers: KeptFolders["layers"],
+) {
   const step = { ...job, command, setup: null, limitMs: preparingLimitMs };
   return site.launch(step, { ...provision, servers: undefined }, { top: folder.top, layers });
 }
@@ -159,7 +163,7 @@ async function startRepository(visit: Visit): Promise<void> {
   const paths = [
     ...[...base.keys()].filter((path) => !start.has(path)),
     ...[...start].flatMap(([path, entry]) =>
-      entry.mode === "160000" || isSameEntry(entry, base.get(path)) ? [] : [path],
+      entry.mode === "160000" || hasSameBytes(entry, base.get(path)) ? [] : [path],
     ),
   ];
   // No command has been in the folder yet, so this is no link.
@@ -176,7 +180,7 @@ async function startRepository(visit: Visit): Promise<void> {
   const script = `
     cp -a ${insideGit}/checkout/. . || exit
     echo '${settings.join("\n")}' >> .git/config
-    echo '${litter.join("\n")}' >> .git/info/exclude
+    echo '${litterPatterns.join("\n")}' >> .git/info/exclude
     if [ -s /tmp/changed ]; then
       git update-index --add --remove --replace -z --stdin < /tmp/changed &&
         git commit --quiet --message 'Earlier work'
@@ -237,7 +241,7 @@ async function runWatched(
     .launch({ ...job, setup: null }, provision, { top, layers, stop })
     .finally(() => done.abort());
   if (outcome.kind === "unavailable") throw new Unavailable(outcome);
-  for (const name of keptNames) openUp(join(top, name));
+  for (const name of keptNames) restoreAccess(join(top, name));
   if (!stop.aborted) return outcome;
   folder.isUsable = false;
   const why =

@@ -1,12 +1,18 @@
 // Keeps the folders of agents' workspaces between commands, and removes them. A folder is only a
 // cache: the job's tree has every edit, so any folder that is idle may go.
 import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
-import { makeTurns } from "../../../engine/limits/queues.ts";
-import { refusedVariable } from "../environment.ts";
+import { openKeyedLock } from "../../../engine/limits/queues.ts";
+import { variableRefusalOf } from "../environment.ts";
 import { removeFolder } from "../folders.ts";
 import { withSnapshot, type Provision } from "../provision.ts";
-import { aborted } from "../supervise.ts";
-import { makeFolder, runInFolder, shareBytes, type Folder, type Site } from "./folder.ts";
+import { abortedOutcome } from "../supervise.ts";
+import {
+  makeWorkspaceFolder,
+  runInFolder,
+  shareBytes,
+  type WorkspaceFolder,
+  type WorkspaceSite,
+} from "./folder.ts";
 
 export interface Workspaces {
   /** Rejects when the folder cannot be made or read. */
@@ -17,7 +23,7 @@ export interface Workspaces {
 }
 
 interface IdleWorkspace {
-  readonly folder: Folder;
+  readonly folder: WorkspaceFolder;
   /** A folder serves only jobs of the same project with the same dependencies. */
   readonly key: string;
   /** It keeps the layers that it started with, although later trees would get others. */
@@ -29,12 +35,12 @@ interface IdleWorkspace {
 const bounds = { foldersMax: 32, sharesMax: 2, idleMaxMs: 60 * 60_000 };
 
 export function openWorkspaces(
-  site: Site,
+  site: WorkspaceSite,
   { foldersMax, sharesMax, idleMaxMs } = bounds,
 ): Workspaces {
   /** The one that has been idle longest comes first. */
   const idle = new Map<string, IdleWorkspace>();
-  const withLock = makeTurns();
+  const withLock = openKeyedLock();
 
   function take(name: string): IdleWorkspace | undefined {
     const found = idle.get(name);
@@ -52,7 +58,7 @@ export function openWorkspaces(
   async function keep(name: string, kept: Omit<IdleWorkspace, "expiry">): Promise<void> {
     const expiry = setTimeout(() => void release(name), idleMaxMs).unref();
     idle.set(name, { ...kept, expiry });
-    const surplus: Folder[] = [];
+    const surplus: WorkspaceFolder[] = [];
     let bytes = [...idle.values()].reduce((sum, one) => sum + one.folder.bytes, 0);
     for (const [other, one] of idle) {
       if (other === name || (idle.size <= foldersMax && bytes <= sharesMax * shareBytes(site)))
@@ -65,14 +71,14 @@ export function openWorkspaces(
   }
 
   async function run(name: string | null, job: SandboxJob, given: Provision) {
-    if (job.signal?.aborted) return aborted;
+    if (job.signal?.aborted) return abortedOutcome;
     const key = JSON.stringify([job.project?.id, job.project?.base.head, given.layers]);
     const found = name === null ? undefined : take(name);
     // An online job brings no snapshot.
     const wanted = job.registries ? found?.snapshot : given.snapshot;
     const fits = found?.key === key && [undefined, wanted?.id].includes(found.snapshot?.id);
     if (found && !fits) await removeFolder(found.folder.top);
-    const { folder, snapshot } = fits ? found : { ...given, folder: makeFolder(site) };
+    const { folder, snapshot } = fits ? found : { ...given, folder: makeWorkspaceFolder(site) };
     const provision = withSnapshot(given, snapshot);
     // `setup` never runs beside the proxy, so a folder that is made for an online job is not kept.
     const isKept = name !== null && (fits || !job.registries);
@@ -90,7 +96,7 @@ export function openWorkspaces(
 
   return {
     async run(job, provision) {
-      const because = refusedVariable(job.env ?? {});
+      const because = variableRefusalOf(job.env ?? {});
       if (because !== null) return { kind: "unavailable", because };
       const name = job.workspace?.name ?? null;
       return name === null

@@ -7,7 +7,7 @@ import { messageOf } from "../../../core/config/parse.ts";
 import { no, ok } from "../../../core/kernel.ts";
 import { Refusal } from "../../verb.ts";
 import { committedFiles, type Checkout } from "../checkout.ts";
-import { differs, type Finding } from "./finding.ts";
+import { mismatchFinding, type InstalledFinding } from "./finding.ts";
 
 const versions = z.record(z.string(), z.string()).default({});
 const manifestShape = z.looseObject({
@@ -35,7 +35,7 @@ const locks = [...npmLocks, "pnpm-lock.yaml", "yarn.lock", "bun.lock", "bun.lock
  * otherwise each package that package.json names must be there in a version that fits.
  * Throws Refusal when a committed file is malformed.
  */
-export function modulesOf(checkout: Checkout): Finding {
+export function modulesOf(checkout: Checkout): InstalledFinding {
   const text = checkout.read("package.json");
   if (text === null) return null;
   const manifest = parseCommitted(text, manifestShape, "package.json");
@@ -46,9 +46,13 @@ export function modulesOf(checkout: Checkout): Finding {
   }
   const folder = join(checkout.path, "node_modules");
   const lock = locks.find((name) => checkout.read(name) !== null);
-  const findingOf = (wrong: readonly string[], against: string, summary: string): Finding =>
+  const findingOf = (
+    wrong: readonly string[],
+    against: string,
+    summary: string,
+  ): InstalledFinding =>
     wrong.length > 0
-      ? differs("node_modules", against, wrong)
+      ? mismatchFinding("node_modules", against, wrong)
       : ok({ language: "javascript", folders, summary, inputs: ["package.json", ...locks] });
   const agrees = `node_modules agrees with ${lock}`;
   const locked = lock && npmLocks.includes(lock) ? lockedBy(checkout, lock) : null;

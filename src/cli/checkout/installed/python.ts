@@ -6,7 +6,7 @@ import { rootOf } from "../../../adapters/sandbox/host/kits.ts";
 import { no, ok } from "../../../core/kernel.ts";
 import { entriesOf, field, stringsOf } from "../../../languages/manifests.ts";
 import { committedFiles, type Checkout } from "../checkout.ts";
-import { differs, type Finding } from "./finding.ts";
+import { mismatchFinding, type InstalledFinding } from "./finding.ts";
 
 const inputs = ["pyproject.toml", "setup.py", "requirements.txt", "uv.lock", "poetry.lock"];
 const namesTestTools =
@@ -14,7 +14,7 @@ const namesTestTools =
 const preinstalled = ["pip", "setuptools", "wheel"];
 
 /** Never a committed one: a repository does not choose which folders of the host are shown. */
-export function venvOf(checkout: Checkout): Finding {
+export function venvOf(checkout: Checkout): InstalledFinding {
   const name = [".venv", "venv", "env"].find(
     (one) =>
       existsSync(join(checkout.path, one, "pyvenv.cfg")) &&
@@ -28,7 +28,7 @@ export function venvOf(checkout: Checkout): Finding {
     .find((path) => /\/bin\/python[\w.]*$/u.test(path) && !path.startsWith(`${folder}/`));
   if (python === undefined) return no(`the Python that ${name} was made from was not found`);
   const wrong = mismatchesOf(checkout, packagesIn(folder));
-  if (wrong.length > 0) return differs(name, "requirements", wrong);
+  if (wrong.length > 0) return mismatchFinding(name, "requirements", wrong);
   const summary = `the Python environment ${folder}, with ${python}`;
   return ok({ language: "python", folder: name, python, summary, inputs });
 }
@@ -37,7 +37,7 @@ export function venvOf(checkout: Checkout): Finding {
  * What pip installed into an interpreter that serves this checkout alone, as in a workflow.
  * @param python the real path of its program.
  */
-export function interpreterOf(checkout: Checkout, python: string): Finding {
+export function interpreterOf(checkout: Checkout, python: string): InstalledFinding {
   const there = packagesIn(rootOf(python));
   if ([...there.keys()].every((name) => preinstalled.includes(name))) return null;
   const summary = `the packages of ${python}`;
@@ -46,7 +46,7 @@ export function interpreterOf(checkout: Checkout, python: string): Finding {
   const wrong = [
     ...new Set([...mismatchesOf(checkout, there), ...(lacksRunner ? ["pytest is missing"] : [])]),
   ];
-  if (wrong.length > 0) return differs(python, "requirements", wrong);
+  if (wrong.length > 0) return mismatchFinding(python, "requirements", wrong);
   return ok({ language: "python", folder: null, python, summary, inputs });
 }
 

@@ -7,22 +7,22 @@ import { isTestPath } from "../../red-flags/paths.ts";
 import type { Tree } from "../../tree.ts";
 import { languagesIn, type TestCommand } from "../../verify/candidates.ts";
 import { installsOf } from "../../verify/dependencies.ts";
-import type { Project } from "../../verify/sandbox-port.ts";
-import { resultText, type Findings, type Trial } from "../../verify/trial.ts";
-import { listed } from "../../verify/verdict.ts";
+import type { SandboxProject } from "../../verify/sandbox-port.ts";
+import { resultText, type BaseTestFindings, type Trial } from "../../verify/trial.ts";
+import { firstTestNamesText } from "../../verify/verdict.ts";
 import { commandLines, weakerEvidence } from "../evidence.ts";
 import { flat } from "../markdown.ts";
 import { many } from "../numbers.ts";
 
 /** `unset`: not there, and not needed by everything. */
-export interface Finding {
-  readonly name: (typeof subjects)[number];
+export interface DoctorFinding {
+  readonly name: (typeof doctorSubjects)[number];
   readonly state: "good" | "bad" | "unset";
   /** What was seen, then what to do about it. */
   readonly lines: readonly string[];
 }
 
-export const subjects = [
+export const doctorSubjects = [
   "node",
   "npm",
   "git",
@@ -42,21 +42,21 @@ const purposes = {
   start: { call: "npm start", needs: ["node", "GitHub App", "model", "process"] },
 } as const satisfies Record<
   string,
-  { readonly call: string; readonly needs: readonly Finding["name"][] }
+  { readonly call: string; readonly needs: readonly DoctorFinding["name"][] }
 >;
 
-export type Purpose = keyof typeof purposes;
-export const isPurpose = (text: string): text is Purpose => Object.hasOwn(purposes, text);
+export type DoctorPurpose = keyof typeof purposes;
+export const isPurpose = (text: string): text is DoctorPurpose => Object.hasOwn(purposes, text);
 
 interface Readiness {
-  readonly purpose: Purpose;
+  readonly purpose: DoctorPurpose;
   readonly ready: boolean;
   readonly words: string;
 }
 
 /** One verdict for each purpose; a finding that is absent counts as not good. */
-export function verdicts(findings: readonly Finding[]): readonly Readiness[] {
-  const isGood = (name: Finding["name"]): boolean =>
+export function readinessOf(findings: readonly DoctorFinding[]): readonly Readiness[] {
+  const isGood = (name: DoctorFinding["name"]): boolean =>
     findings.some((one) => one.name === name && one.state === "good");
   return Object.entries(purposes).flatMap(([purpose, { call, needs }]) => {
     if (!isPurpose(purpose)) return [];
@@ -68,7 +68,7 @@ export function verdicts(findings: readonly Finding[]): readonly Readiness[] {
   });
 }
 
-function limitsOf(purpose: Purpose, model: boolean, sandbox: boolean): string {
+function limitsOf(purpose: DoctorPurpose, model: boolean, sandbox: boolean): string {
   switch (purpose) {
     case "demo":
       if (!sandbox) return " without isolation, and only with the sample's own answers";
@@ -83,20 +83,20 @@ function limitsOf(purpose: Purpose, model: boolean, sandbox: boolean): string {
 const marks = { good: "ok  ", bad: "BAD ", unset: "--  " } as const;
 
 /** The findings in their order, then the verdicts: lines for a terminal. */
-export function readinessLines(findings: readonly Finding[]): readonly string[] {
+export function readinessLines(findings: readonly DoctorFinding[]): readonly string[] {
   return [
     ...findings.flatMap(({ name, state, lines }) => [
       `${marks[state]} ${name}`,
       ...lines.map((line) => `       ${flat(line, 600)}`),
     ]),
     "",
-    ...verdicts(findings).map(({ words }) => words),
+    ...readinessOf(findings).map(({ words }) => words),
   ];
 }
 
 // The output of `doctor --repo`.
 
-export interface Row {
+export interface DoctorRow {
   readonly name: string;
   readonly text: string;
 }
@@ -105,22 +105,22 @@ const indent = 14;
 const wrapPattern = /\S.{0,84}(?= |$)|\S+/gu;
 
 /** A row in two columns, wrapped at 100 characters. */
-export const rowText = ({ name, text }: Row): string =>
+export const doctorRowText = ({ name, text }: DoctorRow): string =>
   `${flat(name, 30)} `.padEnd(indent) +
   (flat(text, 1200).match(wrapPattern) ?? []).join(`\n${" ".repeat(indent)}`);
 
 /** A line of the form `subject: text`. */
-export function rowOf(line: string): Row {
+export function doctorRowOf(line: string): DoctorRow {
   const [, name = "sandbox", text = line] = /^([\w ]{1,13}): (.*)$/su.exec(line) ?? [];
   return { name, text };
 }
 
 /** Whether a row adds nothing to an earlier one but that a cache was used. */
-export const repeats = (row: Row, earlier: Row): boolean =>
+export const isRepeatedRow = (row: DoctorRow, earlier: DoctorRow): boolean =>
   row.name === earlier.name && [earlier.text, `${earlier.text} (cached)`].includes(row.text);
 
 /** What is known without running anything. */
-export function staticRows(project: Project): readonly Row[] {
+export function staticRows(project: SandboxProject): readonly DoctorRow[] {
   const { base, install, folder = "" } = project;
   const languages = mainLanguages(subtree(base.tree, folder)).map(
     ({ name, files }) => `${name} (${many(files, "file")})`,
@@ -136,7 +136,10 @@ export function staticRows(project: Project): readonly Row[] {
 }
 
 /** @param others the projects that could have been chosen, where none was. */
-export function projectRows(chosen: ChosenProject | undefined, others: readonly string[]): Row[] {
+export function projectRows(
+  chosen: ChosenProject | undefined,
+  others: readonly string[],
+): DoctorRow[] {
   if (chosen) return [{ name: "project", text: `${chosen.name} in ${chosen.path}` }];
   const text = `${others.join(", ")}; --project NAME checks one, in place of the whole repository`;
   return others.length > 0 ? [{ name: "projects", text }] : [];
@@ -147,9 +150,10 @@ function mainLanguages(tree: Tree) {
   return all.filter(({ files }) => files * 10 >= (all[0]?.files ?? 0));
 }
 
-export const commandRows = (test: TestCommand): readonly Row[] => commandLines(test).map(rowOf);
+export const commandRows = (test: TestCommand): readonly DoctorRow[] =>
+  commandLines(test).map(doctorRowOf);
 
-export const trialRow = ({ problem, test, counts, outcome }: Trial): Row =>
+export const trialRow = ({ problem, test, counts, outcome }: Trial): DoctorRow =>
   problem === null
     ? {
         name: "tests",
@@ -162,13 +166,18 @@ export const trialRow = ({ problem, test, counts, outcome }: Trial): Row =>
         text: problem,
       };
 
-export const redRows = (names: readonly string[]): readonly Row[] =>
+export const redRows = (names: readonly string[]): readonly DoctorRow[] =>
   names.length === 0
     ? []
-    : [{ name: "failing", text: `${listed(names)} (a change may leave these failing)` }];
+    : [
+        {
+          name: "failing",
+          text: `${firstTestNamesText(names)} (a change may leave these failing)`,
+        },
+      ];
 
 /** What Quorum will not be able to do in this repository. */
-export function limitRows(tree: Tree, { counts, test }: Findings): readonly Row[] {
+export function limitRows(tree: Tree, { counts, test }: BaseTestFindings): readonly DoctorRow[] {
   const sources = [...tree.keys()].filter((path) => !isTestPath(path, tree));
   const languages = mainLanguages(tree).map(({ name }) => name);
   const unscripted = languages.filter((name) => {

@@ -3,8 +3,8 @@ import { partsText } from "../../../features/child-runs/report.ts";
 import { branchOf } from "../../../features/child-runs/run/parent.ts";
 import { contractsText } from "../../../features/contracts/report.ts";
 import { generatedText } from "../../../features/generated-files/report.ts";
-import { namesOf } from "../../../features/new-packages/report.ts";
-import { awaited } from "../../../features/new-packages/run.ts";
+import { packageNamesOf } from "../../../features/new-packages/report.ts";
+import { awaitedPackages } from "../../../features/new-packages/run.ts";
 import { projectText, workflowOf, workflowPath } from "../../../features/new-project/report.ts";
 import { awaitsProjectApproval, projectNames } from "../../../features/new-project/run.ts";
 import { proofsText } from "../../../features/proofs/report.ts";
@@ -20,12 +20,12 @@ import { allQuestions, questionOf } from "../../run/question.ts";
 import type { Run } from "../../run/state.ts";
 import { verdictOf } from "../../run/unit/verdict.ts";
 import { changesText, overviewOf } from "../behaviour-changes.ts";
-import { blockingBudget, doubled, draftsOf, questionText } from "../blocked.ts";
+import { blockingBudget, doubledBudgetText, draftsOf, questionText } from "../blocked.ts";
 import { whyInapplicable } from "../command-replies.ts";
 import { flagMeanings } from "../gate.ts";
-import { headline, statusLine, waitsBelow } from "../headline.ts";
+import { headlineOf, statusLine, waitsBelow } from "../headline.ts";
 import { exact, flat, visible } from "../markdown.ts";
-import { capital, interruptedCost, many, usage } from "../numbers.ts";
+import { capitalize, interruptedCost, many, usageText } from "../numbers.ts";
 import { unitWait } from "../waits.ts";
 
 interface LocalRunPlace {
@@ -41,7 +41,7 @@ interface LocalRunPlace {
   /** The open question, which may be that of a child run. */
   readonly question?: Question | null;
   /** The reviews that are needed, including those of child runs. */
-  readonly reviews?: readonly Review[];
+  readonly reviews?: readonly AwaitedReview[];
 }
 
 const unitsMax = 10;
@@ -50,9 +50,9 @@ const unitsMax = 10;
  * The outcome, the cause of any block, what Quorum did, and what the person can do
  * in this terminal. Text of models and repositories comes without control characters.
  */
-export function ending(run: Run, place: LocalRunPlace): string {
+export function endingText(run: Run, place: LocalRunPlace): string {
   const parts = [
-    `Quorum: ${statusLine(run)}\n${usage(run.spend)}${interruptedCost(run.spend)}`,
+    `Quorum: ${statusLine(run)}\n${usageText(run.spend)}${interruptedCost(run.spend)}`,
     ...summaryText(run),
     ...callsText(run, changesFile(place.folder)),
     ...generatedText(run),
@@ -97,7 +97,7 @@ export const changesFile = (folder: string): string => `${folder}/changes.txt`;
 export const workflowFile = (folder: string): string => `${folder}/test.yml`;
 
 /** How to read a change in the copy that a local run works on. */
-export const diffHint = ({ range }: Review, git: string): string =>
+export const diffHint = ({ range }: AwaitedReview, git: string): string =>
   `To read the change: git -C ${quote(git)} diff ${range}`;
 
 const keepFlag = ({ kept, folder }: LocalRunPlace): string =>
@@ -112,7 +112,7 @@ function approvalParagraphs(run: Run, place: LocalRunPlace): readonly string[] {
         `For another brief: ${again} --reject 'your reason'`,
     ];
   }
-  return (place.reviews ?? reviewsOf(run, () => null)).map(
+  return (place.reviews ?? awaitedReviewsOf(run, () => null)).map(
     (one) => `${one.text}\n${diffHint(one, place.git)}\nTo approve: ${again} --approve ${one.name}`,
   );
 }
@@ -131,7 +131,7 @@ function nextSteps(run: Run, place: LocalRunPlace): readonly string[] {
         .map((one) => `${questionText(one.question)}\nTo answer it: --choose '${one.id} ANSWER'`),
     ];
   }
-  const names = namesOf(awaited(run));
+  const names = packageNamesOf(awaitedPackages(run));
   if (names.length > 0) {
     return [
       "A model chose each name, so check it in the registry. Then run the same command " +
@@ -141,7 +141,7 @@ function nextSteps(run: Run, place: LocalRunPlace): readonly string[] {
   if (run.phase.kind === "failed") return [whatNext(run, place)];
   const limit = blockingBudget(run);
   if (limit) {
-    const flags = `${keep} --budget ${quote(doubled(run, limit))}`;
+    const flags = `${keep} --budget ${quote(doubledBudgetText(run, limit))}`;
     return [
       `Finished work is kept. To continue with a higher total: run the same command with${flags}`,
     ];
@@ -161,7 +161,8 @@ export function outcomeText(run: Run): readonly string[] {
   const { phase } = run;
   switch (phase.kind) {
     case "done":
-      if (run.noChange) return [`${capital(headline(run).doing)}.`, visible(run.noChange.reply)];
+      if (run.noChange)
+        return [`${capitalize(headlineOf(run).doing)}.`, visible(run.noChange.reply)];
       return [`The change is verified and ready to merge from the branch ${resultBranchOf(run)}.`];
     case "failed":
       return [`The run failed: ${sentence(phase.because, 1200)}`];
@@ -179,7 +180,7 @@ export function outcomeText(run: Run): readonly string[] {
     case "checking":
     case "closing":
     case "review":
-      return [`${capital(headline(run).doing)}.`];
+      return [`${capitalize(headlineOf(run).doing)}.`];
     default:
       return unreachable(phase);
   }
@@ -245,7 +246,7 @@ const resultBranchOf = (run: Run): string => runBranch(run.started.run);
 const quote = (word: string): string =>
   /^[\w./:@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 
-export interface Review {
+export interface AwaitedReview {
   /** `u3`, or `u3.u2` for a unit of the child run of u3. */
   readonly name: string;
   readonly pull: number;
@@ -259,11 +260,11 @@ export interface Review {
 }
 
 /** The approving reviews that the units of a local run and of its child runs wait for. */
-export function reviewsOf(
+export function awaitedReviewsOf(
   run: Run,
   read: (id: RunId) => Run | null,
   prefix = "",
-): readonly Review[] {
+): readonly AwaitedReview[] {
   if (run.phase.kind !== "units") return [];
   return run.active.flatMap((i) => {
     const [unit, state] = [run.plan.units[i], run.units[i]];
@@ -271,7 +272,7 @@ export function reviewsOf(
     const { phase, pull, attempt, manual } = state;
     const name = prefix + unit.id;
     const child = phase.kind === "child" && state.child?.run ? read(state.child.run) : null;
-    if (child) return reviewsOf(child, read, `${name}.`);
+    if (child) return awaitedReviewsOf(child, read, `${name}.`);
     if (phase.kind !== "elected" || phase.push === null || pull === null) return [];
     const reasons = verdictOf(run, i)
       .conditions.filter(needsPerson)

@@ -1,16 +1,16 @@
 // The lines that a terminal shows while a run works: one for each event, and what is in progress
 // between them. Control characters are removed from untrusted text.
 import type { ChildEvent } from "../../../features/child-runs/run/event.ts";
-import { isAboutChild } from "../../../features/child-runs/run/parent.ts";
-import { reviewLine } from "../../../features/final-pull-request/report.ts";
-import { isAboutReview } from "../../../features/final-pull-request/run/transitions.ts";
+import { isChildEvent } from "../../../features/child-runs/run/parent.ts";
+import { finalEventLine } from "../../../features/final-pull-request/report.ts";
+import { isFinalPullEvent } from "../../../features/final-pull-request/run/transitions.ts";
 import { noCodeText } from "../../../features/new-project/report.ts";
-import { replacementText } from "../../../features/plan-edits/report.ts";
+import { replacedModelsText } from "../../../features/plan-edits/report.ts";
 import { remarkLine } from "../../../features/review-comments/report.ts";
 import type { RemarkEvent } from "../../../features/review-comments/run/remarks.ts";
-import { isAboutRemarks } from "../../../features/review-comments/run/rounds.ts";
+import { isRemarkEvent } from "../../../features/review-comments/run/rounds.ts";
 import { isBranchVersion } from "../../../features/whole-program/model/round.ts";
-import { today, type Answer, type AnswerOf } from "../../election/election.ts";
+import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts";
 import { shortSha, unreachable } from "../../kernel.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
 import { isCommand } from "../../run/commands.ts";
@@ -19,9 +19,9 @@ import { actualSpend } from "../../run/spend.ts";
 import type { Run } from "../../run/state.ts";
 import { resultText } from "../../verify/trial.ts";
 import { budgetText } from "../blocked.ts";
-import { headline } from "../headline.ts";
+import { headlineOf } from "../headline.ts";
 import { flat } from "../markdown.ts";
-import { dollars, many, score } from "../numbers.ts";
+import { dollars, many, scoreText } from "../numbers.ts";
 import { sampleNames } from "../waits.ts";
 
 const lineMax = 300;
@@ -31,8 +31,8 @@ const lineMax = 300;
  * @param run the run after it.
  * @returns a line without line break, or null when there is nothing to tell.
  */
-export function oneLine(event: Event, run: Run): string | null {
-  const words = isAboutRemarks(event) ? remarkLine(event) : messageOf(event, run);
+export function eventLine(event: Event, run: Run): string | null {
+  const words = isRemarkEvent(event) ? remarkLine(event) : messageOf(event, run);
   return words === null ? null : flat(words, lineMax);
 }
 
@@ -40,10 +40,10 @@ export function oneLine(event: Event, run: Run): string | null {
  * For a run on a copy of the repository on this machine. It goes through pushes, pull requests and
  * gates as on GitHub, but those words would say that something has left the machine.
  */
-export function localLine(event: Event, run: Run): string | null {
+export function localEventLine(event: Event, run: Run): string | null {
   switch (event.kind) {
     case "pushed":
-      return `${idOf(run, event.unit)} committed as ${shortSha(event.head)} in the local copy`;
+      return `${unitIdOf(run, event.unit)} committed as ${shortSha(event.head)} in the local copy`;
     case "merged":
       return `${mergedLine(event, run)} in the local copy`;
     case "resumed":
@@ -57,7 +57,7 @@ export function localLine(event: Event, run: Run): string | null {
     case "childClosed":
       return null;
     default:
-      return oneLine(event, run);
+      return eventLine(event, run);
   }
 }
 
@@ -80,8 +80,8 @@ const isSilent = (event: Event): event is EventOf<(typeof silentKinds)[number]> 
 function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null {
   if (isSilent(event)) return null;
   if (isCommand(event)) return commandLine(event, run);
-  if (isAboutReview(event)) return reviewLine(event, run);
-  if (isAboutChild(event)) return `${idOf(run, event.unit)} ${childText(event)}`;
+  if (isFinalPullEvent(event)) return finalEventLine(event, run);
+  if (isChildEvent(event)) return `${unitIdOf(run, event.unit)} ${childText(event)}`;
   switch (event.kind) {
     case "started":
       return startedLine(event);
@@ -92,9 +92,9 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
     case "rehearsed":
       return baseTestedLine(event, run);
     case "filesPrepared":
-      return `${idOf(run, event.unit)} ${preparedText(event)}`;
+      return `${unitIdOf(run, event.unit)} ${preparedText(event)}`;
     case "verified":
-      return `${idOf(run, event.unit)} verification ${event.verdict}: ${event.because}`;
+      return `${unitIdOf(run, event.unit)} verification ${event.verdict}: ${event.because}`;
     case "measured":
     case "lineMeasured":
       return measuredLine(event, run);
@@ -106,21 +106,21 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
     case "lineLooked":
       return branchLine(event, run);
     case "pushed":
-      return `${idOf(run, event.unit)} pushed ${shortSha(event.head)} onto ${shortSha(event.onto)}`;
+      return `${unitIdOf(run, event.unit)} pushed ${shortSha(event.head)} onto ${shortSha(event.onto)}`;
     case "displaced":
-      return `${idOf(run, event.unit)} cannot continue (${event.because}): ${event.detail}`;
+      return `${unitIdOf(run, event.unit)} cannot continue (${event.because}): ${event.detail}`;
     case "takenOver":
       return resumptionLine(event, run);
     case "opened":
-      return `${idOf(run, event.unit)} pull request #${event.pull} opened`;
+      return `${unitIdOf(run, event.unit)} pull request #${event.pull} opened`;
     case "looked":
       return pullPolledLine(event, run);
     case "gatePosted":
-      return `${idOf(run, event.unit)} gate on ${shortSha(event.head)}: ${event.conclusion}`;
+      return `${unitIdOf(run, event.unit)} gate on ${shortSha(event.head)}: ${event.conclusion}`;
     case "merged":
       return mergedLine(event, run);
     case "mergeDeferred":
-      return `${idOf(run, event.unit)} is not merged yet: ${event.because}`;
+      return `${unitIdOf(run, event.unit)} is not merged yet: ${event.because}`;
     case "finalOpened":
       return `${event.draft ? "draft" : "final"} pull request #${event.pull} opened`;
     case "faltered":
@@ -142,9 +142,9 @@ function circumstanceLine(
     case "upgraded":
       return "Quorum was updated: merged units stay, and a new brief covers what is left";
     case "modelsReplaced":
-      return replacementText(run, (name) => name);
+      return replacedModelsText(run, (name) => name);
     case "resumed":
-      return `the run was resumed: ${headline(run).doing}`;
+      return `the run was resumed: ${headlineOf(run).doing}`;
     default:
       return unreachable(event);
   }
@@ -197,7 +197,7 @@ const startedLine = ({ run, issue, base }: EventOf<"started">): string =>
   `run ${run}: “${issue.title}” on ${base.branch} at ${shortSha(base.head)}`;
 
 const resumptionLine = ({ unit, head }: EventOf<"takenOver">, run: Run): string =>
-  `${idOf(run, unit)} resumes from ${head ? shortSha(head) : "scratch"}`;
+  `${unitIdOf(run, unit)} resumes from ${head ? shortSha(head) : "scratch"}`;
 
 const preparedText = ({ because, files }: EventOf<"filesPrepared">): string =>
   because ?? `has its packages; changed: ${files.map(({ path }) => path).join(", ") || "nothing"}`;
@@ -241,7 +241,7 @@ function actionFailedLine({ key, because, retryAfterMs }: EventOf<"faltered">, r
 
 function mergedLine({ unit, commit }: EventOf<"merged">, run: Run): string {
   const progress = `${run.merged} of ${run.plan.units.length}`;
-  return `${idOf(run, unit)} merged as ${shortSha(commit)} (${progress})`;
+  return `${unitIdOf(run, unit)} merged as ${shortSha(commit)} (${progress})`;
 }
 
 const branchMovedLine = ({ head }: EventOf<"lineMoved">, { branch }: Run): string =>
@@ -249,7 +249,7 @@ const branchMovedLine = ({ head }: EventOf<"lineMoved">, { branch }: Run): strin
     ? `branch ${branch.name} is gone`
     : `branch ${branch.name} was moved to ${shortSha(head)} by somebody else`;
 
-export const idOf = (run: Run, i: number): string => run.plan.units[i]?.id ?? `unit ${i}`;
+export const unitIdOf = (run: Run, i: number): string => run.plan.units[i]?.id ?? `unit ${i}`;
 
 function measuredLine(event: EventOf<"measured" | "lineMeasured">, run: Run): string {
   const list = event.found.map(({ requirement, value, because }) => {
@@ -257,7 +257,9 @@ function measuredLine(event: EventOf<"measured" | "lineMeasured">, run: Run): st
     return `${requirement} ${metric} ${value ?? because}`;
   });
   const where =
-    event.kind === "measured" ? idOf(run, event.unit) : `the run branch at ${shortSha(event.head)}`;
+    event.kind === "measured"
+      ? unitIdOf(run, event.unit)
+      : `the run branch at ${shortSha(event.head)}`;
   return `${where} measured: ${list.join(", ") || "nothing"}`;
 }
 
@@ -268,7 +270,7 @@ function pullPolledLine(event: EventOf<"looked">, run: Run): string {
   ];
   const reviews = people.length > 0 ? `; ${people.join(", ")}` : "";
   const ci = `${event.ci} (${event.because})`;
-  return `${idOf(run, event.unit)} CI on ${shortSha(event.head)}: ${ci}${reviews}`;
+  return `${unitIdOf(run, event.unit)} CI on ${shortSha(event.head)}: ${ci}${reviews}`;
 }
 
 // The events of an election, each with the result that it led to.
@@ -294,7 +296,7 @@ function observedLine(event: EventOf<"observed">, run: Run): string {
   const all = passed + suites.flatMap(({ failed }) => failed).length;
   const tests = all === 0 ? "" : `, ${passed} of ${many(all, "new test")} passed`;
   if (isBranchVersion(of)) return electionLine(event, run, `checked the run branch${tests}`);
-  const what = of === today ? "today's code" : versionName(of);
+  const what = of === todayKey ? "today's code" : versionName(of);
   if (cells.length === 0) return electionLine(event, run, `checked ${what}${tests}`);
   return electionLine(event, run, `ran ${what}: ${many(cells.length, "call")}${tests}`);
 }
@@ -310,7 +312,7 @@ function electionLine(
   words: string,
   decides = true,
 ): string {
-  const who = unit === null ? "brief" : idOf(run, unit);
+  const who = unit === null ? "brief" : unitIdOf(run, unit);
   const again = attempt > 1 ? ` (attempt ${attempt})` : "";
   const outcome = unit === null ? briefOutcome(run) : unitOutcome(run, unit, attempt);
   return `${who}${again} ${words}${decides && outcome ? ` → ${outcome}` : ""}`;
@@ -363,7 +365,7 @@ export function answerSummary(answer: Answer): string {
 
 function briefOutcome(run: Run): string {
   const { kind } = run.phase;
-  if (kind === "blocked" || kind === "done") return headline(run).doing;
+  if (kind === "blocked" || kind === "done") return headlineOf(run).doing;
   if (kind !== "approval" && kind !== "units") return "";
   const units = run.plan.units.map(({ id, needs, title }) => {
     if (run.single) return title;
@@ -384,7 +386,7 @@ function unitOutcome(run: Run, i: number, attempt: number): string {
   if (phase.kind !== "elected" || phase.won === null) return "";
   if (isConformance(run, i)) return "the check of the whole program is finished";
   const { length } = phase.won.changed;
-  return `elected ${score(phase.won)}${length > 0 ? `, changes ${many(length, "call")}` : ""}`;
+  return `elected ${scoreText(phase.won)}${length > 0 ? `, changes ${many(length, "call")}` : ""}`;
 }
 
 // What a run is doing right now, between its events.
@@ -415,7 +417,7 @@ export function activityLine(run: Run, action: Action, step: string | null): str
   if (action.kind === "testBase" && step !== null)
     return `setup agent: ${flat(step, stepCharsMax)}`;
   const unit = "unit" in action ? action.unit : undefined;
-  const id = typeof unit === "number" ? idOf(run, unit) : null;
+  const id = typeof unit === "number" ? unitIdOf(run, unit) : null;
   const subject = unit === null && action.kind === "sample" ? "brief" : id;
   const what = subject === null ? nameOf(action) : `${subject} ${nameOf(action)}`;
   return step === null ? what : `${what}: ${flat(step, stepCharsMax)}`;
@@ -424,8 +426,8 @@ export function activityLine(run: Run, action: Action, step: string | null): str
 function nameOf(action: Action): string {
   if (action.kind === "sample") return `${sampleNames[action.task.role]} ${action.task.n + 1}`;
   if (action.kind === "observe") {
-    const key = action.observing.version?.key ?? today;
-    return key === today ? "running today's code" : `comparing ${versionName(key)}`;
+    const key = action.observing.version?.key ?? todayKey;
+    return key === todayKey ? "running today's code" : `comparing ${versionName(key)}`;
   }
   const other = actions[action.kind].access === "compute" ? "checking" : "updating the repository";
   return activityNames[action.kind] ?? other;

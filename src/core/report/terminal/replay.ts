@@ -1,30 +1,30 @@
 // One line for an event of a stored journal, whichever format it has.
-import type { OldSampled, Stored } from "../../run/format1/event.ts";
+import type { OldSampled, StoredEvent } from "../../run/format1/event.ts";
 import type { Run } from "../../run/state.ts";
 import { flat } from "../markdown.ts";
-import { idOf, oneLine } from "./live.ts";
+import { eventLine, unitIdOf } from "./live.ts";
 
 const lineMax = 300;
 
 /** @param run the run after the event. @returns null when there is nothing to tell. */
-export function storedLine(event: Stored, run: Run): string | null {
+export function storedLine(event: StoredEvent, run: Run): string | null {
   const line = (words: string): string => flat(words, lineMax);
   switch (event.kind) {
     case "started":
-      return oneLine(run.started, run);
+      return eventLine(run.started, run);
     case "sampled":
       return event.votes.length === 0 ? null : line(sampledText(event, run));
     case "surveyed":
       return line(`the repository was searched for relevant ${event.of}`);
     case "probed":
-      return line(`${idOf(run, event.unit)}: a test was run on the competing answers`);
+      return line(`${unitIdOf(run, event.unit)}: a test was run on the competing answers`);
     case "verified": {
-      if (!("class" in event) || event.class === null) return oneLine(event, run);
-      const step = `${idOf(run, event.unit)} step ${event.step + 1}`;
+      if (!("class" in event) || event.class === null) return eventLine(event, run);
+      const step = `${unitIdOf(run, event.unit)} step ${event.step + 1}`;
       return line(`${step}: ${shortClass(event.class)} ${event.verdict}: ${event.because}`);
     }
     default:
-      return oneLine(event, run);
+      return eventLine(event, run);
   }
 }
 
@@ -39,10 +39,10 @@ function sampledText({ poll, votes }: OldSampled, run: Run): string {
     )
     .join(", ");
   if (poll.kind === "step") {
-    return `${idOf(run, poll.unit)} step ${poll.step + 1}${poll.part ? ", runoff" : ""}: ${words}`;
+    return `${unitIdOf(run, poll.unit)} step ${poll.step + 1}${poll.part ? ", runoff" : ""}: ${words}`;
   }
   if (poll.kind === "locate") return `${poll.of}: ${words}`;
-  if (poll.unit) return `${idOf(run, poll.unit.index)} new plan: ${words}`;
+  if (poll.unit) return `${unitIdOf(run, poll.unit.index)} new plan: ${words}`;
   if (run.phase.kind === "blocked") return `${poll.of}: ${words}; ${run.phase.cause}`;
   const planned = run.phase.kind === "units" || run.phase.kind === "approval";
   const elected = poll.of === "requirements" ? run.requirements : planned ? run.plan.units : [];

@@ -1,9 +1,9 @@
 // Terminal messages for unexpected errors.
 import { unreachable } from "../../kernel.ts";
 import { flat } from "../markdown.ts";
-import { capital } from "../numbers.ts";
+import { capitalize } from "../numbers.ts";
 
-export type Cause =
+export type ErrorCause =
   /** `said` is the machine's own sentence, the file's name in it where there is one. */
   | { readonly kind: "disk full"; readonly said: string }
   | { readonly kind: "not permitted"; readonly said: string }
@@ -21,13 +21,13 @@ interface Circumstances {
 }
 
 /** What happened, what is kept, and what to do: lines without stack or control characters. */
-export function errorMessage(cause: Cause, { command, folder }: Circumstances): string {
+export function unexpectedErrorText(cause: ErrorCause, { command, folder }: Circumstances): string {
   const { happened, next } = messageOf(cause, flat(command, 200));
   const kept = folder === null ? null : `Progress so far is saved in ${flat(folder)}.`;
   return [happened, kept, next].filter((line) => line !== null).join("\n");
 }
 
-function messageOf(cause: Cause, command: string) {
+function messageOf(cause: ErrorCause, command: string) {
   const said = flat(cause.said, 600).replace(/[.:]$/, "");
   const again = "then run the same command again.";
   switch (cause.kind) {
@@ -49,7 +49,7 @@ function messageOf(cause: Cause, command: string) {
         next: "`npm run quorum -- doctor` says what is missing and how to install it.",
       };
     case "outside error":
-      return { happened: `${capital(said)}.`, next: null };
+      return { happened: `${capitalize(said)}.`, next: null };
     case "bug":
       return {
         happened: `Unexpected error: ${said}. This is a bug in Quorum.`,

@@ -1,6 +1,6 @@
 // The events that only journal format 1 has, or shapes differently, and their conversion to today's
 // shapes. All other events are the same in both formats.
-import type { Parent } from "../../../features/child-runs/run/event.ts";
+import type { ParentRun } from "../../../features/child-runs/run/event.ts";
 import type { Measure, Plan, Requirement } from "../../brief/brief.ts";
 import { defaultConfig } from "../../config/config.ts";
 import type { Instant } from "../../kernel.ts";
@@ -42,13 +42,13 @@ export interface OldStarted extends Omit<Started, "format" | "models" | "unitCos
   /** Present where a winner needed a low estimated error besides its margin. */
   readonly cautions?: unknown;
   readonly plan?: OldPlan;
-  readonly parent?: Omit<Parent, "requirements"> & {
+  readonly parent?: Omit<ParentRun, "requirements"> & {
     readonly requirements: readonly OldRequirement[];
   };
 }
 
 /** One sample: it has a `class`, or is `spoiled`. Not every vote repeats its class's `text`. */
-export interface Vote {
+export interface OldVote {
   readonly n: number;
   readonly model?: number;
   readonly class?: string;
@@ -84,7 +84,7 @@ export interface OldSampled {
   readonly kind: "sampled";
   readonly at: Instant;
   readonly poll: ChoicePoll | StepPoll | { readonly kind: "locate"; readonly of: string };
-  readonly votes: readonly Vote[];
+  readonly votes: readonly OldVote[];
   readonly microUsd: number;
   readonly tokens: number;
 }
@@ -97,7 +97,7 @@ export interface OldVerified extends EventOf<"verified">, StepRef {
 }
 
 /** An event as a journal of either format holds it. */
-export type Stored =
+export type StoredEvent =
   | Event
   | OldStarted
   | OldSampled
@@ -106,7 +106,7 @@ export type Stored =
   | (StepRef & { readonly kind: "probed"; readonly at: Instant });
 
 /** Whether today's format has such an event. */
-export const isCurrent = (event: Stored): event is Event =>
+export const isCurrent = (event: StoredEvent): event is Event =>
   event.kind === "started"
     ? event.format !== undefined
     : event.kind !== "sampled" && event.kind !== "surveyed" && event.kind !== "probed";

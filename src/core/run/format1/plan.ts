@@ -1,35 +1,35 @@
 // The elections of a run of format 1, counted again, and the requirements and plan that they chose.
 // Later events name units by index, so parts and units are split exactly as they were then.
 import { pathsOf, type Plan } from "../../brief/brief.ts";
-import { ancestorsOf, orderOf, splitInPlace } from "../../brief/unit-graph.ts";
+import { ancestorsOf, dependencyOrderOf, splitInPlace } from "../../brief/unit-graph.ts";
 import {
-  cast,
+  castVote,
   emptyTally,
-  failedCheck,
-  standing,
-  type Ballot,
+  failedCheckFlag,
+  standingOfTally,
   type ClassId,
   type Standing,
   type StopRule,
+  type TallyVote,
 } from "../../election/stop-rule.ts";
-import { blocked } from "../control.ts";
+import { blockRun } from "../control.ts";
 import { modelOf, originOf } from "../sample-origin.ts";
-import { emptyChoice, type Choice, type Format1, type Run } from "../state.ts";
-import { openUnits, planned } from "../unit/plan.ts";
+import { emptyChoice, type Format1, type OldChoice, type Run } from "../state.ts";
+import { startReadyUnits, withUnitPlan } from "../unit/plan.ts";
 import {
   parsePlan,
   parseRequirements,
   planOf,
   type ChoicePoll,
   type OldPlan,
-  type Vote,
+  type OldVote,
 } from "./event.ts";
 
 /** A run whose journal is of format 1 so far. */
 export type OldRun = Run & { readonly format1: Format1 };
 
 /** Counts proposals or ballots of the run's own choice; those of an earlier one change nothing. */
-export function planning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]): Run {
+export function countPlanVotes(run: OldRun, poll: ChoicePoll, votes: readonly OldVote[]): Run {
   const { of, round, retry, choice } = run.format1;
   const due = poll.of === of && (poll.round ?? 0) === round && (poll.retry ?? retry) === retry;
   if (run.phase.kind !== "briefing" || !due) return run;
@@ -37,10 +37,10 @@ export function planning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]):
     ...run,
     format1: { ...run.format1, choice: emptyChoice, ...more },
   });
-  const result = choose(run, choice, poll, votes);
+  const result = countChoice(run, choice, poll, votes);
   if (result.kind === "open") return next({ choice: result.choice });
   if (result.kind === "blocked") {
-    return blocked(next({ retry: retry + 1 }), `no agreement on the ${of}: ${result.cause}`);
+    return blockRun(next({ retry: retry + 1 }), `no agreement on the ${of}: ${result.cause}`);
   }
   if (of === "requirements") {
     return { ...next({ of: "plan", retry: 0 }), requirements: parseRequirements(result.text) };
@@ -48,12 +48,14 @@ export function planning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]):
   const plan = growPlan(run, parsePlan(result.text));
   if (nextPart(plan) !== undefined) return next({ plan, round: round + 1 });
   const waits = run.started.mode === "plan" || run.started.config.approval === "always";
-  const after = planned(next({ plan, round: 0 }), planOf(plan));
-  return openUnits({ ...after, phase: { kind: waits ? "approval" : "units" } });
+  const after = withUnitPlan(next({ plan, round: 0 }), planOf(plan));
+  return startReadyUnits({ ...after, phase: { kind: waits ? "approval" : "units" } });
 }
 
 const nextPart = (plan: OldPlan): number | undefined =>
-  orderOf(planOf(plan))?.find((i) => plan.units[i]?.part !== undefined && !plan.units[i].child);
+  dependencyOrderOf(planOf(plan))?.find(
+    (i) => plan.units[i]?.part !== undefined && !plan.units[i].child,
+  );
 
 /** A part that lies too deep, or whose units find no room, is left to a child run. */
 function growPlan({ started, format1 }: OldRun, elected: OldPlan): OldPlan {
@@ -94,7 +96,7 @@ function splitPart({ units }: OldPlan, i: number, inner: OldPlan): OldPlan {
 }
 
 /** The run's plan with the new plan of unit `i`; null where it was refused for a shared file. */
-export function replanned(run: Run, i: number, text: string): Plan | null {
+export function replanOldUnit(run: Run, i: number, text: string): Plan | null {
   const { units } = planOf(parsePlan(text));
   const old = run.plan.units[i];
   const first = units.length === 1 ? units[0] : units.find(({ needs }) => needs.length === 0);
@@ -114,16 +116,19 @@ export function replanned(run: Run, i: number, text: string): Plan | null {
 // Format 1 records votes but no results, so they are counted again by the run's stop rule.
 
 /** Votes in the order of their numbers; a number counts once. */
-export const joined = (known: readonly Vote[], more: readonly Vote[]): readonly Vote[] =>
+export const joinVotes = (
+  known: readonly OldVote[],
+  more: readonly OldVote[],
+): readonly OldVote[] =>
   [...known, ...more.filter(({ n }) => known.every((vote) => vote.n !== n))].sort(
     (a, b) => a.n - b.n,
   );
 
 /** The standing after each vote, up to the first gap. @param failed classes that do not count. */
-export function standings(
+export function standingsAfterEachVote(
   { started }: Run,
   rule: StopRule,
-  votes: readonly Vote[],
+  votes: readonly OldVote[],
   failed: readonly (string | null)[] = [],
 ): readonly Standing[] {
   let tally = emptyTally;
@@ -131,16 +136,16 @@ export function standings(
     .filter(({ n }, i) => n === i)
     .map(({ n, model = modelOf(started, n), class: name }) => {
       const { stratum, weight } = originOf(started, { n, model });
-      tally = cast(tally, n, stratum, parseVote(name, failed), weight);
-      return standing(tally, rule);
+      tally = castVote(tally, n, stratum, parseVote(name, failed), weight);
+      return standingOfTally(tally, rule);
     });
 }
 
-function parseVote(name: string | undefined, failed: readonly (string | null)[]): Ballot {
+function parseVote(name: string | undefined, failed: readonly (string | null)[]): TallyVote {
   if (name === undefined) return { kind: "spoiled", flags: ["spoiled"] };
   const of = { class: name as ClassId };
   return failed.includes(name)
-    ? { kind: "spoiled", flags: [failedCheck], ...of }
+    ? { kind: "spoiled", flags: [failedCheckFlag], ...of }
     : { kind: "valid", ...of };
 }
 
@@ -149,19 +154,19 @@ export const endOf = (all: readonly Standing[]): Standing | undefined =>
   all.find(({ kind }) => kind !== "open");
 
 type ChoiceOutcome =
-  | { readonly kind: "open"; readonly choice: Choice }
+  | { readonly kind: "open"; readonly choice: OldChoice }
   | { readonly kind: "elected"; readonly text: string }
   | { readonly kind: "blocked"; readonly cause: string };
 
 /** What a choice comes to with more proposals or ballots. */
-export function choose(
+export function countChoice(
   run: Run,
-  known: Choice,
+  known: OldChoice,
   poll: ChoicePoll,
-  votes: readonly Vote[],
+  votes: readonly OldVote[],
 ): ChoiceOutcome {
   const due = isComplete(run, known.propose) ? "choose" : "propose";
-  const choice = poll.kind === due ? { ...known, [due]: joined(known[due], votes) } : known;
+  const choice = poll.kind === due ? { ...known, [due]: joinVotes(known[due], votes) } : known;
   if (!isComplete(run, choice.propose)) return { kind: "open", choice };
   const valid = choice.propose.flatMap((vote) => vote.class ?? []);
   const elected = (name: string | undefined): ChoiceOutcome => {
@@ -171,12 +176,12 @@ export function choose(
   };
   if (valid.length === 0) return { kind: "blocked", cause: "all proposals were spoiled" };
   if (new Set(valid).size === 1 && valid.length >= run.rule.unanimous) return elected(valid[0]);
-  const end = endOf(standings(run, { ...run.rule, discardsFrom: 0 }, choice.choose));
+  const end = endOf(standingsAfterEachVote(run, { ...run.rule, discardsFrom: 0 }, choice.choose));
   if (end?.kind === "elected") return elected(end.class);
   return end ? { kind: "blocked", cause: "the ballots did not agree" } : { kind: "open", choice };
 }
 
-function isComplete({ started }: Run, votes: readonly Vote[]): boolean {
+function isComplete({ started }: Run, votes: readonly OldVote[]): boolean {
   const { proposals, discardsFrom, samplesMax } = started.config.vote;
   const most = discardsFrom > 0 ? Math.max(discardsFrom, 3 * proposals) : Infinity;
   const valid = votes.filter((vote) => vote.class !== undefined).length;

@@ -1,14 +1,14 @@
 // Folds a journal of format 1 into today's run until the event `upgraded`, and upgrades the run.
 import { issueRefusal } from "../../brief/issue.ts";
 import { defaultConfig, withCaps, type Config } from "../../config/config.ts";
-import type { Timed } from "../action.ts";
-import { begin, ruleOf } from "../begin.ts";
-import { briefingAgain } from "../briefs.ts";
+import type { TimedAction } from "../action.ts";
+import { beginRun, stopRuleOf } from "../begin.ts";
+import { restartBriefing } from "../briefs.ts";
 import type { Event } from "../event.ts";
 import { emptyChoice, isOver, type Format1, type Phase, type Run } from "../state.ts";
-import { openUnits, planned, revised, withUnit } from "../unit/plan.ts";
+import { markStatusStale, startReadyUnits, withUnit, withUnitPlan } from "../unit/plan.ts";
 import { electedPhase, type UnitState } from "../unit/state.ts";
-import { charged } from "../unit/transitions.ts";
+import { chargeUnit } from "../unit/transitions.ts";
 import {
   isCurrent,
   planOf,
@@ -16,16 +16,16 @@ import {
   upgradedPanels,
   type OldSampled,
   type OldStarted,
-  type Stored,
+  type StoredEvent,
 } from "./event.ts";
-import { planning, type OldRun } from "./plan.ts";
-import { checked, elected, replanning, voted } from "./units.ts";
+import { countPlanVotes, type OldRun } from "./plan.ts";
+import { countReplanVotes, countStepVotes, markAttemptElected, recordClassCheck } from "./units.ts";
 
 /** Today's fold, which reads the events that both formats share. */
 type Fold = (run: Run | null, event: Event) => Run;
 
 /** The run after an event of either format. Throws where the event fits neither. */
-export function readStored(run: Run | null, event: Stored, fold: Fold): Run {
+export function readStored(run: Run | null, event: StoredEvent, fold: Fold): Run {
   if (run?.format1) {
     const after = applyOldEvent({ ...run, format1: run.format1 }, event, fold);
     return { ...after, at: Math.max(run.at, event.at) };
@@ -46,20 +46,20 @@ function beginOldRun(old: OldStarted): Run {
     progress: new Map(),
     halted: [],
   };
-  const fresh = begin(startedOf(old));
+  const fresh = beginRun(startedOf(old));
   const head = old.repository === null ? old.base.head : null;
   const run = { ...fresh, format1, branch: { ...fresh.branch, head } };
   // Today's limits on an issue apply from the upgrade on.
   if (run.phase.kind === "failed" && run.phase.because !== issueRefusal(old.issue)) return run;
   if (!old.plan) return { ...run, phase: { kind: "briefing" } };
-  return openUnits({ ...planned(run, planOf(old.plan)), phase: { kind: "units" } });
+  return startReadyUnits({ ...withUnitPlan(run, planOf(old.plan)), phase: { kind: "units" } });
 }
 
-function applyOldEvent(run: OldRun, event: Stored, fold: Fold): Run {
+function applyOldEvent(run: OldRun, event: StoredEvent, fold: Fold): Run {
   if (event.kind === "started") return run;
   // Revisions were counted differently: the run takes the published one, and a restart adds one.
   if (event.kind === "published") return { ...fold(run, event), revision: event.revision };
-  if (event.kind === "resumed") return revised(fold(run, event));
+  if (event.kind === "resumed") return markStatusStale(fold(run, event));
   if (run.phase.kind === "failed") return isCurrent(event) ? fold(run, event) : run;
   const reading = (more: Partial<Format1>) => ({ ...run, format1: { ...run.format1, ...more } });
   switch (event.kind) {
@@ -72,12 +72,14 @@ function applyOldEvent(run: OldRun, event: Stored, fold: Fold): Run {
     case "verified": {
       const after = clearRetries(run, (key) => key.startsWith(`verify/${event.unit}/`));
       const ofClass = "class" in event && event.class !== null;
-      return ofClass ? checked(after, event) : fold(elected(after, event), event);
+      return ofClass
+        ? recordClassCheck(after, event)
+        : fold(markAttemptElected(after, event), event);
     }
     case "measured":
     case "pushed":
     case "displaced":
-      return fold(elected(run, event), event);
+      return fold(markAttemptElected(run, event), event);
     case "merged":
       return fold(makeMergeable(run, event.unit), event);
     case "rejected": {
@@ -126,11 +128,12 @@ function recordOldSamples(before: OldRun, event: OldSampled): Run {
     { ...before, spend },
     (key) => key.startsWith(prefix) && votes.some(({ n }) => key.endsWith(`/${n}`)),
   );
-  const paid = (after: Run, unit: number): Run => withUnit(after, unit, (s) => charged(s, event));
+  const paid = (after: Run, unit: number): Run =>
+    withUnit(after, unit, (s) => chargeUnit(s, event));
   if (poll.kind === "locate") return run;
-  if (poll.kind === "step") return paid(voted(run, poll, votes), poll.unit);
-  if (poll.unit) return paid(replanning(run, poll, votes), poll.unit.index);
-  return planning(run, poll, votes);
+  if (poll.kind === "step") return paid(countStepVotes(run, poll, votes), poll.unit);
+  if (poll.unit) return paid(countReplanVotes(run, poll, votes), poll.unit.index);
+  return countPlanVotes(run, poll, votes);
 }
 
 // The upgrade of an unfinished run: merged units stay, and a new brief covers the rest.
@@ -139,8 +142,13 @@ function recordOldSamples(before: OldRun, event: OldSampled): Run {
  * What a run of format 1 does instead of its usual actions. One that waits for a retry is left as
  * it is, and a child run is ended by the upgrade of its parent.
  */
-export function beforeUpgrade(run: Run, place: "run" | number, usual: readonly Timed[]): Timed[] {
-  const only = (...kinds: string[]): Timed[] => usual.filter(([{ kind }]) => kinds.includes(kind));
+export function actionsBeforeUpgrade(
+  run: Run,
+  place: "run" | number,
+  usual: readonly TimedAction[],
+): TimedAction[] {
+  const only = (...kinds: string[]): TimedAction[] =>
+    usual.filter(([{ kind }]) => kinds.includes(kind));
   if (isOver(run) || isBlocked(run)) return only("publish", "tellChild", "pollChild");
   if (place !== "run" || run.started.parent) return only("publish", "tellChild");
   // The run branch may exist without its event; a run of one unit would then fail to push to it.
@@ -156,23 +164,29 @@ function isBlocked({ phase, active, units }: Run): boolean {
 }
 
 /** The run after `upgraded`. Its old plan stays until the new brief replaces what is unmerged. */
-export function upgraded(before: Run): Run {
+export function applyFormatUpgrade(before: Run): Run {
   const { format1, ...rest } = before;
   if (!format1) return before;
   const spend = { ...rest.spend, granted: rest.spend.children };
   const started = { ...rest.started, config: withNewDefaults(rest.started.config) };
-  const run = revised({ ...rest, started, rule: ruleOf(started), spend, retries: new Map() });
+  const run = markStatusStale({
+    ...rest,
+    started,
+    rule: stopRuleOf(started),
+    spend,
+    retries: new Map(),
+  });
   if (isOver(run) || (run.merged > 0 && run.merged === run.units.length)) return run;
   const waiting = { phase: { kind: "waiting", missing: 0 }, pull: null, child: null } as const;
   const states = run.units.map((state) =>
     state.phase.kind === "merged" ? state : { ...state, ...waiting, dropped: [] },
   );
-  const after = planned({ ...run, active: [], phase: phaseOf(run) }, run.plan, states);
+  const after = withUnitPlan({ ...run, active: [], phase: phaseOf(run) }, run.plan, states);
   const titles = run.plan.units.flatMap(({ title }, i) =>
     states[i]?.phase.kind === "merged" ? [title] : [],
   );
   const note = `These parts of the issue are merged; cover only what is left: ${titles.join("; ")}`;
-  return briefingAgain(after, titles.length > 0 ? note : undefined);
+  return restartBriefing(after, titles.length > 0 ? note : undefined);
 }
 
 /**

@@ -2,18 +2,29 @@
 // an event of a later attempt that the earlier one failed. Only that a unit is blocked has no event
 // of its own; that is inferred from its last votes, and any later event corrects it.
 import { emptyElection } from "../../election/election.ts";
-import { emptyChoice, type Progress, type Run } from "../state.ts";
-import { openUnits, planned, released, withUnit } from "../unit/plan.ts";
-import { merged } from "../unit/pull-request.ts";
+import { emptyChoice, type OldUnitProgress, type Run } from "../state.ts";
+import { releaseDependents, startReadyUnits, withUnit, withUnitPlan } from "../unit/plan.ts";
+import { markUnitMerged } from "../unit/pull-request.ts";
 import { blockedPhase, electedPhase, type UnitPhase } from "../unit/state.ts";
-import { restarted } from "../unit/transitions.ts";
-import type { ChoicePoll, OldVerified, StepPoll, StepRef, Vote } from "./event.ts";
-import { choose, endOf, joined, replanned, standings, type OldRun } from "./plan.ts";
+import { restartUnit } from "../unit/transitions.ts";
+import type { ChoicePoll, OldVerified, OldVote, StepPoll, StepRef } from "./event.ts";
+import {
+  countChoice,
+  endOf,
+  joinVotes,
+  replanOldUnit,
+  standingsAfterEachVote,
+  type OldRun,
+} from "./plan.ts";
 
 const noVotes = { votes: [], runoff: [], checks: [] };
 
 /** What is known of an attempt; null where its events no longer count. */
-function progressOf({ format1, units }: OldRun, unit: number, attempt: number): Progress | null {
+function progressOf(
+  { format1, units }: OldRun,
+  unit: number,
+  attempt: number,
+): OldUnitProgress | null {
   const [known, state] = [format1.progress.get(unit), units[unit]];
   if (!state || state.child || state.phase.kind === "merged") return null;
   if (format1.halted.includes(unit)) return null;
@@ -24,7 +35,7 @@ function progressOf({ format1, units }: OldRun, unit: number, attempt: number): 
   return { ...noVotes, attempt, step: 0, closed: false, replan: emptyChoice, doubted };
 }
 
-function placeUnit(run: OldRun, unit: number, known: Progress, phase: UnitPhase): Run {
+function placeUnit(run: OldRun, unit: number, known: OldUnitProgress, phase: UnitPhase): Run {
   const active = [...run.format1.progress].filter(([i]) => run.active.includes(i));
   const format1 = { ...run.format1, progress: new Map(active).set(unit, known) };
   return withUnit({ ...run, format1 }, unit, (s) => ({ ...s, attempt: known.attempt, phase }));
@@ -37,7 +48,7 @@ const votingPhaseOf = ({ branch, started }: Run): UnitPhase => ({
 });
 
 /** An event shows that the attempt had a winner. */
-export function elected(run: OldRun, { unit, attempt }: Omit<StepRef, "step">): Run {
+export function markAttemptElected(run: OldRun, { unit, attempt }: Omit<StepRef, "step">): Run {
   const known = progressOf(run, unit, attempt);
   if (!known || known.closed) return run;
   const verifiedOnto = known.checks.findLast((one) => one.verdict === "passed")?.onto ?? null;
@@ -46,17 +57,21 @@ export function elected(run: OldRun, { unit, attempt }: Omit<StepRef, "step">): 
 }
 
 /** Votes on a step, or ballots of its runoff. */
-export function voted(run: OldRun, poll: StepPoll, votes: readonly Vote[]): Run {
+export function countStepVotes(run: OldRun, poll: StepPoll, votes: readonly OldVote[]): Run {
   if (poll.part === "probe") return run;
   const list = poll.part === "ballot" ? "runoff" : "votes";
-  return updateStep(run, poll, (known) => ({ ...known, [list]: joined(known[list], votes) }));
+  return updateStep(run, poll, (known) => ({ ...known, [list]: joinVotes(known[list], votes) }));
 }
 
 /** The check of one class of a step. */
-export const checked = (run: OldRun, event: OldVerified): Run =>
+export const recordClassCheck = (run: OldRun, event: OldVerified): Run =>
   updateStep(run, event, (known) => ({ ...known, checks: [...known.checks, event] }));
 
-function updateStep(run: OldRun, ref: StepRef, change: (known: Progress) => Progress): Run {
+function updateStep(
+  run: OldRun,
+  ref: StepRef,
+  change: (known: OldUnitProgress) => OldUnitProgress,
+): Run {
   const { unit, attempt, step } = ref;
   const [before, state] = [progressOf(run, unit, attempt), run.units[unit]];
   if (!before || !state || before.closed || step < before.step) return run;
@@ -79,12 +94,12 @@ function updateStep(run: OldRun, ref: StepRef, change: (known: Progress) => Prog
   return done && run.started.repository === null ? finishVotedUnit(after, unit) : after;
 }
 
-function outcomeOf(run: OldRun, known: Progress) {
+function outcomeOf(run: OldRun, known: OldUnitProgress) {
   const { votes, checks } = known;
   const unclear = checks.slice(-4).filter(({ verdict }) => verdict === "inconclusive");
   if (unclear.length === 4) return "inconclusive";
   if (checks.some(({ doubt }) => doubt?.kind === "unstable")) return "unstable";
-  const checkOf = (vote: Vote): OldVerified | undefined =>
+  const checkOf = (vote: OldVote): OldVerified | undefined =>
     checks.find((one) => one.class === vote.class && one.verdict !== "inconclusive");
   if (checks.length > 0 && votes.some((vote) => "class" in vote && !checkOf(vote))) return "open";
   const failed = checks.flatMap((one) => (one.verdict === "failed" ? [one.class] : []));
@@ -94,7 +109,7 @@ function outcomeOf(run: OldRun, known: Progress) {
       return behaviour === undefined ? vote : { ...vote, class: behaviour };
     });
     const end = endOf(
-      standings(run, { ...run.rule, discardsFrom: 0, scatterMax: 0 }, alike, failed),
+      standingsAfterEachVote(run, { ...run.rule, discardsFrom: 0, scatterMax: 0 }, alike, failed),
     );
     const against = end?.kind === "elected" && checks.some((c) => c.doubt?.behaviour === end.class);
     if (against) return "contradicted";
@@ -103,14 +118,18 @@ function outcomeOf(run: OldRun, known: Progress) {
 }
 
 /** In a cautious run, a winner at the cap or of a runoff counts once a later event shows it. */
-function countOf(run: OldRun, { votes, runoff }: Progress, failed: readonly (string | null)[]) {
+function countOf(
+  run: OldRun,
+  { votes, runoff }: OldUnitProgress,
+  failed: readonly (string | null)[],
+) {
   const { rule, format1, started } = run;
   if (runoff.length > 0) {
-    const end = endOf(standings(run, { ...rule, scatterMax: 0 }, runoff));
+    const end = endOf(standingsAfterEachVote(run, { ...rule, scatterMax: 0 }, runoff));
     const won = end?.kind === "elected" && end.class !== "none" && !format1.cautious;
     return won ? "elected" : end ? "divided" : "open";
   }
-  const all = standings(run, rule, votes, failed);
+  const all = standingsAfterEachVote(run, rule, votes, failed);
   const end = format1.cautious ? all.at(-1) : endOf(all);
   if (!end || end.kind === "open") return "open";
   const valid = votes.flatMap((vote) => vote.class ?? []).filter((one) => !failed.includes(one));
@@ -123,21 +142,21 @@ function countOf(run: OldRun, { votes, runoff }: Progress, failed: readonly (str
 function finishVotedUnit(run: Run, unit: number): Run {
   const { head } = run.started.base;
   const phase = electedPhase(null);
-  const voted = withUnit(run, unit, (s) => merged({ ...s, phase }, { head, commit: head }));
-  const after = released(voted, unit, head);
+  const voted = withUnit(run, unit, (s) => markUnitMerged({ ...s, phase }, { head, commit: head }));
+  const after = releaseDependents(voted, unit, head);
   return after.phase.kind === "closing" ? { ...after, phase: { kind: "done" } } : after;
 }
 
 /** Proposals or ballots for the new plan of one unit. */
-export function replanning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]): Run {
+export function countReplanVotes(run: OldRun, poll: ChoicePoll, votes: readonly OldVote[]): Run {
   const known = poll.unit && progressOf(run, poll.unit.index, poll.unit.attempt);
   if (!poll.unit || !known?.replan) return run;
   const { index: unit } = poll.unit;
-  const result = choose(run, known.replan, poll, votes);
+  const result = countChoice(run, known.replan, poll, votes);
   if (result.kind === "open") {
     return placeUnit(run, unit, { ...known, replan: result.choice }, votingPhaseOf(run));
   }
-  const plan = result.kind === "elected" ? replanned(run, unit, result.text) : null;
+  const plan = result.kind === "elected" ? replanOldUnit(run, unit, result.text) : null;
   // A unit that was only too large continues without a new plan.
   const goesOn = !plan && known.votes.some(({ large }) => large !== undefined);
   const phase = goesOn
@@ -146,5 +165,5 @@ export function replanning(run: OldRun, poll: ChoicePoll, votes: readonly Vote[]
   const ended = placeUnit(run, unit, { ...known, replan: null, closed: plan !== null }, phase);
   const after = withUnit(ended, unit, (s) => ({ ...s, rebriefed: true }));
   if (!plan) return after;
-  return openUnits(withUnit(planned(after, plan, after.units), unit, restarted));
+  return startReadyUnits(withUnit(withUnitPlan(after, plan, after.units), unit, restartUnit));
 }

@@ -4,14 +4,14 @@ import { combineEdits } from "../../../features/generated-files/model.ts";
 import { isChild, type Unit } from "../../brief/brief.ts";
 import { ancestorsOf } from "../../brief/unit-graph.ts";
 import { emptyElection } from "../../election/election.ts";
-import { gate } from "../../gate/gate.ts";
+import { evaluateGate } from "../../gate/gate.ts";
 import type { Instant } from "../../kernel.ts";
 import type { DeferralEvent } from "../event.ts";
 import { isOwnBranch } from "../names.ts";
 import type { Run } from "../state.ts";
-import { revised, starting, withUnit, withUnitRevised } from "./plan.ts";
-import type { Ahead, UnitState } from "./state.ts";
-import { inputOf, verdictOf } from "./verdict.ts";
+import { markStatusStale, startUnit, withUnit, withUnitAndStatus } from "./plan.ts";
+import type { AheadBase, UnitState } from "./state.ts";
+import { gateInputOf, verdictOf } from "./verdict.ts";
 
 // Working ahead. Only the election runs ahead: such a unit is verified and pushed once all that it
 // needs is merged, like any other.
@@ -79,7 +79,7 @@ function beginUnitsOn(run: Run, j: number): Run {
         ...one,
         ahead: { ...base, attempt: one.attempt },
       }));
-      return revised(starting(noted, i, base.onto));
+      return markStatusStale(startUnit(noted, i, base.onto));
     }, run);
 }
 
@@ -88,7 +88,7 @@ const mayBegin = (unit: Unit | undefined): boolean =>
   unit !== undefined && !isChild(unit) && !unit.packages?.length && !unit.duty;
 
 /** The code with the winner of unit `j`, if all that keeps it from its merge is a review. */
-function baseAfter(run: Run, j: number): Omit<Ahead, "attempt"> | null {
+function baseAfter(run: Run, j: number): Omit<AheadBase, "attempt"> | null {
   const state = run.units[j];
   if (state?.phase.kind !== "elected" || state.phase.won === null) return null;
   const { won, push } = state.phase;
@@ -115,8 +115,8 @@ function awaitsReview(run: Run, j: number, state: UnitState): boolean {
 
 // Deferred merges, which wait for the branch's rules or in its merge queue.
 
-export function deferralChanged(run: Run, event: DeferralEvent): Run {
-  return withUnitRevised(run, event.unit, (state) => {
+export function recordDeferral(run: Run, event: DeferralEvent): Run {
+  return withUnitAndStatus(run, event.unit, (state) => {
     const { deferred: _earlier, ...rest } = state;
     if (event.kind === "mergeResumed" || state.phase.kind === "merged") return rest;
     const { at, head, queued, because } = event;
@@ -147,8 +147,10 @@ export function mustDequeue(run: Run, i: number, state: UnitState): boolean {
   const isHalted = run.phase.kind === "stopped" || run.phase.kind === "failed";
   if (!state.deferred?.queued) return isHalted && mayBeQueued(run, i);
   if (isHalted) return true;
-  const input = inputOf(run, i);
-  return !deferralOf(state) || gate({ ...input, targetHead: input.builtOnto }).kind !== "open";
+  const input = gateInputOf(run, i);
+  return (
+    !deferralOf(state) || evaluateGate({ ...input, targetHead: input.builtOnto }).kind !== "open"
+  );
 }
 
 /** A merge that failed may have entered the queue before its response was lost. */

@@ -12,7 +12,7 @@ export const unitAt = (run: Run, head: Sha): number | undefined =>
   });
 
 /** The approval reaches the gate with the next poll, like a review, so CI is read again first. */
-export function headApproved(run: Run, head: Sha, login: string): Run {
+export function approveHead(run: Run, head: Sha, login: string): Run {
   const i = unitAt(run, head);
   if (i === undefined) return run;
   return withUnit(run, i, (state) => {

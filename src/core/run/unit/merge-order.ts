@@ -1,23 +1,23 @@
 // The merge order of units, and what follows for their pull requests. Only one unit is on its way
 // at a time: a merge makes every other pull request stale, which wastes its CI run and its writes.
 import { closingUnits } from "../../../features/whole-program/run/units.ts";
-import { gate, type GateInput } from "../../gate/gate.ts";
+import { evaluateGate, type GateInput } from "../../gate/gate.ts";
 import { isOwnBranch } from "../names.ts";
 import type { Run } from "../state.ts";
 import { deferralOf, isParked } from "./ahead.ts";
-import { conclusionOf, inputOf, verdictOf } from "./verdict.ts";
+import { conclusionOf, gateInputOf, verdictOf } from "./verdict.ts";
 
 /** The unit that may merge or be rebuilt. */
-export const turnOf = (run: Run): number | null => mergeOrderOf(run).next;
+export const nextToMerge = (run: Run): number | null => mergeOrderOf(run).next;
 
 /** The unit that new pushes wait for; null if every pushed unit waits for a person. */
-export function aheadOf(run: Run): number | null {
+export function unitHoldingPushes(run: Run): number | null {
   const { next, checking } = mergeOrderOf(run);
   return next ?? checking;
 }
 
 /** Units are pushed in plan order, a verified one first, up to `openPullsMax` at a time. */
-export function mayOpen(run: Run, i: number): boolean {
+export function mayOpenPull(run: Run, i: number): boolean {
   const elected = run.active.flatMap((j) => {
     const phase = run.units[j]?.phase;
     return phase?.kind === "elected" && !isParked(run, j) ? [{ j, phase }] : [];
@@ -25,7 +25,7 @@ export function mayOpen(run: Run, i: number): boolean {
   const queue = elected.filter(({ phase }) => phase.push === null);
   const next = queue.find(({ phase }) => phase.verifiedOnto === run.branch.head) ?? queue[0];
   const hasRoom = elected.length - queue.length < run.started.config.limits.openPullsMax;
-  return next?.j === i && hasRoom && aheadOf(run) === null;
+  return next?.j === i && hasRoom && unitHoldingPushes(run) === null;
 }
 
 /**
@@ -43,8 +43,8 @@ function mergeOrderOf(run: Run): { next: number | null; checking: number | null 
     // A stale unit is measured and accepted after it is rebuilt, so neither holds it back here.
     const later = current ? {} : { measures: [], toAccept: [] };
     const isExcused = state.phase.status?.excused !== undefined;
-    const input = withoutWaitOfCi(inputOf(run, j), current, isExcused);
-    const verdict = gate({ ...input, targetHead: onto, verifiedOnto: onto, ...later });
+    const input = withoutWaitOfCi(gateInputOf(run, j), current, isExcused);
+    const verdict = evaluateGate({ ...input, targetHead: onto, verifiedOnto: onto, ...later });
     const isOpen = verdict.kind === "open";
     if ((isOpen && current) || deferralOf(state)?.queued) return { next: j, checking };
     if (isOpen) stale ??= j;
@@ -72,16 +72,16 @@ function inOpeningOrder(run: Run): readonly number[] {
 // Which pull requests are drafts. GitHub asks code owners to review every one that is not.
 
 /** Pull requests into Quorum's own branches are not for people, unless CI would skip a draft. */
-export const draftsInto = ({ started }: Run, base: string): boolean =>
+export const isDraftTarget = ({ started }: Run, base: string): boolean =>
   isOwnBranch(base) && started.ciSkipsDrafts === false;
 
 export const isDraft = (run: Run, i: number): boolean =>
-  draftsInto(run, run.branch.name) && conclusionOf(verdictOf(run, i)) !== "action_required";
+  isDraftTarget(run, run.branch.name) && conclusionOf(verdictOf(run, i)) !== "action_required";
 
 // With `merge.into: base` there is no final pull request, so the last unit's closes the issue.
 
 /** Whether the unit's merge ends the run. Runs without `baseChoice` never say `Fixes` there. */
-export const completes = (run: Run, i: number): boolean =>
+export const completesRun = (run: Run, i: number): boolean =>
   run.started.config.merge.into === "base" &&
   run.started.baseChoice !== undefined &&
   run.active.includes(i) &&
@@ -90,7 +90,7 @@ export const completes = (run: Run, i: number): boolean =>
 
 /** The unit became the last one, or is no longer, since its pull request was described. */
 export const isMisdescribed = (run: Run, i: number): boolean =>
-  (run.units[i]?.saysFixes ?? false) !== completes(run, i);
+  (run.units[i]?.saysFixes ?? false) !== completesRun(run, i);
 
 /** The open pull request whose merge makes GitHub close the issue; null if there is none. */
 export const completingPull = (run: Run): number | null =>

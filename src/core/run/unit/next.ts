@@ -8,20 +8,20 @@ import { decideBrief } from "../../election/briefs.ts";
 import type { Election } from "../../election/election.ts";
 import { needsPerson } from "../../gate/gate.ts";
 import type { Instant, Sha } from "../../kernel.ts";
-import type { Timed } from "../action.ts";
+import type { TimedAction } from "../action.ts";
 import type { ElectionRef } from "../event.ts";
 import { nextPollAt } from "../schedule.ts";
 import type { Run } from "../state.ts";
 import { deferralOf, isParked, mustDequeue, recheckAt } from "./ahead.ts";
-import { isMisdescribed, mayOpen, turnOf } from "./merge-order.ts";
+import { isMisdescribed, mayOpenPull, nextToMerge } from "./merge-order.ts";
 import { unitContext, usesSandbox } from "./plan.ts";
 import type { ElectedPhase, UnitState } from "./state.ts";
-import { resultOf } from "./transitions.ts";
-import { conclusionOf, unmeasured, verdictOf } from "./verdict.ts";
+import { electionOutcomeOf } from "./transitions.ts";
+import { conclusionOf, isUnitUnmeasured, verdictOf } from "./verdict.ts";
 
 const inconclusivePauseMs = 5000;
 
-export function unitActions(run: Run, i: number): Timed[] {
+export function unitActions(run: Run, i: number): TimedAction[] {
   const state = run.units[i];
   if (state?.pull && mustDequeue(run, i, state)) {
     return [[{ kind: "dequeue", unit: i, pull: state.pull }, 0]];
@@ -48,7 +48,7 @@ export function unitActions(run: Run, i: number): Timed[] {
 }
 
 /** A merge by hand closes the issue, which stops the run; the merge's own webhook then ends it. */
-function pollWhenWoken(i: number, { phase, pull }: UnitState): Timed[] {
+function pollWhenWoken(i: number, { phase, pull }: UnitState): TimedAction[] {
   if (phase.kind !== "elected" || phase.push === null || pull === null) return [];
   return [[{ kind: "pollPull", unit: i, head: phase.push.head }, Infinity]];
 }
@@ -57,13 +57,13 @@ export function briefActions(
   run: Run,
   election: Election,
   ref: ElectionRef & { readonly onto: Sha },
-): Timed[] {
+): TimedAction[] {
   const result = decideBrief(election, run.started.config.vote);
   if (result.kind !== "open") return [];
   return result.tasks.map((task) => [{ kind: "sample", ...ref, task }, 0]);
 }
 
-function votingActions(run: Run, i: number, state: UnitState): Timed[] {
+function votingActions(run: Run, i: number, state: UnitState): TimedAction[] {
   const { phase, attempt } = state;
   if (phase.kind !== "voting") return [];
   if (isUnprepared(run, i)) {
@@ -71,12 +71,15 @@ function votingActions(run: Run, i: number, state: UnitState): Timed[] {
     const isDue = onto !== null && !lost && mayPrepare(run, i);
     return isDue ? [[{ kind: "prepareFiles", unit: i, attempt, onto }, 0]] : [];
   }
-  const result = resultOf(phase.election, unitContext(run, i));
+  const result = electionOutcomeOf(phase.election, unitContext(run, i));
   if (result.kind !== "open") return [];
   const ref = { unit: i, attempt, onto: phase.onto };
   return [
-    ...result.tasks.map((task): Timed => [{ kind: "sample", ...ref, task }, 0]),
-    ...result.observing.map((observing): Timed => [{ kind: "observe", ...ref, observing }, 0]),
+    ...result.tasks.map((task): TimedAction => [{ kind: "sample", ...ref, task }, 0]),
+    ...result.observing.map((observing): TimedAction => [
+      { kind: "observe", ...ref, observing },
+      0,
+    ]),
   ];
 }
 
@@ -90,7 +93,7 @@ function amendmentActions(
   state: UnitState,
   phase: ElectedPhase,
   head: Sha,
-): Timed[] {
+): TimedAction[] {
   if (usesSandbox(run) && phase.verifiedOnto !== head) {
     return [[{ kind: "verify", unit, attempt: state.attempt, onto: head }, reverifyAt(state)]];
   }
@@ -104,19 +107,19 @@ function electedActions(
   state: UnitState,
   phase: ElectedPhase,
   target: Sha,
-): Timed[] {
+): TimedAction[] {
   const { push } = phase;
   const { attempt } = state;
   const deferred = deferralOf(state);
   // The merge queue tests a pull request with what was merged before it.
   const stale = push !== null && push.onto !== target && !deferred?.queued;
-  const rebuilding = stale && (turnOf(run) === i || phase.verifiedOnto === target);
+  const rebuilding = stale && (nextToMerge(run) === i || phase.verifiedOnto === target);
   if (push === null || rebuilding) {
-    if (push === null && !mayOpen(run, i)) return [];
+    if (push === null && !mayOpenPull(run, i)) return [];
     if (usesSandbox(run) && phase.verifiedOnto !== target) {
       return [[{ kind: "verify", unit: i, attempt, onto: target }, reverifyAt(state)]];
     }
-    if (unmeasured(run, i, target))
+    if (isUnitUnmeasured(run, i, target))
       return [[{ kind: "measure", unit: i, attempt, onto: target }, 0]];
     return [[{ kind: "push", unit: i, attempt, onto: target }, 0]];
   }
@@ -128,8 +131,8 @@ function electedActions(
   if (state.pull === null || state.describedAttempt !== attempt || isMisdescribed(run, i)) {
     return [[{ kind: "open", unit: i, head: push.head }, 0]];
   }
-  const list: Timed[] = [];
-  if (!stale && unmeasured(run, i, target)) {
+  const list: TimedAction[] = [];
+  if (!stale && isUnitUnmeasured(run, i, target)) {
     list.push([{ kind: "measure", unit: i, attempt, onto: target }, 0]);
   }
   const verdict = verdictOf(run, i);
@@ -138,7 +141,7 @@ function electedActions(
     list.push([{ kind: "postGate", unit: i, head: push.head, conclusion }, 0]);
   }
   if (verdict.kind === "open" && run.single) return list;
-  if (verdict.kind === "open" && !deferred && turnOf(run) === i) {
+  if (verdict.kind === "open" && !deferred && nextToMerge(run) === i) {
     // The gate's check comes first, because a rule may require it.
     return list.length > 0 ? list : [[{ kind: "merge", unit: i, pass: verdict.pass }, 0]];
   }
@@ -154,7 +157,7 @@ export const awaitsApproval = (run: Run, i: number): boolean =>
   );
 
 /** A blocked unit's gate fails. In a stopped run, a gate that has buttons is cancelled. */
-export function haltedGate(run: Run, unit: number): Timed[] {
+export function haltedGateActions(run: Run, unit: number): TimedAction[] {
   const state = run.units[unit];
   if (!state || state.pull === null || state.branch === null) return [];
   const { branch: head, gatePosted, phase } = state;

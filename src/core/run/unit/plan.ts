@@ -1,5 +1,5 @@
 // Units inside the run: opening the plan, moving one unit, and releasing those that waited for it.
-import { ready } from "../../../features/final-pull-request/run/begin.ts";
+import { markFinalReady } from "../../../features/final-pull-request/run/begin.ts";
 import { isNewCode } from "../../../features/modules/model/brief.ts";
 import { addDesign, withPartRevisions } from "../../../features/modules/run.ts";
 import { proofRules } from "../../../features/proofs/run.ts";
@@ -12,10 +12,10 @@ import { originOf } from "../sample-origin.ts";
 import type { CiRoute, Started } from "../started.ts";
 import type { Run } from "../state.ts";
 import type { TransitionContext, UnitState } from "./state.ts";
-import { begun, unitAtStart } from "./transitions.ts";
+import { beginUnitWork, unitAtStart } from "./transitions.ts";
 
 /** The run with a plan. @param known states of its first units; the others wait. */
-export function planned(run: Run, plan: Plan, known: readonly UnitState[] = []): Run {
+export function withUnitPlan(run: Run, plan: Plan, known: readonly UnitState[] = []): Run {
   const { attemptsMax } = run.started.config.limits;
   const merged = new Set(
     plan.units.flatMap(({ id }, i) => (known[i]?.phase.kind === "merged" ? [id] : [])),
@@ -31,35 +31,35 @@ export function planned(run: Run, plan: Plan, known: readonly UnitState[] = []):
 }
 
 /** Starts every waiting unit whose needs are merged, once the run branch exists. */
-export function openUnits(run: Run): Run {
+export function startReadyUnits(run: Run): Run {
   if (run.phase.kind !== "units") return run;
   const target = run.branch.head;
   if (target === null) return run;
   let after = run;
   run.units.forEach((state, i) => {
     if (state.phase.kind === "waiting" && state.phase.missing === 0)
-      after = starting(after, i, target);
+      after = startUnit(after, i, target);
   });
   return after;
 }
 
 /** Makes a waiting unit active, with its first election on `target`. */
-export function starting(run: Run, i: number, target: Sha): Run {
+export function startUnit(run: Run, i: number, target: Sha): Run {
   const state = run.units[i];
   if (!state) return run;
-  const units = run.units.with(i, begun(state, unitContext(run, i), target));
+  const units = run.units.with(i, beginUnitWork(state, unitContext(run, i), target));
   const active = [...run.active, i].sort((a, b) => a - b);
   return { ...run, units, active };
 }
 
 /** Applies a transition to one unit, and marks the status as stale if that changed anything. */
-export function withUnitRevised(
+export function withUnitAndStatus(
   run: Run,
   i: number,
   move: (state: UnitState, context: TransitionContext) => UnitState,
 ): Run {
   const after = withUnit(run, i, move);
-  return after === run ? run : revised(after);
+  return after === run ? run : markStatusStale(after);
 }
 
 /** Applies a transition to one unit without making an update of the status due. */
@@ -124,12 +124,17 @@ export function unitContext(run: Run, i: number): TransitionContext {
 }
 
 /** Whether the run, as it was started, verifies anything in a sandbox. */
-export const sandboxes = ({ sandboxed, config, repository, detectsTests }: Started): boolean =>
+export const startsWithSandbox = ({
+  sandboxed,
+  config,
+  repository,
+  detectsTests,
+}: Started): boolean =>
   sandboxed && (config.test !== null || detectsTests === true) && repository !== null;
 
 /** True when answers are tried and verified in the sandbox. */
 export const usesSandbox = (run: Run): boolean =>
-  sandboxes(run.started) && run.ciOnly === undefined && run.answersOnly === undefined;
+  startsWithSandbox(run.started) && run.ciOnly === undefined && run.answersOnly === undefined;
 
 /** With a workflow's token each CI run costs a person's click, so a sandbox gates units alone. */
 export function ciRouteOf(run: Run): CiRoute {
@@ -138,7 +143,7 @@ export function ciRouteOf(run: Run): CiRoute {
 }
 
 /** A unit is merged: its dependents wait for one less; the last one closes the run. */
-export function released(run: Run, i: number, target: Sha): Run {
+export function releaseDependents(run: Run, i: number, target: Sha): Run {
   let after: Run = {
     ...run,
     plan: addDesign(withPartRevisions(run, i), run.units[i]?.child?.view?.design),
@@ -151,22 +156,26 @@ export function released(run: Run, i: number, target: Sha): Run {
     const missing = state.phase.missing - 1;
     const waiting: UnitState = { ...state, phase: { kind: "waiting", missing } };
     after = { ...after, units: after.units.with(j, waiting) };
-    if (missing === 0) after = starting(after, j, target);
+    if (missing === 0) after = startUnit(after, j, target);
   }
-  return after.merged < after.units.length || after.phase.kind !== "units" ? after : closed(after);
+  return after.merged < after.units.length || after.phase.kind !== "units"
+    ? after
+    : finishUnitsPhase(after);
 }
 
 /** All units are merged: the run is done, unless it has yet to verify or propose its branch. */
-export function closed(run: Run): Run {
+export function finishUnitsPhase(run: Run): Run {
   const added = closingUnits(run);
   if (added.length > 0) {
     const plan = { ...run.plan, units: [...run.plan.units, ...added] };
-    return openUnits(revised(planned({ ...run, phase: { kind: "units" } }, plan, run.units)));
+    return startReadyUnits(
+      markStatusStale(withUnitPlan({ ...run, phase: { kind: "units" } }, plan, run.units)),
+    );
   }
-  if (run.single || run.review) return revised(ready(run));
+  if (run.single || run.review) return markStatusStale(markFinalReady(run));
   const done = run.started.config.merge.into === "base";
-  return revised({ ...run, phase: { kind: done ? "done" : "closing" } });
+  return markStatusStale({ ...run, phase: { kind: done ? "done" : "closing" } });
 }
 
 /** Raises the revision, which makes an update of the status comment due. */
-export const revised = (run: Run): Run => ({ ...run, revision: run.revision + 1 });
+export const markStatusStale = (run: Run): Run => ({ ...run, revision: run.revision + 1 });

@@ -1,20 +1,20 @@
 // The transitions of an elected unit: push, pull request, CI, gate and merge.
-import { red } from "../../../features/child-runs/run/unit.ts";
-import { awaitingTakeover, hasManual } from "../../../features/manual-commits/run.ts";
-import { logsOf } from "../../../features/red-ci/model.ts";
+import { handleRedChildCi } from "../../../features/child-runs/run/unit.ts";
+import { blockUntilBranchRead, hasManualCommits } from "../../../features/manual-commits/run.ts";
+import { ciLogsOf } from "../../../features/red-ci/model.ts";
 import { isChild } from "../../brief/brief.ts";
 import { awaitsCi, awaitsStart, readingOf } from "../../gate/checks.ts";
 import { shortSha } from "../../kernel.ts";
 import type { EventOf } from "../event.ts";
 import { withSilentCi } from "../schedule.ts";
-import { mergedInto, type Run } from "../state.ts";
-import { completes } from "./merge-order.ts";
-import { released, revised, withUnit, withUnitRevised } from "./plan.ts";
+import { withMergeCommit, type Run } from "../state.ts";
+import { completesRun } from "./merge-order.ts";
+import { markStatusStale, releaseDependents, withUnit, withUnitAndStatus } from "./plan.ts";
 import { blockedPhase, type TransitionContext, type UnitState } from "./state.ts";
-import { evidenceMax, nextAttempt } from "./transitions.ts";
+import { evidenceMax, startNextAttempt } from "./transitions.ts";
 
 /** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
-export function pushed(state: UnitState, event: EventOf<"pushed">): UnitState {
+export function recordUnitPush(state: UnitState, event: EventOf<"pushed">): UnitState {
   const branch = event.head;
   if (state.phase.kind !== "elected" || event.attempt !== state.attempt)
     return { ...state, branch };
@@ -26,20 +26,20 @@ export function pushed(state: UnitState, event: EventOf<"pushed">): UnitState {
 }
 
 /** The unit's branch or pull request is not as Quorum left it, or its edits no longer apply. */
-export function displaced(
+export function displaceUnit(
   state: UnitState,
   event: EventOf<"displaced">,
   context: TransitionContext,
 ): UnitState {
   if (event.attempt !== state.attempt) return state;
   if (state.phase.kind !== "elected" && state.phase.kind !== "voting") return state;
-  if (event.because === "stale") return nextAttempt(state, context, event.detail);
+  if (event.because === "stale") return startNextAttempt(state, context, event.detail);
   const cause = `${event.because}: ${event.detail}`;
   const gone = event.because === "branch gone";
   const branch = gone ? null : (event.head ?? state.branch);
   const pull = gone || event.because === "pull closed" ? null : state.pull;
   const moved = event.because === "branch moved" || (!gone && branch !== state.branch);
-  if (moved) return awaitingTakeover({ ...state, branch, pull }, cause);
+  if (moved) return blockUntilBranchRead({ ...state, branch, pull }, cause);
   return { ...state, branch, pull, phase: blockedPhase(cause) };
 }
 
@@ -58,12 +58,16 @@ function applyPoll(
       (c) => `${c.name}: ${c.conclusion ?? ""} ${c.summary.slice(-600)}`,
     );
     const cause = `CI was red on ${shortSha(event.head)}: ${tails.join(" · ")}`;
-    const replaceable = isChild(context.unit) && !hasManual(state);
-    if (replaceable) return red(state, cause);
+    const replaceable = isChild(context.unit) && !hasManualCommits(state);
+    if (replaceable) return handleRedChildCi(state, cause);
     const { ciLog: _earlier, ...rest } = state;
-    const ciLog = logsOf(event.failed);
+    const ciLog = ciLogsOf(event.failed);
     const ciEvidence = [...(state.ciEvidence ?? []), cause].slice(-evidenceMax);
-    return nextAttempt({ ...rest, ciEvidence, ...(ciLog !== "" && { ciLog }) }, context, cause);
+    return startNextAttempt(
+      { ...rest, ciEvidence, ...(ciLog !== "" && { ciLog }) },
+      context,
+      cause,
+    );
   }
   const { at, head, because, changesRequestedBy, approvedBy } = event;
   const isRerun = phase.status?.ci === "green" && event.ci === "pending";
@@ -77,12 +81,15 @@ function applyPoll(
 }
 
 /** The pull request is there, and its body tells of the attempt in progress. */
-export function opened(state: UnitState, { pull, saysFixes }: EventOf<"opened">): UnitState {
+export function markPullOpened(
+  state: UnitState,
+  { pull, saysFixes }: EventOf<"opened">,
+): UnitState {
   const { saysFixes: _before, ...rest } = state;
   return { ...rest, pull, describedAttempt: state.attempt, ...(saysFixes && { saysFixes }) };
 }
 
-export function merged(
+export function markUnitMerged(
   state: UnitState,
   event: Pick<EventOf<"merged">, "head" | "commit">,
 ): UnitState {
@@ -94,7 +101,7 @@ export function merged(
 }
 
 /** The status comment changes only if the CI result or the unit's phase did. */
-export function pullPolled(run: Run, event: EventOf<"looked">): Run {
+export function recordPullPoll(run: Run, event: EventOf<"looked">): Run {
   const redChecks = event.ci === "red" ? event.failed : run.redChecks;
   const seen = { ...withSilentCi(run, event), redChecks };
   const before = run.units[event.unit];
@@ -104,11 +111,14 @@ export function pullPolled(run: Run, event: EventOf<"looked">): Run {
     before.phase.status.because === event.because;
   const after = withUnit(seen, event.unit, (s, c) => applyPoll(s, event, c));
   const stays = after.units[event.unit]?.phase.kind === before?.phase.kind;
-  return after === seen || (same && stays) ? after : revised(after);
+  return after === seen || (same && stays) ? after : markStatusStale(after);
 }
 
 /** An open gate makes a run of one unit ready: its commit is the run branch, and people merge. */
-export function gatePosted(run: Run, { unit: i, head, conclusion }: EventOf<"gatePosted">): Run {
+export function recordPostedGate(
+  run: Run,
+  { unit: i, head, conclusion }: EventOf<"gatePosted">,
+): Run {
   const after = withUnit(run, i, (s) => ({ ...s, gatePosted: `${head}:${conclusion}` }));
   const phase = run.units[i]?.phase;
   const passed = conclusion === "success" && phase?.kind === "elected" && phase.push?.head === head;
@@ -122,12 +132,12 @@ export function gatePosted(run: Run, { unit: i, head, conclusion }: EventOf<"gat
 }
 
 /** A poll that began before a newer merge reports an older head, which is ignored. */
-export function mergedUnit(run: Run, event: Omit<EventOf<"merged">, "kind" | "at">): Run {
+export function recordUnitMerge(run: Run, event: Omit<EventOf<"merged">, "kind" | "at">): Run {
   if (run.units[event.unit]?.phase.kind !== "elected") return run;
-  const branch = mergedInto(run.branch, event.commit, event.line);
+  const branch = withMergeCommit(run.branch, event.commit, event.line);
   const after = finishUnit({ ...run, branch }, event.unit, event);
   // Its merge closes the issue, which may have stopped the run first.
-  if (completes(run, event.unit)) return { ...after, phase: { kind: "done" } };
+  if (completesRun(run, event.unit)) return { ...after, phase: { kind: "done" } };
   if (!run.single) return after;
   const final =
     after.final && run.started.follows ? { ...after.final, merged: true as const } : after.final;
@@ -137,6 +147,6 @@ export function mergedUnit(run: Run, event: Omit<EventOf<"merged">, "kind" | "at
 function finishUnit(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" | "commit">): Run {
   const pull = run.single ? (run.units[i]?.pull ?? null) : null;
   const final = pull === null ? run.final : { pull, draft: false };
-  const after = withUnitRevised({ ...run, final }, i, (s) => merged(s, merge));
-  return released(after, i, run.branch.head ?? merge.commit);
+  const after = withUnitAndStatus({ ...run, final }, i, (s) => markUnitMerged(s, merge));
+  return releaseDependents(after, i, run.branch.head ?? merge.commit);
 }

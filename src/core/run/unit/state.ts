@@ -1,20 +1,20 @@
 // The state of one unit; each phase carries only its own data.
-import type { Child, Dropped } from "../../../features/child-runs/run/event.ts";
+import type { ChildRun, DroppedPull } from "../../../features/child-runs/run/event.ts";
 import type { ContractRecord } from "../../../features/contracts/model/event.ts";
-import type { Manual } from "../../../features/manual-commits/model.ts";
-import type { Reading } from "../../../features/measurements/model.ts";
+import type { ManualChange } from "../../../features/manual-commits/model.ts";
+import type { MeasureReading } from "../../../features/measurements/model.ts";
 import type { FilesPrepared } from "../../../features/new-packages/model.ts";
-import type { Checked } from "../../../features/proofs/model/verdict.ts";
+import type { ProverResult } from "../../../features/proofs/model/verdict.ts";
 import type { Question, Unit } from "../../brief/brief.ts";
-import type { Decided, Rules } from "../../election/decide.ts";
-import type { Among, Election } from "../../election/election.ts";
-import type { Won } from "../../election/winner.ts";
+import type { ElectionOutcome, ElectionRules } from "../../election/decide.ts";
+import type { Election, QuestionRow } from "../../election/election.ts";
+import type { Winner } from "../../election/winner.ts";
 import type { Deferral } from "../../gate/branch-rules.ts";
 import type { CiReading } from "../../gate/checks.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { Edit } from "../../patch/edit.ts";
 import type { PartRun } from "../../verify/affected-tests.ts";
-import type { BudgetLimit, Sum } from "../spend.ts";
+import type { BudgetLimit, SpendSum } from "../spend.ts";
 
 export interface UnitState {
   readonly attempt: number;
@@ -22,7 +22,7 @@ export interface UnitState {
   readonly attemptsMax: number;
   readonly phase: UnitPhase;
   /** Present if it began before all that it needs was merged. */
-  readonly ahead?: Ahead;
+  readonly ahead?: AheadBase;
   /** Why earlier attempts failed, newest last, at most three; goes into the prompts. */
   readonly evidence: readonly string[];
   /** Those entries of `evidence` that are failures of CI. */
@@ -40,10 +40,10 @@ export interface UnitState {
   /** Head of the unit's branch as we left it; kept over attempts. */
   readonly branch: Sha | null;
   /** The winner that was pushed last, until the unit is merged. */
-  readonly pushedWon?: Won;
+  readonly pushedWon?: Winner;
   /** Present while the branch must be read before the unit continues; holds the latest winner. */
   readonly takeover?: {
-    readonly won: Won | null;
+    readonly won: Winner | null;
     /** No push has been seen: if the branch has not moved, the unit continues as it is. */
     readonly ifMoved?: true;
   };
@@ -52,7 +52,7 @@ export interface UnitState {
   /** Those who pressed Approve on the gate of this head. */
   readonly approval?: { readonly head: Sha; readonly by: readonly string[] };
   /** What people changed on the branch. */
-  readonly manual?: Manual;
+  readonly manual?: ManualChange;
   /** Why it ended without a change. Its phase is then `merged`, without a winner. */
   readonly skipped?: string;
   readonly pull: number | null;
@@ -64,19 +64,19 @@ export interface UnitState {
   /** GitHub deferred the merge of this head. It outlasts the attempt, as the merge queue does. */
   readonly deferred?: Deferral & { readonly head: Sha; readonly at: Instant };
   /** What its samples took since it began, or since a person asked for another try. */
-  readonly spend: Sum;
+  readonly spend: SpendSum;
   /** It had a new brief once; the next time a person is asked. */
   readonly rebriefed: boolean;
   /** Inconclusive verifications in a row, and when the last one came. */
   readonly inconclusive: { readonly times: number; readonly at: Instant } | null;
   /** The child run of this attempt; null before its issue is there, and for units. */
-  readonly child: Child | null;
+  readonly child: ChildRun | null;
   /** Pull requests of earlier child runs that are still to be closed. */
-  readonly dropped: readonly Dropped[];
+  readonly dropped: readonly DroppedPull[];
 }
 
 /** The code on which a unit's election runs while a unit that it needs waits for a review. */
-export interface Ahead {
+export interface AheadBase {
   /** The attempt of that election; later ones wait for the merges. */
   readonly attempt: number;
   /** The commit of the unit that waits, and the run branch's head that this was built on. */
@@ -100,10 +100,10 @@ export type UnitPhase =
   | {
       readonly kind: "elected";
       /** Null for the work of a child run, for a starter, and in journals of format 1. */
-      readonly won: Won | null;
+      readonly won: Winner | null;
       /** The run branch head on which the whole unit passed; null before. */
       readonly verifiedOnto: Sha | null;
-      readonly proof: Proof | null;
+      readonly proof: TestEvidence | null;
       /** What the settings' commands measured on the run branch's head that it was verified on. */
       readonly measured: Measurement | null;
       readonly push: Push | null;
@@ -111,8 +111,8 @@ export type UnitPhase =
     }
   | {
       readonly kind: "merged";
-      readonly won: Won | null;
-      readonly proof: Proof | null;
+      readonly won: Winner | null;
+      readonly proof: TestEvidence | null;
       readonly measured: Measurement | null;
       readonly head: Sha;
       readonly commit: Sha;
@@ -137,13 +137,13 @@ export type UnitPhase =
       /** Its own budget blocks it: the limit, and the election to continue. */
       readonly paused?: { readonly budget: BudgetLimit; readonly phase: UnitPhase };
       /** The election that asks the question, without the ballots that an answer outdates. */
-      readonly unjudged?: Among & { readonly onto: Sha; readonly election: Election };
+      readonly unjudged?: QuestionRow & { readonly onto: Sha; readonly election: Election };
     };
 
 export type ElectedPhase = Extract<UnitPhase, { readonly kind: "elected" }>;
 
 /** The phase of a unit that is elected and not yet verified. */
-export const electedPhase = (won: Won | null): ElectedPhase => ({
+export const electedPhase = (won: Winner | null): ElectedPhase => ({
   kind: "elected",
   won,
   verifiedOnto: null,
@@ -162,7 +162,7 @@ export const blockedPhase = (cause: string): Extract<UnitPhase, { readonly kind:
 });
 
 /** The test evidence of a verification that passed. */
-export interface Proof {
+export interface TestEvidence {
   /** Named tests that ran. */
   readonly tests: number;
   /** The unit's own new tests by name, each of which passed in every one of `runs` runs. */
@@ -171,7 +171,7 @@ export interface Proof {
   /** The first tests that fail both on the base and with the unit. */
   readonly red?: readonly string[];
   readonly part?: PartRun;
-  readonly provers?: readonly Checked[];
+  readonly provers?: readonly ProverResult[];
 }
 
 interface Push {
@@ -195,15 +195,15 @@ interface Measurement {
   readonly onto: Sha;
   /** Digest of the tree that was measured; absent where it could not be built. */
   readonly tree?: string;
-  readonly found: readonly Reading[];
+  readonly found: readonly MeasureReading[];
 }
 
 /** What a transition needs to know besides the unit itself. */
 export interface TransitionContext {
   readonly unit: Unit;
-  readonly rules: Rules;
+  readonly rules: ElectionRules;
   /** Replaces the usual election, for a unit with a duty. */
-  readonly decide?: (election: Election) => Decided;
+  readonly decide?: (election: Election) => ElectionOutcome;
   readonly target: Sha | null;
   /** How long CI may stay pending, in milliseconds. */
   readonly ciMs: number;

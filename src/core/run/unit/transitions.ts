@@ -1,34 +1,38 @@
 // The transitions of a unit until it is verified.
-import { gaveUp, retried as retryChild } from "../../../features/child-runs/run/unit.ts";
-import { withChecked } from "../../../features/contracts/run/record.ts";
-import { awaitingTakeover, hasManual, rereading } from "../../../features/manual-commits/run.ts";
+import { giveUpChild, retryChild } from "../../../features/child-runs/run/unit.ts";
+import { withCheckedContracts } from "../../../features/contracts/run/record.ts";
+import {
+  blockUntilBranchRead,
+  hasManualCommits,
+  requestBranchRead,
+} from "../../../features/manual-commits/run.ts";
 import { isChild, type Unit } from "../../brief/brief.ts";
 import {
   decideUnit,
   faultsIn,
   isMidBatch,
   noteAwaited,
-  type Decided,
+  type ElectionOutcome,
 } from "../../election/decide.ts";
 import {
   emptyElection,
-  recorded,
-  unjudged,
+  recordElectionEntry,
+  withoutBallots,
+  type DrawnSample,
   type Election,
   type Observation,
-  type Sampled,
 } from "../../election/election.ts";
-import type { Won } from "../../election/winner.ts";
+import type { Winner } from "../../election/winner.ts";
 import { shortSha, type Instant, type Sha } from "../../kernel.ts";
 import type { EventOf } from "../event.ts";
-import type { BudgetLimit, Sum } from "../spend.ts";
+import type { BudgetLimit, SpendSum } from "../spend.ts";
 import { blockedPhase, electedPhase, type TransitionContext, type UnitState } from "./state.ts";
 
 const inconclusiveMax = 4;
 export const evidenceMax = 3;
 const faultsMax = 12;
 
-export const noSpend: Sum = { microUsd: 0, tokens: 0 };
+export const noSpend: SpendSum = { microUsd: 0, tokens: 0 };
 
 /** A unit that waits for all that it needs. */
 export const unitAtStart = (unit: Unit, attemptsMax: number): UnitState => ({
@@ -48,7 +52,11 @@ export const unitAtStart = (unit: Unit, attemptsMax: number): UnitState => ({
 });
 
 /** What a unit needs is merged: its election is opened, or a child run is to be started. */
-export const begun = (state: UnitState, context: TransitionContext, onto: Sha): UnitState =>
+export const beginUnitWork = (
+  state: UnitState,
+  context: TransitionContext,
+  onto: Sha,
+): UnitState =>
   isChild(context.unit) ? { ...state, phase: { kind: "child" } } : openVoting(state, onto);
 
 const openVoting = (state: UnitState, onto: Sha): UnitState => ({
@@ -63,14 +71,14 @@ const withEvidence = (state: UnitState, cause: string): UnitState => ({
 });
 
 /** A later attempt after a failure; when the attempts are used up, a new brief or a person. */
-export function nextAttempt(
+export function startNextAttempt(
   state: UnitState,
   context: TransitionContext,
   evidence: string,
 ): UnitState {
   const known = withEvidence(state, evidence);
-  if (hasManual(state)) return awaitingTakeover(known, evidence);
-  if (isChild(context.unit)) return gaveUp(known, evidence);
+  if (hasManualCommits(state)) return blockUntilBranchRead(known, evidence);
+  if (isChild(context.unit)) return giveUpChild(known, evidence);
   if (state.attempt < state.attemptsMax && context.target !== null) {
     return openVoting({ ...known, attempt: state.attempt + 1 }, context.target);
   }
@@ -93,16 +101,19 @@ function startRebrief(
 }
 
 /** The unit cannot be built as its brief says: it gets a new one, or waits for a person. */
-export const impossible = (
+export const rebriefOrBlock = (
   state: UnitState,
   cause: string,
   context: TransitionContext,
 ): UnitState => startRebrief({ ...state, phase: blockedPhase(cause) }, cause, context);
 
-const results = new WeakMap<Election, Decided>();
+const results = new WeakMap<Election, ElectionOutcome>();
 
 /** What a unit's election has come to; worked out once, though every model call asks. */
-export function resultOf(election: Election, { rules, decide }: TransitionContext): Decided {
+export function electionOutcomeOf(
+  election: Election,
+  { rules, decide }: TransitionContext,
+): ElectionOutcome {
   const result = results.get(election) ?? decide?.(election) ?? decideUnit(election, rules);
   // `emptyElection` is shared by all units, whose rules differ, so its result is not cached.
   if (election !== emptyElection) results.set(election, result);
@@ -117,18 +128,18 @@ function withFaults(state: UnitState, election: Election, context: TransitionCon
 }
 
 /** Records a sample or an observation of the unit's election, and moves on when that decides. */
-export function counted(
+export function countUnitEntry(
   state: UnitState,
-  entry: Sampled | Observation,
+  entry: DrawnSample | Observation,
   context: TransitionContext,
 ): UnitState {
   const { phase } = state;
   if (phase.kind !== "voting") return state;
-  const election = recorded(phase.election, entry);
+  const election = recordElectionEntry(phase.election, entry);
   if (!context.decide && isMidBatch(phase.election, entry, election)) {
     return { ...state, phase: { ...phase, election } };
   }
-  const result = resultOf(election, context);
+  const result = electionOutcomeOf(election, context);
   switch (result.kind) {
     case "open":
       if (election !== emptyElection) noteAwaited(election, result);
@@ -137,7 +148,7 @@ export function counted(
       const { cause, question } = result;
       const { among, ...asked } = result;
       const kept = among && {
-        unjudged: { ...among, onto: phase.onto, election: unjudged(election) },
+        unjudged: { ...among, onto: phase.onto, election: withoutBallots(election) },
       };
       const known = withFaults(state, election, context);
       const blocked: UnitState = { ...known, phase: { ...asked, ...(!context.decide && kept) } };
@@ -153,7 +164,7 @@ export function counted(
  * A winner above the size limit needs a review, or in older runs a new brief. The only unit of a
  * run is reviewed anyway, so there its size is a mere warning.
  */
-function acceptWinner(state: UnitState, won: Won, context: TransitionContext): UnitState {
+function acceptWinner(state: UnitState, won: Winner, context: TransitionContext): UnitState {
   const after = { ...state, phase: electedPhase(won) };
   if (!won.flags.includes("large")) return after;
   if (!context.single) {
@@ -165,14 +176,14 @@ function acceptWinner(state: UnitState, won: Won, context: TransitionContext): U
 }
 
 /** Grants two more attempts and starts the first: after a new brief, an answer or a retry. */
-export function restarted(state: UnitState, context: TransitionContext): UnitState {
+export function restartUnit(state: UnitState, context: TransitionContext): UnitState {
   if (context.target === null) return state;
   const attempts = { attempt: state.attempt + 1, attemptsMax: state.attempt + 2 };
   return openVoting({ ...state, ...attempts }, context.target);
 }
 
 /** A verification of the elected code and tests came in. */
-export function verified(
+export function recordVerification(
   state: UnitState,
   event: EventOf<"verified">,
   context: TransitionContext,
@@ -183,7 +194,7 @@ export function verified(
   if (verdict === "inconclusive") return countInconclusive(state, event.at, because);
   if (verdict === "failed") {
     const known = event.missed && phase.won ? withMissedFailure(state, phase.won) : state;
-    return nextAttempt(known, context, `verification on ${shortSha(onto)}: ${because}`);
+    return startNextAttempt(known, context, `verification on ${shortSha(onto)}: ${because}`);
   }
   // A slow verification on an older head must not replace the one on the current head.
   if (phase.verifiedOnto === context.target && onto !== context.target) return state;
@@ -196,7 +207,7 @@ export function verified(
     ...(part && { part }),
     ...(provers && { provers }),
   };
-  const checked = withChecked(state, event.contracts, phase.proof !== null);
+  const checked = withCheckedContracts(state, event.contracts, phase.proof !== null);
   return { ...checked, inconclusive: null, phase: { ...phase, verifiedOnto: onto, proof } };
 }
 
@@ -205,7 +216,7 @@ export function verified(
  * the failure. The next authors are shown its diff, and the first time the unit gets an extra
  * attempt.
  */
-const withMissedFailure = (state: UnitState, { diff }: Won): UnitState => ({
+const withMissedFailure = (state: UnitState, { diff }: Winner): UnitState => ({
   ...state,
   attemptsMax: state.attemptsMax + (state.missed ? 0 : 1),
   missed: { diff, attempt: state.attempt + 1 },
@@ -219,13 +230,13 @@ function countInconclusive(state: UnitState, at: Instant, because: string): Unit
 }
 
 /** A person asked for another try: a blocked unit starts afresh, unless a budget blocked it. */
-export function retried(before: UnitState, context: TransitionContext): UnitState {
+export function retryUnit(before: UnitState, context: TransitionContext): UnitState {
   if (before.phase.kind !== "blocked") return before;
-  const state = rereading(before);
+  const state = requestBranchRead(before);
   if (isChild(context.unit)) return retryChild(state);
   const { paused } = before.phase;
   const funded = { ...state, spend: noSpend };
-  return paused ? { ...funded, phase: paused.phase } : restarted(funded, context);
+  return paused ? { ...funded, phase: paused.phase } : restartUnit(funded, context);
 }
 
 /**
@@ -233,8 +244,12 @@ export function retried(before: UnitState, context: TransitionContext): UnitStat
  * solutions and their runs are kept, and judged again; on a branch that has moved, they are not.
  * An election that ran ahead continues on its own tree.
  */
-export function decided(before: UnitState, option: number, context: TransitionContext): UnitState {
-  const state = retried(before, context);
+export function applyChosenOption(
+  before: UnitState,
+  option: number,
+  context: TransitionContext,
+): UnitState {
+  const state = retryUnit(before, context);
   const kept = before.phase.kind === "blocked" ? before.phase.unjudged : undefined;
   const result = kept?.results[option];
   if (state.phase.kind !== "voting" || !kept || result === undefined) return state;
@@ -247,7 +262,7 @@ export function decided(before: UnitState, option: number, context: TransitionCo
 }
 
 /** Adds what a model call cost to the unit's spending, whether or not its answer counts. */
-export function charged(state: UnitState, { microUsd, tokens }: Sum): UnitState {
+export function chargeUnit(state: UnitState, { microUsd, tokens }: SpendSum): UnitState {
   if (microUsd === 0 && tokens === 0) return state;
   const { spend } = state;
   return {
@@ -260,7 +275,7 @@ export function charged(state: UnitState, { microUsd, tokens }: Sum): UnitState 
  * The unit's own budget is used up: it alone waits for a person, and keeps its election.
  * @param budget absent in older journals, whose later events belong to a new election.
  */
-export function halted(state: UnitState, cause: string, budget?: BudgetLimit): UnitState {
+export function haltUnit(state: UnitState, cause: string, budget?: BudgetLimit): UnitState {
   if (state.phase.kind !== "voting" && state.phase.kind !== "briefing") return state;
   const kept = budget && { paused: { budget, phase: state.phase } };
   return { ...state, phase: { ...blockedPhase(cause), ...kept } };

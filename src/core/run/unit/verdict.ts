@@ -1,13 +1,13 @@
 // What the gate says of a unit as the run stands, and when its evidence is too weak to merge on.
 import { childFlags } from "../../../features/child-runs/run/parent.ts";
-import { creditsOf, formedTitle } from "../../../features/conventions/run.ts";
-import { measuredOf, toAccept } from "../../../features/measurements/run/unit.ts";
+import { conventionalTitleOf, creditsOf } from "../../../features/conventions/run.ts";
+import { linesToAccept, measuredBarsOf } from "../../../features/measurements/run/unit.ts";
 import { advisoryFlags } from "../../../features/new-packages/run.ts";
 import { hasProvers, isProofUnit, onlyProves } from "../../../features/proofs/run.ts";
 import { awaitsRound } from "../../../features/review-comments/run/remarks.ts";
 import { isChild } from "../../brief/brief.ts";
 import { isKnownSystem } from "../../gate/checks.ts";
-import { gate, needsPerson, type GateInput, type Verdict } from "../../gate/gate.ts";
+import { evaluateGate, needsPerson, type GateInput, type GateVerdict } from "../../gate/gate.ts";
 import type { Sha } from "../../kernel.ts";
 import { isProse } from "../../red-flags/paths.ts";
 import type { GateConclusion } from "../action.ts";
@@ -15,16 +15,16 @@ import type { Run } from "../state.ts";
 import { ciRouteOf, usesSandbox } from "./plan.ts";
 
 /** The gate's verdict on a unit as it stands. */
-export const verdictOf = (run: Run, i: number): Verdict => gate(inputOf(run, i));
+export const verdictOf = (run: Run, i: number): GateVerdict => evaluateGate(gateInputOf(run, i));
 
 /** What the decision on a unit rests on, as the run knows it. */
-export function inputOf(run: Run, i: number): GateInput {
+export function gateInputOf(run: Run, i: number): GateInput {
   const { base, parent, config } = run.started;
   const state = run.units[i];
   const phase = state?.phase.kind === "elected" ? state.phase : null;
   const title = run.plan.units[i]?.title ?? "";
   return {
-    title: formedTitle(run, title, i) ?? title,
+    title: conventionalTitleOf(run, title, i) ?? title,
     // GitHub's message for a squash keeps the trailers of a person's commits.
     ...(run.started.conventions && !state?.manual && { credits: creditsOf(run).join("\n") }),
     pull: state?.pull ?? null,
@@ -52,8 +52,8 @@ export function inputOf(run: Run, i: number): GateInput {
       ...[(phase && weaknessOfUnit(run, i)) ?? []].flat(),
     ],
     approvalsMin: run.branch.name === base.branch && !parent ? (config.merge.approvals ?? 0) : 0,
-    measures: measuredOf(run, i, phase?.push?.onto ?? null),
-    toAccept: toAccept(run, i),
+    measures: measuredBarsOf(run, i, phase?.push?.onto ?? null),
+    toAccept: linesToAccept(run, i),
   };
 }
 
@@ -64,13 +64,13 @@ function checksOf({ findings }: Run): Pick<GateInput, "checks"> {
 }
 
 /** Whether a number of the unit is still to be measured on the tree built onto `onto`. */
-export const unmeasured = (run: Run, i: number, onto: Sha): boolean =>
-  measuredOf(run, i, onto).some(({ holds }) => holds === null);
+export const isUnitUnmeasured = (run: Run, i: number, onto: Sha): boolean =>
+  measuredBarsOf(run, i, onto).some(({ holds }) => holds === null);
 
 /**
  * The conclusion of the gate's check run; null while it waits for something that needs no person.
  */
-export function conclusionOf(verdict: Verdict): GateConclusion | null {
+export function conclusionOf(verdict: GateVerdict): GateConclusion | null {
   if (verdict.kind === "open") return "success";
   if (verdict.kind === "shut") return "failure";
   return verdict.conditions.some(needsPerson) ? "action_required" : null;

@@ -5,12 +5,12 @@ import { isAuxiliary } from "../../../core/context/places.ts";
 import { digest } from "../../../core/kernel.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import { conversationTokens, nonceOf, type Section } from "../../../core/prompts/question.ts";
-import { spoiled } from "../../../core/prompts/tools.ts";
+import { spoilSample } from "../../../core/prompts/tools.ts";
 import { recipeForAgents } from "../../../core/recipe/recipe.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import type { Change } from "../../../core/tree.ts";
 import { commandLimitMs } from "../../../core/verify/sandbox-port.ts";
-import { malformed } from "../../../engine/agents/assignment.ts";
+import { refuseMalformed } from "../../../engine/agents/assignment.ts";
 import { converseIn, inShrinkingRoom, type Dialogue } from "../../../engine/agents/conversation.ts";
 import type { Shell } from "../../../engine/agents/workspace.ts";
 import type { Harness } from "../../../languages/scripts.ts";
@@ -21,10 +21,10 @@ import {
   nextProbe,
   readBallot,
   readProbes,
-  type Ruling,
+  type CheckRuling,
 } from "../prompts.ts";
-import type { CheckAgent, Context } from "./context.ts";
-import { observeProbe, type Observed, type Seen } from "./observe.ts";
+import type { CheckAgent, CheckContext } from "./context.ts";
+import { observeProbe, type ObservedCalls, type SeenDifference } from "./observe.ts";
 
 const answersMax = 3;
 /** Replies with tools, after which an agent has to answer. */
@@ -34,9 +34,9 @@ const toolRepliesMax = { probe: 8, triage: 2 };
  * Runs the probes that found something in an earlier commit. A new search would try other calls, so
  * a finding could otherwise vanish with any new commit.
  */
-export async function repeatProbes(context: Context): Promise<readonly Observed[]> {
+export async function repeatProbes(context: CheckContext): Promise<readonly ObservedCalls[]> {
   const harnesses = harnessesFor(context);
-  const observed: Observed[] = [];
+  const observed: ObservedCalls[] = [];
   for (const { language, script } of context.probes ?? []) {
     const harness = harnesses.find((one) => one.language === language);
     if (harness) observed.push(await observeProbe({ harness, script }, context));
@@ -46,13 +46,13 @@ export async function repeatProbes(context: Context): Promise<readonly Observed[
 
 /** @param known what varied calls and repeated probes have shown. */
 export async function askForProbes(
-  context: Context,
+  context: CheckContext,
   agent: CheckAgent,
-  known: readonly Seen[],
-): Promise<readonly Observed[]> {
+  known: readonly SeenDifference[],
+): Promise<readonly ObservedCalls[]> {
   const harnesses = harnessesFor(context);
   const memory = { answers: 0, probes: [] as ReturnType<typeof readProbes> };
-  const observed: Observed[] = [];
+  const observed: ObservedCalls[] = [];
   /** After a restart, this also runs the probes that were saved with the conversation. */
   async function observeNew(): Promise<void> {
     for (const { harness, script } of memory.probes.slice(observed.length)) {
@@ -65,7 +65,7 @@ export async function askForProbes(
   const sections: Section[] = [
     ...changeSections(context),
     ["environment", recipeForAgents(context.head.terms.project.recipe)],
-    ["the build, which runs before a probe", clipped(context.head.terms.setup ?? "", 600)],
+    ["the build, which runs before a probe", clipText(context.head.terms.setup ?? "", 600)],
     ["differences that are known already", known.slice(0, 8).map(differenceText).join("\n")],
     ["changed lines that nothing has run yet", unreached()],
   ];
@@ -77,7 +77,7 @@ export async function askForProbes(
       const probes = readProbes(body, harnesses);
       if (probes.length === 0) {
         const isDone = mode === "as it is" || /^\W*none\b/iu.test(body);
-        return isDone ? { answer } : malformed("The reply holds no complete fenced block.");
+        return isDone ? { answer } : refuseMalformed("The reply holds no complete fenced block.");
       }
       memory.answers += 1;
       memory.probes.push(...probes);
@@ -94,7 +94,7 @@ export async function askForProbes(
 }
 
 /** One for each language of the change, and the shell. */
-function harnessesFor({ head, changes }: Context): readonly Harness[] {
+function harnessesFor({ head, changes }: CheckContext): readonly Harness[] {
   // The first file of a language is the example of an import.
   const rank = ({ path, entry }: Change): number => Number(entry === null || isAuxiliary(path));
   const own = changes.source
@@ -108,18 +108,18 @@ const ballotsMax = 4;
 
 /** Two ballots that agree decide whether a difference is a regression. Some may stay open. */
 export async function askForBallots(
-  context: Context,
+  context: CheckContext,
   agent: CheckAgent,
-  seen: readonly Seen[],
-): Promise<readonly Ruling[]> {
-  const rulings: Ruling[] = [];
-  let decided: readonly Ruling[] = [];
+  seen: readonly SeenDifference[],
+): Promise<readonly CheckRuling[]> {
+  const rulings: CheckRuling[] = [];
+  let decided: readonly CheckRuling[] = [];
   let failure = "";
-  const isAlarm = ({ kind }: Ruling): boolean => kind === "regression";
-  const votesLike = (ruling: Ruling, index: number) =>
+  const isAlarm = ({ kind }: CheckRuling): boolean => kind === "regression";
+  const votesLike = (ruling: CheckRuling, index: number) =>
     rulings.filter((one) => one.about.includes(index) && isAlarm(one) === isAlarm(ruling));
   for (let n = 0; n < ballotsMax; n += 1) {
-    const ballot = await converseInCheck<{ kind: "ballot"; rulings: readonly Ruling[] }>(
+    const ballot = await converseInCheck<{ kind: "ballot"; rulings: readonly CheckRuling[] }>(
       context,
       agent,
       n,
@@ -127,7 +127,7 @@ export async function askForBallots(
         asked: askBallot(changeSections(context), seen),
         check({ body }) {
           const read = readBallot(body, seen.length);
-          if (!read.ok) return malformed(read.error);
+          if (!read.ok) return refuseMalformed(read.error);
           return { answer: { kind: "ballot", rulings: read.value } as const };
         },
       },
@@ -148,15 +148,15 @@ export async function askForBallots(
   return decided;
 }
 
-function changeSections({ base, changes, description }: Context): readonly Section[] {
+function changeSections({ base, changes, description }: CheckContext): readonly Section[] {
   const diff = (some: readonly Change[], charsMax: number): string => {
     const whole = diffOf(base.tree, some);
     const note = whole.length > charsMax ? "\n[`git diff` and `git status` show the rest]" : "";
-    return clipped(whole, charsMax) + note;
+    return clipText(whole, charsMax) + note;
   };
   const rest = changes.others.filter((one) => !changes.source.includes(one));
   return [
-    ["description", clipped(description, 12_000) || "The author gave none."],
+    ["description", clipText(description, 12_000) || "The author gave none."],
     ["changed source", diff(changes.source, 60_000)],
     ["changed tests", diff(changes.tests, 10_000)],
     ["other changes", diff(rest, 10_000)],
@@ -165,7 +165,7 @@ function changeSections({ base, changes, description }: Context): readonly Secti
 
 /** @param ballot its number from 0; null for the author of the probes. */
 function converseInCheck<Answer extends { readonly kind: string }>(
-  { base, head, sandbox, settings }: Context,
+  { base, head, sandbox, settings }: CheckContext,
   agent: CheckAgent,
   ballot: number | null,
   dialogue: Pick<Dialogue<Answer>, "asked" | "check" | "memory">,
@@ -200,7 +200,8 @@ function converseInCheck<Answer extends { readonly kind: string }>(
   return inShrinkingRoom(tokens, agent.call(name), (room, call) =>
     converseIn({ ...dialogue, effort: 1, mustAnswer }, { ...surroundings, room }, terms, call),
   ).catch((error: unknown) => {
-    if (error instanceof Error && agent.isLasting?.(error)) return spoiled("model", error.message);
+    if (error instanceof Error && agent.isLasting?.(error))
+      return spoilSample("model", error.message);
     throw error;
   });
 }

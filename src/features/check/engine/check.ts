@@ -2,13 +2,13 @@
 // changed line that causes each difference.
 import { addedLines, type Hunk } from "../../../core/comparison/difference.ts";
 import { callKey } from "../../../core/comparison/pasteable-calls.ts";
-import { readRows, works } from "../../../core/comparison/script-output.ts";
+import { isWorkingResult, readRows } from "../../../core/comparison/script-output.ts";
 import { switchesOf } from "../../../core/config/config.ts";
 import { hasNoCallers } from "../../../core/context/places.ts";
 import { voteKey } from "../../../core/patch/vote-key.ts";
 import { flagChange } from "../../../core/red-flags/judge.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
-import { around, clipped } from "../../../core/text/clip.ts";
+import { clipAroundDifferences, clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { withChanges } from "../../../core/tree.ts";
 import { installsOf } from "../../../core/verify/dependencies.ts";
@@ -19,21 +19,27 @@ import { supportAt } from "../../../languages/table.ts";
 import {
   emptyResult,
   needsAttention,
+  type CheckFinding,
+  type CheckFlag,
   type CheckResult,
-  type Finding,
-  type Flag,
   type WrittenProbe,
 } from "../model.ts";
-import type { Ruling } from "../prompts.ts";
+import type { CheckRuling } from "../prompts.ts";
 import { askForBallots, askForProbes, repeatProbes } from "./agents.ts";
 import {
-  openContext,
+  openCheckContext,
   sortChanges,
+  type CheckContext,
   type CheckedChange,
   type CheckMeans,
-  type Context,
 } from "./context.ts";
-import { observeVaried, runWatched, testChange, type Seen, type Tested } from "./observe.ts";
+import {
+  observeVaried,
+  runWatched,
+  testChange,
+  type SeenDifference,
+  type TestedChange,
+} from "./observe.ts";
 
 const namesMax = 200;
 
@@ -49,7 +55,7 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
   means.onStep?.("installing and testing the base");
   const { found, isOfHead } = await findSuite(change, means);
   if (found.kind === "unavailable") throw new OutsideError(found.because, { outcome: "none" });
-  const context = openContext(change, means, found.kind === "found" ? found : null);
+  const context = openCheckContext(change, means, found.kind === "found" ? found : null);
   if (isOfHead) context.notes.push("The tests run only with the change, so none counts as broken.");
   if (found.kind !== "found") {
     const because = `The tests do not run on the base: ${found.because}`;
@@ -60,11 +66,11 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
   means.onStep?.("testing the change");
   const lack = await installChange(context);
   if (lack !== null) context.doubts.push(lack);
-  const untested: Tested = { broken: [], idle: [], recorded: [] };
+  const untested: TestedChange = { broken: [], idle: [], recorded: [] };
   const tested = found.kind === "found" ? await testChange(context, found) : untested;
   if (lack !== null && tested.broken.length > 0) {
     const because = `Tests such as ${tested.broken[0]} fail, perhaps only for lack of a package.`;
-    return { ...refuse(because), notes: [clipped(lack, 1000)] };
+    return { ...refuse(because), notes: [clipText(lack, 1000)] };
   }
 
   const { findings, comparedCalls, probes } = await compareCalls(context, tested);
@@ -75,14 +81,14 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
   return {
     ...start,
     verdict: hasRegression ? "regression" : doubt ? "unjudged" : "passed",
-    because: hasRegression || !doubt ? null : clipped(doubt, 1500),
+    because: hasRegression || !doubt ? null : clipText(doubt, 1500),
     findings,
-    brokenTests: tested.broken.slice(0, namesMax).map((name) => clipped(name, 200)),
-    idleTests: tested.idle.slice(0, namesMax).map((name) => clipped(name, 200)),
+    brokenTests: tested.broken.slice(0, namesMax).map((name) => clipText(name, 200)),
+    idleTests: tested.idle.slice(0, namesMax).map((name) => clipText(name, 200)),
     coverage: context.coverage.sum(),
     comparedCalls,
     ...(comparedCalls > 0 && { probes }),
-    notes: [...new Set(context.notes)].map((note) => clipped(note, 1000)),
+    notes: [...new Set(context.notes)].map((note) => clipText(note, 1000)),
   };
 }
 
@@ -99,7 +105,7 @@ async function findSuite(change: CheckedChange, { sandbox, setup }: CheckMeans) 
 }
 
 /** @returns why the change may lack a package that it names. */
-async function installChange(context: Context): Promise<string | null> {
+async function installChange(context: CheckContext): Promise<string | null> {
   const { base, head, changes, sandbox, trustsManifests } = context;
   const installs = installsOf({ ...base.terms.project, manifests: head.tree });
   const manifests = new Set<string>(installs.flatMap(({ inputs }) => inputs));
@@ -109,7 +115,7 @@ async function installChange(context: Context): Promise<string | null> {
   return prepared?.ok === false ? prepared.error.because : null;
 }
 
-async function compareCalls(context: Context, { recorded }: Tested) {
+async function compareCalls(context: CheckContext, { recorded }: TestedChange) {
   const { agent, onStep } = context;
   if (variationsOf(context.compared).length > 0) onStep?.("varying the calls of the tests");
   const observed = [await observeVaried(recorded, context), ...(await repeatProbes(context))];
@@ -131,8 +137,9 @@ async function compareCalls(context: Context, { recorded }: Tested) {
 }
 
 /** Each call once: new failures first, and short calls before long ones. */
-function selectDistinct(seen: readonly Seen[]): readonly Seen[] {
-  const keyOf = ({ call, before, after }: Seen) => JSON.stringify([callKey(call), before, after]);
+function selectDistinct(seen: readonly SeenDifference[]): readonly SeenDifference[] {
+  const keyOf = ({ call, before, after }: SeenDifference) =>
+    JSON.stringify([callKey(call), before, after]);
   return [...Map.groupBy(seen, keyOf).values()]
     .flatMap((same) => same.slice(0, 1))
     .toSorted((a, b) => Number(failsNow(b)) - Number(failsNow(a)) || a.call.length - b.call.length);
@@ -142,7 +149,7 @@ function selectDistinct(seen: readonly Seen[]): readonly Seen[] {
  * Why a pass would mean too little; null if it would not. New files have no callers yet, and so
  * need no comparison.
  */
-function findDoubt(context: Context, comparedCalls: number, hasTests: boolean): string | null {
+function findDoubt(context: CheckContext, comparedCalls: number, hasTests: boolean): string | null {
   const { agent, base, changes, syntax } = context;
   const unchanged = voteKey(base.tree, [], syntax);
   const edited = (hasTests ? changes.source : changes.product).filter(
@@ -170,7 +177,7 @@ const shownFlags = new Set(
   ).split(" "),
 );
 
-function findFlags(change: CheckedChange, { syntax }: CheckMeans): readonly Flag[] {
+function findFlags(change: CheckedChange, { syntax }: CheckMeans): readonly CheckFlag[] {
   const { tests, others } = sortChanges(change);
   const base = change.project.base.tree;
   const off = redFlags
@@ -199,14 +206,20 @@ function findFlags(change: CheckedChange, { syntax }: CheckMeans): readonly Flag
 
 // Judged differences become findings, one for each cause.
 
-const findingOrder: readonly Finding["kind"][] = ["regression", "difference", "asked", "harmless"];
+const findingOrder: readonly CheckFinding["kind"][] = [
+  "regression",
+  "difference",
+  "asked",
+  "harmless",
+];
 const findingsMax = 20;
 const probesMax = 6;
 
-const failsNow = ({ before, after }: Seen): boolean => works(before) && !works(after);
+const failsNow = ({ before, after }: SeenDifference): boolean =>
+  isWorkingResult(before) && !isWorkingResult(after);
 
 /** Without ballots, only a call that no longer returns is judged. */
-const judgeByRule = (seen: readonly Seen[]): readonly Ruling[] =>
+const judgeByRule = (seen: readonly SeenDifference[]): readonly CheckRuling[] =>
   seen.map((one, index) => {
     const own = { about: [index], place: null };
     if (!failsNow(one) || one.isExpected === null)
@@ -216,7 +229,10 @@ const judgeByRule = (seen: readonly Seen[]): readonly Ruling[] =>
     return { ...own, kind: "regression", reason };
   });
 
-function probesBehind(seen: readonly Seen[], rulings: readonly Ruling[]): readonly WrittenProbe[] {
+function probesBehind(
+  seen: readonly SeenDifference[],
+  rulings: readonly CheckRuling[],
+): readonly WrittenProbe[] {
   const probes = rulings
     .filter(needsAttention)
     .flatMap(({ about }) => about.flatMap((index) => seen[index] ?? []))
@@ -227,10 +243,10 @@ function probesBehind(seen: readonly Seen[], rulings: readonly Ruling[]): readon
 }
 
 async function buildFindings(
-  seen: readonly Seen[],
-  rulings: readonly Ruling[],
-  context: Context,
-): Promise<readonly Finding[]> {
+  seen: readonly SeenDifference[],
+  rulings: readonly CheckRuling[],
+  context: CheckContext,
+): Promise<readonly CheckFinding[]> {
   const groups = rulings
     .flatMap((ruling) => {
       const shown = seen[ruling.about[0] ?? -1];
@@ -240,26 +256,31 @@ async function buildFindings(
   const open = groups.filter(needsAttention);
   const causes = await locateCauses(open, context);
 
-  const findings = groups.map(({ kind, about, reason, shown }): Finding => ({
+  const findings = groups.map(({ kind, about, reason, shown }): CheckFinding => ({
     kind,
     language: shown.probe.harness.language,
-    setup: clipped(redactShapes(shown.setup), 4000),
+    setup: clipText(redactShapes(shown.setup), 4000),
     call: redactShapes(shown.call),
     before: redactShapes(shown.before),
     after: redactShapes(shown.after),
     cause: causes.get(shown) ?? null,
-    reason: clipped(reason, 600),
+    reason: clipText(reason, 600),
     others: about.length - 1,
   }));
   // Without a proved cause, failures count as having one cause only if their error is the same.
-  const keyOf = ({ kind, cause, reason, after }: Finding): string =>
-    JSON.stringify([kind, cause, reason, cause?.isProved || works(after) || after.split(":")[0]]);
+  const keyOf = ({ kind, cause, reason, after }: CheckFinding): string =>
+    JSON.stringify([
+      kind,
+      cause,
+      reason,
+      cause?.isProved || isWorkingResult(after) || after.split(":")[0],
+    ]);
   return [...Map.groupBy(findings, keyOf).values()].slice(0, findingsMax).flatMap((same) => {
     const others = same.reduce((sum, one) => sum + one.others + 1, -1);
     const similar = same.slice(1, findingsMax).map(({ call, before, after }) => ({
-      call: clipped(call, 200),
-      before: around(before, [after], 80),
-      after: around(after, [before], 80),
+      call: clipText(call, 200),
+      before: clipAroundDifferences(before, [after], 80),
+      after: clipAroundDifferences(after, [before], 80),
     }));
     return same
       .slice(0, 1)
@@ -273,11 +294,11 @@ async function buildFindings(
 const [hunksMax, tracedMax] = [10, 4];
 
 async function locateCauses(
-  open: readonly (Ruling & { readonly shown: Seen })[],
-  context: Context,
-): Promise<ReadonlyMap<Seen, Finding["cause"]>> {
+  open: readonly (CheckRuling & { readonly shown: SeenDifference })[],
+  context: CheckContext,
+): Promise<ReadonlyMap<SeenDifference, CheckFinding["cause"]>> {
   const hunks = rankHunks(open, context);
-  const traces = new Map<Seen, Awaited<ReturnType<typeof traceCall>>>();
+  const traces = new Map<SeenDifference, Awaited<ReturnType<typeof traceCall>>>();
   for (const { shown } of hunks.length > hunksMax ? open.slice(0, tracedMax) : []) {
     traces.set(shown, await traceCall(shown, hunks, context));
   }
@@ -295,7 +316,7 @@ async function locateCauses(
 }
 
 /** Runs the call alone, and searches among the hunks that it reaches beyond its set-up. */
-async function traceCall(shown: Seen, hunks: readonly Hunk[], context: Context) {
+async function traceCall(shown: SeenDifference, hunks: readonly Hunk[], context: CheckContext) {
   const { coverage, head } = context;
   const { harness } = shown.probe;
   const run = (script: string) => runWatched(harness.job(coverage.tree(), script), context);
@@ -319,11 +340,11 @@ async function traceCall(shown: Seen, hunks: readonly Hunk[], context: Context) 
 }
 
 /** Models count the lines of a diff only roughly. */
-const isNamed = ({ path, line, added }: Hunk, place: Ruling["place"]): boolean =>
+const isNamed = ({ path, line, added }: Hunk, place: CheckRuling["place"]): boolean =>
   place?.path === path && place.line >= line - 2 && place.line <= line + added + 1;
 
 /** The likeliest causes first. */
-function rankHunks(rulings: readonly Ruling[], { hunks, compared, coverage }: Context) {
+function rankHunks(rulings: readonly CheckRuling[], { hunks, compared, coverage }: CheckContext) {
   const weigh = (hunk: Hunk): number =>
     8 * Number(rulings.some(({ place }) => isNamed(hunk, place))) +
     4 * Number(compared.lines.has(hunk.path)) +
@@ -333,7 +354,7 @@ function rankHunks(rulings: readonly Ruling[], { hunks, compared, coverage }: Co
 }
 
 /** The line that a ballot names if the hunk has it, or else the first one that ran. */
-function placeIn(hunk: Hunk, named: Ruling["place"], { coverage }: Context) {
+function placeIn(hunk: Hunk, named: CheckRuling["place"], { coverage }: CheckContext) {
   const { path } = hunk;
   const lines = addedLines(hunk).filter((line) => coverage.hasRun(path, line));
   const own = lines.find((line) => named?.path === path && line >= named.line);

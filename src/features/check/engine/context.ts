@@ -5,22 +5,26 @@ import type { Config } from "../../../core/config/config.ts";
 import { hasNoCallers, isDocument } from "../../../core/context/places.ts";
 import type { Syntax } from "../../../core/patch/edit.ts";
 import { statedRecipe } from "../../../core/recipe/workflows.ts";
-import { isTestPath, protectedPath } from "../../../core/red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../../../core/red-flags/paths.ts";
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";
 import type { TestSettings } from "../../../core/verify/candidates.ts";
-import { patience, type Project, type Sandbox } from "../../../core/verify/sandbox-port.ts";
-import type { Call } from "../../../engine/agents/agents.ts";
+import {
+  slowMachineFactor,
+  type Sandbox,
+  type SandboxProject,
+} from "../../../core/verify/sandbox-port.ts";
+import type { CallModel } from "../../../engine/agents/agents.ts";
 import type { SavedConversation } from "../../../engine/loop/conversations.ts";
 import { changesBetween } from "../../../engine/tree/trees.ts";
 import type { SetupMeans } from "../../../engine/verification/find-tests.ts";
-import type { Compared, ProbeJob } from "../../../languages/scripts.ts";
+import type { ComparedChange, ProbeJob } from "../../../languages/scripts.ts";
 import { supportAt } from "../../../languages/table.ts";
-import type { Found } from "../../setup-agent/engine/check.ts";
+import type { FoundTests } from "../../setup-agent/engine/check.ts";
 import type { CheckResult, Coverage, WrittenProbe } from "../model.ts";
 
 export interface CheckedChange {
   /** Its base is the merge base. */
-  readonly project: Project;
+  readonly project: SandboxProject;
   readonly settings: Config & TestSettings;
   readonly head: Tree;
   /** What its author says about it, with the issues that it names. */
@@ -33,7 +37,7 @@ export interface CheckedChange {
 
 export interface CheckAgent {
   /** @param name of a conversation, such as `ballot 1`. */
-  call(name: string): Call;
+  call(name: string): CallModel;
   saved?(name: string): SavedConversation;
   /** Unknown to the change's author. */
   readonly seed: string;
@@ -71,7 +75,7 @@ export function sortChanges({ project, head }: CheckedChange) {
   const product = others.filter(({ path }) => !isDocument(path) && !path.startsWith(".github/"));
   const isProgram = (path: Path) => textAt(base, path)?.startsWith("#!") || otherCode.test(path);
   const source = product.filter(
-    ({ path }) => (supportAt(path) || isProgram(path)) && !protectedPath(path),
+    ({ path }) => (supportAt(path) || isProgram(path)) && !isProtectedPath(path),
   );
   return { all, tests: all.filter(({ path }) => isTest(path)), others, product, source };
 }
@@ -79,19 +83,23 @@ export function sortChanges({ project, head }: CheckedChange) {
 /** Some sources that name a changed data file, such as a template. */
 function findReaders(data: readonly Path[], head: Tree): readonly Path[] {
   const names = data
-    .filter((path) => !protectedPath(path) && !hasNoCallers(path))
+    .filter((path) => !isProtectedPath(path) && !hasNoCallers(path))
     .map((path) => path.slice(path.lastIndexOf("/") + 1))
     .slice(0, 20);
   return [...head.keys()]
     .filter((path) => names.some((name) => supportAt(path) && textAt(head, path)?.includes(name)))
-    .filter((path) => !isTestPath(path, head) && !protectedPath(path))
+    .filter((path) => !isTestPath(path, head) && !isProtectedPath(path))
     .slice(0, 5);
 }
 
-export type Context = ReturnType<typeof openContext>;
+export type CheckContext = ReturnType<typeof openCheckContext>;
 
 /** @param tests null where the repository's tests do not run. */
-export function openContext(change: CheckedChange, means: CheckMeans, tests: Found | null) {
+export function openCheckContext(
+  change: CheckedChange,
+  means: CheckMeans,
+  tests: FoundTests | null,
+) {
   const { settings, head } = change;
   const base = change.project.base.tree;
   const changes = sortChanges(change);
@@ -109,7 +117,7 @@ export function openContext(change: CheckedChange, means: CheckMeans, tests: Fou
         ...job,
         ...terms,
         buildsOnDemand: true,
-        limitMs: isPatient ? patience * limitMs : limitMs,
+        limitMs: isPatient ? slowMachineFactor * limitMs : limitMs,
       });
     return { tree, terms, sandbox: { command } };
   }
@@ -128,7 +136,7 @@ export function openContext(change: CheckedChange, means: CheckMeans, tests: Fou
   };
 }
 
-function openCoverage(compared: Compared, syntax: Syntax) {
+function openCoverage(compared: ComparedChange, syntax: Syntax) {
   const marked = markLines(compared, syntax);
   const reached = new Set<string>();
   let reports = "";

@@ -2,14 +2,14 @@
 // tests show which of them the change breaks, and which new ones prove nothing.
 import { findHunks, type Difference, type Probe } from "../../../core/comparison/difference.ts";
 import { callsNewCode, wholeSetupFor } from "../../../core/comparison/pasteable-calls.ts";
-import { works } from "../../../core/comparison/script-output.ts";
+import { isWorkingResult } from "../../../core/comparison/script-output.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
 import { partFor } from "../../../core/verify/affected-tests.ts";
 import { testLimitMs } from "../../../core/verify/sandbox-port.ts";
-import { namesWith, shown, trialOf, type Trial } from "../../../core/verify/trial.ts";
-import { listed } from "../../../core/verify/verdict.ts";
+import { namesWith, shortCommandText, trialOf, type Trial } from "../../../core/verify/trial.ts";
+import { firstTestNamesText } from "../../../core/verify/verdict.ts";
 import {
   compareProbe,
   recordCalls,
@@ -17,47 +17,47 @@ import {
   varyCalls,
 } from "../../../engine/agents/probes.ts";
 import { isSlip } from "../../../engine/agents/scripts.ts";
-import { ran } from "../../../engine/verification/sandbox.ts";
+import { requireRan } from "../../../engine/verification/sandbox.ts";
 import type { ProbeJob } from "../../../languages/scripts.ts";
 import { supportAt } from "../../../languages/table.ts";
-import type { Found } from "../../setup-agent/engine/check.ts";
+import type { FoundTests } from "../../setup-agent/engine/check.ts";
 import { differenceText } from "../prompts.ts";
-import type { Context } from "./context.ts";
+import type { CheckContext } from "./context.ts";
 
-export interface Seen extends Difference {
+export interface SeenDifference extends Difference {
   readonly setup: string;
   readonly call: string;
   /** The change's own tests make a call that fails in the same way; null if not known. */
   readonly isExpected: boolean | null;
 }
 
-export interface Observed {
+export interface ObservedCalls {
   readonly calls: number;
-  readonly seen: readonly Seen[];
+  readonly seen: readonly SeenDifference[];
   /** For the probe's author. */
   readonly report?: string;
 }
 
-export async function runWatched(job: ProbeJob, { head, coverage }: Context): Promise<string> {
-  const { output } = ran(await head.sandbox.command(coverage.watch(job)));
+export async function runWatched(job: ProbeJob, { head, coverage }: CheckContext): Promise<string> {
+  const { output } = requireRan(await head.sandbox.command(coverage.watch(job)));
   coverage.read(output);
   return output;
 }
 
 export async function observeVaried(
   recorded: readonly string[],
-  context: Context,
-): Promise<Observed> {
+  context: CheckContext,
+): Promise<ObservedCalls> {
   const { base, head, compared, coverage } = context;
   const given = { tree: coverage.tree(), recorded, syntax: context.syntax, limitMs: 15_000 };
   const { calls, probes } = await varyCalls(compared, given, (job) => runWatched(job, context));
-  const seen: Seen[] = [];
+  const seen: SeenDifference[] = [];
   for (const probe of probes) {
     const { before, differences } = await compareProbe(probe, base, head);
-    if (!before.rows.some(({ result }) => works(result))) {
+    if (!before.rows.some(({ result }) => isWorkingResult(result))) {
       context.notes.push("Some varied calls seemed to differ, but could not be repeated.");
     }
-    for (const one of differences.filter((difference) => works(difference.before))) {
+    for (const one of differences.filter((difference) => isWorkingResult(difference.before))) {
       const suspect = probe.suspects[before.rows.findIndex(({ input }) => input === one.label)];
       if (suspect) seen.push({ ...one, ...suspect, setup: probe.setup });
     }
@@ -65,7 +65,7 @@ export async function observeVaried(
   return { calls, seen };
 }
 
-export async function observeProbe(probe: Probe, context: Context): Promise<Observed> {
+export async function observeProbe(probe: Probe, context: CheckContext): Promise<ObservedCalls> {
   const { base, head, changes, coverage } = context;
   const { before, after, differences } = await compareProbe(probe, base, head);
   if (coverage.sum()?.unreached.length) {
@@ -83,16 +83,16 @@ export async function observeProbe(probe: Probe, context: Context): Promise<Obse
   const report = [
     `${seen.length} of ${after.rows.length} rows differ; calls of new code do not count.`,
     ...seen.map(differenceText),
-    ...others.map(({ input, result }) => `${clipped(input, 100)} gives ${clipped(result, 120)}`),
+    ...others.map(({ input, result }) => `${clipText(input, 100)} gives ${clipText(result, 120)}`),
     before.ended ? "" : `Before the change, the probe stops early:\n${before.noise}`,
     after.noise && `Other output after the change:\n${after.noise}`,
   ];
   const results = before.rows.map(({ result }) => result).filter((one) => !isSlip(one));
-  const calls = results.some(works) ? results.length : 0;
+  const calls = results.some(isWorkingResult) ? results.length : 0;
   return { calls, seen, report: report.filter(Boolean).join("\n") };
 }
 
-export interface Tested {
+export interface TestedChange {
   readonly broken: readonly string[];
   readonly idle: readonly string[];
   /** The outputs that hold the calls of the tests. */
@@ -100,7 +100,7 @@ export interface Tested {
 }
 
 /** Only a run without markers and recorders is evidence against the change. */
-export async function testChange(context: Context, found: Found): Promise<Tested> {
+export async function testChange(context: CheckContext, found: FoundTests): Promise<TestedChange> {
   const { base, head, changes, compared, coverage, notes } = context;
   const { test } = found.findings;
   const limitMs = testLimitMs(context.settings.limits, test);
@@ -112,8 +112,8 @@ export async function testChange(context: Context, found: Found): Promise<Tested
   const leftOut = test.part ? deletionsFor(changes.all, test.part.charsMax) : [];
   if (test.part) notes.push("The suite is too long, so only the tests near the change ran.");
   const jobOn = (tree: Tree) => ({ tree: withChanges(tree, leftOut), command: found.job.command });
-  const run = async ({ terms, tree }: Context["head"], job: ProbeJob = jobOn(tree)) =>
-    trialOf(test, ran(await context.sandbox.run({ ...terms, ...job, limitMs })));
+  const run = async ({ terms, tree }: CheckContext["head"], job: ProbeJob = jobOn(tree)) =>
+    trialOf(test, requireRan(await context.sandbox.run({ ...terms, ...job, limitMs })));
   const runMarked = () =>
     run(head, coverage.watch(recordCalls(jobOn(coverage.tree()), compared, context.syntax)));
 
@@ -153,7 +153,10 @@ export async function testChange(context: Context, found: Found): Promise<Tested
 }
 
 /** The base with only the test files that lose a call, which perhaps no longer works. */
-function findEarlierTests({ base, head, changes, compared, project }: Context, command: string) {
+function findEarlierTests(
+  { base, head, changes, compared, project }: CheckContext,
+  command: string,
+) {
   const changed = changes.tests
     .map(({ path }) => path)
     .filter((path) => supportAt(path)?.variation)
@@ -174,7 +177,7 @@ function findBroken(before: Trial, after: Trial): readonly string[] {
   const failures = newFailures(before, after);
   const named = failures.filter((name) => before.report.tests.get(name) === "passed");
   if (named.length > 0) return named;
-  if (before.problem === null && after.problem !== null) return [shown(after.test)];
+  if (before.problem === null && after.problem !== null) return [shortCommandText(after.test)];
   const isExplained = failures.length === 0 || after.counts.passed >= before.counts.passed;
   return isExplained ? [] : lostTests(before, after);
 }
@@ -182,14 +185,20 @@ function findBroken(before: Trial, after: Trial): readonly string[] {
 const lostTests = (before: Trial, after: Trial): readonly string[] =>
   namesWith(before.report, "passed").filter((name) => after.report.tests.get(name) !== "passed");
 
-function noteOtherLosses(before: Trial, after: Trial, { changes, notes, doubts }: Context): void {
+function noteOtherLosses(
+  before: Trial,
+  after: Trial,
+  { changes, notes, doubts }: CheckContext,
+): void {
   const failing = newFailures(before, after);
   // Where the base has failures too, the sandbox probably lacks what some tests need.
   if (failing.length > 0) {
-    (before.counts.failed > 0 ? notes : doubts).push(`New tests fail: ${listed(failing)}.`);
+    (before.counts.failed > 0 ? notes : doubts).push(
+      `New tests fail: ${firstTestNamesText(failing)}.`,
+    );
   }
   if (after.counts.passed < before.counts.passed) {
-    const text = `Tests that passed no longer run: ${listed(lostTests(before, after))}.`;
+    const text = `Tests that passed no longer run: ${firstTestNamesText(lostTests(before, after))}.`;
     const isDrastic =
       changes.tests.length === 0 && after.counts.passed < 0.9 * before.counts.passed;
     (isDrastic ? doubts : notes).push(text);

@@ -2,7 +2,7 @@
 import { assert } from "../../../core/kernel.ts";
 import { budgetAsk } from "../../../core/report/blocked.ts";
 import { sentence } from "../../../core/report/markdown.ts";
-import { capital } from "../../../core/report/numbers.ts";
+import { capitalize } from "../../../core/report/numbers.ts";
 import { spentText } from "../../../core/report/terminal/live.ts";
 import type { ActionOf } from "../../../core/run/action.ts";
 import { checkName, gateCheckId, isOwnBranch } from "../../../core/run/names.ts";
@@ -10,11 +10,11 @@ import { leavesNoModel } from "../../../core/run/retries.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
 import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
-import type { ActionContext, Outcome } from "../../../engine/actions/context.ts";
-import { openCalls, replacesModels } from "../../../engine/actions/election.ts";
+import type { ActionContext, ActionOutcome } from "../../../engine/actions/context.ts";
+import { openCalls, replaceMissingModels } from "../../../engine/actions/election.ts";
 import { setupMeansOf } from "../../../engine/actions/verification.ts";
 import { OutsideError, type CheckDraft } from "../../../engine/ports.ts";
-import { baseProject, noSandbox, runJob } from "../../../engine/verification/sandbox.ts";
+import { baseProject, noSandboxError, runJob } from "../../../engine/verification/sandbox.ts";
 import { budgetOf } from "../../child-runs/run/budget.ts";
 import { quotableText } from "../../linked-material/model/material.ts";
 import { hasSpentShare } from "../../setup-agent/engine/agent.ts";
@@ -25,11 +25,11 @@ import { annotationsOf, checkMarkdown, checkTitle } from "../report.ts";
 export async function checkPull(
   action: ActionOf<"checkPull">,
   context: ActionContext,
-): Outcome<"checkPull"> {
+): ActionOutcome<"checkPull"> {
   const { run, loaded, agents, trees, signal, now } = context;
   const { check, repository, base, config, project, issue, material } = run.started;
   assert(!!check && !!repository && !!agents.check, "checkPull needs a pull request and agents");
-  if (replacesModels(context)) return [];
+  if (replaceMissingModels(context)) return [];
   const sandbox = abortableSandbox(context);
   const tree = await trees.at(run, base.head);
   const change = {
@@ -68,7 +68,7 @@ export async function checkPull(
 }
 
 function abortableSandbox({ ports: { sandbox }, signal }: ActionContext): Sandbox {
-  if (sandbox === null) throw noSandbox();
+  if (sandbox === null) throw noSandboxError();
   const prepare = sandbox.prepare?.bind(sandbox);
   return {
     ...sandbox,
@@ -169,5 +169,5 @@ function describeCheck(run: Run): ShownCheck {
 const notJudged = (cause: string, next: string): ShownCheck => ({
   conclusion: conclusions.unjudged,
   title: "Not checked",
-  summary: `${sentence(capital(cause), 1200)}\n\n${next}`,
+  summary: `${sentence(capitalize(cause), 1200)}\n\n${next}`,
 });

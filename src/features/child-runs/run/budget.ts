@@ -1,21 +1,21 @@
 // How a run shares its budget with its child runs. It never grants more than it has left, so the
 // whole tree stays within the budget of the top run.
 import type { Config } from "../../../core/config/config.ts";
-import type { Sum } from "../../../core/run/spend.ts";
+import type { SpendSum } from "../../../core/run/spend.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { withUnit } from "../../../core/run/unit/plan.ts";
-import type { Child, Grant, Shortfall } from "./event.ts";
-import { continuing } from "./unit.ts";
+import type { ChildRun, Grant, Shortfall } from "./event.ts";
+import { markChildResuming } from "./unit.ts";
 
-export const measures = ["microUsd", "tokens"] as const;
-export const limitOf = { microUsd: "runUsd", tokens: "runTokens" } as const;
+export const budgetMeasures = ["microUsd", "tokens"] as const;
+export const budgetLimitOf = { microUsd: "runUsd", tokens: "runTokens" } as const;
 
 /** In millionths of a dollar, or tokens; Infinity where there is no limit. */
-const totalOf = (run: Run, measure: keyof Sum): number =>
-  (budgetOf(run)[limitOf[measure]] ?? Infinity) * (measure === "tokens" ? 1 : 1e6);
+const totalOf = (run: Run, measure: keyof SpendSum): number =>
+  (budgetOf(run)[budgetLimitOf[measure]] ?? Infinity) * (measure === "tokens" ? 1 : 1e6);
 
 /** What is neither spent, promised to calls in flight, nor granted. */
-function freeOf(run: Run, measure: keyof Sum, promised = 0): number {
+function freeOf(run: Run, measure: keyof SpendSum, promised = 0): number {
   const { spent, tokens, granted } = run.spend;
   const used = measure === "tokens" ? tokens : spent;
   return Math.max(0, Math.floor(totalOf(run, measure) - used - promised - granted[measure]));
@@ -26,11 +26,11 @@ function freeOf(run: Run, measure: keyof Sum, promised = 0): number {
  * and parts; the other half is kept for those that run out.
  * @param part null in older journals, where a child gets half of what is free.
  */
-export function shareOf(run: Run, part: number | null, promised: Sum): Grant {
+export function firstGrantOf(run: Run, part: number | null, promised: SpendSum): Grant {
   const sizes = run.plan.units.map(({ lines }, i) =>
     run.units[i]?.phase.kind === "merged" ? 0 : Math.max(1, lines),
   );
-  const share = (measure: keyof Sum): number => {
+  const share = (measure: keyof SpendSum): number => {
     const free = freeOf(run, measure, promised[measure]);
     if (part === null) return Math.floor(free / 2);
     const unspent = free + Math.max(0, run.spend.granted[measure] - run.spend.children[measure]);
@@ -47,16 +47,18 @@ export function shortfallOf(run: Run): Shortfall | undefined {
   const held = [...run.retries.values()].map(({ budget }) => budget);
   if (run.phase.kind === "blocked") held.push(run.phase.budget);
   const asked = run.active.map((i) => run.units[i]?.child?.view?.shortfall?.measure);
-  const measure = measures.find((one) => held.includes(limitOf[one]) || asked.includes(one));
+  const measure = budgetMeasures.find(
+    (one) => held.includes(budgetLimitOf[one]) || asked.includes(one),
+  );
   return measure && { measure, limit: Math.round(totalOf(run, measure)) };
 }
 
 /** Whether the child has run out and its next poll will grant it more. */
-export const isFundable = (run: Run, { view }: Child): boolean =>
+export const isFundable = (run: Run, { view }: ChildRun): boolean =>
   view?.shortfall !== undefined && freeOf(run, view.shortfall.measure) > 0;
 
 /** Raises the grant of a child that has run out; the next poll, due now, passes it on. */
-export function toppedUp(run: Run, i: number, promised: Sum): Run {
+export function topUpGrant(run: Run, i: number, promised: SpendSum): Run {
   return withUnit(run, i, (state) => {
     const { child } = state;
     if (state.phase.kind !== "child" || !child?.view?.shortfall) return state;
@@ -66,7 +68,7 @@ export function toppedUp(run: Run, i: number, promised: Sum): Run {
     // The second term lifts a grant that began near zero in few steps.
     const more = limit < has ? 0 : Math.min(free, Math.ceil(Math.max(has / 2, free / 64)));
     const grant = { ...child.grant, [measure]: has + more };
-    return { ...state, child: continuing({ ...child, grant }) };
+    return { ...state, child: markChildResuming({ ...child, grant }) };
   });
 }
 

@@ -2,12 +2,12 @@
 // has delivered them, so a crash loses none, and their keys keep them from applying twice.
 import type { EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { withUnitRevised } from "../../../core/run/unit/plan.ts";
-import type { Child } from "./event.ts";
-import { continuing } from "./unit.ts";
+import { withUnitAndStatus } from "../../../core/run/unit/plan.ts";
+import type { ChildRun } from "./event.ts";
+import { markChildResuming } from "./unit.ts";
 
 /** The child runs in progress, each with the index of its part. */
-export const liveChildren = (run: Run): readonly (readonly [number, Child])[] =>
+export const liveChildren = (run: Run): readonly (readonly [number, ChildRun])[] =>
   run.active.flatMap((i) => {
     const state = run.units[i];
     return state?.phase.kind === "child" && state.child ? [[i, state.child] as const] : [];
@@ -16,16 +16,19 @@ export const liveChildren = (run: Run): readonly (readonly [number, Child])[] =>
 function forwardCommand(
   run: Run,
   i: number,
-  child: Child,
+  child: ChildRun,
   event: EventOf<"chosen" | "retried">,
 ): Run {
   const key = event.key ?? `${run.started.run}/${run.revision}`;
   const outbox = [...(child.outbox ?? []), { ...event, key }];
-  return withUnitRevised(run, i, (s) => ({ ...s, child: continuing({ ...child, outbox }) }));
+  return withUnitAndStatus(run, i, (s) => ({
+    ...s,
+    child: markChildResuming({ ...child, outbox }),
+  }));
 }
 
 /** Passes an answer towards the run that asked. */
-export function answerForwarded(run: Run, event: EventOf<"chosen">): Run {
+export function forwardAnswer(run: Run, event: EventOf<"chosen">): Run {
   const found = liveChildren(run).find(([, { view }]) =>
     view?.needs?.questions.some(({ issue, unit }) => issue === event.issue && unit === event.unit),
   );
@@ -33,7 +36,7 @@ export function answerForwarded(run: Run, event: EventOf<"chosen">): Run {
 }
 
 /** A child that was stopped with this run is resumed by `tellChild` instead. */
-export const retryForwarded = (run: Run, event: EventOf<"retried">): Run =>
+export const forwardRetry = (run: Run, event: EventOf<"retried">): Run =>
   liveChildren(run)
     .filter(([, { view, told }]) => view?.needs?.retry && told === null)
     .reduce((after, [i, child]) => forwardCommand(after, i, child, event), run);

@@ -2,13 +2,13 @@
 import type { Question, Requirement } from "../../../core/brief/brief.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { RunId } from "../../../core/run/names.ts";
-import type { BudgetLimit, Interrupted, Sum } from "../../../core/run/spend.ts";
+import type { BudgetLimit, InterruptedCalls, SpendSum } from "../../../core/run/spend.ts";
 import type { ManualCommit } from "../../manual-commits/model.ts";
 import type { DesignNote } from "../../modules/model/interface.ts";
 import type { Coverage, Specification } from "../../specification/model/section.ts";
 
 /** What a child run was given by the run that started it, frozen like all of its inputs. */
-export interface Parent {
+export interface ParentRun {
   readonly run: RunId;
   /** The parent's issue, and the part in its plan. */
   readonly issue: number;
@@ -84,11 +84,11 @@ export interface ChildView {
   readonly microUsd: number;
   readonly tokens: number;
   /** The part of that which is interrupted calls. */
-  readonly interrupted?: Interrupted;
+  readonly interrupted?: InterruptedCalls;
   /** Issues of its own children, theirs included. */
   readonly issues: readonly number[];
   /** This and the following fields are absent in older journals. */
-  readonly progress?: Progress;
+  readonly progress?: TreeProgress;
   /** The first of its active parts and theirs. */
   readonly parts?: readonly PartRow[];
   readonly needs?: Needs;
@@ -96,7 +96,7 @@ export interface ChildView {
 }
 
 /** The units of a run and its descendants, and what the merged ones cost. */
-export interface Progress extends Sum {
+export interface TreeProgress extends SpendSum {
   readonly merged: number;
   /** Includes an estimate for the `unsplit` parts, which have no brief yet. */
   readonly units: number;
@@ -150,12 +150,12 @@ type ForwardedCommand = {
 
 /** A limit of a child run that is too low for its next model call. */
 export interface Shortfall {
-  readonly measure: keyof Sum;
+  readonly measure: keyof SpendSum;
   readonly limit: number;
 }
 
 /** The child run of a unit's attempt as the unit's own run knows it. */
-export interface Child {
+export interface ChildRun {
   readonly issue: number;
   readonly grant: Grant;
   /** Null until it was started: on the run branch as it stood at `base`. */
@@ -176,7 +176,7 @@ export interface Child {
 }
 
 /** A pull request of a child run whose work came to nothing: it is to be closed. */
-export interface Dropped {
+export interface DroppedPull {
   readonly attempt: number;
   readonly pull: number;
   /** Unescaped text: why nothing came of it. */
@@ -197,7 +197,7 @@ export type ChildEvent =
       readonly kind: "childNamed";
       readonly issue: number;
       /** What the parent's own calls in flight may take. */
-      readonly promised: Sum;
+      readonly promised: SpendSum;
       readonly concurrent?: true;
     })
   | (ChildEventFields & {
@@ -210,7 +210,7 @@ export type ChildEvent =
       readonly kind: "childSeen";
       readonly view: ChildView;
       /** What the parent's own calls in flight may take; present if the child needs more budget. */
-      readonly promised?: Sum;
+      readonly promised?: SpendSum;
       /** Keys of the commands that it received before it was read. */
       readonly delivered?: readonly string[];
     })

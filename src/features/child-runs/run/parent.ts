@@ -3,54 +3,75 @@
 import { isChild } from "../../../core/brief/brief.ts";
 import { issueText } from "../../../core/brief/issue.ts";
 import { assert, digest, unreachable, type Instant } from "../../../core/kernel.ts";
-import type { Timed } from "../../../core/run/action.ts";
-import { unblocked } from "../../../core/run/commands.ts";
+import type { TimedAction } from "../../../core/run/action.ts";
+import { liftBudgetBlock } from "../../../core/run/commands.ts";
 import type { Event } from "../../../core/run/event.ts";
 import { runBranch, runId, unitBranch, type RunId } from "../../../core/run/names.ts";
-import { addInterrupted, type Sum } from "../../../core/run/spend.ts";
+import { addInterrupted, type SpendSum } from "../../../core/run/spend.ts";
 import type { IssueSnapshot, Started } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
 import {
   ciRouteOf,
+  markStatusStale,
   requirementsOf,
-  revised,
   usesSandbox,
   withUnit,
-  withUnitRevised,
+  withUnitAndStatus,
 } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
-import { handedDown } from "../../contracts/run/record.ts";
+import { requirementForChild } from "../../contracts/run/record.ts";
 import { expectedUnits } from "../../cost-estimate/run/forecast.ts";
 import { designOf, interfacesFor } from "../../modules/run.ts";
-import { reasonsText } from "../../plan-edits/run/wishes.ts";
+import { rejectionReasonsText } from "../../plan-edits/run/wishes.ts";
 import { specOfPart } from "../../specification/run.ts";
-import { budgetOf, childBudget, limitOf, measures, shareOf, toppedUp } from "./budget.ts";
-import type { ChildEvent, Parent, Progress } from "./event.ts";
-import { baseOf, closed, isNews, named, partsAhead, scopeOf, seen, started, told } from "./unit.ts";
+import {
+  budgetLimitOf,
+  budgetMeasures,
+  budgetOf,
+  childBudget,
+  firstGrantOf,
+  topUpGrant,
+} from "./budget.ts";
+import type { ChildEvent, ParentRun, TreeProgress } from "./event.ts";
+import {
+  childBaseOf,
+  forgetDroppedPull,
+  hasChildNews,
+  partsAhead,
+  partScopeOf,
+  recordChildIssue,
+  recordChildOrder,
+  recordChildStart,
+  recordChildView,
+} from "./unit.ts";
 
 const eventKinds = ["childNamed", "childStarted", "childSeen", "childTold", "childClosed"] as const;
 
-export const isAboutChild = (event: Event): event is ChildEvent =>
+export const isChildEvent = (event: Event): event is ChildEvent =>
   eventKinds.some((kind) => kind === event.kind);
 
 /** The run after a fact about a child; one about another attempt changes nothing. */
-export function aboutChild(run: Run, event: ChildEvent): Run {
+export function applyChildEvent(run: Run, event: ChildEvent): Run {
   const before = run.units[event.unit];
   if (event.kind === "childClosed") {
-    return withUnitRevised(run, event.unit, (state) => closed(state, event));
+    return withUnitAndStatus(run, event.unit, (state) => forgetDroppedPull(state, event));
   }
   if (before?.attempt !== event.attempt) return run;
   const next = withUnit(run, event.unit, (state) => applyToUnit(run, state, event));
   if (next === run) return run;
   const promised = event.kind === "childSeen" && event.promised;
-  const after = promised ? toppedUp(next, event.unit, promised) : next;
+  const after = promised ? topUpGrant(next, event.unit, promised) : next;
   const now = after.units[event.unit];
-  const isVisible = event.kind !== "childSeen" || isNews(before.child?.view ?? null, event.view);
+  const isVisible =
+    event.kind !== "childSeen" || hasChildNews(before.child?.view ?? null, event.view);
   const counted: Run = { ...after, spend: spendAfter(after, before, now) };
   // What a finished child did not spend may be what the run's own calls waited for.
-  return measures
+  return budgetMeasures
     .filter((one) => now?.child?.concurrent && counted.spend.granted[one] < run.spend.granted[one])
-    .reduce((all, one) => unblocked(all, limitOf[one]), isVisible ? revised(counted) : counted);
+    .reduce(
+      (all, one) => liftBudgetBlock(all, budgetLimitOf[one]),
+      isVisible ? markStatusStale(counted) : counted,
+    );
 }
 
 function applyToUnit(
@@ -60,26 +81,26 @@ function applyToUnit(
 ): UnitState {
   switch (event.kind) {
     case "childNamed":
-      return named(
+      return recordChildIssue(
         state,
         event,
-        shareOf(run, event.concurrent ? event.unit : null, event.promised),
+        firstGrantOf(run, event.concurrent ? event.unit : null, event.promised),
       );
     case "childStarted":
-      return started(state, event);
+      return recordChildStart(state, event);
     case "childSeen":
-      return seen(state, event, usesSandbox(run));
+      return recordChildView(state, event, usesSandbox(run));
     case "childTold":
-      return told(state, event);
+      return recordChildOrder(state, event);
     default:
       return unreachable(event);
   }
 }
 
-const zeroSum: Sum = { microUsd: 0, tokens: 0 };
+const zeroSum: SpendSum = { microUsd: 0, tokens: 0 };
 
 /** A child that is in progress holds its grant; one that is over holds what it took. */
-function holdOf(state: UnitState | undefined): Sum {
+function holdOf(state: UnitState | undefined): SpendSum {
   if (!state?.child) return zeroSum;
   const { grant, view } = state.child;
   if (state.phase.kind === "child") return { ...grant, tokens: grant.tokens ?? 0 };
@@ -88,7 +109,7 @@ function holdOf(state: UnitState | undefined): Sum {
 
 function spendAfter(run: Run, before: UnitState, after: UnitState | undefined): Run["spend"] {
   const { spend } = run;
-  const plus = (sum: Sum, from: Sum, to: Sum): Sum => ({
+  const plus = (sum: SpendSum, from: SpendSum, to: SpendSum): SpendSum => ({
     microUsd: sum.microUsd + to.microUsd - from.microUsd,
     tokens: sum.tokens + to.tokens - from.tokens,
   });
@@ -109,7 +130,7 @@ function spendAfter(run: Run, before: UnitState, after: UnitState | undefined): 
 }
 
 /** The actions that are due for a unit that a child run implements. */
-export function childActions(run: Run, unit: number, state: UnitState): Timed[] {
+export function childActions(run: Run, unit: number, state: UnitState): TimedAction[] {
   const { child: known, attempt } = state;
   if (known?.run) return [[{ kind: "pollChild", unit, attempt }, pollAt(run, known.seenAt)]];
   if (run.branch.head === null || run.branch.lost) return [];
@@ -120,20 +141,20 @@ export function childActions(run: Run, unit: number, state: UnitState): Timed[] 
 const pollAt = (run: Run, seenAt: Instant): Instant => seenAt + run.started.pace.lookMs;
 
 /** Closes the pull requests that failed child runs left behind. */
-export const childClosings = (run: Run): Timed[] =>
+export const childClosings = (run: Run): TimedAction[] =>
   run.plan.units.flatMap((planned, unit) => {
     // Merged units count too: a later child run may have succeeded while the first one's is open.
     const dropped = isChild(planned) || planned.duty ? (run.units[unit]?.dropped ?? []) : [];
-    return dropped.map(({ attempt, pull }): Timed => {
+    return dropped.map(({ attempt, pull }): TimedAction => {
       return [{ kind: "closeChild", unit, attempt, pull }, 0];
     });
   });
 
 /** What children are told when their parent is stopped, continues, or is over. */
-export function childOrders(run: Run): Timed[] {
+export function childOrders(run: Run): TimedAction[] {
   const { kind } = run.phase;
   const wanted = kind === "stopped" || kind === "failed" ? kind : null;
-  return run.active.flatMap((unit): Timed[] => {
+  return run.active.flatMap((unit): TimedAction[] => {
     const state = run.units[unit];
     if (state?.phase.kind !== "child" || state.child === null) return [];
     if (state.child.told === wanted || state.child.told === "failed") return [];
@@ -174,7 +195,7 @@ export function childRunId(run: Run, unit: number, attempt: number): RunId {
  * How far a run is, counted over the units of all its descendants. A part without a brief is
  * expected to split like the parts beside it that have one.
  */
-export function progressOf(run: Run): Progress {
+export function progressOf(run: Run): TreeProgress {
   const sum = { merged: 0, units: 0, unsplit: 0, microUsd: 0, tokens: 0 };
   const parts = { actual: 0, expected: 0, pending: 0 };
   run.plan.units.forEach((unit, i) => {
@@ -217,7 +238,7 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
     run: childRunId(run, unit, state.attempt),
     issue,
     mode: "auto",
-    base: { branch: branch.name, head: baseOf(run, unit, branch.head) },
+    base: { branch: branch.name, head: childBaseOf(run, unit, branch.head) },
     config: {
       ...started.config,
       approval: "label",
@@ -237,7 +258,7 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
   };
 }
 
-function parentOf(run: Run, unit: number): Parent {
+function parentOf(run: Run, unit: number): ParentRun {
   const { started, plan } = run;
   const design = designOf(run);
   return {
@@ -247,21 +268,21 @@ function parentOf(run: Run, unit: number): Parent {
     title: plan.units[unit]?.title ?? "",
     depth: (started.parent?.depth ?? 0) + 1,
     ...(started.parent && { root: started.parent.root ?? started.parent.issue }),
-    requirements: requirementsOf(run, unit).map((one) => handedDown(run, unit, one)),
+    requirements: requirementsOf(run, unit).map((one) => requirementForChild(run, unit, one)),
     ...interfacesFor(run, unit),
     ...(design.length > 0 && { design }),
     ...(run.spec && { spec: specOfPart(run.spec, plan.units[unit]?.sections) }),
-    ...scopeOf(run, unit),
+    ...partScopeOf(run, unit),
     top: topOf(run),
   };
 }
 
 /** What every descendant reads of the runs above it, however deep it is. */
-export function topOf(above: Run): NonNullable<Parent["top"]> {
+export function topOf(above: Run): NonNullable<ParentRun["top"]> {
   const { parent, run, issue } = above.started;
   const top = parent?.top ?? { run: parent?.run ?? run, issue: issueText(issue), decided: [] };
   const own = above.decisions.map(
     ({ question, by, answer }) => `${question} Decided by ${by}: ${answer}`,
   );
-  return { ...top, decided: [...top.decided, ...reasonsText(above), ...own] };
+  return { ...top, decided: [...top.decided, ...rejectionReasonsText(above), ...own] };
 }

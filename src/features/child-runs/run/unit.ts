@@ -1,27 +1,21 @@
 // The transitions of a unit that a child run implements, which counts as elected once the child is
 // done, and the rules for which parts may work at the same time.
-import {
-  isChild,
-  owns as isClaimed,
-  pathsOf,
-  type Plan,
-  type Unit,
-} from "../../../core/brief/brief.ts";
+import { isChild, ownsPath, pathsOf, type Plan, type Unit } from "../../../core/brief/brief.ts";
 import {
   ancestorsOf,
   areIndependent,
   isDeclared,
-  overlap,
+  pathsOverlap,
 } from "../../../core/brief/unit-graph.ts";
 import type { Sha } from "../../../core/kernel.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { blockedPhase, electedPhase, type UnitState } from "../../../core/run/unit/state.ts";
-import type { Child, ChildEvent, ChildView, Grant, Parent } from "./event.ts";
+import type { ChildEvent, ChildRun, ChildView, Grant, ParentRun } from "./event.ts";
 
 type ChildEventOf<K extends ChildEvent["kind"]> = Extract<ChildEvent, { readonly kind: K }>;
 
 /** The child's issue exists, and its share of the budget is set aside. */
-export function named(
+export function recordChildIssue(
   state: UnitState,
   { issue, at, concurrent }: ChildEventOf<"childNamed">,
   grant: Grant,
@@ -34,7 +28,7 @@ export function named(
   };
 }
 
-export function started(
+export function recordChildStart(
   state: UnitState,
   { run, base, at }: ChildEventOf<"childStarted">,
 ): UnitState {
@@ -46,7 +40,7 @@ export function started(
  * Records a poll of the child.
  * @param checks whether units are verified in the sandbox. If so, the child's units were too.
  */
-export function seen(
+export function recordChildView(
   state: UnitState,
   event: ChildEventOf<"childSeen">,
   checks: boolean,
@@ -58,7 +52,7 @@ export function seen(
   const seenAt = outbox?.length ? 0 : at;
   const after = { ...state, child: { ...child, view, seenAt, ...(outbox && { outbox }) } };
   if (view.standing === "failed") {
-    return gaveUp(after, `its child run in #${child.issue} is over: ${view.because}`);
+    return giveUpChild(after, `its child run in #${child.issue} is over: ${view.because}`);
   }
   const { head, pull } = view;
   if (view.standing !== "done" || head === null || pull === null) return after;
@@ -68,14 +62,17 @@ export function seen(
   return { ...after, ...described, phase: { ...electedPhase(null), verifiedOnto, push } };
 }
 
-export function told(state: UnitState, { order }: ChildEventOf<"childTold">): UnitState {
+export function recordChildOrder(
+  state: UnitState,
+  { order }: ChildEventOf<"childTold">,
+): UnitState {
   if (state.child === null || state.child.told === "failed") return state;
   return { ...state, child: { ...state.child, told: order === "retried" ? null : order } };
 }
 
 /** The child run produced nothing that can be merged; only a person's retry starts another. */
-export function gaveUp(state: UnitState, cause: string): UnitState {
-  const child: Child | null = state.child === null ? null : { ...state.child, spent: true };
+export function giveUpChild(state: UnitState, cause: string): UnitState {
+  const child: ChildRun | null = state.child === null ? null : { ...state.child, spent: true };
   const pull = state.pull ?? state.child?.view?.pull ?? null;
   const known = pull === null || state.dropped.some((one) => one.pull === pull);
   const more = known ? [] : [{ attempt: state.attempt, pull, because: cause }];
@@ -83,7 +80,10 @@ export function gaveUp(state: UnitState, cause: string): UnitState {
 }
 
 /** Forgets a dropped pull request once it is closed. */
-export function closed(state: UnitState, { pull }: ChildEventOf<"childClosed">): UnitState {
+export function forgetDroppedPull(
+  state: UnitState,
+  { pull }: ChildEventOf<"childClosed">,
+): UnitState {
   const dropped = state.dropped.filter((one) => one.pull !== pull);
   return dropped.length === state.dropped.length ? state : { ...state, dropped };
 }
@@ -91,8 +91,8 @@ export function closed(state: UnitState, { pull }: ChildEventOf<"childClosed">):
 /**
  * The first red CI may be CI's own fault and only blocks the unit. The second gives the child up.
  */
-export function red(state: UnitState, cause: string): UnitState {
-  if (state.child === null || state.child.reds > 0) return gaveUp(state, cause);
+export function handleRedChildCi(state: UnitState, cause: string): UnitState {
+  if (state.child === null || state.child.reds > 0) return giveUpChild(state, cause);
   return { ...blockPart(state, cause), child: { ...state.child, reds: 1 } };
 }
 
@@ -102,7 +102,7 @@ const blockPart = (state: UnitState, cause: string): UnitState => ({
 });
 
 /** Starts another child run if the last one was given up. Otherwise its work is built again. */
-export function retried(state: UnitState): UnitState {
+export function retryChild(state: UnitState): UnitState {
   if (state.phase.kind !== "blocked") return state;
   if (state.child !== null && !state.child.spent) return { ...state, phase: electedPhase(null) };
   const fresh = { attempt: state.attempt + 1, child: null, branch: null, pull: null };
@@ -111,7 +111,7 @@ export function retried(state: UnitState): UnitState {
 }
 
 /** Whether the status comment would show anything new. */
-export const isNews = (before: ChildView | null, after: ChildView): boolean =>
+export const hasChildNews = (before: ChildView | null, after: ChildView): boolean =>
   before?.standing !== after.standing ||
   (after.standing !== "working" && before.because !== after.because) ||
   before.merged !== after.merged ||
@@ -121,7 +121,7 @@ export const isNews = (before: ChildView | null, after: ChildView): boolean =>
   JSON.stringify(before.needs) !== JSON.stringify(after.needs);
 
 /** Shows the child as working and makes a poll due, which delivers what the child waits for. */
-export function continuing(child: Child): Child {
+export function markChildResuming(child: ChildRun): ChildRun {
   if (child.view === null) return child;
   const { shortfall: _met, ...view } = child.view;
   return { ...child, seenAt: 0, view: { ...view, standing: "working", because: "resuming" } };
@@ -167,7 +167,7 @@ function unitsBeside(plan: Plan, unit: number): readonly Unit[] {
  * The commit on which part `i` starts: the head without the latest merges of independent parts. The
  * part then reads and tests the same files whether it started beside them or had to wait.
  */
-export function baseOf({ plan, units, branch }: Run, i: number, head: Sha): Sha {
+export function childBaseOf({ plan, units, branch }: Run, i: number, head: Sha): Sha {
   const part = plan.units[i];
   if (!part || units[i]?.attempt !== 1 || branch.foreign.length > 0) return head;
   const peers = unitsBeside(plan, i).filter((other) => areIndependent(part, other));
@@ -181,7 +181,7 @@ export function baseOf({ plan, units, branch }: Run, i: number, head: Sha): Sha 
 }
 
 /** What the child run of part `i` may write, and how many parts of its own may work at once. */
-export function scopeOf(run: Run, i: number): Pick<Parent, "owns" | "taken" | "width"> {
+export function partScopeOf(run: Run, i: number): Pick<ParentRun, "owns" | "taken" | "width"> {
   const { plan, started } = run;
   const [part, others] = [plan.units[i], unitsBeside(plan, i)];
   const peers = others.filter((other) => part && areIndependent(part, other)).length;
@@ -189,22 +189,26 @@ export function scopeOf(run: Run, i: number): Pick<Parent, "owns" | "taken" | "w
   const taken = [...new Set([...(started.parent?.taken ?? []), ...others.flatMap(pathsOf)])];
   return {
     ...(owns && { owns }),
-    taken: taken.filter((path) => !owns || overlap(owns, [path])),
+    taken: taken.filter((path) => !owns || pathsOverlap(owns, [path])),
     width: Math.max(1, Math.floor(widthOf(run) / (peers + 1))),
   };
 }
 
 /** Whether the path belongs to work outside this run or, given a unit, to a part beside it. */
-export function isOthers({ started: { parent }, plan, units }: Run, path: string, i?: number) {
-  if (parent && isClaimed(parent.taken, path)) return true;
-  if (parent?.owns && !isClaimed(parent.owns, path)) return true;
+export function belongsToOthers(
+  { started: { parent }, plan, units }: Run,
+  path: string,
+  i?: number,
+) {
+  if (parent && ownsPath(parent.taken, path)) return true;
+  if (parent?.owns && !ownsPath(parent.owns, path)) return true;
   const unit = i === undefined ? undefined : plan.units[i];
   if (i === undefined || !unit || pathsOf(unit).includes(path)) return false;
   return plan.units.some(
     (part, j) =>
       isDeclared(part) &&
       units[j]?.phase.kind !== "merged" &&
-      isClaimed(pathsOf(part), path) &&
+      ownsPath(pathsOf(part), path) &&
       unitsBeside(plan, i).includes(part),
   );
 }

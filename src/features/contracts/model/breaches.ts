@@ -1,7 +1,7 @@
 // Answers that a contract refused, and the question for a person when no answer meets one.
 import type { Question } from "../../../core/brief/brief.ts";
 import type { Answer, Breach } from "../../../core/election/election.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 
 /** The same for all answers that one contract refuses, whatever their failing inputs. */
 export const breachCause = ({ requirement, ran }: Breach): string =>
@@ -16,11 +16,13 @@ export const contractOptions = {
   remove: "Remove the contract",
 } as const;
 
-const problemExcerpt = (problem: string): string => clipped(problem, 520);
+const problemExcerpt = (problem: string): string => clipText(problem, 520);
 
 /** Whether a person has already answered a question that showed this problem. */
-export const wasAsked = (decisions: readonly { readonly question: string }[], problem: string) =>
-  decisions.some(({ question }) => question.includes(problemExcerpt(problem)));
+export const wasProblemAsked = (
+  decisions: readonly { readonly question: string }[],
+  problem: string,
+) => decisions.some(({ question }) => question.includes(problemExcerpt(problem)));
 
 /**
  * The question for an election in which no version is viable; null if no contract is to blame.

@@ -1,8 +1,8 @@
 // Contracts in a brief: when its authors are offered one, and what its run on today's code means.
-import { owns, pathsOf, type Requirement, type Unit } from "../../../core/brief/brief.ts";
+import { ownsPath, pathsOf, type Requirement, type Unit } from "../../../core/brief/brief.ts";
 import { unitText } from "../../../core/brief/issue.ts";
-import { clipped } from "../../../core/text/clip.ts";
-import type { Contract, ContractResult, CounterExample, NotRun } from "./contract.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import type { Contract, ContractNotRun, ContractResult, CounterExample } from "./contract.ts";
 import { resultText } from "./text.ts";
 
 const universalWords = new RegExp(
@@ -23,13 +23,13 @@ export function withContract(
   contract: Contract | null,
   note: string,
 ): Requirement {
-  return { ...rest, ...(contract && { contract }), contractNote: clipped(note, 600) };
+  return { ...rest, ...(contract && { contract }), contractNote: clipText(note, 600) };
 }
 
 /** One sentence of at most 500 characters, with its code between backticks. */
-export const counterText = ({ call, gave, failed }: CounterExample): string =>
-  `\`${clipped(call, 200)}\` gives \`${clipped(gave, 120)}\`, which breaks ` +
-  `\`${clipped(failed, 140)}\`.`;
+export const counterExampleText = ({ call, gave, failed }: CounterExample): string =>
+  `\`${clipText(call, 200)}\` gives \`${clipText(gave, 120)}\`, which breaks ` +
+  `\`${clipText(failed, 140)}\`.`;
 
 /** A requirement after its contract was run, and what its author should look at again. */
 interface AssessedRequirement {
@@ -42,14 +42,14 @@ interface AssessedRequirement {
  * is about a function that the units add.
  * @param files the paths of today's code.
  */
-export function triedToday(
+export function assessContractToday(
   requirement: Requirement & { readonly contract: Contract },
   result: ContractResult,
   units: readonly Unit[],
   files: ReadonlySet<string>,
 ): AssessedRequirement {
   const { contract, kind } = requirement;
-  const said = result.kind === "counter-example" ? counterText(result) : resultText(result);
+  const said = result.kind === "counter-example" ? counterExampleText(result) : resultText(result);
   const kept = (note: string) => withContract(requirement, contract, note);
   const about = (problem: string) => [`The contract of "${requirement.says}" ${problem}`];
   const leftOut = (why: string) =>
@@ -77,7 +77,7 @@ export function triedToday(
 /** Whether a result on today's code shows a mistake in the contract, whatever the units write. */
 export const isMistyped = (
   contract: Contract,
-  { cause }: NotRun,
+  { cause }: ContractNotRun,
   units: readonly Unit[],
   files: ReadonlySet<string>,
 ): boolean => cause === "contract" || (cause === "missing" && !isPlanned(contract, units, files));
@@ -86,6 +86,6 @@ export const isMistyped = (
 function isPlanned({ path, name }: Contract, units: readonly Unit[], files: ReadonlySet<string>) {
   const word = name.slice(name.lastIndexOf(".") + 1);
   const names = (unit: Unit) => `${unitText(unit)} ${unit.files.join()} ${unit.interface ?? ""}`;
-  const hasFile = files.has(path) || owns(units.flatMap(pathsOf), path);
+  const hasFile = files.has(path) || ownsPath(units.flatMap(pathsOf), path);
   return hasFile && units.some((unit) => names(unit).includes(word));
 }

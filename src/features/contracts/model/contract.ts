@@ -10,22 +10,22 @@ export interface Range {
 export type Literal = string | number | boolean | null;
 
 /** The values that one input takes. */
-export type Domain =
+export type InputDomain =
   /** Numbers are always finite. */
   | ({ readonly kind: "integer" | "number" } & Range)
   /** The range is its length in code points. The alphabet may have ranges such as `a-z`. */
   | ({ readonly kind: "string"; readonly alphabet: string } & Range)
   | { readonly kind: "boolean" }
   | { readonly kind: "choice"; readonly of: readonly Literal[] }
-  | ({ readonly kind: "list"; readonly of: Domain } & Range)
+  | ({ readonly kind: "list"; readonly of: InputDomain } & Range)
   /** Also `undefined` or `None`; in a record, the field is left out. */
-  | { readonly kind: "optional"; readonly of: Domain }
+  | { readonly kind: "optional"; readonly of: InputDomain }
   /** An object or a dict. */
-  | { readonly kind: "record"; readonly fields: readonly Input[] };
+  | { readonly kind: "record"; readonly fields: readonly ContractInput[] };
 
-export interface Input {
+export interface ContractInput {
   readonly name: string;
-  readonly domain: Domain;
+  readonly domain: InputDomain;
 }
 
 /**
@@ -40,7 +40,7 @@ export interface Contract {
   readonly name: string;
   /** Imports and definitions; may be empty. */
   readonly setup: string;
-  readonly inputs: readonly Input[];
+  readonly inputs: readonly ContractInput[];
   /** The expression that gives `result`; empty for the function with the inputs in order. */
   readonly call: string;
   /** Inputs that fail one of these are not tried. */
@@ -78,7 +78,7 @@ interface Repeatable {
   readonly tried: number;
 }
 
-export interface Holds extends Repeatable {
+export interface ContractHeld extends Repeatable {
   readonly kind: "holds";
 }
 
@@ -93,7 +93,7 @@ export interface CounterExample extends Repeatable {
   readonly failed: string;
 }
 
-export const causes = [
+export const notRunCauses = [
   /** The language has no runner. */
   "unsupported",
   /** The property-testing library could not be installed or loaded. */
@@ -112,17 +112,17 @@ export const causes = [
   "stopped",
 ] as const;
 
-export interface NotRun {
+export interface ContractNotRun {
   readonly kind: "not run";
-  readonly cause: (typeof causes)[number];
+  readonly cause: (typeof notRunCauses)[number];
   /** Sentences for people and agents. They may quote the code under test. */
   readonly because: string;
 }
 
-export type ContractResult = Holds | CounterExample | NotRun;
+export type ContractResult = ContractHeld | CounterExample | ContractNotRun;
 
 /** A change of the function under which the contract still holds. It may change no behaviour. */
-export interface Survivor {
+export interface SurvivingMutant {
   readonly path: string;
   /** From 1. */
   readonly line: number;
@@ -131,12 +131,12 @@ export interface Survivor {
   readonly after: string;
 }
 
-export type Strength =
+export type ContractStrength =
   | {
       readonly kind: "measured";
       readonly killed: number;
       /** The mutants that were run; at least 1. */
       readonly total: number;
-      readonly survivors: readonly Survivor[];
+      readonly survivors: readonly SurvivingMutant[];
     }
   | { readonly kind: "not measured"; readonly because: string };

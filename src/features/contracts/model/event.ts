@@ -1,6 +1,6 @@
 // What the journal says about contracts, and what a unit keeps of it.
 import type { Breach } from "../../../core/election/election.ts";
-import type { Contract, Holds, Strength } from "./contract.ts";
+import type { Contract, ContractHeld, ContractStrength } from "./contract.ts";
 
 /** A person set the contract of a requirement, or removed it (null). */
 export interface ContractEdit {
@@ -14,8 +14,8 @@ export interface ContractsChecked {
   /** `contract` is a `contractKey`. Strength is measured on a unit's own, once for each winner. */
   readonly held: readonly {
     readonly contract: string;
-    readonly result: Holds;
-    readonly strength?: Strength;
+    readonly result: ContractHeld;
+    readonly strength?: ContractStrength;
   }[];
   /** Refused answers, by their keys, on which the winner's new tests were run as well. */
   readonly retested: readonly { readonly key: string; readonly passed: boolean }[];

@@ -1,24 +1,24 @@
 // The sandbox job that runs contracts, the inputs that it gets, and its results.
 import { z } from "zod";
-import { escaped } from "../../../core/comparison/script-output.ts";
+import { escapeInvisible } from "../../../core/comparison/script-output.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { packageText } from "../../../core/package-files.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import { fillTemplate } from "../../../core/text/templates.ts";
 import { findPath, textAt, type Path, type Tree } from "../../../core/tree.ts";
 import type { Mutant } from "../../../languages/mutants.ts";
-import { timedOut, type ProbeJob, type PropertyRunner } from "../../../languages/scripts.ts";
+import { timedOutText, type ProbeJob, type PropertyRunner } from "../../../languages/scripts.ts";
 import { helperNode, processWatch, withFiles } from "../../../languages/supervisor.ts";
 import { supportAt } from "../../../languages/table.ts";
 import {
   callOf,
-  causes,
+  notRunCauses,
   rangesOf,
   type Contract,
+  type ContractInput,
+  type ContractNotRun,
   type ContractResult,
-  type Domain,
-  type Input,
-  type NotRun,
+  type InputDomain,
   type Range,
 } from "./contract.ts";
 
@@ -32,13 +32,13 @@ const inputsMax = 500;
 const limits = { loadMs: 20_000, callMs: 3000, mutantMs: 1000, runMs: 30_000, mutantsMs: 90_000 };
 
 /** Starts each result: the index of the run, then JSON. */
-export const mark = "@@quorum-contract ";
+export const contractResultMark = "@@quorum-contract ";
 
 const supervisor = fillTemplate(
   packageText("src/features/contracts/model/templates/supervisor.cjs")
     // The place for code is a comment there, so that the file is valid JavaScript.
     .replace("// {{processWatch}}", "{{processWatch}}"),
-  { processWatch, timedOut, mark },
+  { processWatch, timedOut: timedOutText, mark: contractResultMark },
 );
 
 /** One run of a contract, on the tree or on a mutant of its file. */
@@ -56,10 +56,10 @@ export const whyUnsupported = (path: string): string | null =>
       "they run on JavaScript, TypeScript and Python source files.";
 
 /** The runner and the file of a contract in a tree. */
-export function placeOf(
+export function locateContract(
   tree: Tree,
   contract: Contract,
-): Result<{ readonly runner: PropertyRunner; readonly path: Path }, NotRun> {
+): Result<{ readonly runner: PropertyRunner; readonly path: Path }, ContractNotRun> {
   const [because, runner] = [whyUnsupported(contract.path), supportAt(contract.path)?.properties];
   if (because !== null || !runner) {
     return no({ kind: "not run", cause: "unsupported", because: because ?? "" });
@@ -106,7 +106,9 @@ const conditionsOf = ({ requires, throws, mayThrow, ensures }: Contract): string
 
 const displayText = z
   .string()
-  .transform((text) => escaped(clipped(text.toWellFormed(), 1200)).replaceAll("\n", "\\n"));
+  .transform((text) =>
+    escapeInvisible(clipText(text.toWellFormed(), 1200)).replaceAll("\n", "\\n"),
+  );
 const repeatable = { library: displayText, seed: z.number(), tried: z.int().min(1) };
 const resultSchema = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("holds"), ...repeatable }),
@@ -117,12 +119,12 @@ const resultSchema = z.discriminatedUnion("kind", [
     gave: displayText,
     failed: displayText,
   }),
-  z.object({ kind: z.literal("not run"), cause: z.enum(causes), because: displayText }),
+  z.object({ kind: z.literal("not run"), cause: z.enum(notRunCauses), because: displayText }),
 ]);
 
 /** The result of one trial in a job's output; null unless there is exactly one. */
-export function readResult(output: string, index: number): ContractResult | null {
-  const start = `${mark}${index} `;
+export function readContractResult(output: string, index: number): ContractResult | null {
+  const start = `${contractResultMark}${index} `;
   const [line, other] = output.split("\n").filter((one) => one.startsWith(start));
   if (line === undefined || other !== undefined) return null;
   try {
@@ -168,11 +170,11 @@ function numbersAround(
  * @param texts code whose numbers matter: the conditions, and the function's file.
  * @returns the inputs with each alphabet as ranges, and each number with its `edges`.
  */
-function withEdges(inputs: readonly Input[], texts: readonly string[]): readonly object[] {
+function withEdges(inputs: readonly ContractInput[], texts: readonly string[]): readonly object[] {
   const named = texts.flatMap(numbersIn);
-  const all = (fields: readonly Input[]) =>
+  const all = (fields: readonly ContractInput[]) =>
     fields.map(({ name, domain }) => ({ name, domain: prepared(domain) }));
-  function prepared(domain: Domain): object {
+  function prepared(domain: InputDomain): object {
     if (domain.kind === "string") return { ...domain, alphabet: rangesOf(domain.alphabet) };
     if (domain.kind === "record") return { ...domain, fields: all(domain.fields) };
     if (domain.kind === "boolean" || domain.kind === "choice") return domain;

@@ -10,7 +10,7 @@ import {
   type SyntaxNode,
   type SyntaxTree,
 } from "../../../languages/syntax.ts";
-import type { ContractResult, Strength, Survivor } from "./contract.ts";
+import type { ContractResult, ContractStrength, SurvivingMutant } from "./contract.ts";
 
 const mutantsMax = 24;
 
@@ -97,7 +97,7 @@ export function strengthOf(
   path: Path,
   text: string,
   results: readonly { readonly mutant: Mutant; readonly result: ContractResult | null }[],
-): Strength {
+): ContractStrength {
   const killed = results.filter(({ result }) => result?.kind === "counter-example").length;
   const survivors = results
     .flatMap(({ mutant, result }) => (result?.kind === "holds" ? [mutant] : []))
@@ -108,7 +108,7 @@ export function strengthOf(
   return { kind: "not measured", because: "No mutant could be run within the time limit." };
 }
 
-function survivorOf(path: Path, text: string, mutant: Mutant): Survivor {
+function survivorOf(path: Path, text: string, mutant: Mutant): SurvivingMutant {
   const above = text.slice(0, mutant.start).split("\n");
   const [left = "", right = ""] = [above.at(-1), text.slice(mutant.end).split("\n", 1)[0]];
   const start = left.length > 60 ? `…${left.slice(-60)}` : left;

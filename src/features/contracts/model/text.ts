@@ -1,9 +1,16 @@
 // The text form of a contract: reads what a person or a model wrote, and writes a contract back.
 import { no, ok, unreachable, type Result } from "../../../core/kernel.ts";
-import { clipped } from "../../../core/text/clip.ts";
-import { nearest } from "../../../core/text/nearest.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import { nearestWord } from "../../../core/text/nearest.ts";
 import { parseStoredPath } from "../../../core/tree.ts";
-import type { Contract, ContractResult, Domain, Input, Literal, Range } from "./contract.ts";
+import type {
+  Contract,
+  ContractInput,
+  ContractResult,
+  InputDomain,
+  Literal,
+  Range,
+} from "./contract.ts";
 
 const charsMax = 4000;
 
@@ -47,12 +54,12 @@ function readTarget(line: Line | undefined): Result<Pick<Contract, "path" | "nam
   if (path !== null && /^[\p{L}_$][\p{L}\d_$]*(?:\.[\p{L}\d_$]+)?$/u.test(name)) {
     return ok({ path, name });
   }
-  const shown = clipped(line.value, 80);
+  const shown = clipText(line.value, 80);
   return no(`Line ${line.number}: \`${shown}\` is not a file and a function. Write ${form}.`);
 }
 
-function readInputLines(lines: readonly Line[]): Result<readonly Input[], string> {
-  const inputs: Input[] = [];
+function readInputLines(lines: readonly Line[]): Result<readonly ContractInput[], string> {
+  const inputs: ContractInput[] = [];
   for (const { value, number } of lines) {
     const read = readInputs(value);
     if (!read.ok) return no(`Line ${number}: ${read.error}.`);
@@ -125,12 +132,12 @@ const take = (rest: Tokens, ...texts: readonly string[]): boolean =>
   texts.includes(rest[0]?.toLowerCase() ?? "") && rest.shift() !== undefined;
 
 function throwExpected(what: string, rest: Tokens): never {
-  const found = rest[0] === undefined ? "nothing follows" : `found \`${clipped(rest[0], 40)}\``;
+  const found = rest[0] === undefined ? "nothing follows" : `found \`${clipText(rest[0], 40)}\``;
   throw new Mistake(`expected ${what}, but ${found}`);
 }
 
 /** @returns the inputs of `name: type, name: type`, or the mistake as a clause. */
-function readInputs(text: string): Result<readonly Input[], string> {
+function readInputs(text: string): Result<readonly ContractInput[], string> {
   const rest = [...(text.match(token) ?? [])];
   try {
     const inputs = readFields(rest, 0);
@@ -141,8 +148,8 @@ function readInputs(text: string): Result<readonly Input[], string> {
   }
 }
 
-function readFields(rest: Tokens, depth: number): readonly Input[] {
-  const found: Input[] = [];
+function readFields(rest: Tokens, depth: number): readonly ContractInput[] {
+  const found: ContractInput[] = [];
   do {
     const [first = ""] = rest;
     const name = depth > 0 && /^["']/u.test(first) ? unquote(first) : first;
@@ -158,9 +165,10 @@ function readFields(rest: Tokens, depth: number): readonly Input[] {
   return found;
 }
 
-const asOptional = (of: Domain): Domain => (of.kind === "optional" ? of : { kind: "optional", of });
+const asOptional = (of: InputDomain): InputDomain =>
+  of.kind === "optional" ? of : { kind: "optional", of };
 
-function readDomain(rest: Tokens, depth: number): Domain {
+function readDomain(rest: Tokens, depth: number): InputDomain {
   if (depth > depthMax) throw new Mistake(`types may be nested ${depthMax} deep`);
   if (take(rest, "(")) return closeBracket(readDomain(rest, depth + 1), ")", rest);
   if (take(rest, "{")) {
@@ -187,14 +195,14 @@ function readDomain(rest: Tokens, depth: number): Domain {
     case "optional":
       return asOptional(readDomain(rest, depth + 1));
     default: {
-      const meant = nearest(word, typeNames);
+      const meant = nearestWord(word, typeNames);
       const all = `a type (${typeNames.join(", ")}, one of, or { name: type })`;
       return throwExpected(meant === null ? all : `a type such as \`${meant}\``, rest);
     }
   }
 }
 
-const closeBracket = (inner: Domain, end: string, rest: Tokens): Domain =>
+const closeBracket = (inner: InputDomain, end: string, rest: Tokens): InputDomain =>
   take(rest, end) ? inner : throwExpected(`\`${end}\``, rest);
 
 const isNumber = (text = ""): boolean => /^-?\d/u.test(text);
@@ -209,7 +217,7 @@ function readNumber(rest: Tokens): number {
   return value + 0;
 }
 
-function readChoice(rest: Tokens): Domain {
+function readChoice(rest: Tokens): InputDomain {
   const of: Literal[] = [];
   const isBracketed = take(rest, "[");
   for (;;) {
@@ -265,7 +273,7 @@ const escapes = new Map(
 
 function unquote(text: string): string {
   if (!/^(?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')$/u.test(text)) {
-    throw new Mistake(`the quote in \`${clipped(text, 40)}\` is not closed`);
+    throw new Mistake(`the quote in \`${clipText(text, 40)}\` is not closed`);
   }
   return text.slice(1, -1).replace(/\\(u[\da-fA-F]{4}|x[\da-fA-F]{2}|.)/gu, (_, code: string) => {
     if (/^[ux]./u.test(code)) return String.fromCharCode(Number.parseInt(code.slice(1), 16));
@@ -366,8 +374,8 @@ const withoutBackticks = (value: string): string =>
 
 function unknownKeyText(line: string): string {
   const word = /^[^\s:]*/u.exec(line)?.[0] ?? "";
-  const meant = nearest(word, keys);
-  const start = `\`${clipped(line, 60)}\` is not a line of a contract.`;
+  const meant = nearestWord(word, keys);
+  const start = `\`${clipText(line, 60)}\` is not a line of a contract.`;
   if (meant === "input") return `${start} Write \`input NAME: TYPE\`.`;
   if (meant !== null) return `${start} Start it with \`${meant}:\`.`;
   return `${start} A line starts with one of: ${keys.join(", ")}.`;
@@ -420,7 +428,7 @@ const rangeText = ({ min, max }: Range): string => `${min}..${max}`;
 const quoteLiteral = (value: unknown): string =>
   JSON.stringify(value).replaceAll("\u2028", "\\u2028").replaceAll("\u2029", "\\u2029");
 
-function domainText(domain: Domain): string {
+function domainText(domain: InputDomain): string {
   switch (domain.kind) {
     case "integer":
     case "number":

@@ -4,9 +4,9 @@ import type { Question, Requirement } from "../../../core/brief/brief.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { revised, usesSandbox, withUnitRevised } from "../../../core/run/unit/plan.ts";
-import { retried } from "../../../core/run/unit/transitions.ts";
-import { replaced, withPlanning } from "../../plan-edits/run/wishes.ts";
+import { markStatusStale, usesSandbox, withUnitAndStatus } from "../../../core/run/unit/plan.ts";
+import { retryUnit } from "../../../core/run/unit/transitions.ts";
+import { markBriefReplaced, withPlanning } from "../../plan-edits/run/wishes.ts";
 import { contractOptions } from "../model/breaches.ts";
 import { withContract } from "../model/brief.ts";
 import type { Contract } from "../model/contract.ts";
@@ -18,18 +18,18 @@ type Edit = Pick<EventOf<"contractEdited">, "requirement" | "contract" | "by">;
 
 const notRunNote = "It was not run on today's code.";
 
-export const isByPerson = ({ contractNote = "" }: Requirement): boolean =>
+export const isContractByPerson = ({ contractNote = "" }: Requirement): boolean =>
   contractNote.endsWith(notRunNote);
 
 /** The contract that a person wrote, or sentences on why it cannot be used. */
-export function writtenContract(text: string): Result<Contract, string> {
+export function readWrittenContract(text: string): Result<Contract, string> {
   const read = readContract(text);
   const unsupported = read.ok ? whyUnsupported(read.value.path) : null;
   return unsupported === null ? read : no(unsupported);
 }
 
 /** The run after the edit; `error` says why there is none, as the rest of a sentence. */
-export function contractEdited(run: Run, edit: Edit): Result<Run, string> {
+export function applyContractEdit(run: Run, edit: Edit): Result<Run, string> {
   const { requirement: id, contract, by } = edit;
   const old = run.requirements.find((one) => one.id === id);
   if (run.requirements.length === 0) return no("the run has no brief yet");
@@ -43,8 +43,9 @@ export function contractEdited(run: Run, edit: Edit): Result<Run, string> {
   const note = `${by.login} ${verb} the contract of ${id}`;
   const fresh = withContract(old, contract, contract ? `${note}. ${notRunNote}` : `${note}.`);
   const requirements = run.requirements.map((one) => (one === old ? fresh : one));
-  const after = revised({ ...run, requirements });
-  if (run.phase.kind === "approval") return ok(replaced(withPlanning(after, { note }), by.id));
+  const after = markStatusStale({ ...run, requirements });
+  if (run.phase.kind === "approval")
+    return ok(markBriefReplaced(withPlanning(after, { note }), by.id));
   if (run.phase.kind === "briefing") return no("agents are writing a new brief");
   const blocked = run.active.filter((i) => {
     const phase = run.units[i]?.phase;
@@ -58,7 +59,7 @@ export function contractEdited(run: Run, edit: Edit): Result<Run, string> {
         "it is blocked, and removed also while the run is blocked",
     );
   }
-  return ok(blocked.reduce((sum, i) => withUnitRevised(sum, i, retried), after));
+  return ok(blocked.reduce((sum, i) => withUnitAndStatus(sum, i, retryUnit), after));
 }
 
 /** Whether an answer is meant as a contract, with or without mistakes. */
@@ -67,25 +68,26 @@ const isContract = (answer: string): boolean =>
 
 /** The mistake in an answer that is meant as a new contract; null for any other answer. */
 export function contractAnswerProblem({ contract }: Question, answer: string): string | null {
-  const read = contract !== undefined && isContract(answer) ? writtenContract(answer) : null;
-  return read && !read.ok ? asClause(read.error) : null;
+  const read = contract !== undefined && isContract(answer) ? readWrittenContract(answer) : null;
+  return read && !read.ok ? contractMistakeClause(read.error) : null;
 }
 
 /** A contract's mistake as the end of a sentence. */
-export const asClause = (mistake: string): string =>
+export const contractMistakeClause = (mistake: string): string =>
   `the contract cannot be used. ${mistake.replace(/\.$/u, "")}`;
 
 /** The run after the answer to a question about a contract, with the unit that asked started. */
-export function contractAnswered(
+export function applyContractAnswer(
   run: Run,
   unit: number,
   { requirement, by, answer }: Omit<Edit, "contract"> & { readonly answer: string },
 ): Run {
-  const read = isContract(answer) ? writtenContract(answer) : null;
+  const read = isContract(answer) ? readWrittenContract(answer) : null;
   const isRemoved = answer.toLowerCase() === contractOptions.remove.toLowerCase();
   const contract = read?.ok ? read.value : isRemoved ? null : undefined;
-  const edited = contract === undefined ? null : contractEdited(run, { requirement, contract, by });
-  return edited?.ok ? edited.value : withUnitRevised(run, unit, retried);
+  const edited =
+    contract === undefined ? null : applyContractEdit(run, { requirement, contract, by });
+  return edited?.ok ? edited.value : withUnitAndStatus(run, unit, retryUnit);
 }
 
 /** For a child run's parent: the requirements whose contracts people changed in the child. */

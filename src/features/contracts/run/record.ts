@@ -19,7 +19,7 @@ export function withBreaches(state: UnitState, more: readonly Breach[]): UnitSta
 }
 
 /** @param isAgain the same code passed before, so what was measured then still stands. */
-export function withChecked(
+export function withCheckedContracts(
   state: UnitState,
   checked: ContractsChecked | undefined,
   isAgain: boolean,
@@ -50,7 +50,7 @@ export function hasUncheckedContract(run: Run, i: number): boolean {
  * The answers to unit `i` that passed the existing tests and have a counter-example. Those of a
  * contract that a person has changed since are left out: they may have been right.
  */
-export function caughtIn({ units, requirements }: Run, i: number): readonly Breach[] {
+export function breachesCaughtIn({ units, requirements }: Run, i: number): readonly Breach[] {
   const keys = requirements.filter(hasContract).map(contractKey);
   return (units[i]?.contracts?.breaches ?? []).filter(
     ({ contract, ran, passedTests }) => ran && passedTests && keys.includes(contract),
@@ -63,7 +63,7 @@ export function caughtIn({ units, requirements }: Run, i: number): readonly Brea
  */
 export function catchesOf(run: Run, units: readonly number[] = run.units.map((_, i) => i)) {
   const results = units.flatMap((i) =>
-    caughtIn(run, i).map(({ key }) =>
+    breachesCaughtIn(run, i).map(({ key }) =>
       run.units[i]?.contracts?.retested.find((one) => one.key === key),
     ),
   );
@@ -76,19 +76,20 @@ export function catchesOf(run: Run, units: readonly number[] = run.units.map((_,
 
 // Which contracts bind a unit's code.
 
-export type Contracted = Requirement & { readonly contract: Contract };
+export type ContractedRequirement = Requirement & { readonly contract: Contract };
 
-export const hasContract = (one: Requirement): one is Contracted => one.contract !== undefined;
+export const hasContract = (one: Requirement): one is ContractedRequirement =>
+  one.contract !== undefined;
 
 /** Results are kept under it, so that none is shown for a contract that was changed since. */
-export const contractKey = ({ id, contract }: Contracted): string =>
+export const contractKey = ({ id, contract }: ContractedRequirement): string =>
   `${id} ${digest(contractText(contract)).slice(0, 12)}`;
 
 /**
  * A contract binds the last of the units that meet its requirement, and every unit after that. That
  * of a `stays` binds each of its units.
  */
-export function contractsOf(run: Run, i: number): readonly Contracted[] {
+export function contractsOf(run: Run, i: number): readonly ContractedRequirement[] {
   const { requirements, plan } = run;
   const isPresent = builtOn(run, i);
   return requirements.filter(hasContract).filter(({ id, kind }) => {
@@ -99,7 +100,7 @@ export function contractsOf(run: Run, i: number): readonly Contracted[] {
 }
 
 /** A requirement of part `i` for its child run: without a contract that needs other parts. */
-export function handedDown(run: Run, i: number, requirement: Requirement): Requirement {
+export function requirementForChild(run: Run, i: number, requirement: Requirement): Requirement {
   const { contract, contractNote: _note, ...rest } = requirement;
   return !contract || contractsOf(run, i).some((one) => one === requirement) ? requirement : rest;
 }

@@ -1,6 +1,6 @@
 // Finds how a repository collects the changes for its next release, and checks a unit's entry.
 import { parseDocument } from "yaml";
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import type { Tree } from "../../../core/tree.ts";
 import {
   entriesOf,
@@ -12,7 +12,7 @@ import {
   stringsOf,
 } from "../../../languages/manifests.ts";
 import { askForChangeset, askForFragment, askForUnreleasedEntry } from "../prompts.ts";
-import { word, workflowsIn, type Changelog } from "./conventions.ts";
+import { conventionWord, workflowsIn, type Changelog } from "./conventions.ts";
 
 const generatorFile = /^\.?(?:releaserc|release\.config\.|release-please-|versionrc|cliff\.toml)/u;
 const generator = /semantic-release|release-please|standard-version|changelogen|git-cliff/u;
@@ -68,7 +68,7 @@ function fragmentsIn(tree: Tree, paths: readonly string[]): Changelog | null {
       stringsOf(field(one, "directory") ?? stringsOf(field(one, "name"))[0]?.toLowerCase()),
     ),
     ...entriesOf(field(config, "fragment")).map(([type]) => type),
-  ].filter((one) => word.test(one));
+  ].filter((one) => conventionWord.test(one));
   const names = paths.filter((path) => path.startsWith(`${folder}/`) && !/\/[._]/u.test(path));
   const like = [...names.filter((one) => !/readme|template/iu.test(one)), setting("filename")];
   return {
@@ -81,7 +81,7 @@ function fragmentsIn(tree: Tree, paths: readonly string[]): Changelog | null {
 
 // A unit's changelog entry: what its author is told, and whether the entry has the right form.
 
-export interface Wanted {
+export interface ExpectedEntry {
   /** Where it goes, perhaps with a word to fill in. */
   readonly path: string;
   readonly told: string;
@@ -89,7 +89,7 @@ export interface Wanted {
   check(after: Tree, changed: readonly string[]): string | null;
 }
 
-export interface Naming {
+export interface EntryNaming {
   /** Null where the run has no issue on GitHub. */
   readonly issue: number | null;
   /** Differs between any two units, of any run: lowercase letters, digits and hyphens. */
@@ -99,12 +99,12 @@ export interface Naming {
 }
 
 /** @param sources the files that the unit changes. @returns null where they need no entry. */
-export function entryFor(
+export function expectedEntryFor(
   changelog: Changelog,
   tree: Tree,
   sources: readonly string[],
-  naming: Naming,
-): Wanted | null {
+  naming: EntryNaming,
+): ExpectedEntry | null {
   if (changelog.kind === "unreleased") return unreleasedEntry(changelog.path, tree);
   if (changelog.kind === "fragments") return fragmentEntry(changelog, tree, naming);
   const names = sources.flatMap((path) => packageOf(tree, path));
@@ -112,11 +112,11 @@ export function entryFor(
   return released.length === 0 ? null : changesetEntry(released, tree, naming);
 }
 
-function unreleasedEntry(path: string, tree: Tree): Wanted | null {
+function unreleasedEntry(path: string, tree: Tree): ExpectedEntry | null {
   const text = readText(tree, path) ?? "";
   const old = unreleasedIn(text);
   if (old === null) return null;
-  const start = clipped(text.slice(text.indexOf(old.heading)), 700);
+  const start = clipText(text.slice(text.indexOf(old.heading)), 700);
   return {
     path,
     told: askForUnreleasedEntry(path, start),
@@ -131,7 +131,11 @@ function unreleasedEntry(path: string, tree: Tree): Wanted | null {
 
 /** Checks each new file of a folder. */
 const checkNewFiles =
-  (tree: Tree, folder: string, fault: (name: string, text: string) => string): Wanted["check"] =>
+  (
+    tree: Tree,
+    folder: string,
+    fault: (name: string, text: string) => string,
+  ): ExpectedEntry["check"] =>
   (after, changed) => {
     const files = changed.filter((path) => path.startsWith(`${folder}/`) && !hasFile(tree, path));
     const faults = files.map((path) => {
@@ -145,8 +149,8 @@ const checkNewFiles =
 function fragmentEntry(
   { folder, types, extension }: Extract<Changelog, { kind: "fragments" }>,
   tree: Tree,
-  { issue, slug, index }: Naming,
-): Wanted {
+  { issue, slug, index }: EntryNaming,
+): ExpectedEntry {
   const others = [...tree.keys()].filter((path) => path.startsWith(`${folder}/`));
   const id = issue === null ? `+${slug}` : String(issue);
   // Units that work at the same time must not create the same file.
@@ -155,7 +159,7 @@ function fragmentEntry(
   const name = types.length === 0 ? `${slug}${extension}` : `${id}.TYPE${ending}`;
   const like = others.findLast((path) => !/\/[._]|readme|template/iu.test(path));
   const form = `${folder}/${name}${types.length > 0 ? ` (TYPE: ${types.join(", ")})` : ""}`;
-  const sample = like ? ` Like ${like}:\n${clipped(readText(tree, like) ?? "", 300)}` : "";
+  const sample = like ? ` Like ${like}:\n${clipText(readText(tree, like) ?? "", 300)}` : "";
   return {
     path: `${folder}/${name}`,
     told: askForFragment(form, sample),
@@ -183,7 +187,11 @@ function packageOf(tree: Tree, path: string): readonly string[] {
 
 const bumps = new Set<unknown>(["patch", "minor", "major", "none"]);
 
-function changesetEntry(packages: readonly string[], tree: Tree, { slug }: Naming): Wanted {
+function changesetEntry(
+  packages: readonly string[],
+  tree: Tree,
+  { slug }: EntryNaming,
+): ExpectedEntry {
   const path = `.changeset/${slug}.md`;
   const head = packages.map((name) => `${JSON.stringify(name)}: patch`).join("\n");
   const isKnown = (name: string): boolean =>

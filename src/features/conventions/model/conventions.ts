@@ -2,15 +2,15 @@
 // event, and how titles are put into its form.
 import { z } from "zod";
 import { isDocument } from "../../../core/context/places.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { field, readJson, readText, readYaml, stringsOf } from "../../../languages/manifests.ts";
 
 /** A type, scope or area. It goes into titles and file names as it is. */
-export const word = /^\w[\w./-]{0,39}$/u;
+export const conventionWord = /^\w[\w./-]{0,39}$/u;
 export const templateCharsMax = 12_000;
 
-const words = z.array(z.string().regex(word)).max(100).readonly();
+const words = z.array(z.string().regex(conventionWord)).max(100).readonly();
 const account = z.string().regex(/^[\w.[\]-]{1,100} <[\w+.[\]-]{1,130}@[\w.-]{1,200}>$/u);
 const path = z.string().max(400);
 
@@ -77,7 +77,7 @@ export const commitsMin = 3;
 const recentMax = 50;
 
 /** The recent commits by people. Bots, merges and releases have forms of their own. */
-export const byPeople = (history: readonly PastCommit[]): readonly PastCommit[] =>
+export const commitsByPeople = (history: readonly PastCommit[]): readonly PastCommit[] =>
   history
     .filter(({ isMerge, author }) => !isMerge && !/\[bot\]$|\bbot$/iu.test(author))
     .filter(({ message }) => !/^(?:Revert "|Merge |Initial commit|v?\d+\.\d+\S*$)/u.test(message))
@@ -96,7 +96,7 @@ export function titleFormOf(
   history: readonly PastCommit[],
   chosen?: TitleForm["form"] | "plain",
 ): TitleForm | null {
-  const titles = byPeople(history).map(({ message }) =>
+  const titles = commitsByPeople(history).map(({ message }) =>
     (message.split(/\r?\n/u, 1)[0] ?? "").replace(/ \(#\d+\)$/u, ""),
   );
   const isMost = (count: number) => count >= commitsMin && count * 2 > titles.length;
@@ -131,7 +131,8 @@ const byFrequency = (all: readonly string[]): readonly string[] =>
     .toSorted(([, a], [, b]) => b.length - a.length)
     .map(([one]) => one);
 
-const usableWords = (all: readonly string[]) => all.filter((one) => word.test(one)).slice(0, 100);
+const usableWords = (all: readonly string[]) =>
+  all.filter((one) => conventionWord.test(one)).slice(0, 100);
 
 /** The texts of the repository's workflows. */
 export const workflowsIn = (tree: Tree): readonly string[] =>
@@ -175,7 +176,7 @@ function commitlintIn(tree: Tree): Partial<TitleForm> | null {
 // Puts a title into the repository's form. A breaking change is never guessed, so there is no `!`.
 
 /** What is known of a change. */
-export interface Described {
+export interface ChangeDescription {
   /** Its own title first, then those that it is part of. */
   readonly titles: readonly string[];
   /** What it changes besides tests: `path` or `path#symbol`. */
@@ -197,7 +198,7 @@ const openings: readonly (readonly [ChangeType, RegExp])[] = [
 ];
 
 /** By its files, then by how its titles begin, then by its interface; otherwise a fix. */
-export function typeOf({ titles, refs, adds }: Described): ChangeType {
+export function changeTypeOf({ titles, refs, adds }: ChangeDescription): ChangeType {
   if (refs.length > 0 && refs.every((ref) => isDocument(pathOf(ref)))) return "docs";
   if (refs.length === 0 && /\btests?\b/iu.test(titles[0] ?? "")) return "test";
   // A person's own prefix says more than an agent's verb.
@@ -213,17 +214,22 @@ const pathOf = (ref: string): string => ref.replace(/#.*$| \d+-\d+$/u, "");
  * @param subject safe for a title already.
  * @param suffix is kept at the end, within the length.
  */
-export function titleIn(form: TitleForm, subject: string, change: Described, suffix = ""): string {
+export function formatTitle(
+  form: TitleForm,
+  subject: string,
+  change: ChangeDescription,
+  suffix = "",
+): string {
   const given = conventionalParts(subject, form.types);
   const scope = scopeOf(form, change.refs, given?.scope ?? "");
-  const type = nearestAllowedType(typeOf(change), form.types);
+  const type = nearestAllowedType(changeTypeOf(change), form.types);
   const prefix = form.form === "area" ? scope || "all" : scope ? `${type}(${scope})` : type;
   const bare = (given?.subject ?? subject).replace(tag, "").replace(/\.+$/u, "");
   const own = bare.startsWith(`${scope}: `) ? bare.slice(scope.length + 2) : bare;
   // `fix: fix the parser` says it twice.
   const words = /^fix\b/iu.test(prefix) ? own.replace(/^fix(?:es)? (?=\S+ )/iu, "") : own;
   const room = Math.max(10, form.lengthMax - prefix.length - 2 - suffix.length);
-  return `${prefix}: ${clipped(applyCase(words, form.capitalized), room)}${suffix}`;
+  return `${prefix}: ${clipText(applyCase(words, form.capitalized), room)}${suffix}`;
 }
 
 /** Names such as `URL` and `withBase` stay as they are. */
@@ -243,7 +249,9 @@ function scopeOf({ scopes, scoping }: TitleForm, refs: readonly string[], given:
   if (scopes.includes(given)) return given;
   const code = refs.filter((ref) => !isDocument(pathOf(ref)));
   const [first = [], ...rest] = (code.length > 0 ? code : refs).map(namesOf);
-  const shared = first.filter((name) => word.test(name) && rest.every((one) => one.includes(name)));
+  const shared = first.filter(
+    (name) => conventionWord.test(name) && rest.every((one) => one.includes(name)),
+  );
   const known = shared.flatMap(
     (name) => scopes.find((one) => one.toLowerCase() === name.toLowerCase()) ?? [],
   );

@@ -2,35 +2,35 @@
 // whether the answer's examples run as stated.
 import type { readRows } from "../../../core/comparison/script-output.ts";
 import { isDocument } from "../../../core/context/places.ts";
-import type { DocPart, Docs } from "../../../core/election/election.ts";
+import type { DocPart, DocsStatus } from "../../../core/election/election.ts";
 import { parsedAt, type Syntax } from "../../../core/patch/edit.ts";
-import { internal, isPublic } from "../../../core/red-flags/broken-references.ts";
+import { isPublic, unpublishedPath } from "../../../core/red-flags/broken-references.ts";
 import { isTestPath } from "../../../core/red-flags/paths.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import type { Path, Tree } from "../../../core/tree.ts";
 import type { LanguageSupport } from "../../../languages/language.ts";
 import { readText } from "../../../languages/manifests.ts";
 import { folderOf } from "../../../languages/modules.ts";
 import {
   asStated,
-  crashed,
-  dedented,
+  crashedText,
+  dedent,
   fencesIn,
-  timedOut,
+  timedOutText,
   type Examples,
 } from "../../../languages/scripts.ts";
 import type { SymbolSpan } from "../../../languages/syntax.ts";
-import { supportAt, supported } from "../../../languages/table.ts";
+import { supportAt, supportedLanguages } from "../../../languages/table.ts";
 import { isStated } from "../../whole-program/model/code.ts";
 import { askForReadme } from "../prompts.ts";
-import { entryFor, type Naming, type Wanted } from "./changelog.ts";
+import { expectedEntryFor, type EntryNaming, type ExpectedEntry } from "./changelog.ts";
 import type { Conventions } from "./conventions.ts";
 
-export interface Documenting {
+export interface DocumentationContext {
   readonly conventions: Conventions;
   readonly tree: Tree;
   readonly syntax: Syntax;
-  readonly naming: Naming;
+  readonly naming: EntryNaming;
   /** The unit changes what users see. */
   readonly isVisible: boolean;
   /** The unit leaves READMEs alone. */
@@ -45,15 +45,18 @@ export function isDocumentation({ changelog }: Conventions, path: string): boole
   return isDocument(path) && /^(?:\.changeset|docs?)\/|(?:^|\/)(?:readme|changelog)\./iu.test(path);
 }
 
-function changelogEntryFor(given: Documenting, paths: readonly Path[]): Wanted | null {
+function changelogEntryFor(
+  given: DocumentationContext,
+  paths: readonly Path[],
+): ExpectedEntry | null {
   const { conventions, tree, naming } = given;
   const sources = paths.filter((path) => !isDocument(path) && !isDocumentation(conventions, path));
   if (!conventions.changelog || sources.length === 0) return null;
-  const wanted = entryFor(conventions.changelog, tree, sources, naming);
+  const wanted = expectedEntryFor(conventions.changelog, tree, sources, naming);
   return wanted && given.mayWrite(wanted.path) ? wanted : null;
 }
 
-function writableReadme(given: Documenting, path: Path) {
+function writableReadme(given: DocumentationContext, path: Path) {
   const readme = given.conventions.docs && !given.waivesReadme ? readmeOf(given.tree, path) : null;
   return readme && given.mayWrite(readme.path) ? readme : null;
 }
@@ -69,7 +72,10 @@ const waivers = [
 export const waivesReadme = (text: string): boolean => waivers.some((one) => one.test(text));
 
 /** What an author is told beforehand. @param paths the files that the unit is to change. */
-export function expectedOf(given: Documenting, paths: readonly Path[]): readonly string[] {
+export function expectedDocumentation(
+  given: DocumentationContext,
+  paths: readonly Path[],
+): readonly string[] {
   const { conventions, tree, syntax } = given;
   const named = new Set<Path>();
   const lines = (conventions.docs ? paths.slice(0, 5) : []).flatMap((path) => {
@@ -89,7 +95,11 @@ export function expectedOf(given: Documenting, paths: readonly Path[]): readonly
 type MissingPart = readonly [part: DocPart, told: string];
 
 /** @returns with `missing`, what to add; `malformed` is empty unless the entry is wrong. */
-export function documentationIn(given: Documenting, after: Tree, changed: readonly Path[]) {
+export function assessDocumentation(
+  given: DocumentationContext,
+  after: Tree,
+  changed: readonly Path[],
+) {
   const { conventions, tree, syntax } = given;
   const [old, now] = [tree, after].map((of) => changed.flatMap((p) => exportsOf(of, p, syntax)));
   const was = (one: PublicSymbol) => (old ?? []).filter(({ name }) => name === one.name);
@@ -105,7 +115,7 @@ export function documentationIn(given: Documenting, after: Tree, changed: readon
     ...(conventions.docs ? added.flatMap((one) => missingFor(given, after, one)) : []),
     ...altered.flatMap((one) => outdatedFor(given, after, one)),
   ];
-  const brought: Docs["brought"] = [
+  const brought: DocsStatus["brought"] = [
     ...(entry === "" ? (["changelog"] as const) : []),
     ...(added.some((one) => one.isDocumented) ? (["comments"] as const) : []),
     ...(changed.some((path) => /(?:^|\/)readme\./iu.test(path)) ? (["readme"] as const) : []),
@@ -117,7 +127,11 @@ export function documentationIn(given: Documenting, after: Tree, changed: readon
   };
 }
 
-function missingFor(given: Documenting, after: Tree, one: PublicSymbol): readonly MissingPart[] {
+function missingFor(
+  given: DocumentationContext,
+  after: Tree,
+  one: PublicSymbol,
+): readonly MissingPart[] {
   const isAlike = ({ kind }: PublicSymbol) => (kind === "method") === (one.kind === "method");
   const neighbors = neighborsOf(given.tree, one.path, given.syntax).filter(isAlike);
   const missing: MissingPart[] = [];
@@ -132,7 +146,11 @@ function missingFor(given: Documenting, after: Tree, one: PublicSymbol): readonl
   return missing;
 }
 
-function outdatedFor(given: Documenting, after: Tree, one: PublicSymbol): readonly MissingPart[] {
+function outdatedFor(
+  given: DocumentationContext,
+  after: Tree,
+  one: PublicSymbol,
+): readonly MissingPart[] {
   const readme = one.kind === "type" ? null : writableReadme(given, one.path);
   const at =
     readme && readText(after, readme.path) === readme.text ? mentionIn(readme.text, one) : -1;
@@ -156,7 +174,7 @@ const leadingComment = /^(?:\s*(?:@.*|#\[.*)\n)*\s*(?:\/\*|\/\/|#(?!\[))/u;
 /** The public functions, classes, methods and types of a file; overloads count once. */
 export function exportsOf(tree: Tree, path: Path, syntax: Syntax): readonly PublicSymbol[] {
   const parsed =
-    internal.test(path) || isTestPath(path, tree) ? null : parsedAt(tree, path, syntax);
+    unpublishedPath.test(path) || isTestPath(path, tree) ? null : parsedAt(tree, path, syntax);
   if (parsed === null) return [];
   const has = (symbol: SymbolSpan): boolean =>
     supportAt(path)?.examples?.isDocumented?.(parsed.text, symbol) ??
@@ -221,33 +239,35 @@ const excerptCharsMax = 600;
 function excerptAt(text: string, at: number): string {
   const rest = text.slice(text.lastIndexOf("\n", at) + 1);
   const end = rest.length > excerptCharsMax ? rest.lastIndexOf("\n", excerptCharsMax) : -1;
-  return end > 0 ? rest.slice(0, end) : clipped(rest, excerptCharsMax);
+  return end > 0 ? rest.slice(0, end) : clipText(rest, excerptCharsMax);
 }
 
 // The examples that a change adds to documents and doc comments, and what their runs show.
 
-export interface Example {
+export interface DocExample {
   readonly path: Path;
   readonly code: string;
   readonly support: LanguageSupport;
 }
 
 /** The examples in these files of `tree` that `other` has in none of them. */
-export function examplesOnlyIn(tree: Tree, other: Tree, paths: readonly Path[]): Example[] {
+export function examplesOnlyIn(tree: Tree, other: Tree, paths: readonly Path[]): DocExample[] {
   const known = new Set(paths.flatMap((path) => examplesAt(other, path)).map(({ code }) => code));
   return paths.flatMap((path) => examplesAt(tree, path)).filter(({ code }) => !known.has(code));
 }
 
-function examplesAt(tree: Tree, path: Path): readonly Example[] {
+function examplesAt(tree: Tree, path: Path): readonly DocExample[] {
   const text = readText(tree, path) ?? "";
   const own = supportAt(path);
   if (own)
     return (own.examples?.inComments(text) ?? []).map((code) => ({ path, code, support: own }));
   if (!isDocument(path)) return [];
   const sessions = path.endsWith(".rst") ? text.match(/^ *>>> .*(?:\n *\S.*)*/gmu) : null;
-  const blocks = sessions?.map((code) => ({ tag: "", code: dedented(code) })) ?? fencesIn(text);
+  const blocks = sessions?.map((code) => ({ tag: "", code: dedent(code) })) ?? fencesIn(text);
   return blocks.flatMap(({ tag, code }) => {
-    const support = supported.find((one) => one.examples?.claims(tag, code) ?? tag in one.grammars);
+    const support = supportedLanguages.find(
+      (one) => one.examples?.claims(tag, code) ?? tag in one.grammars,
+    );
     return support ? [{ path, code, support }] : [];
   });
 }
@@ -256,7 +276,7 @@ function examplesAt(tree: Tree, path: Path): readonly Example[] {
  * `wrong`: a result differs from the stated one. `throws`: it fails, perhaps only for lack of
  * setup.
  */
-export interface Fault {
+export interface ExampleFault {
   readonly kind: "wrong" | "throws" | "unrunnable";
   /** What failed: the same in every version of an example. */
   readonly call: string;
@@ -266,26 +286,26 @@ export interface Fault {
 const network = /ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ENETUNREACH|Network is unreachable|getaddrinfo/u;
 
 /** @param stated for each row. @returns none where the example ran as stated. */
-export function faultsIn(
+export function exampleFaultsIn(
   { rows, ended, noise }: ReturnType<typeof readRows>,
   stated: readonly (string | null)[],
   { unrunnable, wrong }: Examples,
-): readonly Fault[] {
+): readonly ExampleFault[] {
   const error = wrong?.exec(noise)?.[0];
   if (error) return [{ kind: "wrong", call: error, text: error }];
   const cannotRun = (text: string): boolean =>
     unrunnable.test(text) ||
     network.test(text) ||
-    [timedOut, crashed].some((s) => text.includes(s));
-  const faults = rows.flatMap(({ input: call, result: shown }, i): Fault[] => {
+    [timedOutText, crashedText].some((s) => text.includes(s));
+  const faults = rows.flatMap(({ input: call, result: shown }, i): ExampleFault[] => {
     const [result, expected] = [shown.replace(/, prints ".*"$/u, ""), stated[i]];
     const throws = /^(?:throws|exits with code) /u.test(result);
     const holds = expected === null ? !throws : agreesWithStated(result, expected ?? asStated);
     if (holds) return [];
-    const text = `${call} gives ${clipped(result, 600)}${expected ? `, not ${expected}` : ""}`;
+    const text = `${call} gives ${clipText(result, 600)}${expected ? `, not ${expected}` : ""}`;
     return [{ kind: cannotRun(result) ? "unrunnable" : throws ? "throws" : "wrong", call, text }];
   });
-  const text = clipped(noise.replace(/^\s+at .*\n?/gmu, "").trim(), 600);
+  const text = clipText(noise.replace(/^\s+at .*\n?/gmu, "").trim(), 600);
   if (!ended) faults.push({ kind: cannotRun(noise) ? "unrunnable" : "throws", call: "", text });
   // What follows a statement that could not run shows nothing.
   const unrun = faults.find(({ kind }) => kind === "unrunnable");

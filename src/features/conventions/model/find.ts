@@ -5,7 +5,7 @@ import type { Tree } from "../../../core/tree.ts";
 import { hasFile, readText } from "../../../languages/manifests.ts";
 import { changelogIn } from "./changelog.ts";
 import {
-  byPeople,
+  commitsByPeople,
   commitsMin,
   templateCharsMax,
   titleFormOf,
@@ -34,7 +34,7 @@ export function conventionsIn(tree: Tree, history: readonly PastCommit[], settin
  * `Name <address>` with the address that GitHub links to an account, whatever its settings.
  * @param url the repository's web address.
  */
-export function noreply({ id, login }: { id: number; login: string }, url = ""): string {
+export function noreplyAddress({ id, login }: { id: number; login: string }, url = ""): string {
   const host = /^https?:\/\/([\w.-]+)/u.exec(url)?.[1] ?? "";
   // An IP address or a bare name is a proxy, and no mail domain.
   const domain = /\.[a-z]+$/iu.test(host) ? host.replace(/^.*\.(?=ghe\.com$)/u, "") : "github.com";
@@ -54,7 +54,7 @@ const signOffRule =
 const dcoCheck = /^[ -]*(?:uses|run): .*(?:\bdco\b|signed-off-by)/imu;
 
 function asksSignOff(tree: Tree, history: readonly PastCommit[]): boolean {
-  const commits = byPeople(history);
+  const commits = commitsByPeople(history);
   const signed = commits.filter(({ message }) => /^Signed-off-by: /mu.test(message)).length;
   return (
     (signed >= commitsMin && signed * 2 > commits.length) ||

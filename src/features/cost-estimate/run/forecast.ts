@@ -5,7 +5,7 @@ import {
   type Forecast,
   type RunForecast,
   type Spend,
-  type Sum,
+  type SpendSum,
 } from "../../../core/run/spend.ts";
 import type { Run } from "../../../core/run/state.ts";
 
@@ -55,7 +55,7 @@ export function forecastOf(run: Run): RunForecast {
   const ranks = alike.length >= rankedMin;
   const basis = ranks ? alike : all;
   const costs = withPrices(basis, spend, defaultInputTokensPerUnit(run));
-  const total = (key: keyof Sum): Forecast => {
+  const total = (key: keyof SpendSum): Forecast => {
     const values = costs.map((cost) => cost[key]);
     const each = percentiles(values, ranks);
     const fixed = before[key] * (1 + children * briefShare) + spend.children[key];
@@ -77,7 +77,11 @@ export function forecastOf(run: Run): RunForecast {
 }
 
 /** The costs of a unit, or a default if none is known. Missing prices come from this run so far. */
-function withPrices(costs: readonly Sum[], spend: Spend, inputTokens: number): readonly Sum[] {
+function withPrices(
+  costs: readonly SpendSum[],
+  spend: Spend,
+  inputTokens: number,
+): readonly SpendSum[] {
   const withOutput = spend.inputTokens > 0 ? spend.tokens / spend.inputTokens : 1;
   const fallback = { microUsd: 0, tokens: inputTokens * withOutput };
   const price = spend.spent / Math.max(1, spend.tokens);

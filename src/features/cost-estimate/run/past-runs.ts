@@ -1,5 +1,5 @@
 // Statistics of finished runs: how often each model was right, and what a unit costs.
-import { weightsOf, type Labelled } from "../../../core/election/odds.ts";
+import { weightsOf, type LabelledVotes } from "../../../core/election/odds.ts";
 import type { Event } from "../../../core/run/event.ts";
 import { evolve } from "../../../core/run/evolve.ts";
 import { actualSpend, type UnitCost } from "../../../core/run/spend.ts";
@@ -15,12 +15,12 @@ export interface CostRecord {
 /** The statistics of one finished run. */
 interface RunStatistics extends CostRecord {
   /** The models that it asked, with their votes for and against the code that was merged. */
-  readonly models: readonly (Labelled & { readonly name: string })[];
+  readonly models: readonly (LabelledVotes & { readonly name: string })[];
 }
 
-export type Past = readonly RunStatistics[];
+export type PastRuns = readonly RunStatistics[];
 
-export const noPast: Past = [];
+export const noPast: PastRuns = [];
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
@@ -29,7 +29,7 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
  * votes of all others.
  * @param chunks its events in order.
  */
-export function pastOf(chunks: Iterable<readonly Event[]>): Past {
+export function pastOf(chunks: Iterable<readonly Event[]>): PastRuns {
   let run: Run | null = null;
   for (const events of chunks) {
     if (events[0]?.kind === "started" && (events[0].imported || events[0].check)) return noPast;
@@ -71,10 +71,10 @@ function votesOf(run: Run): RunStatistics["models"] {
 }
 
 /** Combines the statistics of two sets of runs. */
-export const together = (a: Past, b: Past): Past => [...a, ...b];
+export const joinPastRuns = (a: PastRuns, b: PastRuns): PastRuns => [...a, ...b];
 
 /** The models that a new run draws from, and what their votes weigh. @param names at least one. */
-export function modelTerms(past: Past, names: readonly string[]): readonly ModelTerm[] {
+export function modelTerms(past: PastRuns, names: readonly string[]): readonly ModelTerm[] {
   const all = past.flatMap(({ models }) => models);
   const weights = weightsOf(
     names.map((name) => {
@@ -94,7 +94,7 @@ const setOf = (names: readonly string[]): string => JSON.stringify([...new Set(n
  * The cost of a run whose final pull request is ready. It counts already, as a merge may take
  * weeks.
  */
-export function costInReview(run: Run): CostRecord | null {
+export function costOfReadyRun(run: Run): CostRecord | null {
   if (!run.review || run.started.imported) return null;
   return { models: run.started.models.map(({ name }) => ({ name })), unitCost: unitCostOf(run) };
 }

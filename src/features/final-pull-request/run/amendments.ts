@@ -1,17 +1,23 @@
 // Amendments: units whose commit goes straight onto the branch of the final pull request.
-import { codePathsOf, emptyLists, lastNumber, type Unit } from "../../../core/brief/brief.ts";
+import { codePathsOf, emptyLists, highestIdNumber, type Unit } from "../../../core/brief/brief.ts";
 import type { Check } from "../../../core/gate/checks.ts";
 import { shortSha, type Sha } from "../../../core/kernel.ts";
-import { blocked } from "../../../core/run/control.ts";
+import { blockRun } from "../../../core/run/control.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { openUnits, planned, released, revised, withUnit } from "../../../core/run/unit/plan.ts";
+import {
+  markStatusStale,
+  releaseDependents,
+  startReadyUnits,
+  withUnit,
+  withUnitPlan,
+} from "../../../core/run/unit/plan.ts";
 import { unitAtStart } from "../../../core/run/unit/transitions.ts";
-import { logsOf } from "../../red-ci/model.ts";
+import { ciLogsOf } from "../../red-ci/model.ts";
 import { isAmendment } from "./begin.ts";
-import type { Merge, Problem } from "./state.ts";
+import type { BaseMerge, FinalProblem } from "./state.ts";
 
 /** Why the final pull request has to change. */
-export interface Feedback {
+export interface AmendmentRequest {
   /** The subject of the commit. */
   readonly title: string;
   /** What is wanted. Every agent reads it. */
@@ -23,11 +29,11 @@ export interface Feedback {
   /** As in a unit; by default the code of the pull request. Its own tests may be named. */
   readonly files?: readonly string[];
   /** Present if the current head is at fault. The gate fails with it. */
-  readonly problem?: Omit<Problem, "head">;
+  readonly problem?: Omit<FinalProblem, "head">;
   /** A person asked, so earlier attempts no longer count. */
   readonly byPerson?: true;
   /** Agents work on this merge, which is pushed with their change. */
-  readonly merges?: Merge;
+  readonly merges?: BaseMerge;
   /** The files in which that merge lacks the pull request's change. */
   readonly conflicts?: readonly string[];
 }
@@ -39,7 +45,7 @@ export const mayAmend = ({ started, phase, final }: Run): boolean =>
  * Starts an election on the pull request as it stands. Blocks the run when `limits.attemptsMax`
  * attempts were made since a person last acted. Changes nothing unless `mayAmend`.
  */
-export function amended(before: Run, feedback: Feedback): Run {
+export function startAmendment(before: Run, feedback: AmendmentRequest): Run {
   if (!mayAmend(before)) return before;
   const { problem, merges, evidence, ciLog, conflicts } = feedback;
   const run = problem ? withProblem(before, problem) : before;
@@ -48,7 +54,7 @@ export function amended(before: Run, feedback: Feedback): Run {
   if (left <= 0) {
     const what = problem?.because ?? feedback.title;
     const cause = `${what}; no attempt is left to fix this (\`limits.attemptsMax\`)`;
-    return problem ? blockForProblem(run, cause) : blocked(run, cause);
+    return problem ? blockForProblem(run, cause) : blockRun(run, cause);
   }
   const unit = amendmentUnitOf(run, feedback);
   const state = {
@@ -71,11 +77,14 @@ export function amended(before: Run, feedback: Feedback): Run {
     ...run.units,
     { ...state, rebriefed: (problem ?? feedback.byPerson) !== undefined },
   ];
-  const extended = planned(amending, plan, states);
-  return openUnits(revised(extended));
+  const extended = withUnitPlan(amending, plan, states);
+  return startReadyUnits(markStatusStale(extended));
 }
 
-function amendmentUnitOf({ plan, units }: Run, { title, asks, files = [] }: Feedback): Unit {
+function amendmentUnitOf(
+  { plan, units }: Run,
+  { title, asks, files = [] }: AmendmentRequest,
+): Unit {
   const winners = units.flatMap(({ phase }) => (phase.kind === "merged" ? (phase.won ?? []) : []));
   const ownTests = [
     ...plan.units.flatMap(({ tests }) => tests),
@@ -88,7 +97,7 @@ function amendmentUnitOf({ plan, units }: Run, { title, asks, files = [] }: Feed
   const rewritten = winners.filter((won) => won.tests.some(({ path }) => tests.includes(path)));
   return {
     ...emptyLists,
-    id: `u${lastNumber(plan.units) + 1}`,
+    id: `u${highestIdNumber(plan.units) + 1}`,
     title,
     does: asks,
     files: code.length > 0 ? code : own,
@@ -100,17 +109,17 @@ function amendmentUnitOf({ plan, units }: Run, { title, asks, files = [] }: Feed
 }
 
 /** CI failed on the head of the final pull request. What a person pushed is theirs to fix. */
-export function ciFailed(run: Run, because: string, failed: readonly Check[]): Run {
+export function handleRedFinalCi(run: Run, because: string, failed: readonly Check[]): Run {
   const { head, foreign } = run.branch;
   const place = `#${run.final?.pull ?? ""} at ${shortSha(head ?? "")}`;
   const problem = { kind: "ci", because: `CI is red on ${place}: ${because}` } as const;
   const red = { ...run, redChecks: failed };
-  if (foreign[0] === head) return halted(red, problem);
-  return amended(red, {
+  if (foreign[0] === head) return haltForProblem(red, problem);
+  return startAmendment(red, {
     title: "Fix the failing checks",
     asks: "The change for the issue is made, but CI fails on it. Fix the cause, and nothing else.",
     evidence: [problem.because, ...failed.map(tailOf)].join("\n"),
-    ciLog: logsOf(failed),
+    ciLog: ciLogsOf(failed),
     problem,
   });
 }
@@ -118,33 +127,36 @@ export function ciFailed(run: Run, because: string, failed: readonly Check[]): R
 const tailOf = ({ name, conclusion, summary }: Check): string =>
   `${name}: ${conclusion ?? ""} ${summary.slice(-600)}`;
 
-function withProblem(run: Run, problem: Omit<Problem, "head">): Run {
+function withProblem(run: Run, problem: Omit<FinalProblem, "head">): Run {
   const { head } = run.branch;
   return head === null ? run : { ...run, problem: { ...problem, head } };
 }
 
 /** Blocks the run with a problem that agents cannot fix. */
-export const halted = (run: Run, problem: Omit<Problem, "head">): Run =>
+export const haltForProblem = (run: Run, problem: Omit<FinalProblem, "head">): Run =>
   blockForProblem(withProblem(run, problem), problem.because);
 
 function blockForProblem(before: Run, cause: string): Run {
-  const run = blocked(before, cause);
+  const run = blockRun(before, cause);
   return run.phase.kind === "blocked"
     ? { ...run, phase: { ...run.phase, isForProblem: true } }
     : run;
 }
 
 /** Also lifts the block and withdraws the amendment that the problem caused. */
-export function relieved(run: Run, because: string): Run {
+export function clearProblem(run: Run, because: string): Run {
   const { problem, ...rest } = run;
   if (!problem) return run;
   const { phase } = run;
   const isHeld = phase.kind === "blocked" && phase.isForProblem;
-  return withdrawn(revised({ ...rest, phase: isHeld ? phase.resume : phase }), because);
+  return withdrawAmendments(
+    markStatusStale({ ...rest, phase: isHeld ? phase.resume : phase }),
+    because,
+  );
 }
 
 /** Ends the amendments in progress without a change. */
-export function withdrawn(run: Run, because: string): Run {
+export function withdrawAmendments(run: Run, because: string): Run {
   const { head } = run.branch;
   if (head === null) return run;
   const phase = { kind: "merged", won: null, proof: null, measured: null } as const;
@@ -152,16 +164,16 @@ export function withdrawn(run: Run, because: string): Run {
     if (!isAmendment(run, i) || state.phase.kind === "merged") return after;
     const ended = { ...state, skipped: because, phase: { ...phase, head, commit: head } };
     const skipped = withUnit(after, i, () => ended);
-    return settled(skipped, i, head);
+    return settleAmendment(skipped, i, head);
   }, run);
 }
 
 /** Counts the attempts of an amendment that has ended, and releases its unit. */
-export function settled(run: Run, i: number, head: Sha): Run {
+export function settleAmendment(run: Run, i: number, head: Sha): Run {
   const { from = i, attempts = 0 } = run.amendments ?? {};
   const { attempt = 1, attemptsMax = 0 } = run.units[i] ?? {};
   // A retry raises the unit's own limit.
   const used = Math.max(1, run.started.config.limits.attemptsMax - (attemptsMax - attempt));
   const amendments = { from, attempts: Math.min(attempts + attempt, used) };
-  return released({ ...run, amendments }, i, head);
+  return releaseDependents({ ...run, amendments }, i, head);
 }

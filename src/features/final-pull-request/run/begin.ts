@@ -1,11 +1,11 @@
 // How a run comes to look after its final pull request, and which one it watches.
 import type { Instant } from "../../../core/kernel.ts";
 import { runBranch } from "../../../core/run/names.ts";
-import { movedTo, type Run } from "../../../core/run/state.ts";
-import { lacksReport } from "../../proofs/run.ts";
+import { withBranchHead, type Run } from "../../../core/run/state.ts";
+import { lacksProverReport } from "../../proofs/run.ts";
 
 /** The pull request is ready. A run that does not follow it is done. */
-export function ready(run: Run): Run {
+export function markFinalReady(run: Run): Run {
   const own = run.single ? run.units[0]?.phase : undefined;
   const head = own?.kind === "merged" ? own.head : run.branch.head;
   if (!run.started.follows || run.final === null || head === null) {
@@ -17,11 +17,11 @@ export function ready(run: Run): Run {
   if (run.review) return { ...run, phase };
   const name = runBranch(run.started.run);
   const branch = run.single
-    ? movedTo({ ...run.branch, name, heads: [], foreign: [] }, head)
+    ? withBranchHead({ ...run.branch, name, heads: [], foreign: [] }, head)
     : run.branch;
   const review = {
     first: head,
-    verified: { head: lacksReport(run) ? run.started.base.head : head },
+    verified: { head: lacksProverReport(run) ? run.started.base.head : head },
     base: null,
     update: null,
     updates: null,
@@ -46,19 +46,19 @@ export function watchedPull(run: Run): number | null {
 }
 
 /** Makes the next poll due at once, as after a person's command. */
-export const rewatched = (run: Run, since: Instant): Run =>
+export const pollFinalNow = (run: Run, since: Instant): Run =>
   watchedPull(run) === null ? run : { ...run, watch: { ...run.watch, at: 0, since } };
 
 /** A person has acted, so attempts and updates are counted from here. */
-export const afresh = (run: Run): Run => ({
+export const resetFinalAttempts = (run: Run): Run => ({
   ...run,
   ...(run.review && { review: { ...run.review, updates: null } }),
   ...(run.amendments && { amendments: { ...run.amendments, attempts: 0 } }),
 });
 
 /** After a retry, whatever blocked the pull request is tried again. */
-export function reviewRetried(run: Run, at: Instant): Run {
-  const { problem, ...rest } = rewatched(afresh(run), at);
+export function retryFinal(run: Run, at: Instant): Run {
+  const { problem, ...rest } = pollFinalNow(resetFinalAttempts(run), at);
   const isAmending = run.merged < run.units.length;
   return problem && isAmending ? { ...rest, problem } : rest;
 }

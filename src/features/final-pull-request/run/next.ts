@@ -1,22 +1,22 @@
 // The actions that are due for the final pull request from when it is ready until it is merged:
 // polls, updates from the base branch, and its gate.
-import { awaitsCi, type Excuse } from "../../../core/gate/checks.ts";
+import { awaitsCi, type CiExcuse } from "../../../core/gate/checks.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
-import type { Timed } from "../../../core/run/action.ts";
+import type { TimedAction } from "../../../core/run/action.ts";
 import { nextPollAt } from "../../../core/run/schedule.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { weaknessOfUnit } from "../../../core/run/unit/verdict.ts";
-import { lacksReport } from "../../proofs/run.ts";
+import { lacksProverReport } from "../../proofs/run.ts";
 import { isAmendment, watchedPull } from "./begin.ts";
 
 /** With GitHub's pace, the wait for a lost webhook doubles from 16 minutes to 6 hours. */
 const [looksMin, looksMax] = [8, 180];
 
-export function reviewActions(run: Run): Timed[] {
+export function finalPullActions(run: Run): TimedAction[] {
   const { review, phase, branch, watch } = run;
   const pull = watchedPull(run);
   if (pull === null) return [];
-  const poll: Timed = [{ kind: "pollFinal", pull }, pollAt(run)];
+  const poll: TimedAction = [{ kind: "pollFinal", pull }, pollAt(run)];
   const { head } = branch;
   if (!review || head === null) return [poll];
   if (watch?.isClosed) {
@@ -24,11 +24,11 @@ export function reviewActions(run: Run): Timed[] {
     return isResumed ? [[{ kind: "reopenFinal", head }, 0]] : [poll];
   }
   const gate = gateDue(run);
-  const gating: Timed[] = gate === null ? [] : [[{ kind: "gateFinal", pull, head, gate }, 0]];
+  const gating: TimedAction[] = gate === null ? [] : [[{ kind: "gateFinal", pull, head, gate }, 0]];
   return [poll, ...gating, ...(phase.kind === "review" ? updateActions(run, head) : [])];
 }
 
-function updateActions({ review }: Run, head: Sha): Timed[] {
+function updateActions({ review }: Run, head: Sha): TimedAction[] {
   if (review?.update) {
     const { base, common, isVerified } = review.update;
     const merge = { base, common };
@@ -123,7 +123,7 @@ export function isCiRunning({ branchCi: ci, branch, started }: Run): boolean {
 }
 
 /** Why the checks that failed on the head are not its fault, if they are not. */
-export const excuseOf = ({ branchCi, branch }: Run): Excuse | undefined =>
+export const excuseOf = ({ branchCi, branch }: Run): CiExcuse | undefined =>
   branchCi?.head === branch.head ? branchCi?.excused : undefined;
 
 /** Whether the base branch has a fix for the checks that fail, so that an update brings it in. */
@@ -141,7 +141,7 @@ export const fixesCi = (run: Run): boolean => excuseOf(run)?.fixedAt !== undefin
  */
 type Standing = "failed" | "waiting" | "unapproved" | "unjudged" | "passed" | "unreviewed";
 
-export function standingOf(run: Run): Standing {
+export function finalStandingOf(run: Run): Standing {
   const standing = standingByChecks(run);
   const allowsMerge = standing === "passed" || standing === "unjudged";
   return allowsMerge && approvalsMissing(run) > 0 ? "unreviewed" : standing;
@@ -191,18 +191,18 @@ function standingByChecks(run: Run): Standing {
 /** Whether the gate with which the pull request became ready still holds. */
 export function isFirstGate(run: Run): boolean {
   const { review, branch, started } = run;
-  if (review?.gate !== null || review.first !== branch.head || lacksReport(run)) return false;
+  if (review?.gate !== null || review.first !== branch.head || lacksProverReport(run)) return false;
   // Approvals come and go, so from the first poll on, the gate follows them.
   const countsApprovals = !!started.config.merge.approvals || hasUnreviewedFix(run);
   if (countsApprovals && review.base) return false;
-  return standingOf(run) !== "failed";
+  return finalStandingOf(run) !== "failed";
 }
 
 /** The gate that is to be posted, as `head:standing`; null where the posted one holds. */
 function gateDue(run: Run): string | null {
   const { review, branch, branchCi } = run;
   if (!review || isFirstGate(run)) return null;
-  const gate = `${branch.head ?? ""}:${standingOf(run)}`;
+  const gate = `${branch.head ?? ""}:${finalStandingOf(run)}`;
   // After a retry, the posted gate stays until CI has been read again.
   const isUnread = branchCi === null && review.gate?.startsWith(`${branch.head ?? ""}:`);
   return gate === review.gate || (isUnread && !run.problem) ? null : gate;

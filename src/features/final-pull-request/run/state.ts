@@ -4,7 +4,7 @@ import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { ManualCommit } from "../../manual-commits/model.ts";
 
 /** Exists once the pull request is ready. From then on, the run branch is its branch. */
-export interface Review {
+export interface ReadyFinal {
   /** The head with which it became ready; its gate was posted before. */
   readonly first: Sha;
   /** The newest head that was verified. `doubt`: why the sandbox could not tell. */
@@ -12,7 +12,7 @@ export interface Review {
   /** `movedAt`: when this head of the base was first seen. `since`: when it fell behind. */
   readonly base: (BaseReading & { readonly movedAt: Instant; readonly since: Instant }) | null;
   /** The merge of the base branch that is in progress. */
-  readonly update: (Merge & { readonly isVerified: boolean }) | null;
+  readonly update: (BaseMerge & { readonly isVerified: boolean }) | null;
   /** Updates since a person last acted, and the latest of them. */
   readonly updates: { readonly times: number; readonly at: Instant; readonly base: Sha } | null;
   readonly approvedBy: readonly string[];
@@ -25,13 +25,13 @@ export interface Review {
 }
 
 /** A head of the base branch, and its merge base with the pull request. */
-export interface Merge {
+export interface BaseMerge {
   readonly base: Sha;
   readonly common: Sha;
 }
 
 /** The base branch, compared with one head of the pull request. */
-export interface BaseReading extends Merge {
+export interface BaseReading extends BaseMerge {
   readonly head: Sha;
   /** The commits of people that the pull request has. */
   readonly commits: readonly ManualCommit[];
@@ -42,7 +42,7 @@ export interface BaseReading extends Merge {
 }
 
 /** When the final pull request was polled. */
-export interface Watch {
+export interface FinalWatch {
   /** 0: it is to be read at once. */
   readonly at: Instant;
   /** When something last happened to it. */
@@ -51,7 +51,7 @@ export interface Watch {
 }
 
 /** Something is wrong with one head of the pull request. A push by a person clears it. */
-export interface Problem {
+export interface FinalProblem {
   readonly head: Sha;
   readonly kind: "ci" | "sandbox" | "base";
   readonly because: string;
@@ -64,11 +64,11 @@ export interface Amendments {
   /** Their attempts since a person last acted. */
   readonly attempts: number;
   /** The merge of the base branch that the amendment in progress completes. */
-  readonly merges?: Merge;
+  readonly merges?: BaseMerge;
 }
 
 /** An open pull request as a poll found it. */
-export interface Found {
+export interface FinalReading {
   readonly head: Sha;
   readonly base: BaseReading;
   /** Absent where it was not read. */
@@ -84,7 +84,7 @@ export interface Conflict {
   readonly by: "code" | "tests" | "person";
 }
 
-export type ReviewEvent = { readonly at: Instant } & (
+export type FinalPullEvent = { readonly at: Instant } & (
   | {
       readonly kind: "finalLooked";
       readonly pull: number;
@@ -92,7 +92,7 @@ export type ReviewEvent = { readonly at: Instant } & (
       /** The run branch's head when the poll began. */
       readonly from: Sha | null;
       /** Absent where only the state was read. */
-      readonly found?: Found;
+      readonly found?: FinalReading;
     }
   /** The sandbox judged `head`, merged with `base`. With `conflicts`, nothing was run. */
   | {

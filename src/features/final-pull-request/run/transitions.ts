@@ -1,24 +1,24 @@
 // How events about the final pull request change a run that follows it.
 import { awaitsStart, readingOf } from "../../../core/gate/checks.ts";
-import { type Instant, type Sha, shortSha, unreachable } from "../../../core/kernel.ts";
-import { continued } from "../../../core/run/control.ts";
+import { shortSha, unreachable, type Instant, type Sha } from "../../../core/kernel.ts";
+import { continueRun } from "../../../core/run/control.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { withSilentCi } from "../../../core/run/schedule.ts";
-import { isOver, movedBy, movedTo, type Run } from "../../../core/run/state.ts";
-import { revised, withUnit } from "../../../core/run/unit/plan.ts";
-import { merged } from "../../../core/run/unit/pull-request.ts";
+import { isOver, withBranchHead, withForeignHead, type Run } from "../../../core/run/state.ts";
+import { markStatusStale, withUnit } from "../../../core/run/unit/plan.ts";
+import { markUnitMerged } from "../../../core/run/unit/pull-request.ts";
 import {
-  amended,
-  ciFailed,
-  halted,
-  relieved,
-  settled,
-  withdrawn,
-  type Feedback,
+  clearProblem,
+  haltForProblem,
+  handleRedFinalCi,
+  settleAmendment,
+  startAmendment,
+  withdrawAmendments,
+  type AmendmentRequest,
 } from "./amendments.ts";
-import { afresh } from "./begin.ts";
-import { fixesCi, standingOf, updateAt } from "./next.ts";
-import type { Conflict, Found, Merge, Review, ReviewEvent } from "./state.ts";
+import { resetFinalAttempts } from "./begin.ts";
+import { finalStandingOf, fixesCi, updateAt } from "./next.ts";
+import type { BaseMerge, Conflict, FinalPullEvent, FinalReading, ReadyFinal } from "./state.ts";
 
 const eventKinds = [
   "finalLooked",
@@ -29,10 +29,10 @@ const eventKinds = [
   "finalReopened",
 ];
 
-export const isAboutReview = (event: Event): event is ReviewEvent =>
+export const isFinalPullEvent = (event: Event): event is FinalPullEvent =>
   eventKinds.includes(event.kind);
 
-export function aboutReview(run: Run, event: ReviewEvent): Run {
+export function applyFinalPullEvent(run: Run, event: FinalPullEvent): Run {
   if (isOver(run)) return run;
   switch (event.kind) {
     case "finalLooked":
@@ -48,14 +48,14 @@ export function aboutReview(run: Run, event: ReviewEvent): Run {
     case "finalReopened": {
       const { at, pull } = event;
       const after = { ...run, final: { pull, draft: false }, watch: { at: 0, since: at } };
-      return revised(withReadyFinal(after, { wroteAt: at }));
+      return markStatusStale(withReadyFinal(after, { wroteAt: at }));
     }
     default:
       return unreachable(event);
   }
 }
 
-const withReadyFinal = (run: Run, change: Partial<Review>): Run =>
+const withReadyFinal = (run: Run, change: Partial<ReadyFinal>): Run =>
   run.review ? { ...run, review: { ...run.review, ...change } } : run;
 
 function applyPoll(run: Run, { at, pull, state, from, found }: EventOf<"finalLooked">): Run {
@@ -67,22 +67,22 @@ function applyPoll(run: Run, { at, pull, state, from, found }: EventOf<"finalLoo
   if (state === "closed") {
     const closed = { ...run, watch: { ...watch, isClosed: true } } as const;
     if (run.watch?.isClosed || phase.kind === "done" || phase.kind === "failed") return closed;
-    if (phase.kind === "stopped") return revised(closed);
+    if (phase.kind === "stopped") return markStatusStale(closed);
     const resume = phase.kind === "blocked" ? phase.resume : phase;
     const cause = `#${pull} was closed without a merge`;
     const stopped = { kind: "stopped", by: "", cause, closedPull: pull, resume } as const;
-    return revised({ ...closed, phase: stopped });
+    return markStatusStale({ ...closed, phase: stopped });
   }
   const isReopened = phase.kind === "stopped" && phase.closedPull === pull;
   const open = isReopened
-    ? continued(revised({ ...run, phase: phase.resume, watch: { at, since: at } }))
+    ? continueRun(markStatusStale({ ...run, phase: phase.resume, watch: { at, since: at } }))
     : { ...run, watch };
   return found && from === run.branch.head ? applyReading(open, found, at) : open;
 }
 
 /** Ends the run. Units that are still in progress are no longer needed. */
 function finishMergedRun(run: Run, pull: number): Run {
-  const before = withdrawn(run, `#${pull} was merged first`);
+  const before = withdrawAmendments(run, `#${pull} was merged first`);
   const units = before.units.map((state) => {
     const { phase, branch: head, pushedWon: won = null } = state;
     if (phase.kind === "merged" || head === null) return state;
@@ -91,12 +91,12 @@ function finishMergedRun(run: Run, pull: number): Run {
   });
   const final = { pull, draft: false, merged: true } as const;
   const all = { units, merged: units.length, active: [] };
-  return revised({ ...before, ...all, final, phase: { kind: "done" } });
+  return markStatusStale({ ...before, ...all, final, phase: { kind: "done" } });
 }
 
-function applyReading(before: Run, found: Found, at: Instant): Run {
+function applyReading(before: Run, found: FinalReading, at: Instant): Run {
   const { head, base, approvedBy } = found;
-  const moved = head === before.branch.head ? before : pushedByPerson(before, head, at);
+  const moved = head === before.branch.head ? before : acceptPushToFinal(before, head, at);
   const known = moved.review?.base;
   const wasBehind = known && known.head === head && known.common !== known.base;
   const movedAt = known?.base === base.base ? known.movedAt : at;
@@ -104,14 +104,14 @@ function applyReading(before: Run, found: Found, at: Instant): Run {
   const compared = withReadyFinal(moved, { base: reading, approvedBy });
   const read = withCi(compared, found, at);
   const isNews =
-    standingOf(read) !== standingOf(before) ||
+    finalStandingOf(read) !== finalStandingOf(before) ||
     base.commits.length !== (known?.commits.length ?? 0) ||
     (read.branchCi?.excused && read.branchCi.because) !==
       (before.branchCi?.excused && before.branchCi.because) ||
     read.branchCi?.unapproved?.length !== before.branchCi?.unapproved?.length;
-  const run = isNews ? revised(read) : read;
+  const run = isNews ? markStatusStale(read) : read;
   if (run.phase.kind === "review" && found.ci?.ci === "red") {
-    return ciFailed(run, found.ci.because, found.ci.failed);
+    return handleRedFinalCi(run, found.ci.because, found.ci.failed);
   }
   if (updateAt(run) > at) return run;
   return withReadyFinal(run, {
@@ -119,25 +119,25 @@ function applyReading(before: Run, found: Found, at: Instant): Run {
   });
 }
 
-function withCi(run: Run, { head, ci }: Found, at: Instant): Run {
+function withCi(run: Run, { head, ci }: FinalReading, at: Instant): Run {
   if (!ci) return run;
   const last = run.branchCi?.head === head ? run.branchCi : null;
   // The time that CI may take begins when a person has let it start, or has run it again.
   const since = last?.ci === "pending" && !awaitsStart(last) ? last.since : at;
   const after = { ...withSilentCi(run, ci), branchCi: { at, since, head, ...readingOf(ci) } };
   const isFixed = run.problem?.kind === "ci" && ci.ci === "green";
-  return isFixed ? relieved(after, "CI passed when it ran again") : after;
+  return isFixed ? clearProblem(after, "CI passed when it ran again") : after;
 }
 
 /** Somebody else's commits are kept: they are verified, and later work builds on them. */
-export function pushedByPerson(run: Run, head: Sha, at: Instant): Run {
+export function acceptPushToFinal(run: Run, head: Sha, at: Instant): Run {
   if (head === run.branch.head) return run;
-  const moved = { ...run, branch: movedBy(run.branch, head), watch: { at: 0, since: at } };
-  const after = relieved(
+  const moved = { ...run, branch: withForeignHead(run.branch, head), watch: { at: 0, since: at } };
+  const after = clearProblem(
     withReadyFinal(moved, { update: null, approvedBy: [] }),
     "a person pushed",
   );
-  return revised(afresh(after));
+  return markStatusStale(resetFinalAttempts(after));
 }
 
 function applyPush(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run {
@@ -150,14 +150,14 @@ function applyPush(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run
   const isWhole = !!merge || !known || (known.head === before.branch.head && !known.doubt);
   const verified = isWhole ? { head } : known;
   const change = { verified, update: null, updates, approvedBy: [], wroteAt: at };
-  const run = revised({
+  const run = markStatusStale({
     ...rest,
     ...(review && { review: { ...review, ...change }, watch: { at: 0, since: at } }),
-    branch: movedTo(before.branch, head),
+    branch: withBranchHead(before.branch, head),
   });
   if (unit === null || run.units[unit]?.phase.kind !== "elected") return run;
-  const ended = withUnit(run, unit, (state) => merged(state, { head, commit: head }));
-  return settled(ended, unit, head);
+  const ended = withUnit(run, unit, (state) => markUnitMerged(state, { head, commit: head }));
+  return settleAmendment(ended, unit, head);
 }
 
 // What follows from verifying an update, or a person's push.
@@ -174,10 +174,10 @@ function applyVerification(run: Run, event: VerifiedEvent): Run {
     if (review.verified.head === head) return run;
     if (verdict === "failed") {
       const cause = `the sandbox fails on #${run.final?.pull ?? ""} at ${shortSha(head)}`;
-      return halted(run, { kind: "sandbox", because: `${cause}: ${because}` });
+      return haltForProblem(run, { kind: "sandbox", because: `${cause}: ${because}` });
     }
     const verified = { head, ...(verdict === "inconclusive" && { doubt: because }) };
-    return revised({ ...run, review: { ...review, verified } });
+    return markStatusStale({ ...run, review: { ...review, verified } });
   }
   if (update.base !== base) return run;
   if (verdict === "passed") {
@@ -202,12 +202,12 @@ function giveUpUpdate(run: Run, { at, head, base }: EventOf<"updateRefused">): R
   const because =
     `#${final?.pull ?? ""} needs ${started.base.branch} merged into it, ` +
     "but GitHub does not let Quorum push the workflow files that changed there";
-  return halted(ended, { kind: "base", because });
+  return haltForProblem(ended, { kind: "base", because });
 }
 
 function handleFailedUpdate(
   run: Run,
-  merges: Merge,
+  merges: BaseMerge,
   { because, conflicts = [] }: VerifiedEvent,
 ): Run {
   const [pull, base] = [`#${run.final?.pull ?? ""}`, run.started.base.branch];
@@ -217,10 +217,11 @@ function handleFailedUpdate(
       ? `${pull} conflicts with ${base} in ${files.slice(0, 20).join(", ")}`
       : `the sandbox fails on ${pull} once ${base} is merged into it: ${because}`;
   const problem = { kind: "base", because: cause } as const;
-  if (files.length === 0) return amended(run, { ...requestToAdapt(base, cause), problem, merges });
-  if (!isForAgents(run, conflicts)) return halted(run, problem);
+  if (files.length === 0)
+    return startAmendment(run, { ...requestToAdapt(base, cause), problem, merges });
+  if (!isForAgents(run, conflicts)) return haltForProblem(run, problem);
   const feedback = requestToResolve(base, `${cause}\n${because}`);
-  return amended(run, { ...feedback, files, conflicts: files, problem, merges });
+  return startAmendment(run, { ...feedback, files, conflicts: files, problem, merges });
 }
 
 /** An election needs code to write, and no more files than a unit may change. */
@@ -229,7 +230,7 @@ const isForAgents = ({ started }: Run, conflicts: readonly Conflict[]): boolean 
   conflicts.some(({ by }) => by === "code") &&
   conflicts.length <= started.config.limits.filesPerUnitMax;
 
-const requestToAdapt = (base: string, evidence: string): Feedback => ({
+const requestToAdapt = (base: string, evidence: string): AmendmentRequest => ({
   title: `Merge ${base} and adapt to it`,
   asks:
     "The change for the issue is made, and newer work of others was merged with it. Together " +
@@ -237,7 +238,7 @@ const requestToAdapt = (base: string, evidence: string): Feedback => ({
   evidence,
 });
 
-const requestToResolve = (base: string, evidence: string): Feedback => ({
+const requestToResolve = (base: string, evidence: string): AmendmentRequest => ({
   title: `Merge ${base} and resolve the conflicts`,
   asks:
     "The change for the issue was merged with newer work of others. Where both changed the same " +

@@ -51,7 +51,7 @@ export const materialShape = z.object({
 
 export type Material = Readonly<z.output<typeof materialShape>>;
 export type StoredImage = Readonly<z.output<typeof image>>;
-export type Unread = Readonly<z.output<typeof unread>>;
+export type UnreadReference = Readonly<z.output<typeof unread>>;
 
 /** Images that were read at the start, and that agents did not get all the same. */
 export interface UnseenImages {

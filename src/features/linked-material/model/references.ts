@@ -1,5 +1,5 @@
 // Finds what a text refers to, and decides which addresses may be read.
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import { visibleBlocks } from "../../../core/text/sanitize.ts";
 
 interface Address {
@@ -18,7 +18,7 @@ interface Address {
 declare const URL: { parse(text: string, base?: string): Address | null };
 
 /** Where the issue is. */
-export interface Site {
+export interface IssueSite {
   /** Scheme and host of the website, such as `https://github.com`. */
   readonly origin: string;
   /** `owner/name`; null for a checkout that has no remote there. */
@@ -78,7 +78,7 @@ const mentions = new RegExp(
 const wholeFileName = new RegExp(`^${fileName}$`, "iu");
 
 /** In the order of the text. Code, and what the rendered page hides, refers to nothing. */
-export function referencesIn(markdown: string, site: Site): readonly Reference[] {
+export function referencesIn(markdown: string, site: IssueSite): readonly Reference[] {
   const blocks = visibleBlocks(markdown).filter(({ kind }) => kind === "prose" || kind === "html");
   const whole = markdown.toLowerCase();
   const isUsed = (label: string): boolean => whole.split(`[${label.toLowerCase()}]`, 3).length > 2;
@@ -107,9 +107,9 @@ function withoutPunctuation(address: string): string {
 }
 
 /** @returns null for what is no material, such as an anchor or a mail address. */
-export function referenceTo(target: string, site: Site): Reference | null {
+export function referenceTo(target: string, site: IssueSite): Reference | null {
   if (/^(?:#|mailto:|tel:|$)/iu.test(target)) return null;
-  const name = clipped(target.replace(/\?[^#]*/u, ""), nameMax);
+  const name = clipText(target.replace(/\?[^#]*/u, ""), nameMax);
   const page = `${site.origin}/${site.repository ?? "-/-"}/issues/1`;
   const isAbsolute = /^(?:[a-z][a-z\d+.-]+:|\/\/)/iu.test(target);
   const address = URL.parse(target, page);
@@ -127,7 +127,7 @@ export function referenceTo(target: string, site: Site): Reference | null {
   return found ?? { kind: "elsewhere", name, target, because };
 }
 
-function pageAt(address: Address, site: Site, named: { name: string; target: string }) {
+function pageAt(address: Address, site: IssueSite, named: { name: string; target: string }) {
   const [owner, repo, ...rest] = address.pathname.split("/").slice(1).map(decodePercent);
   const host = address.host.replace(/^www\./u, "");
   const ownHost = URL.parse(site.origin)?.host;
@@ -148,14 +148,14 @@ function pageAt(address: Address, site: Site, named: { name: string; target: str
   return isOwnRepository ? ({ kind: "elsewhere", ...named, because } as const) : null;
 }
 
-const isOwn = (repository: string, site: Site): boolean =>
+const isOwn = (repository: string, site: IssueSite): boolean =>
   repository.toLowerCase() === site.repository?.toLowerCase();
 
 function threadIn(
   repository: string | null,
   number: number,
   comment: CommentAnchor | null,
-  site: Site,
+  site: IssueSite,
   written: string,
 ): Reference {
   if (repository === null || !isOwn(repository, site)) {
@@ -212,14 +212,14 @@ const uploadHosts = [
   "github-production-user-asset-6210df.s3.amazonaws.com",
 ];
 
-const isOnWebsite = ({ origin }: Address, site: Site): boolean =>
+const isOnWebsite = ({ origin }: Address, site: IssueSite): boolean =>
   origin === site.origin || origin === "https://github.com";
 
-const isOnUploadHost = ({ origin }: Address, site: Site): boolean =>
+const isOnUploadHost = ({ origin }: Address, site: IssueSite): boolean =>
   uploadHosts.some((host) => origin === `https://${host}`) ||
   origin === site.origin.replace("://", "://media.");
 
-function isAttachment(address: Address, site: Site): boolean {
+function isAttachment(address: Address, site: IssueSite): boolean {
   if (address.username !== "" || address.password !== "") return false;
   const { pathname } = address;
   return isOnWebsite(address, site)
@@ -228,7 +228,7 @@ function isAttachment(address: Address, site: Site): boolean {
 }
 
 /** The id that GitHub gave an uploaded image, the same in all of its addresses; else null. */
-export function assetIdOf(target: string, site: Site): string | null {
+export function assetIdOf(target: string, site: IssueSite): string | null {
   const address = URL.parse(target);
   if (address === null || !isAttachment(address, site)) return null;
   const path = isOnWebsite(address, site) ? assetPath : storedPath;
@@ -236,7 +236,7 @@ export function assetIdOf(target: string, site: Site): string | null {
 }
 
 /** Whether a download may follow GitHub's redirect to this address. */
-export function isStorage(target: string, site: Site): boolean {
+export function isStorageAddress(target: string, site: IssueSite): boolean {
   const [address, home] = [URL.parse(target), URL.parse(site.origin)];
   if (address === null || home === null) return false;
   const { protocol, hostname } = address;

@@ -1,19 +1,25 @@
 // Measurements on the finished run branch, where a later unit may have undone an earlier result.
 import type { Sha } from "../../../core/kernel.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { revised } from "../../../core/run/unit/plan.ts";
-import { reaches, unworsened, type Reading } from "../model.ts";
-import { asksPeople, barOf, measuringOf, readingsOf, type Measuring } from "./unit.ts";
+import { markStatusStale } from "../../../core/run/unit/plan.ts";
+import { isNoWorse, reachesBar, type MeasureReading } from "../model.ts";
+import {
+  asksPeople,
+  barOf,
+  plannedMeasurementOf,
+  readingsOf,
+  type PlannedMeasurement,
+} from "./unit.ts";
 
 /** What is measured before the final pull request. A child run leaves this to its parent. */
-export function branchMeasures(run: Run): readonly Measuring[] {
+export function branchMeasures(run: Run): readonly PlannedMeasurement[] {
   if (!asksPeople(run) || run.single || run.started.config.merge.into !== "line") return [];
   const served = run.requirements.filter(({ id }) => (run.serving.get(id) ?? []).length > 0);
-  return served.flatMap((r) => measuringOf(run, r) ?? []);
+  return served.flatMap((r) => plannedMeasurementOf(run, r) ?? []);
 }
 
 /** Whether the run branch is still to be measured at this head. */
-export const branchUnmeasured = (run: Run, head: Sha): boolean =>
+export const isBranchUnmeasured = (run: Run, head: Sha): boolean =>
   run.branchMeasured?.head !== head && branchMeasures(run).length > 0;
 
 /**
@@ -26,23 +32,23 @@ export function missedOnBranch(run: Run): readonly string[] {
   return branchMeasures(run).flatMap(({ requirement, measure }) => {
     const found = seen.found.find((one) => one.requirement === requirement);
     const now = found ?? { requirement, value: null, because: "it was not measured" };
-    if (now.value !== null && reaches(now.value, measure)) return [];
+    if (now.value !== null && reachesBar(now.value, measure)) return [];
     const text = `${barOf(requirement, measure)}: ${readingText(now)}`;
     const before = earlierReading(run, requirement);
     if (before === null) return [text];
-    const held = before.value !== null && reaches(before.value, measure);
-    if (!held && unworsened(now.value, before.value, measure)) return [];
+    const held = before.value !== null && reachesBar(before.value, measure);
+    if (!held && isNoWorse(now.value, before.value, measure)) return [];
     const was = `${before.value ?? before.because} when ${before.unit} was merged`;
     return [`${text} (${was}${held ? "" : ", which a person waived"})`];
   });
 }
 
 /** `measured 12`, or why nothing was. */
-export const readingText = ({ value, because }: Reading): string =>
+export const readingText = ({ value, because }: MeasureReading): string =>
   value === null ? because : `measured ${value}`;
 
 /** What was read with the unit that completed the requirement, and that unit's id. */
-function earlierReading(run: Run, requirement: string): (Reading & { unit: string }) | null {
+function earlierReading(run: Run, requirement: string): (MeasureReading & { unit: string }) | null {
   const readings = (run.serving.get(requirement) ?? []).flatMap((i) =>
     readingsOf(run.units[i])
       .filter((one) => one.requirement === requirement)
@@ -58,9 +64,9 @@ export const awaitsWaiver = (run: Run): boolean =>
   missedOnBranch(run).length > 0;
 
 /** A person waives the missed thresholds, and the run continues. */
-export function waived(run: Run, by: string): Run {
+export function waiveThresholds(run: Run, by: string): Run {
   const { phase, branchMeasured: seen } = run;
   if (!awaitsWaiver(run) || phase.kind !== "blocked" || seen === null) return run;
   const branchMeasured = { ...seen, passedBy: by };
-  return revised({ ...run, phase: phase.resume, branchMeasured, retries: new Map() });
+  return markStatusStale({ ...run, phase: phase.resume, branchMeasured, retries: new Map() });
 }

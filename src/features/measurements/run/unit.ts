@@ -1,17 +1,17 @@
 // What a requirement needs beyond tests: measurements, or acceptance by a person.
 import { measureLine, type Measure, type Requirement } from "../../../core/brief/brief.ts";
 import { isWrongGuess } from "../../../core/election/examine.ts";
-import type { Won } from "../../../core/election/winner.ts";
+import type { Winner } from "../../../core/election/winner.ts";
 import type { Sha } from "../../../core/kernel.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { usesSandbox } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
-import { isAboutReadme, unverified, verifiesWhole } from "../../whole-program/run/units.ts";
-import { reaches, type Reading } from "../model.ts";
+import { isAboutReadme, unverifiedLines, verifiesWhole } from "../../whole-program/run/units.ts";
+import { reachesBar, type MeasureReading } from "../model.ts";
 
 /** A number that is to be measured by a command of the repository's settings. */
-export interface Measuring {
+export interface PlannedMeasurement {
   readonly requirement: string;
   readonly measure: Measure;
   readonly command: string;
@@ -50,11 +50,14 @@ function requirementsCompletedBy(run: Run, i: number): readonly Requirement[] {
 }
 
 /** The numbers that unit `i` has to show before it is merged. */
-export const measuresOf = (run: Run, i: number): readonly Measuring[] =>
-  requirementsCompletedBy(run, i).flatMap((r) => measuringOf(run, r) ?? []);
+export const measuresOf = (run: Run, i: number): readonly PlannedMeasurement[] =>
+  requirementsCompletedBy(run, i).flatMap((r) => plannedMeasurementOf(run, r) ?? []);
 
 /** What is run for a requirement; null where nothing is. */
-export function measuringOf(run: Run, { id, measure }: Requirement): Measuring | null {
+export function plannedMeasurementOf(
+  run: Run,
+  { id, measure }: Requirement,
+): PlannedMeasurement | null {
   const command = measure && commandFor(run, measure);
   return measure && command !== null ? { requirement: id, measure, command } : null;
 }
@@ -64,13 +67,13 @@ const linesForPerson = (run: Run, r: Requirement): readonly string[] => [
   ...(r.read && !(verifiesWhole(run) && isAboutReadme(r))
     ? [`${r.id} (read, not run) ${r.says}`]
     : []),
-  ...(r.measure !== null && measuringOf(run, r) === null && !verifiesWhole(run)
+  ...(r.measure !== null && plannedMeasurementOf(run, r) === null && !verifiesWhole(run)
     ? [`${r.id} ${measureLine(r.measure)}`]
     : []),
 ];
 
 /** What a person must have seen before the gate merges unit `i`; people merge a single unit. */
-export function toAccept(run: Run, i: number): readonly string[] {
+export function linesToAccept(run: Run, i: number): readonly string[] {
   if (run.single) return [];
   const lines = requirementsCompletedBy(run, i).flatMap((r) => linesForPerson(run, r));
   const phase = run.units[i]?.phase;
@@ -78,7 +81,7 @@ export function toAccept(run: Run, i: number): readonly string[] {
   const { revised, outdated = [], duty } = run.plan.units[i] ?? {};
   return [
     ...(won?.read && lines.length === 0 ? ["the change was read, not run"] : lines),
-    ...(duty?.kind === "conformance" ? unverified(run) : []),
+    ...(duty?.kind === "conformance" ? unverifiedLines(run) : []),
     ...(won && contradictsBrief(won, run)
       ? ["an example gives another result than the brief says"]
       : []),
@@ -86,13 +89,13 @@ export function toAccept(run: Run, i: number): readonly string[] {
   ];
 }
 
-function contradictsBrief({ departs, departures = [] }: Won, { started }: Run): boolean {
+function contradictsBrief({ departs, departures = [] }: Winner, { started }: Run): boolean {
   if (!started.acceptsGuesses) return departs;
   return departures.some((one) => !isWrongGuess(one, started.issue));
 }
 
 /** The numbers of unit `i` as measured on the commit that it is built onto. */
-export function measuredOf(run: Run, i: number, onto: Sha | null): readonly MeasuredBar[] {
+export function measuredBarsOf(run: Run, i: number, onto: Sha | null): readonly MeasuredBar[] {
   const phase = run.units[i]?.phase;
   const measured = phase?.kind === "elected" ? phase.measured : null;
   const found = measured !== null && measured.onto === onto ? measured.found : null;
@@ -102,7 +105,7 @@ export function measuredOf(run: Run, i: number, onto: Sha | null): readonly Meas
     if (!reading) return { bar, holds: null, reading: "not measured yet on this tree" };
     const { value, because } = reading;
     if (value === null) return { bar, holds: false, reading: because };
-    return { bar, holds: reaches(value, measure), reading: `measured ${value}` };
+    return { bar, holds: reachesBar(value, measure), reading: `measured ${value}` };
   });
 }
 
@@ -111,7 +114,7 @@ export const barOf = (requirement: string, { metric, op, value }: Measure): stri
   `${requirement} ${metric} ${op} ${value}`;
 
 /** Records the readings of the verified tree. Those of an earlier attempt change nothing. */
-export function measured(state: UnitState, event: EventOf<"measured">): UnitState {
+export function recordMeasurements(state: UnitState, event: EventOf<"measured">): UnitState {
   const { phase } = state;
   if (phase.kind !== "elected" || event.attempt !== state.attempt) return state;
   const { onto, tree, found } = event;
@@ -120,7 +123,7 @@ export function measured(state: UnitState, event: EventOf<"measured">): UnitStat
 }
 
 /** The readings that a unit was merged or is shown with. */
-export const readingsOf = (state: UnitState | undefined): readonly Reading[] =>
+export const readingsOf = (state: UnitState | undefined): readonly MeasureReading[] =>
   state?.phase.kind === "elected" || state?.phase.kind === "merged"
     ? (state.phase.measured?.found ?? [])
     : [];

@@ -2,7 +2,7 @@
 import {
   codePathsOf,
   isChild,
-  owns,
+  ownsPath,
   type Brief,
   type Plan,
   type Unit,
@@ -38,7 +38,7 @@ export function withModules(brief: Brief, bounds: ModuleBounds | undefined, issu
     const own = modulesIn(unit.interface);
     const inherited = bounds.promised.filter(
       ({ path, code }) =>
-        unit === brief.units.findLast((one) => owns(codePathsOf(one), path)) &&
+        unit === brief.units.findLast((one) => ownsPath(codePathsOf(one), path)) &&
         !brief.units.some((one) => one.revises?.includes(path)) &&
         !own.some((one) => one.path === path && one.code.includes(code)),
     );
@@ -75,7 +75,7 @@ export function moduleMistakes(units: readonly Unit[], bounds: ModuleBounds, lin
   const written = units.flatMap(codePathsOf);
   return [
     ...bounds.promised
-      .filter(({ path }) => !owns(written, path))
+      .filter(({ path }) => !ownsPath(written, path))
       .map(({ path }) => `No unit has ${path} in \`files:\`, and others rely on its interface.`),
     ...units.flatMap((unit, i) =>
       units.length > 1 && unit.interface && !isChild(unit) && unit.lines > linesMax
@@ -91,6 +91,6 @@ export function entryMistakes({ units, entry = [] }: Plan, bounds: ModuleBounds)
   if (entry.length === 0 && units.some(isChild))
     return ["Name the files that the program's users import, in `public:`."];
   return entry
-    .filter((path) => bounds.isNew(path) && !owns(units.flatMap(codePathsOf), path))
+    .filter((path) => bounds.isNew(path) && !ownsPath(units.flatMap(codePathsOf), path))
     .map((path) => `${path} is public, but no unit has it in \`files:\`.`);
 }

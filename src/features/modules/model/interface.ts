@@ -3,7 +3,7 @@
 import type { Field } from "../../../core/brief/fields.ts";
 import { parsedAt, type Syntax } from "../../../core/patch/edit.ts";
 import { codeOnly } from "../../../core/red-flags/changed-code.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import { findPath, type Tree } from "../../../core/tree.ts";
 
 export interface Module {
@@ -120,7 +120,7 @@ export function readDesign(values: readonly string[]): readonly DesignNote[] {
     .map((value): DesignNote => {
       const [, topic = value.split(/\s+/u, 3).join(" "), says = value] =
         /^([^\n=]{1,80}?) *=> *([^]+)/u.exec(value) ?? [];
-      return { topic: clipped(topic.toLowerCase(), 80), says };
+      return { topic: clipText(topic.toLowerCase(), 80), says };
     });
   return [...Map.groupBy(notes, ({ topic }) => topic)].map(([topic, same]) => ({
     topic,

@@ -1,24 +1,24 @@
 // The outcomes of one repository's units, by kind, model and flag (docs/monitoring.md#outcomes).
-import { tooLenient } from "../../../core/config/config.ts";
+import { leniencyMistakes } from "../../../core/config/config.ts";
 import { logRatio, rightShare } from "../../../core/election/odds.ts";
 import type { Instant } from "../../../core/kernel.ts";
 import type { Switch } from "../../../core/red-flags/flag.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import {
-  kindNames,
-  titleOf,
-  windowMs,
+  commitTitleOf,
+  outcomeWindowMs,
+  unitKindNames,
   type Correction,
   type Fate,
   type RunRecord,
-  type Subject,
+  type UnitWithRuns,
 } from "./record.ts";
 
-export type Group = Counts & { readonly name: string };
+export type OutcomeGroup = OutcomeCounts & { readonly name: string };
 
 /** A merged unit that was wrong, and how that is known. */
-export interface Mistake {
+export interface WrongUnit {
   readonly run: RunId;
   readonly unit: string;
   readonly title: string;
@@ -30,17 +30,17 @@ export interface Outcomes {
   readonly runs: number;
   /** The chance of a right vote that the promises assume, from the votes that agreed. */
   readonly p: number;
-  readonly all: Counts;
-  readonly kinds: readonly Group[];
+  readonly all: OutcomeCounts;
+  readonly kinds: readonly OutcomeGroup[];
   /** The units whose winner a model voted for, and the judged ones that it voted against. */
-  readonly models: readonly (Group & {
+  readonly models: readonly (OutcomeGroup & {
     readonly against: { readonly judged: number; readonly wrong: number };
   })[];
   /** The units whose winner carried a flag. */
-  readonly flags: readonly Group[];
+  readonly flags: readonly OutcomeGroup[];
   readonly flagCosts: readonly FlagCost[];
   /** Newest first. */
-  readonly mistakes: readonly Mistake[];
+  readonly mistakes: readonly WrongUnit[];
   /** What could not be read, in sentences. */
   readonly gaps: readonly string[];
 }
@@ -49,7 +49,7 @@ export interface Outcomes {
  * Each unit with its runs. A child run is left out if its ancestors are not known, or if it was
  * replaced: the merge of the whole then says nothing about its units.
  */
-export function subjectsOf(runs: readonly RunRecord[]): readonly Subject[] {
+export function subjectsOf(runs: readonly RunRecord[]): readonly UnitWithRuns[] {
   const parents = new Map(runs.flatMap((one) => one.parts.map((part) => [part, one] as const)));
   return runs.flatMap((run) => {
     let root: RunRecord | undefined = run;
@@ -60,14 +60,17 @@ export function subjectsOf(runs: readonly RunRecord[]): readonly Subject[] {
 
 export function outcomesOf(
   runs: readonly RunRecord[],
-  outcomes: readonly Outcome[],
+  outcomes: readonly UnitOutcome[],
   now: Instant,
 ): Omit<Outcomes, "gaps"> {
   const votes = outcomes.flatMap(({ unit }) => unit.vote ?? []);
   const agreed = votes.flatMap((vote) => vote.agreed);
   const disagreed = votes.flatMap((vote) => vote.disagreed);
   const p = rightShare({ right: agreed.length, wrong: disagreed.length });
-  const groups = (names: readonly string[], of: (one: Outcome) => readonly string[] | undefined) =>
+  const groups = (
+    names: readonly string[],
+    of: (one: UnitOutcome) => readonly string[] | undefined,
+  ) =>
     [...new Set(names)].map((name) => {
       const own = outcomes.filter((one) => of(one)?.includes(name));
       return { name, ...countsOf(own, p, now) };
@@ -80,7 +83,7 @@ export function outcomesOf(
     runs: runs.length,
     p,
     all: countsOf(outcomes, p, now),
-    kinds: groups(kindNames, ({ unit }) => unit.kinds).filter(({ units }) => units > 0),
+    kinds: groups(unitKindNames, ({ unit }) => unit.kinds).filter(({ units }) => units > 0),
     models: groups([...agreed, ...disagreed].sort(), ({ unit }) => unit.vote?.agreed).map(
       (group) => ({ ...group, against: against(group.name) }),
     ),
@@ -90,23 +93,23 @@ export function outcomesOf(
   };
 }
 
-function mistakeOf({ unit, run, later, mergedAt }: Outcome): readonly Mistake[] {
+function mistakeOf({ unit, run, later, mergedAt }: UnitOutcome): readonly WrongUnit[] {
   const kind = later?.kind ?? unit.correction;
   if (kind === null || mergedAt === null || unit.vote === null) return [];
-  const commit = later && { sha: later.by.sha, title: titleOf(later.by) };
+  const commit = later && { sha: later.by.sha, title: commitTitleOf(later.by) };
   return [{ run: run.run, unit: unit.id, title: unit.title, kind, commit }];
 }
 
 // Counts the outcomes of a group of units, and sets the promised errors beside the real ones.
 
-export type Outcome = Subject & Fate;
+export type UnitOutcome = UnitWithRuns & Fate;
 
 interface Interval {
   readonly low: number;
   readonly high: number;
 }
 
-export interface Counts {
+export interface OutcomeCounts {
   readonly units: number;
   readonly asked: number;
   readonly merged: number;
@@ -130,11 +133,11 @@ export interface Counts {
 /** Fewer judged units get no verdict. */
 export const judgedMin = 10;
 
-const isWrong = ({ unit, later }: Outcome): boolean => (later ?? unit.correction) !== null;
+const isWrong = ({ unit, later }: UnitOutcome): boolean => (later ?? unit.correction) !== null;
 
 /** Young units are left out even if they are known to be wrong, or the share would be too high. */
-const isJudged = ({ mergedAt, isSeen }: Outcome, now: Instant): boolean =>
-  mergedAt !== null && isSeen && mergedAt + windowMs <= now;
+const isJudged = ({ mergedAt, isSeen }: UnitOutcome, now: Instant): boolean =>
+  mergedAt !== null && isSeen && mergedAt + outcomeWindowMs <= now;
 
 /** The 95 % score interval of a share (Wilson 1927). @param of at least 1. */
 export function intervalOf(hits: number, of: number): Interval {
@@ -148,7 +151,7 @@ export function intervalOf(hits: number, of: number): Interval {
 }
 
 /** @param p the chance that a vote is right. A lead of k is wrong with 1 / (1 + (p/(1−p))^k). */
-export function countsOf(outcomes: readonly Outcome[], p: number, now: Instant): Counts {
+export function countsOf(outcomes: readonly UnitOutcome[], p: number, now: Instant): OutcomeCounts {
   const merged = outcomes.filter(({ unit, mergedAt }) => unit.vote && mergedAt !== null);
   const judged = merged.filter((one) => isJudged(one, now));
   const unchecked = merged.filter(({ isSeen }) => !isSeen).length;
@@ -178,7 +181,7 @@ export function countsOf(outcomes: readonly Outcome[], p: number, now: Instant):
   };
 }
 
-const promiseVerdictOf = (share: number, { low, high }: Interval): Counts["verdict"] =>
+const promiseVerdictOf = (share: number, { low, high }: Interval): OutcomeCounts["verdict"] =>
   share < low ? "more than promised" : share > high ? "fewer than promised" : "no clear difference";
 
 // What each red flag cost and caught. A flag is costly only on the evidence of units it stopped.
@@ -206,7 +209,7 @@ export const stopsPerCatch = 5;
 /** Costly flags first, then by what they stopped and spoiled. */
 function flagCostsOf(
   runs: readonly RunRecord[],
-  outcomes: readonly Outcome[],
+  outcomes: readonly UnitOutcome[],
   now: Instant,
 ): readonly FlagCost[] {
   const spoils = Map.groupBy(
@@ -222,7 +225,7 @@ function flagCostsOf(
     const stopped = outcomes.filter(({ unit }) => unit.stoppedBy.includes(flag));
     const judged = stopped.filter((one) => isJudged(one, now));
     const left = stopped.filter(
-      (one) => one.mergedAt === null && one.isSeen && one.root.lastAt + windowMs <= now,
+      (one) => one.mergedAt === null && one.isSeen && one.root.lastAt + outcomeWindowMs <= now,
     );
     const needless = judged.filter((one) => !isWrong(one)).length;
     const caught = judged.length - needless + left.length;
@@ -253,5 +256,5 @@ function flagVerdictOf(caught: number, of: number): FlagCost["verdict"] {
 function milderSeverityOf(flag: string, spoils: boolean): Switch | null {
   if (!redFlags.some(({ id }) => id === flag)) return null;
   const milder: readonly Switch[] = spoils ? ["warn", "person"] : ["warn"];
-  return milder.find((to) => tooLenient({ [flag]: to }).length === 0) ?? null;
+  return milder.find((to) => leniencyMistakes({ [flag]: to }).length === 0) ?? null;
 }

@@ -1,17 +1,17 @@
 // The outcome of each unit: what its run's journal tells of its vote, its flags and who had to step
 // in, and what the base branch's commits tell of it afterwards.
 import { isChild, type Unit } from "../../../core/brief/brief.ts";
-import type { Won } from "../../../core/election/winner.ts";
+import type { Winner } from "../../../core/election/winner.ts";
 import type { Instant } from "../../../core/kernel.ts";
-import { compareLines, type Row } from "../../../core/patch/diff.ts";
+import { compareLines, type DiffRow } from "../../../core/patch/diff.ts";
 import { evolve } from "../../../core/run/evolve.ts";
-import type { Stored } from "../../../core/run/format1/event.ts";
+import type { StoredEvent } from "../../../core/run/format1/event.ts";
 import type { RepositoryRef, RunId } from "../../../core/run/names.ts";
-import { actualSpend, type Sum } from "../../../core/run/spend.ts";
+import { actualSpend, type SpendSum } from "../../../core/run/spend.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { isAmendment } from "../../final-pull-request/run/begin.ts";
 import type { ManualCommit } from "../../manual-commits/model.ts";
-import { isFix } from "../../risk/model.ts";
+import { isFixMessage } from "../../risk/model.ts";
 
 /** Why a winner that was pushed had to change before the merge. */
 export type Correction = "review" | "red CI" | "a person's commit";
@@ -52,14 +52,14 @@ export interface RunRecord {
   readonly mergedAt: Instant | null;
   readonly units: readonly UnitRecord[];
   /** By flag. Calls are not recorded by sample, so the cost is that of as many mean samples. */
-  readonly spoiled: readonly (Sum & { readonly flag: string; readonly samples: number })[];
+  readonly spoiled: readonly (SpendSum & { readonly flag: string; readonly samples: number })[];
 }
 
 /** What the state of a run forgets about a unit. */
 interface Trail {
-  pushed: Won[];
+  pushed: Winner[];
   /** The winner on which CI was red first. */
-  red: Won | null;
+  red: Winner | null;
   asked: boolean;
   mergedAt: Instant | null;
   /** The flag that spoiled each draft. */
@@ -77,7 +77,7 @@ const emptyTrail = (): Trail => ({
 });
 
 /** Null without events. Throws for a journal that cannot be folded. */
-export function recordOf(events: readonly Stored[]): RunRecord | null {
+export function runRecordOf(events: readonly StoredEvent[]): RunRecord | null {
   const trails = new Map<string, Trail>();
   let [run, mergedAt, asked]: [Run | null, Instant | null, boolean] = [null, null, false];
   for (const event of events) {
@@ -108,7 +108,12 @@ export function recordOf(events: readonly Stored[]): RunRecord | null {
   };
 }
 
-function extendTrail(trails: Map<string, Trail>, before: Run, event: Stored, after: Run): void {
+function extendTrail(
+  trails: Map<string, Trail>,
+  before: Run,
+  event: StoredEvent,
+  after: Run,
+): void {
   const i = "unit" in event ? (event.unit ?? -1) : -1;
   const [id, was, state] = [after.plan.units[i]?.id, before.units[i]?.phase, after.units[i]];
   if (id === undefined || state === undefined) return;
@@ -147,7 +152,7 @@ function unitsOf(run: Run, trails: ReadonlyMap<string, Trail>, asked: boolean): 
     const record = unitOf(run, i, unit, trail);
     if (record === null) return [];
     const isOnly = own.length === 1;
-    const amended = amendments.find(({ diff }) => isOnly || touches(record.diff, diff))?.why;
+    const amended = amendments.find(({ diff }) => isOnly || touchesUnit(record.diff, diff))?.why;
     const byHand = isOnly && hasEdits(run.review?.base?.commits) ? "a person's commit" : null;
     const correction = record.correction ?? amended ?? byHand;
     return { ...record, correction, asked: asked || trail.asked };
@@ -196,7 +201,7 @@ function unitOf(run: Run, i: number, unit: Unit, trail: Trail): Omit<UnitRecord,
 type KindFacts = Pick<Unit, "duty"> & {
   readonly isNew: boolean;
   readonly lines: number;
-  readonly won: Won | null;
+  readonly won: Winner | null;
 };
 
 const kindTests: Readonly<Record<string, (facts: KindFacts) => boolean>> = {
@@ -212,22 +217,22 @@ const kindTests: Readonly<Record<string, (facts: KindFacts) => boolean>> = {
   "read, not run": ({ won }) => won?.read === true,
 };
 
-export const kindNames = Object.keys(kindTests);
+export const unitKindNames = Object.keys(kindTests);
 
 /** Without a winner, the brief's estimates decide. */
-function kindsOf(unit: Unit, won: Won | null): readonly string[] {
+function kindsOf(unit: Unit, won: Winner | null): readonly string[] {
   const isNew = won?.code.some(({ kind }) => kind === "create") ?? (unit.creates?.length ?? 0) > 0;
   const facts = { ...unit, isNew, lines: won?.lines ?? unit.lines, won };
-  return kindNames.filter((name) => kindTests[name]?.(facts));
+  return unitKindNames.filter((name) => kindTests[name]?.(facts));
 }
 
 // What the base branch's commits tell of a unit: when it was merged, and whether it stayed.
 
 /** Fixes count for this long after a merge, and a younger merge is not judged. */
-export const windowDays = 30;
-export const windowMs = windowDays * 86_400_000;
+export const outcomeWindowDays = 30;
+export const outcomeWindowMs = outcomeWindowDays * 86_400_000;
 
-export interface Commit {
+export interface BaseCommit {
   readonly sha: string;
   readonly at: Instant;
   readonly message: string;
@@ -235,7 +240,7 @@ export interface Commit {
 }
 
 /** A unit with its run, and the run that a person started, which may be the same. */
-export interface Subject {
+export interface UnitWithRuns {
   readonly unit: UnitRecord;
   readonly run: RunRecord;
   readonly root: RunRecord;
@@ -246,7 +251,7 @@ export interface Fate {
   readonly mergedAt: Instant | null;
   /** The history was read, and has its merge if there is one, and so also what followed. */
   readonly isSeen: boolean;
-  readonly later: { readonly kind: "reverted" | "fixed"; readonly by: Commit } | null;
+  readonly later: { readonly kind: "reverted" | "fixed"; readonly by: BaseCommit } | null;
 }
 
 /** The share of a unit's lines that makes a commit the same change, whatever its message. */
@@ -256,23 +261,25 @@ const sameShare = 0.9;
 const skewMs = 300_000;
 
 /** A merge on GitHub has the pull request's title in its body. Other merges have no title. */
-export function titleOf({ message, isMerge }: Commit): string {
+export function commitTitleOf({ message, isMerge }: BaseCommit): string {
   const [subject = "", , body = ""] = message.split("\n", 3);
   return isMerge ? (subject.startsWith("Merge pull request #") ? body : "") : subject;
 }
 
-const saysRevert = (commit: Commit): boolean =>
-  /\b(?:revert(?:s|ed|ing)?|roll(?:ed)? ?back|back(?:ed)? out|undo)\b/iu.test(titleOf(commit));
+const saysRevert = (commit: BaseCommit): boolean =>
+  /\b(?:revert(?:s|ed|ing)?|roll(?:ed)? ?back|back(?:ed)? out|undo)\b/iu.test(
+    commitTitleOf(commit),
+  );
 
 /** A revert of somebody else's commit may well restore the unit's lines. */
-const saysFix = (commit: Commit): boolean =>
-  isFix(titleOf(commit)) && !/^revert\b/iu.test(titleOf(commit));
+const saysFix = (commit: BaseCommit): boolean =>
+  isFixMessage(commitTitleOf(commit)) && !/^revert\b/iu.test(commitTitleOf(commit));
 
 /**
  * Whether a commit brings the unit to the base branch. Trailers survive a merge, a rebase and most
  * squashes; other commits are recognized by the number of the pull request.
  */
-function bringsUnit({ message }: Commit, { unit, run, root }: Subject): boolean {
+function bringsUnit({ message }: BaseCommit, { unit, run, root }: UnitWithRuns): boolean {
   if (`${message}\n`.includes(`Quorum-Run: ${run.run}\nQuorum-Unit: ${unit.id}\n`)) {
     return unit.vote !== null;
   }
@@ -283,15 +290,19 @@ function bringsUnit({ message }: Commit, { unit, run, root }: Subject): boolean 
   );
 }
 
-const recordedMergeAt = ({ unit, root }: Subject): Instant | null =>
+const recordedMergeAt = ({ unit, root }: UnitWithRuns): Instant | null =>
   unit.vote && (unit.mergedAt ?? root.mergedAt);
 
 /** The commits whose changes `fateOf` needs, if they touch the unit's files. */
-export function worthReading<C extends Commit>(subject: Subject, commits: readonly C[]): C[] {
+export function commitsWorthReading<C extends BaseCommit>(
+  subject: UnitWithRuns,
+  commits: readonly C[],
+): C[] {
   const since = commits.filter(({ at }) => at >= subject.run.startedAt - skewMs);
   const named = since.find((one) => bringsUnit(one, subject));
   const until =
-    (recordedMergeAt(subject) ?? named?.at ?? subject.root.lastAt + windowMs) + windowMs;
+    (recordedMergeAt(subject) ?? named?.at ?? subject.root.lastAt + outcomeWindowMs) +
+    outcomeWindowMs;
   return since.filter(
     (one) => one.at <= until || saysRevert(one) || one.message.startsWith("Reapply "),
   );
@@ -302,18 +313,18 @@ export function worthReading<C extends Commit>(subject: Subject, commits: readon
  * @param diffs by commit, of those read.
  */
 export function fateOf(
-  subject: Subject,
-  commits: readonly Commit[] | null,
+  subject: UnitWithRuns,
+  commits: readonly BaseCommit[] | null,
   diffs: ReadonlyMap<string, Diff>,
 ): Fate {
   const recorded = recordedMergeAt(subject);
   if (commits === null) return { mergedAt: recorded, isSeen: false, later: null };
   const { diff } = subject.unit;
-  const share = ({ sha }: Commit, how: "made" | "undone"): number => {
+  const share = ({ sha }: BaseCommit, how: "made" | "undone"): number => {
     const other = diffs.get(sha);
     return other ? shareOf(diff, other, how) : 0;
   };
-  const isSame = (one: Commit) =>
+  const isSame = (one: BaseCommit) =>
     one.at >= subject.run.startedAt - skewMs && share(one, "made") >= sameShare;
   const own = commits.filter((one) => bringsUnit(one, subject));
   const landing = own[0] ?? commits.find(isSame);
@@ -322,10 +333,11 @@ export function fateOf(
   const after = commits
     .slice(commits.indexOf(landing) + 1)
     .filter((one) => !own.includes(one) && !one.message.includes(`Quorum-Run: ${subject.run.run}`));
-  const isRecent = ({ at }: Commit): boolean => at <= mergedAt + windowMs;
-  const names = ({ message }: Commit, { sha }: Commit) => message.includes(`reverts commit ${sha}`);
+  const isRecent = ({ at }: BaseCommit): boolean => at <= mergedAt + outcomeWindowMs;
+  const names = ({ message }: BaseCommit, { sha }: BaseCommit) =>
+    message.includes(`reverts commit ${sha}`);
   // Code that was only added may have moved to another file, so its removal must say `revert`.
-  const undoes = (one: Commit): boolean =>
+  const undoes = (one: BaseCommit): boolean =>
     [landing, ...own].some((reverted) => names(one, reverted)) ||
     (saysRevert(one) && share(one, "undone") >= 0.5) ||
     (isRecent(one) && replacesLines(diff) && share(one, "undone") >= sameShare);
@@ -334,7 +346,7 @@ export function fateOf(
   if (revert) return { mergedAt, isSeen: true, later: { kind: "reverted", by: revert } };
   const by = after.find((one) => {
     const other = diffs.get(one.sha);
-    return other && isRecent(one) && saysFix(one) && !isSame(one) && touches(diff, other);
+    return other && isRecent(one) && saysFix(one) && !isSame(one) && touchesUnit(diff, other);
   });
   return { mergedAt, isSeen: true, later: by ? { kind: "fixed", by } : null };
 }
@@ -343,7 +355,7 @@ export function fateOf(
 // merge. Indentation, blank lines and lines of punctuation are ignored.
 
 /** The rows of a diff with their context, by path. */
-export type Diff = ReadonlyMap<string, readonly Row[]>;
+export type Diff = ReadonlyMap<string, readonly DiffRow[]>;
 
 const isTelling = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
 
@@ -352,9 +364,9 @@ const isProse = (path: string): boolean => /\.(?:md|mdx|rst|adoc)$|^changelog$/i
 
 /** Reads what `diffOf` wrote. Documentation is left out, unless there is nothing else. */
 export function parseDiff(text: string): Diff {
-  const files = new Map<string, Row[]>();
+  const files = new Map<string, DiffRow[]>();
   const lines = text.split("\n");
-  let rows: Row[] = [];
+  let rows: DiffRow[] = [];
   for (let i = 0; i < lines.length; i += 1) {
     const [line = "", next = "", third = ""] = lines.slice(i, i + 3);
     const sign = line.charAt(0);
@@ -375,7 +387,7 @@ export function parseDiff(text: string): Diff {
  * The rows of a file that `shareOf` and `touchesUnit` look at: the changed ones, their neighbours,
  * and others with the same text. Blank lines tell a new function from a new line.
  */
-export function rowsBetween(before: string, after: string): readonly Row[] {
+export function rowsBetween(before: string, after: string): readonly DiffRow[] {
   const trimmed = (text: string) => (text === "" ? [] : text.split("\n").map((one) => one.trim()));
   const rows = compareLines(trimmed(before), trimmed(after));
   const filled = rows.filter(({ sign, text }) => sign !== " " || text !== "");
@@ -391,11 +403,11 @@ export function rowsBetween(before: string, after: string): readonly Row[] {
   );
 }
 
-const textsOf = (rows: readonly Row[] | undefined, sign: Row["sign"]): Set<string> =>
+const textsOf = (rows: readonly DiffRow[] | undefined, sign: DiffRow["sign"]): Set<string> =>
   new Set(rows?.flatMap((row) => (row.sign === sign && isTelling(row.text) ? row.text : [])));
 
 /** Without lines that only moved. */
-function netChangesOf(rows: readonly Row[] | undefined) {
+function netChangesOf(rows: readonly DiffRow[] | undefined) {
   const [added, removed] = [textsOf(rows, "+"), textsOf(rows, "-")];
   return {
     added: [...added].filter((text) => !removed.has(text)),
@@ -422,10 +434,10 @@ const replacesLines = (unit: Diff): boolean =>
   [...unit.values()].some((rows) => netChangesOf(rows).removed.length > 0);
 
 /** Whether a commit changes or removes one of the unit's lines, or inserts right above one. */
-export const touches = (unit: Diff, commit: Diff): boolean =>
+export const touchesUnit = (unit: Diff, commit: Diff): boolean =>
   [...unit].some(([path, rows]) => touchesFile(rows, commit.get(path) ?? []));
 
-function touchesFile(unit: readonly Row[], commit: readonly Row[]): boolean {
+function touchesFile(unit: readonly DiffRow[], commit: readonly DiffRow[]): boolean {
   const written = unit.filter(({ sign }) => sign !== "-");
   const added = new Set(netChangesOf(unit).added);
   const places = new Set(
@@ -445,5 +457,5 @@ function touchesFile(unit: readonly Row[], commit: readonly Row[]): boolean {
   );
 }
 
-const placeOf = (rows: readonly Row[], i: number): string =>
+const placeOf = (rows: readonly DiffRow[], i: number): string =>
   [i - 1, i, i + 1].map((n) => rows[n]?.text ?? "").join("\n");

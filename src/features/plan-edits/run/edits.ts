@@ -1,21 +1,32 @@
 // How a brief changes before its approval: by commands that edit the plan, by a rejection, or by an
 // edit of the issue. Afterwards actions, branches and pull requests refer to units by their places.
-import { isChild, owns, pathsOf, type Unit } from "../../../core/brief/brief.ts";
+import { isChild, ownsPath, pathsOf, type Unit } from "../../../core/brief/brief.ts";
 import { briefText, isSameIssue, issueRefusal } from "../../../core/brief/issue.ts";
 import { choiceIn } from "../../../core/config/base-and-project.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
-import { briefingAgain, isGated, settled, withoutBrief } from "../../../core/run/briefs.ts";
+import {
+  deriveFromPlan,
+  isGated,
+  restartBriefing,
+  withoutBrief,
+} from "../../../core/run/briefs.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import { isOver, type Phase, type Run } from "../../../core/run/state.ts";
-import { planned, revised } from "../../../core/run/unit/plan.ts";
+import { markStatusStale, withUnitPlan } from "../../../core/run/unit/plan.ts";
 import { pointersOf } from "../../specification/run.ts";
-import { dropped, merged, reordered, type Edited, type IssueEdited } from "../model.ts";
-import { rejectionNote, replaced, withPlanning } from "./wishes.ts";
+import {
+  dropUnits,
+  mergeUnits,
+  reorderUnits,
+  type EditedUnits,
+  type IssueEdited,
+} from "../model.ts";
+import { markBriefReplaced, rejectionNote, withPlanning } from "./wishes.ts";
 
 type Edit = EventOf<"planEdited">;
 
 /** The run after the edit; `error` says why there is none, as the rest of a sentence. */
-export function planEdited(run: Run, edit: Edit): Result<Run, string> {
+export function applyPlanEdit(run: Run, edit: Edit): Result<Run, string> {
   if (run.phase.kind !== "approval") return no("no brief waits for approval");
   if (run.merged > 0) return no("units are merged already. Use `/quorum reject` with a reason");
   const { units } = run.plan;
@@ -33,18 +44,18 @@ export function planEdited(run: Run, edit: Edit): Result<Run, string> {
   const kept = edit.verb === "drop" ? withoutDropped(run, known, edit.by.login) : run;
   const ids = known.map(({ id }) => id).join(", ");
   const note = `${edit.by.login} ${pastTense[edit.verb]} ${ids}`;
-  const next = settled(planned(kept, { ...kept.plan, units: after.value }));
-  return ok(replaced(revised(withPlanning(next, { note })), edit.by.id));
+  const next = deriveFromPlan(withUnitPlan(kept, { ...kept.plan, units: after.value }));
+  return ok(markBriefReplaced(markStatusStale(withPlanning(next, { note })), edit.by.id));
 }
 
 const pastTense = { drop: "dropped", merge: "merged", reorder: "set the order" } as const;
 
-function unitsAfter({ plan, started }: Run, { verb }: Edit, named: readonly Unit[]): Edited {
-  if (verb === "merge") return merged(plan.units, named, started.config.limits.filesPerUnitMax);
-  if (verb === "reorder") return reordered(plan.units, named);
+function unitsAfter({ plan, started }: Run, { verb }: Edit, named: readonly Unit[]): EditedUnits {
+  if (verb === "merge") return mergeUnits(plan.units, named, started.config.limits.filesPerUnitMax);
+  if (verb === "reorder") return reorderUnits(plan.units, named);
   return started.parent
     ? no(`#${started.parent.issue} relies on all units of this run`)
-    : dropped(plan.units, named);
+    : dropUnits(plan.units, named);
 }
 
 function requestSplit(
@@ -58,8 +69,8 @@ function requestSplit(
   if (run.plan.units.length >= unitsMax) return no(`\`limits.unitsMax\` is ${unitsMax}`);
   const split = { unit: run.plan.units.indexOf(unit), how };
   const note = `${by.login} asked to split ${unit.id}`;
-  const again = withPlanning(briefingAgain(run), { split, note });
-  return ok(revised({ ...again, phase: { kind: "briefing" } }));
+  const again = withPlanning(restartBriefing(run), { split, note });
+  return ok(markStatusStale({ ...again, phase: { kind: "briefing" } }));
 }
 
 /** Takes out the requirements, sections and entry files that only these units had. */
@@ -78,8 +89,8 @@ function withoutDropped(run: Run, gone: readonly Unit[], by: string): Run {
   const requirements = run.requirements.filter(({ id }) => !gone.some((u) => u === ownerOf(id)));
   const sections = records.flatMap((one) => one.sections);
   const unassigned = [...(run.spec?.unassigned ?? []), { sections, because: `dropped by ${by}` }];
-  const writes = (units: readonly Unit[], path: string) => owns(units.flatMap(pathsOf), path);
-  const isNew = (path: string): boolean => gone.some(({ creates = [] }) => owns(creates, path));
+  const writes = (units: readonly Unit[], path: string) => ownsPath(units.flatMap(pathsOf), path);
+  const isNew = (path: string): boolean => gone.some(({ creates = [] }) => ownsPath(creates, path));
   const entry = run.plan.entry?.filter((path) => !isNew(path) || writes(left, path));
   return {
     ...withPlanning(run, { dropped: [...(run.planning?.dropped ?? []), ...records] }),
@@ -90,7 +101,7 @@ function withoutDropped(run: Run, gone: readonly Unit[], by: string): Run {
 }
 
 /** Whether the run leaves out something that the issue asks for, and so must not close it. */
-export const isPartial = ({ planning }: Run): boolean =>
+export const omitsPartOfIssue = ({ planning }: Run): boolean =>
   (planning?.dropped ?? []).some((one) => one.requirements.length + one.sections.length > 0);
 
 // Planning anew, after a rejection or after an edit of the issue.
@@ -98,17 +109,17 @@ export const isPartial = ({ planning }: Run): boolean =>
 const resume = { kind: "briefing" } as const;
 
 /** The run after its brief was rejected: planning again at once, or stopped. */
-export function briefRejected(run: Run, { by, because, replans }: EventOf<"rejected">): Run {
+export function rejectBrief(run: Run, { by, because, replans }: EventOf<"rejected">): Run {
   const cause = `the brief was rejected: ${because || "no reason given"}`;
   const { requirements, plan } = run;
-  const again = withPlanning(briefingAgain(run, rejectionNote(because)), {
+  const again = withPlanning(restartBriefing(run, rejectionNote(because)), {
     rejected: briefText({ kind: "change", requirements, ...plan }),
     note: `${by.login} rejected the previous brief${replans ? `: ${because}` : ""}`,
     takesRetry: replans === true,
     isGated: replans === true || run.planning?.isGated === true,
   });
-  if (replans) return revised({ ...withoutBrief(again), phase: resume });
-  return revised({ ...again, phase: { kind: "stopped", by: by.login, cause, resume } });
+  if (replans) return markStatusStale({ ...withoutBrief(again), phase: resume });
+  return markStatusStale({ ...again, phase: { kind: "stopped", by: by.login, cause, resume } });
 }
 
 /** This many edits by people without write access get a new brief without a command. */
@@ -124,13 +135,13 @@ function awaitsApproval(run: Run): boolean {
  * Before the approval, the run plans from the new text if it can. Otherwise it notes that the
  * issue differs. The same run is returned if there is nothing to record.
  */
-export function issueEdited(run: Run, event: IssueEdited): Run {
+export function applyIssueEdit(run: Run, event: IssueEdited): Run {
   const { started, planning } = run;
   const { title, body, updatedAt, trusted } = event;
   if (started.parent || isOver(run) || updatedAt < (planning?.issueAt ?? 0)) return run;
   const issue = { ...started.issue, title, body };
   const noted = (edit: Run["unreadEdit"] = null): Run =>
-    (run.unreadEdit ?? null) === edit ? run : revised({ ...run, unreadEdit: edit });
+    (run.unreadEdit ?? null) === edit ? run : markStatusStale({ ...run, unreadEdit: edit });
   if (isSameIssue(started.issue, issue)) return noted();
   if (!awaitsApproval(run)) return noted("late");
   const { material: _outdated, ...kept } = started;
@@ -140,7 +151,7 @@ export function issueEdited(run: Run, event: IssueEdited): Run {
   if (frozenChoicesOf(after) !== frozenChoicesOf(run)) return noted("frozen");
   const untrustedEdits = (planning?.untrustedEdits ?? 0) + (trusted ? 0 : 1);
   if (untrustedEdits > untrustedEditsMax) return noted("held");
-  const again = withPlanning(withoutBrief(briefingAgain(after)), {
+  const again = withPlanning(withoutBrief(restartBriefing(after)), {
     note: "the issue was edited, so the brief is made from its new text",
     split: null,
     dropped: [],
@@ -148,7 +159,7 @@ export function issueEdited(run: Run, event: IssueEdited): Run {
     untrustedEdits,
     issueAt: updatedAt,
   });
-  return revised({ ...again, phase: backToBriefing(run.phase) });
+  return markStatusStale({ ...again, phase: backToBriefing(run.phase) });
 }
 
 /** What a run takes from the issue only at its start. */

@@ -1,8 +1,8 @@
 // What follows from a person's changes to a brief: an approval counts only for a brief that its
 // author could have read, and agents are told what the person wants.
 import type { Instant } from "../../../core/kernel.ts";
-import type { Asked } from "../../../core/prompts/question.ts";
-import type { Sent } from "../../../core/run/event.ts";
+import type { AgentQuestion } from "../../../core/prompts/question.ts";
+import type { CommandOrigin } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
 import type { Planning } from "../model.ts";
 import { droppedUnitText, rejectedBriefRule, splitUnitRule } from "../prompts.ts";
@@ -14,13 +14,13 @@ export const withPlanning = (run: Run, more: Partial<Planning>): Run => ({
 });
 
 /** Notes that this revision has another brief. @param by see `Replacement`. */
-export function replaced(run: Run, by: number | null): Run {
+export function markBriefReplaced(run: Run, by: number | null): Run {
   const earlier = by === null ? [] : (run.planning?.replacements ?? []);
   return withPlanning(run, { replacements: [...earlier, { revision: run.revision, by }] });
 }
 
 /** Records when the status comment showed this revision. */
-export function shown(run: Run, revision: number, at: Instant): Run {
+export function markBriefShown(run: Run, revision: number, at: Instant): Run {
   if (!run.planning) return run;
   const replacements = run.planning.replacements.map((one) =>
     one.revision <= revision ? { shownAt: at, ...one } : one,
@@ -39,7 +39,10 @@ export function withBriefTime(before: Run, after: Run, at: Instant): Run {
 }
 
 /** Whether the brief came, or was changed by others, after what the sender could see. */
-export function isUnseen({ planning, phase, briefAt }: Run, { by, writtenAt }: Sent): boolean {
+export function isBriefUnseen(
+  { planning, phase, briefAt }: Run,
+  { by, writtenAt }: CommandOrigin,
+): boolean {
   if (phase.kind !== "approval" || writtenAt === undefined) return false;
   const others = (planning?.replacements ?? []).filter((one) => one.by !== by.id);
   const times = [briefAt ?? 0, ...others.map((one) => one.shownAt ?? Infinity)];
@@ -49,7 +52,7 @@ export function isUnseen({ planning, phase, briefAt }: Run, { by, writtenAt }: S
 // What agents are told when a person has rejected or edited a brief.
 
 /** The question for a brief or for a ballot on briefs. */
-export function withWishes(asked: Asked, planning: Planning | undefined): Asked {
+export function withWishes(asked: AgentQuestion, planning: Planning | undefined): AgentQuestion {
   if (planning?.split) {
     const how = ["how to split it", planning.split.how] as const;
     return { ...asked, task: `${asked.task} ${splitUnitRule}`, sections: [...asked.sections, how] };
@@ -70,12 +73,12 @@ const noReason = "no reason given";
 export const rejectionNote = (because: string): string => notePrefix + (because || noReason);
 
 /** Why people rejected the run's earlier briefs. */
-export const reasonsOf = ({ briefing }: Run): readonly string[] =>
+export const rejectionReasonsOf = ({ briefing }: Run): readonly string[] =>
   briefing.notes.map((note) => note.replace(notePrefix, "")).filter((one) => one !== noReason);
 
 /** Paragraphs that follow the issue, so that no agent demands what a maintainer has overruled. */
-export const reasonsText = (run: Run): readonly string[] =>
-  reasonsOf(run).map(
+export const rejectionReasonsText = (run: Run): readonly string[] =>
+  rejectionReasonsOf(run).map(
     (one) => `A maintainer rejected an earlier brief. Their reason overrides the issue: ${one}`,
   );
 

@@ -1,7 +1,7 @@
 // A Coq file as a list of commands, in which each theorem holds its proof, and what may change in
 // it.
-import { clipped } from "../../../core/text/clip.ts";
-import { masked, wordsIn } from "./prover.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import { maskSource, wordsIn } from "./prover.ts";
 
 interface Sentence {
   /** Without comments, and with single spaces outside strings. */
@@ -43,7 +43,7 @@ const assignmentsIn = ({ bare }: Sentence): number => bare.split(":=").length - 
 /** A full stop before white space ends a sentence; a needless split only makes rules stricter. */
 function sentencesOf(source: string): readonly Sentence[] {
   const unmarked = source.replace(/^\ufeff/u, "");
-  const { code, bare } = masked(unmarked, { comments: [["(*", "*)"]], isCoq: true });
+  const { code, bare } = maskSource(unmarked, { comments: [["(*", "*)"]], isCoq: true });
   const ends = [...bare.matchAll(/\.(?=[ \t\r\n])/gu)].map(({ index }) => index + 1);
   return [...ends, bare.length].flatMap((end, i) => {
     const start = ends[i - 1] ?? 0;
@@ -84,7 +84,7 @@ function proofAt(all: readonly Sentence[], start: number): Proof | null {
   return null;
 }
 
-export function itemsOf(source: string): readonly Item[] {
+export function coqItemsOf(source: string): readonly Item[] {
   const all = sentencesOf(source);
   const items: Item[] = [];
   for (let at = 0, one = all[0]; one; at += 1, one = all[at]) {
@@ -108,7 +108,7 @@ function singleImports(one: Sentence): readonly Sentence[] {
 /** The items, each with the modules around it. */
 function placedIn(source: string) {
   const open: (string | null)[] = [];
-  return itemsOf(source).map((item) => {
+  return coqItemsOf(source).map((item) => {
     const module = /^Module (?:(?:Import|Export|Type) )?([\p{L}\p{N}_']+)/u.exec(item.bare)?.[1];
     // `Module M := N.` opens nothing, but `Module M : S with Definition t := nat.` does.
     if (module && assignmentsIn(item) <= timesIn(item, "with")) open.push(module);
@@ -168,7 +168,7 @@ interface Surroundings {
 }
 
 export function surroundingsOf(files: readonly (readonly [path: string, text: string])[]) {
-  const items = files.flatMap(([, text]) => itemsOf(text));
+  const items = files.flatMap(([, text]) => coqItemsOf(text));
   const tactic = /^(?:Local )?(?:Ltac |Tactic Notation ")(\w+)/u;
   return {
     words: new Set(items.flatMap(({ bare }) => wordsIn(bare))),
@@ -177,11 +177,15 @@ export function surroundingsOf(files: readonly (readonly [path: string, text: st
   };
 }
 
-const sentenceText = ({ text }: Sentence): string => `\`${clipped(text, 70)}\``;
+const sentenceText = ({ text }: Sentence): string => `\`${clipText(text, 70)}\``;
 
 /** @returns the first change that is not allowed, or null. */
-export function unfrozenIn(before: string, after: string, around: Surroundings): string | null {
-  const [frozen, items] = [itemsOf(before), itemsOf(after)];
+export function findFrozenCoqChange(
+  before: string,
+  after: string,
+  around: Surroundings,
+): string | null {
+  const [frozen, items] = [coqItemsOf(before), coqItemsOf(after)];
   const texts = new Set(items.map(({ text }) => text));
   const lost = frozen.find(({ text }) => !texts.has(text));
   if (lost) return `${sentenceText(lost)} was changed or removed`;

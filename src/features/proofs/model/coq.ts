@@ -4,23 +4,23 @@ import { fillTemplate, openPrompts } from "../../../core/text/templates.ts";
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import {
+  coqItemsOf,
   definitionsIn,
-  itemsOf,
+  findFrozenCoqChange,
   standardLibraries,
   surroundingsOf,
   tacticLibraries,
   theoremsIn,
-  unfrozenIn,
 } from "./coq-syntax.ts";
 import {
-  jobFolder,
-  matching,
+  pathMatcherOf,
   phrasesIn,
-  tagged,
-  type Accepted,
+  proverJobFolder,
+  taggedLines,
+  type AcceptedTheorem,
   type Prover,
+  type ProverReport,
   type ProverSettings,
-  type Report,
   type Theorem,
 } from "./prover.ts";
 
@@ -32,10 +32,10 @@ const forbidden = [
   ...["Guard", "Positivity", "Universe"].map((check) => `Unset ${check} Checking`),
 ];
 
-export function coq(name: string, settings: ProverSettings): Prover {
-  const isListed = matching(settings.files ?? ["*.v"]);
+export function coqProver(name: string, settings: ProverSettings): Prover {
+  const isListed = pathMatcherOf(settings.files ?? ["*.v"]);
   const isSource = (path: string): boolean => path.endsWith(".v") && isListed(path);
-  const isSupport = matching(settings.support ?? []);
+  const isSupport = pathMatcherOf(settings.support ?? []);
   const sourcesIn = (tree: Tree) =>
     [...tree.keys()].filter(isSource).map((path) => [path, textAt(tree, path) ?? ""] as const);
   const phrases = [...forbidden, ...(settings.forbid ?? [])];
@@ -49,22 +49,22 @@ export function coq(name: string, settings: ProverSettings): Prover {
     isSource,
     isSupport: (path) => isProjectFile(path) || isSupport(path),
     theorems: (tree) =>
-      projectOf(tree, isSource).libraries.flatMap(({ path, name: library }) =>
+      coqProjectOf(tree, isSource).libraries.flatMap(({ path, name: library }) =>
         theoremsIn(textAt(tree, path) ?? "").map((one) => {
           return { ...one, path, name: `${library}.${one.name}` };
         }),
       ),
     unfrozen: (before, path, text) =>
-      projectOf(before, isSource).libraries.some((one) => one.path === path)
-        ? unfrozenIn(textAt(before, path) ?? "", text, surroundingsOf(sourcesIn(before)))
+      coqProjectOf(before, isSource).libraries.some((one) => one.path === path)
+        ? findFrozenCoqChange(textAt(before, path) ?? "", text, surroundingsOf(sourcesIn(before)))
         : "it is not part of the _CoqProject, so Coq would not check it",
     escapes: (text) =>
-      itemsOf(text).flatMap(({ bare, proof }) => {
+      coqItemsOf(text).flatMap(({ bare, proof }) => {
         const whole = [bare, ...(proof?.steps ?? []).map((step) => step.bare)].join(" ");
         return phrasesIn(whole, phrases).map((one) => (proof ? `${one} in ${proof.name}` : one));
       }),
     job(tree, theorems) {
-      const project = projectOf(tree, isSource);
+      const project = coqProjectOf(tree, isSource);
       const defined = project.libraries.flatMap(({ path, name: library }) =>
         definitionsIn(textAt(tree, path) ?? "").map((one) => `${library}.${one}`),
       );
@@ -104,7 +104,7 @@ const normalizePath = (path: string): string =>
     .join("/");
 
 /** By the topmost `_CoqProject` above any source. If it lists no files, all below it count. */
-export function projectOf(tree: Tree, isSource: (path: string) => boolean): CoqProject {
+export function coqProjectOf(tree: Tree, isSource: (path: string) => boolean): CoqProject {
   const paths = [...tree.keys()].sort();
   const sources = paths.filter(isSource);
   const [settings] = paths
@@ -172,7 +172,7 @@ const shellWords = (list: readonly string[]): string => list.map(shellWord).join
 /** @param defined the full names of the definitions. */
 function coqJob(project: CoqProject, theorems: readonly Theorem[], defined: readonly string[]) {
   const { folder, loadPath, options, libraries } = project;
-  const own = `${"../".repeat(folder.split("/").length - 1)}${jobFolder}`;
+  const own = `${"../".repeat(folder.split("/").length - 1)}${proverJobFolder}`;
   const flags = `-q ${shellWords([...loadPath, ...options])} -Q ${own} QuorumCanary`;
   const script = fillTemplate(packageText("src/features/proofs/model/templates/run-coq.sh"), {
     folder: shellWord(folder),
@@ -217,19 +217,19 @@ function assumptionsIn(printed: readonly string[]): readonly string[] | null {
   return names.length > 0 ? names : null;
 }
 
-function readCoq(output: string, theorems: readonly Theorem[]): Report {
-  const files = Map.groupBy(tagged(output, "report"), (line) => line.split(":", 1)[0]);
+function readCoq(output: string, theorems: readonly Theorem[]): ProverReport {
+  const files = Map.groupBy(taggedLines(output, "report"), (line) => line.split(":", 1)[0]);
   const printed = (file: string): readonly string[] =>
     (files.get(`./${file}.out`) ?? []).map((line) => line.slice(line.indexOf(":") + 1));
-  const accepted = theorems.flatMap(({ name }, n): (readonly [string, Accepted])[] => {
+  const accepted = theorems.flatMap(({ name }, n): (readonly [string, AcceptedTheorem])[] => {
     const assumes = assumptionsIn(printed(`a${n}`));
     const check = printed(`s${n}`).join(" ").replace(/\s+/gu, " ");
     const at = check.indexOf(" : ");
     return assumes && at >= 0 ? [[name, { assumes, meaning: check.slice(at + 3) }]] : [];
   });
-  const version = /^\d\S*/u.exec(tagged(output, "version")[0] ?? "")?.[0];
-  const log = tagged(output, "errors").join("\n");
-  const canary = tagged(output, "canary").join(" ").replace(/\s+/gu, " ");
+  const version = /^\d\S*/u.exec(taggedLines(output, "version")[0] ?? "")?.[0];
+  const log = taggedLines(output, "errors").join("\n");
+  const canary = taggedLines(output, "canary").join(" ").replace(/\s+/gu, " ");
   const doubt = (): string | null => {
     if (!version) return "`coqc` is not in /usr/bin or /usr/local/bin. Install it: apt install coq";
     if (canary === "") return "Coq accepted the canary, a wrong proof of a false statement";
@@ -240,7 +240,7 @@ function readCoq(output: string, theorems: readonly Theorem[]): Report {
     return isListed || log !== "" ? null : "Coq did not report the canary's `Admitted`";
   };
   const tool = `Coq ${version ?? ""}`.trim();
-  const defined = tagged(output, "defined").map(
+  const defined = taggedLines(output, "defined").map(
     (line) => [line.slice(line.indexOf("/") + 1, -".out".length), line.slice(0, 64)] as const,
   );
   const found = { accepted: new Map(accepted), defined: new Map(defined) };

@@ -29,14 +29,14 @@ export interface Theorem {
 }
 
 /** What a prover says of a theorem that it accepts. */
-export interface Accepted {
+export interface AcceptedTheorem {
   /** Axioms and unproved theorems that it rests on; itself, if it has no proof. */
   readonly assumes: readonly string[];
   /** Its statement as the prover understood it; empty where the prover does not say. */
   readonly meaning: string;
 }
 
-export interface Report {
+export interface ProverReport {
   /** The prover's name, with its version if it tells. */
   readonly tool: string;
   /** Null if the prover rejected the canary; otherwise what happened instead. */
@@ -45,7 +45,7 @@ export interface Report {
   readonly errors: string | null;
   /** What it printed last. */
   readonly log: string;
-  readonly accepted: ReadonlyMap<string, Accepted>;
+  readonly accepted: ReadonlyMap<string, AcceptedTheorem>;
   /** A digest of each definition as the prover understood it; absent where it does not say. */
   readonly defined?: ReadonlyMap<string, string>;
 }
@@ -68,38 +68,43 @@ export interface Prover {
   /** The shell script that checks the canary and then a tree, and the files that it needs. */
   job(tree: Tree, theorems: readonly Theorem[]): Readonly<Record<string, string>>;
   /** Never throws. */
-  read(output: string, theorems: readonly Theorem[]): Report;
+  read(output: string, theorems: readonly Theorem[]): ProverReport;
 }
 
 /** Holds the files that Quorum adds to a prover's job. */
-export const jobFolder = ".quorum-proof";
+export const proverJobFolder = ".quorum-proof";
 
 const secondsStandard = 600;
 
-export const secondsOf = ({ settings }: Prover): number => settings.seconds ?? secondsStandard;
+export const proverSecondsOf = ({ settings }: Prover): number =>
+  settings.seconds ?? secondsStandard;
 
 /** Whether the prover reads a file. */
-export const reads = (prover: Prover, path: string): boolean =>
+export const isReadByProver = (prover: Prover, path: string): boolean =>
   prover.isSource(path) || prover.isSupport(path);
 
 /** A test for paths, from patterns as in `.gitattributes`. */
-export function matching(patterns: readonly string[]): (path: string) => boolean {
+export function pathMatcherOf(patterns: readonly string[]): (path: string) => boolean {
   const tests = patterns.map(compilePattern);
   return (path) => tests.some((test) => test(path));
 }
 
 /** The prover sees only frozen files, so nothing else in a change can influence it. */
 export function proverJob(prover: Prover, tree: Tree, theorems: readonly Theorem[]) {
-  const own = new Map([...tree].filter(([path]) => reads(prover, path)));
+  const own = new Map([...tree].filter(([path]) => isReadByProver(prover, path)));
   for (const [name, content] of Object.entries(prover.job(own, theorems))) {
-    const path = parseStoredPath(`${jobFolder}/${name}`);
+    const path = parseStoredPath(`${proverJobFolder}/${name}`);
     if (path !== null) own.set(path, { mode: "100644", content });
   }
-  return { tree: own, command: `sh ${jobFolder}/run.sh`, limitMs: secondsOf(prover) * 1000 };
+  return {
+    tree: own,
+    command: `sh ${proverJobFolder}/run.sh`,
+    limitMs: proverSecondsOf(prover) * 1000,
+  };
 }
 
 /** The lines that `tag NAME` of a prover's script marked. What a proof prints stays in its tag. */
-export const tagged = (output: string, tag: string): readonly string[] =>
+export const taggedLines = (output: string, tag: string): readonly string[] =>
   output
     .split("\n")
     .flatMap((line) => (line.startsWith(`${tag}| `) ? line.slice(tag.length + 2) : []));
@@ -124,7 +129,7 @@ export interface Lexis {
 }
 
 /** Blanks the comments and strings of a prover's file. */
-export function masked(text: string, lexis: Lexis): MaskedSource {
+export function maskSource(text: string, lexis: Lexis): MaskedSource {
   let [code, bare, from] = ["", "", 0];
   for (let at = 0; at < text.length;) {
     const comment = lexis.comments.find(([open]) => text.startsWith(open, at));

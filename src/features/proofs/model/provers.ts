@@ -3,18 +3,18 @@ import { packageText } from "../../../core/package-files.ts";
 import { fillTemplate, openPrompts } from "../../../core/text/templates.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
 import { shellWord } from "../../../languages/manifests.ts";
-import { coq } from "./coq.ts";
+import { coqProver } from "./coq.ts";
 import {
-  jobFolder,
-  masked,
-  matching,
+  maskSource,
+  pathMatcherOf,
   phrasesIn,
-  tagged,
-  type Accepted,
+  proverJobFolder,
+  taggedLines,
+  type AcceptedTheorem,
   type Lexis,
   type Prover,
+  type ProverReport,
   type ProverSettings,
-  type Report,
 } from "./prover.ts";
 
 const prompts = openPrompts("src/features/proofs/model/provers.yaml");
@@ -25,7 +25,9 @@ export const presetName = "coq";
 
 export const proversOf = (config: { readonly provers?: ProverTable | undefined }): Prover[] =>
   Object.entries(config.provers ?? {}).map(([name, settings]) =>
-    settings?.command === undefined ? coq(name, settings ?? {}) : custom(name, settings),
+    settings?.command === undefined
+      ? coqProver(name, settings ?? {})
+      : customProver(name, settings),
   );
 
 /** Whether a file holds statements and proofs of any of them. */
@@ -46,7 +48,7 @@ interface SourcePart {
 }
 
 function partsOf(source: string, lexis: Lexis): readonly SourcePart[] {
-  const { bare } = masked(source, lexis);
+  const { bare } = maskSource(source, lexis);
   const parts: SourcePart[] = [];
   let [from, at] = [0, 0];
   let theorem: string | null = null;
@@ -75,7 +77,7 @@ function scriptOf({ command = "", report = "", canary = "" }: ProverSettings, fi
     report: pathWord(report),
     canary: pathWord(canary),
     files: files.map(pathWord).join(" "),
-    jobFolder,
+    jobFolder: proverJobFolder,
   });
 }
 
@@ -83,7 +85,7 @@ function scriptOf({ command = "", report = "", canary = "" }: ProverSettings, fi
 function entriesIn(lines: readonly string[]) {
   const rows = lines.map((line) => line.trim().split(/\s+/u));
   const failed = new Set(rows.flatMap(([word, name]) => (word === "failed" && name ? name : [])));
-  const accepted = new Map<string, Accepted>();
+  const accepted = new Map<string, AcceptedTheorem>();
   for (const [word, name, ...axioms] of rows) {
     if (word !== "proved" || !name || failed.has(name)) continue;
     accepted.set(name, {
@@ -94,11 +96,15 @@ function entriesIn(lines: readonly string[]) {
   return { failed, accepted };
 }
 
-function readReport(tool: string, { canary, report }: ProverSettings, output: string): Report {
-  const control = entriesIn(tagged(output, "canary"));
-  const { accepted, failed } = entriesIn(tagged(output, "report"));
-  const log = tagged(output, "report-log").join("\n");
-  const printed = tagged(output, "canary-log").slice(-3).join(" ");
+function readReport(
+  tool: string,
+  { canary, report }: ProverSettings,
+  output: string,
+): ProverReport {
+  const control = entriesIn(taggedLines(output, "canary"));
+  const { accepted, failed } = entriesIn(taggedLines(output, "report"));
+  const log = taggedLines(output, "report-log").join("\n");
+  const printed = taggedLines(output, "canary-log").slice(-3).join(" ");
   const silent = `${report} has no \`failed\` line for the canary ${canary}: ${printed}`;
   const doubt = control.failed.size === 0 ? silent : null;
   return {
@@ -110,8 +116,11 @@ function readReport(tool: string, { canary, report }: ProverSettings, output: st
   };
 }
 
-export function custom(name: string, settings: ProverSettings): Prover {
-  const [isListed, isHelper] = [matching(settings.files ?? []), matching(settings.support ?? [])];
+export function customProver(name: string, settings: ProverSettings): Prover {
+  const [isListed, isHelper] = [
+    pathMatcherOf(settings.files ?? []),
+    pathMatcherOf(settings.support ?? []),
+  ];
   const isSupport = (path: string): boolean => path === settings.canary || isHelper(path);
   const isSource = (path: string): boolean => isListed(path) && !isSupport(path);
   const sourcesIn = (tree: Tree) => [...tree.keys()].filter(isSource).sort();

@@ -1,10 +1,17 @@
 // The verdict on a change: from a prover's reports on the base and on the change, from the text of
 // its files, and from the theorems that the unit has to prove.
 import { parseStoredPath, textAt, type Path, type Tree } from "../../../core/tree.ts";
-import { isSameName, reads, wordsIn, type Prover, type Report, type Theorem } from "./prover.ts";
+import {
+  isReadByProver,
+  isSameName,
+  wordsIn,
+  type Prover,
+  type ProverReport,
+  type Theorem,
+} from "./prover.ts";
 import { holdsProofs } from "./provers.ts";
 
-export interface Proved {
+export interface ProvedTheorem {
   readonly name: string;
   readonly path: string;
   readonly statement: string;
@@ -13,11 +20,11 @@ export interface Proved {
 }
 
 /** What one prover has shown of a change. The journal keeps it. */
-export interface Checked {
+export interface ProverResult {
   readonly prover: string;
   readonly tool: string;
   /** Theorems that were not proved on the base, or have another proof now. */
-  readonly proved: readonly Proved[];
+  readonly proved: readonly ProvedTheorem[];
   /** How many others are proved, as on the base. */
   readonly kept: number;
   /** The first theorems that are not proved, and how many there are. */
@@ -25,7 +32,7 @@ export interface Checked {
   readonly openCount: number;
 }
 
-export interface Refused {
+export interface ProofRefusal {
   readonly kind: "failed" | "inconclusive";
   readonly because: string;
   /** The prover's errors. */
@@ -36,13 +43,13 @@ export interface Refused {
 
 interface Side {
   readonly theorems: readonly Theorem[];
-  readonly report: Report;
+  readonly report: ProverReport;
 }
 
 const openMax = 20;
 
 /** What a theorem rests on that the settings do not allow; null if it was not accepted at all. */
-function gapsOf({ settings }: Prover, { accepted }: Report, name: string) {
+function gapsOf({ settings }: Prover, { accepted }: ProverReport, name: string) {
   const isAllowed = (axiom: string): boolean =>
     !isSameName(axiom, name) && (settings.axioms ?? []).some((one) => isSameName(one, axiom));
   return accepted.get(name)?.assumes.filter((axiom) => !isAllowed(axiom)) ?? null;
@@ -58,7 +65,7 @@ export function proofVerdict(
   base: Side,
   { theorems, report }: Side,
   goals: readonly string[],
-): Refused | ({ readonly kind: "passed" } & Checked) {
+): ProofRefusal | ({ readonly kind: "passed" } & ProverResult) {
   const { tool, log } = report;
   const doubt = report.doubt ?? base.report.doubt;
   if (doubt !== null) return { kind: "inconclusive", because: doubt };
@@ -69,7 +76,7 @@ export function proofVerdict(
     return changedMeaningRefusal(`the definition of ${redefined}`);
   const bodies = new Map(theorems.map(({ name, body }) => [name, body]));
   const frozen = new Map(base.theorems.map((one) => [one.name, one]));
-  const [proved, open]: [Proved[], string[]] = [[], []];
+  const [proved, open]: [ProvedTheorem[], string[]] = [[], []];
   const names = new Set([...frozen.keys(), ...base.report.accepted.keys()]);
   for (const name of names) {
     const [theorem, now] = [frozen.get(name), report.accepted.get(name)];
@@ -96,12 +103,12 @@ export function proofVerdict(
   return { kind: "passed", ...facts };
 }
 
-function changedMeaningRefusal(what: string): Refused {
+function changedMeaningRefusal(what: string): ProofRefusal {
   const because = `${what} means something else than on the base`;
   return { kind: "failed", because, flag: "proof-frozen" };
 }
 
-function unprovedRefusal(name: string, gaps: readonly string[], log: string): Refused {
+function unprovedRefusal(name: string, gaps: readonly string[], log: string): ProofRefusal {
   if (gaps.length === 0 || gaps.some((gap) => isSameName(gap, name)))
     return { kind: "failed", because: `${name} is not proved`, log };
   const because = `${name} rests on unproved theorems or unlisted axioms: ${gaps.join(", ")}`;
@@ -111,8 +118,13 @@ function unprovedRefusal(name: string, gaps: readonly string[], log: string): Re
 // What a change does to a prover's files that it may not do, as far as their text shows it.
 
 /** What a changed file changes besides proofs; null if nothing, or if it is not the prover's. */
-export function unfrozen(prover: Prover, before: Tree, after: Tree, path: Path): string | null {
-  if (!reads(prover, path)) return null;
+export function findFrozenChange(
+  prover: Prover,
+  before: Tree,
+  after: Tree,
+  path: Path,
+): string | null {
+  if (!isReadByProver(prover, path)) return null;
   if (prover.isSupport(path)) return "it steers the prover, so it is frozen";
   if (!before.has(path)) return "the prover cannot get new files";
   const text = textAt(after, path);
@@ -121,7 +133,12 @@ export function unfrozen(prover: Prover, before: Tree, after: Tree, path: Path):
 }
 
 /** The first forbidden word that a file has more often than before, in the same theorem. */
-export function newEscape(prover: Prover, before: Tree, after: Tree, path: Path): string | null {
+export function findNewEscape(
+  prover: Prover,
+  before: Tree,
+  after: Tree,
+  path: Path,
+): string | null {
   if (!prover.isSource(path)) return null;
   const known = [...prover.escapes(textAt(before, path) ?? "")];
   for (const one of prover.escapes(textAt(after, path) ?? "")) {
@@ -151,7 +168,7 @@ export function goalMistakes(provers: readonly Prover[], tree: Tree, refs: reado
 const [linesBefore, linesAfter] = [120, 60];
 
 /** Replaces each reference to a theorem by the lines around it, since no grammar finds theorems. */
-export function withLines(provers: readonly Prover[], tree: Tree, refs: readonly string[]) {
+export function withTheoremLines(provers: readonly Prover[], tree: Tree, refs: readonly string[]) {
   const goals = goalRefs(provers, refs);
   return refs.map((ref) => {
     const path = goals.includes(ref) ? parseStoredPath(ref.slice(0, ref.indexOf("#"))) : null;

@@ -1,25 +1,25 @@
 // What reviewers ask of a pull request, as the journal and the run keep it.
-import type { Won } from "../../../core/election/winner.ts";
+import type { Winner } from "../../../core/election/winner.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { ElectedPhase } from "../../../core/run/unit/state.ts";
 import type { Remark } from "../prompts.ts";
 
 /** What became of a round. Only `blocked` can still change. */
-export type Outcome = { readonly notes: Readonly<Record<string, string>> } & (
+export type RoundOutcome = { readonly notes: Readonly<Record<string, string>> } & (
   | { readonly kind: "pushed"; readonly head: Sha; readonly paths: readonly string[] }
   | { readonly kind: "unchanged" }
   | { readonly kind: "declined" | "blocked"; readonly because: string }
 );
 
 /** Remarks that one attempt answers. */
-export interface Round {
+export interface RemarkRound {
   readonly pull: number;
   readonly remarks: readonly Remark[];
   /** Absent until an attempt starts for it. */
   readonly unit?: number;
   /** Kept until the outcome: what the unit had pushed, and its phase unless that was blocked. */
-  readonly before?: { readonly won: Won | null; readonly phase: ElectedPhase | null };
-  readonly outcome?: Outcome;
+  readonly before?: { readonly won: Winner | null; readonly phase: ElectedPhase | null };
+  readonly outcome?: RoundOutcome;
   /** How many of the remarks have the reply for this outcome. */
   readonly replied: number;
 }
@@ -34,7 +34,7 @@ export interface Remarks {
     readonly since: Instant;
     readonly at: Instant;
   }[];
-  readonly rounds: readonly Round[];
+  readonly rounds: readonly RemarkRound[];
 }
 
 export type RemarkEvent = { readonly at: Instant } & (
@@ -56,24 +56,25 @@ export type RemarkEvent = { readonly at: Instant } & (
       readonly kind: "remarkAnswered";
       readonly round: number;
       readonly nth: number;
-      readonly outcome: Outcome["kind"];
+      readonly outcome: RoundOutcome["kind"];
     }
 );
 
 /** Whether its attempt is to come, is in progress, or waits for a retry. */
-export const isOpen = ({ outcome }: Round): boolean => (outcome?.kind ?? "blocked") === "blocked";
+export const isRoundOpen = ({ outcome }: RemarkRound): boolean =>
+  (outcome?.kind ?? "blocked") === "blocked";
 
 interface RunWithRemarks {
   readonly remarks?: Remarks;
 }
 
 /** The rounds that the attempt in progress at a unit answers. */
-export const openRounds = ({ remarks }: RunWithRemarks, unit: number): readonly Round[] =>
-  remarks?.rounds.filter((round) => round.unit === unit && isOpen(round)) ?? [];
+export const openRounds = ({ remarks }: RunWithRemarks, unit: number): readonly RemarkRound[] =>
+  remarks?.rounds.filter((round) => round.unit === unit && isRoundOpen(round)) ?? [];
 
 /** Whether reviewers have asked for something on a pull request that has no outcome yet. */
 export const awaitsRound = ({ remarks }: RunWithRemarks, pull: number | null): boolean =>
   remarks !== undefined &&
-  [...remarks.gathering, ...remarks.rounds.filter((one) => isOpen(one))].some(
+  [...remarks.gathering, ...remarks.rounds.filter((one) => isRoundOpen(one))].some(
     (one) => one.pull === pull,
   );

@@ -1,18 +1,28 @@
 // How reviews and `/quorum fix` become rounds of remarks, and how an attempt answers each round.
 import { isChild } from "../../../core/brief/brief.ts";
-import type { Won } from "../../../core/election/winner.ts";
-import type { Timed } from "../../../core/run/action.ts";
+import type { Winner } from "../../../core/election/winner.ts";
+import type { TimedAction } from "../../../core/run/action.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
-import { revised, withUnit } from "../../../core/run/unit/plan.ts";
+import { markStatusStale, withUnit } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
-import { noSpend, restarted, retried } from "../../../core/run/unit/transitions.ts";
-import { amended, mayAmend, withdrawn } from "../../final-pull-request/run/amendments.ts";
+import { noSpend, restartUnit, retryUnit } from "../../../core/run/unit/transitions.ts";
+import {
+  mayAmend,
+  startAmendment,
+  withdrawAmendments,
+} from "../../final-pull-request/run/amendments.ts";
 import { isAmendment } from "../../final-pull-request/run/begin.ts";
-import { hasManual } from "../../manual-commits/run.ts";
-import { logsOf } from "../../red-ci/model.ts";
+import { hasManualCommits } from "../../manual-commits/run.ts";
+import { ciLogsOf } from "../../red-ci/model.ts";
 import type { Remark } from "../prompts.ts";
-import { isOpen, type Outcome, type RemarkEvent, type Remarks, type Round } from "./remarks.ts";
+import {
+  isRoundOpen,
+  type RemarkEvent,
+  type RemarkRound,
+  type Remarks,
+  type RoundOutcome,
+} from "./remarks.ts";
 
 /** With GitHub's pace: reviews are read after 1 minute without another, or after 5 in all. */
 const [quietLooks, gatherLooks] = [0.5, 2.5];
@@ -21,10 +31,10 @@ const remarksPerRound = 20;
 const noRemarks: Remarks = { seen: [], gathering: [], rounds: [] };
 const eventKinds = ["reviewsSeen", "remarksRead", "remarkAnswered"];
 
-export const isAboutRemarks = (event: Event): event is RemarkEvent =>
+export const isRemarkEvent = (event: Event): event is RemarkEvent =>
   eventKinds.includes(event.kind);
 
-export function aboutRemarks(run: Run, event: RemarkEvent): Run {
+export function applyRemarkEvent(run: Run, event: RemarkEvent): Run {
   const known = run.remarks ?? noRemarks;
   if (event.kind === "remarkAnswered") {
     const round = known.rounds[event.round];
@@ -40,7 +50,7 @@ export function aboutRemarks(run: Run, event: RemarkEvent): Run {
   if (event.kind === "reviewsSeen") {
     if (!event.asks || fresh.length === 0) return { ...run, remarks: { ...known, seen } };
     const gathering = [...others, { pull, reviews: [...reviews, ...fresh], since, at }];
-    return revised({ ...run, remarks: { ...known, seen, gathering } });
+    return markStatusStale({ ...run, remarks: { ...known, seen, gathering } });
   }
   // A poll may have seen another review while these were read.
   const left = reviews.filter((id) => !event.reviews.includes(id));
@@ -52,11 +62,14 @@ function queueRounds(run: Run, pull: number, given: readonly Remark[]): Run {
   const known = run.remarks ?? noRemarks;
   const taken = new Set(known.rounds.flatMap(({ remarks }) => remarks.map(({ key }) => key)));
   const fresh = given.filter(({ key }) => !taken.has(key));
-  const added = Array.from({ length: Math.ceil(fresh.length / remarksPerRound) }, (_, i): Round => {
-    const remarks = fresh.slice(i * remarksPerRound, (i + 1) * remarksPerRound);
-    return { pull, remarks, replied: 0 };
-  });
-  return revised({ ...run, remarks: { ...known, rounds: [...known.rounds, ...added] } });
+  const added = Array.from(
+    { length: Math.ceil(fresh.length / remarksPerRound) },
+    (_, i): RemarkRound => {
+      const remarks = fresh.slice(i * remarksPerRound, (i + 1) * remarksPerRound);
+      return { pull, remarks, replied: 0 };
+    },
+  );
+  return markStatusStale({ ...run, remarks: { ...known, rounds: [...known.rounds, ...added] } });
 }
 
 /** The open pull requests that `/quorum fix` can be about. */
@@ -68,7 +81,7 @@ export function fixablePulls(run: Run): readonly number[] {
 }
 
 /** Queues `/quorum fix` as a round. On the issue, it refers to the only open pull request. */
-export function fixRequested(run: Run, event: EventOf<"fixRequested">): Run {
+export function queueFixRequest(run: Run, event: EventOf<"fixRequested">): Run {
   const { by, text, at, key = String(at) } = event;
   const [pull, ...more] = fixablePulls(run).filter((one) => one === (event.pull ?? one));
   if (pull === undefined || more.length > 0) return run;
@@ -76,16 +89,17 @@ export function fixRequested(run: Run, event: EventOf<"fixRequested">): Run {
   return queueRounds(run, pull, [{ key: `fix ${key}`, by: by.login, text, commandOn }]);
 }
 
-export function remarkActions(run: Run): Timed[] {
+export function remarkActions(run: Run): TimedAction[] {
   const { remarks, phase, started } = run;
   if (!remarks || phase.kind === "stopped" || phase.kind === "failed") return [];
   const { lookMs } = started.pace;
-  const reads = (isOver(run) ? [] : remarks.gathering).map(({ pull, since, at }): Timed => {
+  const reads = (isOver(run) ? [] : remarks.gathering).map(({ pull, since, at }): TimedAction => {
     const due = Math.min(at + quietLooks * lookMs, since + gatherLooks * lookMs);
     return [{ kind: "readRemarks", pull }, Math.ceil(due)];
   });
-  const replies = remarks.rounds.flatMap(({ outcome, replied, remarks: all }, round): Timed[] =>
-    outcome && replied < all.length ? [[{ kind: "answerRemark", round, nth: replied }, 0]] : [],
+  const replies = remarks.rounds.flatMap(
+    ({ outcome, replied, remarks: all }, round): TimedAction[] =>
+      outcome && replied < all.length ? [[{ kind: "answerRemark", round, nth: replied }, 0]] : [],
   );
   return [...reads, ...replies];
 }
@@ -95,31 +109,35 @@ export function remarkActions(run: Run): Timed[] {
 /**
  * Settles the rounds whose attempt has ended, and starts those that wait. Runs after each event.
  */
-export function withRounds(run: Run): Run {
-  if (!run.remarks?.rounds.some(isOpen)) return run;
+export function advanceRounds(run: Run): Run {
+  if (!run.remarks?.rounds.some(isRoundOpen)) return run;
   const settled = run.units.reduce((after, _, unit) => settleRounds(after, unit), run);
   return (settled.remarks?.rounds ?? []).reduce((after, _, i) => startRound(after, i), settled);
 }
 
 function updateRounds(
   run: Run,
-  isMeant: (round: Round, i: number) => boolean,
-  to: (r: Round) => Round,
+  isMeant: (round: RemarkRound, i: number) => boolean,
+  to: (r: RemarkRound) => RemarkRound,
 ) {
   const { remarks } = run;
   if (!remarks) return run;
   const rounds = remarks.rounds.map((round, i) => (isMeant(round, i) ? to(round) : round));
-  return revised({ ...run, remarks: { ...remarks, rounds } });
+  return markStatusStale({ ...run, remarks: { ...remarks, rounds } });
 }
 
 const endRoundWith =
-  (outcome: Outcome) =>
-  ({ before, ...round }: Round): Round => {
+  (outcome: RoundOutcome) =>
+  ({ before, ...round }: RemarkRound): RemarkRound => {
     const kept = outcome.kind === "blocked" && before && { before };
     return { ...round, ...kept, outcome, replied: 0 };
   };
 
-const declinedOutcome = (because: string): Outcome => ({ kind: "declined", because, notes: {} });
+const declinedOutcome = (because: string): RoundOutcome => ({
+  kind: "declined",
+  because,
+  notes: {},
+});
 
 function startRound(run: Run, i: number): Run {
   const round = run.remarks?.rounds[i];
@@ -134,7 +152,8 @@ function startRound(run: Run, i: number): Run {
   const { phase } = state;
   const later = "Ask again on the final pull request";
   if (phase.kind === "merged") return decline(`it was merged first. ${later}`);
-  if (hasManual(state)) return decline(`a new attempt would replace a person's commits. ${later}`);
+  if (hasManualCommits(state))
+    return decline(`a new attempt would replace a person's commits. ${later}`);
   const isPushed = phase.kind === "elected" && phase.push !== null;
   if (isChild(planned) || (isPushed && phase.won === null)) {
     return decline(`this change was not written in one election. ${later}`);
@@ -144,15 +163,15 @@ function startRound(run: Run, i: number): Run {
   const before = { won: state.pushedWon ?? null, phase: isPushed ? phase : null };
   // A new brief would lose what the reviewers have accepted.
   const after = withUnit(run, unit, ({ ciLog: _over, ...own }, context) =>
-    (isPushed ? restarted : retried)({ ...own, rebriefed: true, spend: noSpend }, context),
+    (isPushed ? restartUnit : retryUnit)({ ...own, rebriefed: true, spend: noSpend }, context),
   );
   return updateRounds(after, joinsRound(i, round), (one) => ({ ...one, unit, before }));
 }
 
 /** The round itself, and those of its pull request whose attempt is blocked. */
 const joinsRound =
-  (i: number, { pull }: Round) =>
-  (one: Round, j: number) =>
+  (i: number, { pull }: RemarkRound) =>
+  (one: RemarkRound, j: number) =>
     j === i || (one.pull === pull && one.outcome?.kind === "blocked");
 
 /** Lifts a block that waits for a person, because a person has just said what to do. */
@@ -162,21 +181,23 @@ function liftBlock(run: Run): Run {
     return { ...run, phase: phase.resume };
   }
   const isStuck = (i: number) => isAmendment(run, i) && units[i]?.phase.kind === "blocked";
-  return phase.kind === "units" && active.every(isStuck) ? withdrawn(run, "replaced") : run;
+  return phase.kind === "units" && active.every(isStuck)
+    ? withdrawAmendments(run, "replaced")
+    : run;
 }
 
-function startOnFinal(run: Run, i: number, round: Round): Run {
+function startOnFinal(run: Run, i: number, round: RemarkRound): Run {
   const free = liftBlock(run);
   // An update that is being pushed would move the branch under the attempt.
   if (!mayAmend(free) || free.review?.update?.isVerified) return run;
   const places = round.remarks.flatMap(({ thread }) => (thread ? placeOf(thread) : []));
   const tests = run.plan.units.flatMap((one) => one.tests);
   const isCommand = round.remarks.every(({ commandOn }) => commandOn !== undefined);
-  const after = amended(free, {
+  const after = startAmendment(free, {
     title: isCommand ? "Make the requested change" : "Address review comments",
     asks: "The change for the issue is made. Do what its reviewers ask, and nothing else.",
     files: [...new Set([...places, ...tests.slice(0, 6)])],
-    ...(run.problem?.kind === "ci" && { ciLog: logsOf(run.redChecks) }),
+    ...(run.problem?.kind === "ci" && { ciLog: ciLogsOf(run.redChecks) }),
     byPerson: true,
   });
   const [unit, before] = [free.units.length, { won: null, phase: null }];
@@ -187,19 +208,19 @@ const placeOf = ({ path, line }: NonNullable<Remark["thread"]>): string =>
   line === null ? path : `${path} ${Math.max(1, line - 40)}-${line + 40}`;
 
 function settleRounds(run: Run, unit: number): Run {
-  const isMeant = (round: Round): boolean => round.unit === unit && isOpen(round);
+  const isMeant = (round: RemarkRound): boolean => round.unit === unit && isRoundOpen(round);
   const [state, rounds] = [run.units[unit], run.remarks?.rounds.filter(isMeant) ?? []];
   const before = rounds[0]?.before;
   if (!state || !before) return run;
   const outcome = outcomeOf(state, before.won);
   if (outcome === null) return run;
   if (outcome.kind === "blocked") {
-    const isNews = (round: Round): boolean => isMeant(round) && !round.outcome;
+    const isNews = (round: RemarkRound): boolean => isMeant(round) && !round.outcome;
     return rounds.some(isNews) ? updateRounds(run, isNews, endRoundWith(outcome)) : run;
   }
   const after = updateRounds(run, isMeant, endRoundWith(outcome));
   if (outcome.kind !== "unchanged") return after;
-  if (isAmendment(run, unit)) return withdrawn(after, "no change was needed");
+  if (isAmendment(run, unit)) return withdrawAmendments(after, "no change was needed");
   // The commit stands, with all that was known about it.
   const { phase } = before;
   return withUnit(after, unit, (own) =>
@@ -208,7 +229,7 @@ function settleRounds(run: Run, unit: number): Run {
 }
 
 /** Null while the attempt is in progress. */
-function outcomeOf({ phase, skipped }: UnitState, before: Won | null): Outcome | null {
+function outcomeOf({ phase, skipped }: UnitState, before: Winner | null): RoundOutcome | null {
   if (skipped) return declinedOutcome(skipped);
   if (phase.kind === "blocked") return { kind: "blocked", because: phase.cause, notes: {} };
   if (phase.kind !== "elected" && phase.kind !== "merged") return null;
@@ -223,7 +244,7 @@ function outcomeOf({ phase, skipped }: UnitState, before: Won | null): Outcome |
 }
 
 /** An attempt starts from the earlier edits, so a file that it did not touch has the same edits. */
-function pathsChanged(before: Won | null, after: Won): readonly string[] {
+function pathsChanged(before: Winner | null, after: Winner): readonly string[] {
   const [old, fresh] = [before, after].map((won) => (won ? [...won.code, ...won.tests] : []));
   const at = (edits: typeof old, path: string): string =>
     JSON.stringify(edits?.filter((edit) => edit.path === path));

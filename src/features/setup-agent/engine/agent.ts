@@ -4,11 +4,11 @@ import type { Config } from "../../../core/config/config.ts";
 import { digest, no, ok, type Result } from "../../../core/kernel.ts";
 import { setupTask } from "../../../core/prompts/prompt.ts";
 import { conversationTokens, nonceOf } from "../../../core/prompts/question.ts";
-import { spoiled, type Handed } from "../../../core/prompts/tools.ts";
+import { spoilSample, type HandedAnswer } from "../../../core/prompts/tools.ts";
 import type { Recipe, RecipeFields } from "../../../core/recipe/recipe.ts";
 import type { RunId } from "../../../core/run/names.ts";
-import type { Sum } from "../../../core/run/spend.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import type { SpendSum } from "../../../core/run/spend.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import { setupWith } from "../../../core/verify/candidates.ts";
 import { installsOf, throughProxy } from "../../../core/verify/dependencies.ts";
 import {
@@ -16,18 +16,18 @@ import {
   type Sandbox,
   type SandboxJob,
 } from "../../../core/verify/sandbox-port.ts";
-import type { Findings } from "../../../core/verify/trial.ts";
-import type { Call, Workplace } from "../../../engine/agents/agents.ts";
-import { malformed, type Checked } from "../../../engine/agents/assignment.ts";
+import type { BaseTestFindings } from "../../../core/verify/trial.ts";
+import type { CallModel, Workplace } from "../../../engine/agents/agents.ts";
+import { refuseMalformed, type CheckedAnswer } from "../../../engine/agents/assignment.ts";
 import { converseIn, inShrinkingRoom, type Dialogue } from "../../../engine/agents/conversation.ts";
 import { openDraft, type Shell } from "../../../engine/agents/workspace.ts";
-import { loading, NotLoaded } from "../../../engine/journal/fold.ts";
-import { makeTurns } from "../../../engine/limits/queues.ts";
+import { NotLoaded, retryUntilLoaded } from "../../../engine/journal/fold.ts";
+import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { OutsideError, type Journal, type KnownSetups } from "../../../engine/ports.ts";
-import { ran } from "../../../engine/verification/sandbox.ts";
+import { requireRan } from "../../../engine/verification/sandbox.ts";
 import { publicRegistries } from "../../../languages/tooling.ts";
 import { parseSetup, setupSource, shortfallIn, worthOf, type Setup } from "../model.ts";
-import { readProposed, setupQuestion, type Proposal } from "../prompts.ts";
+import { readProposed, setupQuestion, type RecipeProposal } from "../prompts.ts";
 import {
   benchFor,
   checkRecipe,
@@ -35,14 +35,14 @@ import {
   inspectWith,
   recipeWith,
   withSampleOf,
-  type Bench,
-  type Found,
-  type Tried,
+  type FoundTests,
+  type RecipeBench,
+  type TriedRecipe,
 } from "./check.ts";
 
 /** What the agent works with. */
 export interface SetupAgent extends Pick<Workplace, "saved" | "onStep" | "windowTokens"> {
-  readonly call: Call;
+  readonly call: CallModel;
   /** For its shell, whose outcomes must never be remembered. */
   readonly sandbox: Sandbox;
   /** Unknown to the repository. */
@@ -52,19 +52,19 @@ export interface SetupAgent extends Pick<Workplace, "saved" | "onStep" | "window
 }
 
 /** Why the agent is asked. */
-export interface Assignment {
+export interface SetupAssignment {
   readonly shortfall: string;
   readonly recipe: Recipe;
-  readonly tried: Tried;
+  readonly tried: TriedRecipe;
   /** The outdated recipe that `tried` is about, if it is not about detection. */
-  readonly earlier: Proposal | null;
+  readonly earlier: RecipeProposal | null;
   /** What a recipe must be better than. */
-  readonly toBeat: Findings | null;
+  readonly toBeat: BaseTestFindings | null;
 }
 
 interface SolvedSetup {
   readonly kind: "solved";
-  readonly found: Found;
+  readonly found: FoundTests;
   readonly recipe: RecipeFields;
   readonly notes: readonly string[];
 }
@@ -72,7 +72,7 @@ interface SolvedSetup {
 export type Budget = Pick<Config["budget"], "runUsd" | "runTokens">;
 
 /** The agent may take half of a run's budget; the rest is for the issue. */
-export const hasSpentShare = ({ microUsd, tokens }: Sum, budget: Budget): boolean =>
+export const hasSpentShare = ({ microUsd, tokens }: SpendSum, budget: Budget): boolean =>
   2 * microUsd > budget.runUsd * 1e6 || 2 * tokens > (budget.runTokens ?? Infinity);
 
 /** These bound the time with a model that is free. A try may install and test for minutes. */
@@ -81,10 +81,10 @@ const [repliesMax, triesMax] = [40, 12];
 /** All that is saved with the conversation. */
 interface Memory {
   /** The recipe whose environment the shell has. */
-  last: Proposal | null;
+  last: RecipeProposal | null;
   tries: number;
   /** Of the recipes that ran and were not refused, the one with the most tests that pass. */
-  best: { readonly proposal: Proposal; readonly worth: number } | null;
+  best: { readonly proposal: RecipeProposal; readonly worth: number } | null;
   /** Why the last recipe did not do. */
   problem: string;
   note: string;
@@ -92,11 +92,11 @@ interface Memory {
 
 interface Work {
   readonly agent: SetupAgent;
-  readonly bench: Bench;
-  readonly assignment: Assignment;
+  readonly bench: RecipeBench;
+  readonly assignment: SetupAssignment;
   readonly memory: Memory;
   /** By recipe, so that the check starts from the run that the agent was shown. */
-  readonly results: Map<string, Tried>;
+  readonly results: Map<string, TriedRecipe>;
 }
 
 /**
@@ -105,11 +105,11 @@ interface Work {
  */
 export async function findRecipe(
   agent: SetupAgent,
-  bench: Bench,
-  assignment: Assignment,
+  bench: RecipeBench,
+  assignment: SetupAssignment,
 ): Promise<Result<SolvedSetup, string>> {
   const memory: Memory = { last: assignment.earlier, tries: 0, best: null, problem: "", note: "" };
-  const work = { agent, bench, assignment, memory, results: new Map<string, Tried>() };
+  const work = { agent, bench, assignment, memory, results: new Map<string, TriedRecipe>() };
   const { tree } = bench.project.base;
   const terms = {
     nonce: nonceOf(agent.seed, "setup"),
@@ -133,7 +133,7 @@ export async function findRecipe(
   const best = memory.best && (await judgeProposal(memory.best.proposal, work));
   if (best?.ok) return best;
   const said = memory.note === "" ? [] : [`It says: ${memory.note}`];
-  const last = memory.problem === "" ? [] : [`Its last recipe: ${clipped(memory.problem, 300)}`];
+  const last = memory.problem === "" ? [] : [`Its last recipe: ${clipText(memory.problem, 300)}`];
   const all = [...said, ...last].map((one) => one.replace(/\.$/u, ""));
   return no(all.join(". ") || `It tried none: ${answer.cause}`);
 }
@@ -155,7 +155,7 @@ function setupDialogue(work: Work, workspace: string): Dialogue<SolvedSetup> {
   };
 
   /** The shell starts anew, so that it has what the recipe gives and nothing else. */
-  async function switchTo(proposal: Proposal): Promise<void> {
+  async function switchTo(proposal: RecipeProposal): Promise<void> {
     await agent.sandbox.release?.(workspace);
     draft.clear();
     memory.last = proposal;
@@ -170,21 +170,24 @@ function setupDialogue(work: Work, workspace: string): Dialogue<SolvedSetup> {
     return lacksTest ? no("test: is missing, and `build` needs it") : proposed;
   }
 
-  async function check({ body, mode }: Handed): Promise<Checked<SolvedSetup>> {
+  async function check({ body, mode }: HandedAnswer): Promise<CheckedAnswer<SolvedSetup>> {
     const proposed = read(body);
     const isSame = mode === "as it is";
-    if (!proposed.ok && !isSame) return malformed(proposed.error);
+    if (!proposed.ok && !isSame) return refuseMalformed(proposed.error);
     if (proposed.ok) memory.note = proposed.value.note || memory.note;
     const own = proposed.ok && proposed.value.kind === "recipe" ? proposed.value.proposal : null;
-    if (proposed.ok && own === null) return { answer: spoiled("setup", "it gave up") };
+    if (proposed.ok && own === null) return { answer: spoilSample("setup", "it gave up") };
     const proposal = isSame ? memory.last : own;
-    if (proposal === null) return malformed("You have tried no recipe yet.");
+    if (proposal === null) return refuseMalformed("You have tried no recipe yet.");
     const isUnseen = JSON.stringify(proposal) !== JSON.stringify(memory.last);
     if (isUnseen) await switchTo(proposal);
     const judged = await judgeProposal(proposal, work, isUnseen);
     if (judged.ok) return { answer: judged.value };
     const next = "Your shell has this recipe's environment. Improve the recipe, or give up.";
-    return { answer: spoiled("setup", judged.error), feedback: { problem: judged.error, next } };
+    return {
+      answer: spoilSample("setup", judged.error),
+      feedback: { problem: judged.error, next },
+    };
   }
 
   return {
@@ -213,7 +216,7 @@ function setupDialogue(work: Work, workspace: string): Dialogue<SolvedSetup> {
  * @param isFinal a suite that was too long is started whole only for the recipe that is handed in.
  */
 async function runProposal(
-  proposal: Proposal,
+  proposal: RecipeProposal,
   { agent, bench, assignment, memory, results }: Work,
   isFinal = false,
 ) {
@@ -242,7 +245,7 @@ async function runProposal(
 
 /** @param isUnseen the agent has not seen the result, and is shown a poor one first. */
 async function judgeProposal(
-  proposal: Proposal,
+  proposal: RecipeProposal,
   work: Work,
   isUnseen = false,
 ): Promise<Result<SolvedSetup, string>> {
@@ -277,7 +280,7 @@ function openShell({ agent, bench, assignment, memory }: Work): Shell {
   async function run(job: SandboxJob) {
     const outcome = await agent.sandbox.run(job);
     // The agent's own recipe can be why no job starts, and only it can change that.
-    if (outcome.kind !== "unavailable" || !outcome.lasting) return ran(outcome);
+    if (outcome.kind !== "unavailable" || !outcome.lasting) return requireRan(outcome);
     return { kind: "finished", code: 126, output: `[Not run: ${outcome.because}]`, ms: 0 } as const;
   }
   return {
@@ -322,7 +325,7 @@ export function openSetups(journal: Pick<Journal, "all" | "read">, own?: KnownSe
   /** By run, once its base is tested. A result is here before its event is in the journal. */
   const recorded = new Map<RunId, Setup | null>();
   const newest = new Map<number, Setup>();
-  const turns = makeTurns();
+  const turns = openKeyedLock();
 
   function setupOf(run: RunId): Setup | null {
     const setup = recorded.has(run) ? recorded.get(run) : readSetup(journal, run);
@@ -335,7 +338,7 @@ export function openSetups(journal: Pick<Journal, "all" | "read">, own?: KnownSe
     async read() {
       const runs = journal.all({ repositoryId }).filter((id) => id.startsWith(`${repositoryId}/`));
       const setups = await Promise.all(
-        runs.slice(0, runsMax).map((run) => loading(() => setupOf(run))),
+        runs.slice(0, runsMax).map((run) => retryUntilLoaded(() => setupOf(run))),
       );
       return [newest.get(repositoryId), ...setups].filter((one) => !!one);
     },

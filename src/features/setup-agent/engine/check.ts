@@ -4,7 +4,7 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import { isMarkedGenerated } from "../../../core/patch/special-files.ts";
 import type { Recipe, RecipeFields } from "../../../core/recipe/recipe.ts";
 import { statedRecipe } from "../../../core/recipe/workflows.ts";
-import { isTestPath, protectedPath } from "../../../core/red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../../../core/red-flags/paths.ts";
 import { textAt, withChanges, type Path, type Tree } from "../../../core/tree.ts";
 import { samplePart, suiteFilesIn, withNeeded } from "../../../core/verify/affected-tests.ts";
 import {
@@ -14,32 +14,37 @@ import {
 } from "../../../core/verify/candidates.ts";
 import { steadyBaseline } from "../../../core/verify/cases.ts";
 import { hiddenCodeAdvice, mayShowHiddenCode } from "../../../core/verify/dependencies.ts";
-import type { Project, SandboxJob } from "../../../core/verify/sandbox-port.ts";
+import type { SandboxJob, SandboxProject } from "../../../core/verify/sandbox-port.ts";
 import { plantedFault, withPlantedFault } from "../../../core/verify/test-report.ts";
-import { resultText, trialOf, type Findings, type Trial } from "../../../core/verify/trial.ts";
-import { listed } from "../../../core/verify/verdict.ts";
 import {
-  inspect,
+  resultText,
+  trialOf,
+  type BaseTestFindings,
+  type Trial,
+} from "../../../core/verify/trial.ts";
+import { firstTestNamesText } from "../../../core/verify/verdict.ts";
+import {
+  inspectBase,
   type Inspection,
-  type Progress,
+  type InspectionProgress,
 } from "../../../engine/verification/inspect-base.ts";
-import { ran, type TrialSandbox } from "../../../engine/verification/sandbox.ts";
+import { requireRan, type TrialSandbox } from "../../../engine/verification/sandbox.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import { languageOf, supportAt } from "../../../languages/table.ts";
 import { isImprovement, setupSource, totalOf } from "../model.ts";
-import { endOf, trialText, type Proposal } from "../prompts.ts";
+import { endOf, trialText, type RecipeProposal } from "../prompts.ts";
 
 /** What a recipe is tried on. The project has no recipe yet. */
-export interface Bench {
-  readonly project: Project;
+export interface RecipeBench {
+  readonly project: SandboxProject;
   readonly settings: TestSettings;
   readonly sandbox: TrialSandbox;
 }
 
-export type Found = Extract<Inspection, { readonly kind: "found" }>;
+export type FoundTests = Extract<Inspection, { readonly kind: "found" }>;
 
 /** A result, and how it came about. */
-export interface Tried {
+export interface TriedRecipe {
   readonly result: Inspection;
   /** The toolchains, the install and each command that ran, for the agent. */
   readonly report: string;
@@ -53,9 +58,9 @@ export interface Tried {
 /** Runs the tests under a recipe, which the findings then hold. */
 export async function inspectWith(
   recipe: Recipe,
-  { project, settings, sandbox }: Bench,
-  progress: Progress = {},
-): Promise<Tried> {
+  { project, settings, sandbox }: RecipeBench,
+  progress: InspectionProgress = {},
+): Promise<TriedRecipe> {
   const lines: string[] = [];
   let [hasInstallFailed, lacksServices] = [false, false];
   const watched: TrialSandbox = {
@@ -70,7 +75,7 @@ export async function inspectWith(
     },
   };
   const trials: Trial[] = [];
-  const result = await inspect({ ...project, recipe }, settings, watched, {
+  const result = await inspectBase({ ...project, recipe }, settings, watched, {
     ...progress,
     tried(trial) {
       trials.push(trial);
@@ -111,7 +116,7 @@ export function withNotes(result: Inspection, notes: readonly string[]): Inspect
 }
 
 /** The agent's fields in place of those that the repository states. */
-export function recipeWith(fields: RecipeFields, { project, settings }: Bench): Recipe {
+export function recipeWith(fields: RecipeFields, { project, settings }: RecipeBench): Recipe {
   return {
     ...statedRecipe(project.base.tree, { ...settings, recipe: fields }),
     source: setupSource,
@@ -119,13 +124,13 @@ export function recipeWith(fields: RecipeFields, { project, settings }: Bench): 
 }
 
 /** The test command that a person chose; null if it is left to Quorum. */
-export function chosenTestOf({ project, settings }: Bench): TestCommand | null {
+export function chosenTestOf({ project, settings }: RecipeBench): TestCommand | null {
   const [first] = testCandidates(project.base.tree, settings);
   return first?.command === settings.test ? first : null;
 }
 
 /** The bench on which only the proposal's commands are tried, if it has any. */
-export function benchFor({ build, test }: Proposal, bench: Bench): Bench {
+export function benchFor({ build, test }: RecipeProposal, bench: RecipeBench): RecipeBench {
   const chosen = chosenTestOf(bench);
   const command = chosen ?? (test === null ? null : { command: test, source: setupSource });
   if (command === null || (chosen && build === null)) return bench;
@@ -137,7 +142,7 @@ export function benchFor({ build, test }: Proposal, bench: Bench): Bench {
 }
 
 /** The same bench, on which only the sample of a long suite runs. */
-export function withSampleOf(long: TestCommand, bench: Bench): Bench {
+export function withSampleOf(long: TestCommand, bench: RecipeBench): RecipeBench {
   const { settings } = bench;
   const test = { ...(settings.inheritedTest ?? long), ...(long.part && { part: long.part }) };
   return { ...bench, settings: { ...settings, inheritedTest: test } };
@@ -153,9 +158,9 @@ const flaky = { countMax: 2, shareMax: 0.02 };
  * @returns notes for people if the recipe is accepted, or else why it is not.
  */
 export async function checkRecipe(
-  found: Found,
-  toBeat: Findings | null,
-  bench: Bench,
+  found: FoundTests,
+  toBeat: BaseTestFindings | null,
+  bench: RecipeBench,
 ): Promise<Result<readonly string[], string>> {
   if (found.findings.counts.passed === 0) return no("no test ran");
   if (toBeat && !isImprovement(found.findings, toBeat)) {
@@ -186,12 +191,12 @@ export async function checkRecipe(
   return second.ok ? ok([...leftOut.value, ...second.value]) : second;
 }
 
-async function runFreshJob(job: SandboxJob, { sandbox }: Bench) {
-  return ran(await (sandbox.probe?.(job) ?? sandbox.run(job)));
+async function runFreshJob(job: SandboxJob, { sandbox }: RecipeBench) {
+  return requireRan(await (sandbox.probe?.(job) ?? sandbox.run(job)));
 }
 
 /** Runs a job in a new folder. @returns also the tracked files that it changed, and new tests. */
-async function runAndListChanges(job: SandboxJob, bench: Bench) {
+async function runAndListChanges(job: SandboxJob, bench: RecipeBench) {
   const { tree } = job;
   // A workspace has another shell than a test job.
   const command = `sh -c ${shellWord(job.command)}`;
@@ -206,16 +211,18 @@ const isTestCode = (path: Path, tree: Tree): boolean =>
   languageOf(path) !== null && isTestPath(path, tree);
 
 /** A detected build is the repository's own, and may refresh what it keeps of its output. */
-async function checkBuild({ job, trial }: Found, bench: Bench): Promise<string | null> {
+async function checkBuild({ job, trial }: FoundTests, bench: RecipeBench): Promise<string | null> {
   const { build } = trial.test;
   if (build?.source !== setupSource) return null;
   const alone = { ...job, setup: bench.settings.setup, command: build.command };
   const { changed } = await runAndListChanges(alone, bench);
-  return changed.length === 0 ? null : `its build changes the repository: ${listed(changed)}`;
+  return changed.length === 0
+    ? null
+    : `its build changes the repository: ${firstTestNamesText(changed)}`;
 }
 
 /** The tests must notice broken code. A report that is merely printed survives broken tests. */
-async function checkFaults({ job, trial }: Found, bench: Bench): Promise<string | null> {
+async function checkFaults({ job, trial }: FoundTests, bench: RecipeBench): Promise<string | null> {
   const { test, counts } = trial;
   // A repository without tests claims no more than that its build passes.
   if (test.isBuildOnly) return null;
@@ -246,20 +253,24 @@ async function checkFaults({ job, trial }: Found, bench: Bench): Promise<string 
     : "the tests do not fail when every test file is broken, so the command does not run them";
 }
 
-async function checkSecondRun({ job, trial }: Found, bench: Bench) {
+async function checkSecondRun({ job, trial }: FoundTests, bench: RecipeBench) {
   const { outcome, changed } = await runAndListChanges(job, bench);
   // Tests may write to their own data files.
-  const rewritten = changed.filter((path) => languageOf(path) !== null || protectedPath(path));
+  const rewritten = changed.filter((path) => languageOf(path) !== null || isProtectedPath(path));
   if (rewritten.length > 0 && trial.test.source === setupSource) {
-    return no(`its test command changes the repository: ${listed(rewritten)}`);
+    return no(`its test command changes the repository: ${firstTestNamesText(rewritten)}`);
   }
   const second = trialOf(trial.test, outcome);
   if (second.problem !== null) return no(`its second run failed:\n${trialText(second)}`);
   const differing = steadyBaseline(trial.report, second.report).flaky;
   if (differing.length > Math.max(flaky.countMax, flaky.shareMax * trial.report.tests.size)) {
-    return no(`two runs differ in the names or results of these tests: ${listed(differing)}`);
+    return no(
+      `two runs differ in the names or results of these tests: ${firstTestNamesText(differing)}`,
+    );
   }
-  return ok(differing.length > 0 ? [`These tests are flaky: ${listed(differing)}.`] : []);
+  return ok(
+    differing.length > 0 ? [`These tests are flaky: ${firstTestNamesText(differing)}.`] : [],
+  );
 }
 
 /** Tests that often need what no sandbox has, however many they are. */
@@ -298,9 +309,11 @@ async function checkLeftOut(
   const due = leftOut.filter((path) => languages.has(supportAt(path)) && !specialTests.test(path));
   if (due.length > running.length) {
     const share = `${due.length} of ${due.length + running.length}`;
-    return no(`its test command leaves out ${share} test files that should run: ${listed(due)}`);
+    return no(
+      `its test command leaves out ${share} test files that should run: ${firstTestNamesText(due)}`,
+    );
   }
-  const note = `${leftOut.length} of ${files.length} test files do not run: ${listed(leftOut)}.`;
+  const note = `${leftOut.length} of ${files.length} test files do not run: ${firstTestNamesText(leftOut)}.`;
   return ok(leftOut.length > 0 ? [note] : []);
 }
 

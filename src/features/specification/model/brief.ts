@@ -1,6 +1,6 @@
 // How a brief divides the sections among its units, and what it may not leave out.
 import { isChild, type Brief, type Requirement, type Unit } from "../../../core/brief/brief.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
 import { refsIn } from "./outline.ts";
 import {
@@ -9,13 +9,13 @@ import {
   sectionsFor,
   sectionsNamed,
   type SpecSection,
-  type Unassigned,
+  type UnassignedSections,
 } from "./section.ts";
 
 const prompts = openPrompts("src/features/specification/model/brief.yaml");
 
 /** The part of a specification that one brief is for. */
-export interface Scope {
+export interface SpecScope {
   /** All that it may name. */
   readonly all: readonly SpecSection[];
   /** In a unit's new brief, the sections of that unit; null in the brief of a run. */
@@ -24,22 +24,22 @@ export interface Scope {
 }
 
 /** The sections that the brief has to account for. */
-export const dueSections = ({ all, inherited }: Scope): readonly SpecSection[] =>
+export const dueSections = ({ all, inherited }: SpecScope): readonly SpecSection[] =>
   inherited ? sectionsFor(all, inherited) : all;
 
 /** What the form of a brief says about sections. */
-export function sectionsRule({ inherited, unitCharsMax }: Scope): string {
+export function sectionsRule({ inherited, unitCharsMax }: SpecScope): string {
   const coverage = inherited ? prompts("coverageOfUnit") : prompts("coverageOfRun");
   return prompts("sectionsRule", { unitCharsMax, coverage });
 }
 
 /** Reads the values of `unassigned:` lines. */
-export const unassignedIn = (values: readonly string[]): readonly Unassigned[] =>
+export const unassignedIn = (values: readonly string[]): readonly UnassignedSections[] =>
   values
     .flatMap((value) => value.split(/\n(?=.*=>)/u))
     .map((value) => {
       const [ids = "", ...reason] = value.split(/=>|->|→/u);
-      return { sections: refsIn(ids), because: clipped(reason.join(" ").trim(), 300) };
+      return { sections: refsIn(ids), because: clipText(reason.join(" ").trim(), 300) };
     })
     .filter(({ sections }) => sections.length > 0);
 
@@ -50,7 +50,11 @@ const followsSpecText =
 export const isSpecRequirement = ({ says }: Requirement): boolean => says === followsSpecText;
 
 /** Links the units that have sections to that requirement. Without a scope, none has sections. */
-export function withSections(brief: Brief, given: readonly Requirement[], scope?: Scope): Brief {
+export function withSections(
+  brief: Brief,
+  given: readonly Requirement[],
+  scope?: SpecScope,
+): Brief {
   if (brief.kind !== "change") return brief;
   if (!scope) {
     const { unassigned: _, ...rest } = brief;
@@ -70,7 +74,7 @@ export function withSections(brief: Brief, given: readonly Requirement[], scope?
 }
 
 /** Sentences for the brief's author. */
-export function sectionMistakes(brief: Brief, scope?: Scope): readonly string[] {
+export function sectionMistakes(brief: Brief, scope?: SpecScope): readonly string[] {
   if (!scope || brief.kind !== "change") return [];
   const { all, inherited, unitCharsMax } = scope;
   const unassigned = inherited ? [] : (brief.unassigned ?? []);
@@ -79,7 +83,7 @@ export function sectionMistakes(brief: Brief, scope?: Scope): readonly string[] 
   const unknown = [...new Set(named)].filter((ref) => sectionsNamed(all, [ref]).length === 0);
   const covered = new Set([...sectionsFor(all, named), ...sectionsNamed(all, excused)]);
   const left = dueSections(scope).filter((one) => isNormative(one) && !covered.has(one));
-  const list = (ids: readonly string[]): string => clipped(ids.join(", "), 1000);
+  const list = (ids: readonly string[]): string => clipText(ids.join(", "), 1000);
   const remedy = inherited ? "" : ", or write `unassigned: ids => reason`";
   const ids = list(left.map(({ id }) => id));
   return [
@@ -93,7 +97,7 @@ export function sectionMistakes(brief: Brief, scope?: Scope): readonly string[] 
       return (
         `Unit ${i + 1}: its sections have ${chars} chars, and its authors can read ` +
         `${2 * unitCharsMax}. Name only the subsections that it needs, or split it. ` +
-        `Counted, with introductions: ${clipped(sizes, 800)}.`
+        `Counted, with introductions: ${clipText(sizes, 800)}.`
       );
     }),
   ];

@@ -1,5 +1,5 @@
 // Cuts documents into sections. The same text and limit always give the same ids.
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import { decodeText } from "../../../core/text/encoding.ts";
 import { findPath, type Tree } from "../../../core/tree.ts";
 import type { SpecSection } from "./section.ts";
@@ -35,7 +35,7 @@ function cutDocument(path: string, text: string, charsMax: number): readonly Spe
     return pieces.flatMap((piece, n) => {
       const section = {
         id: !first ? String(n + 1) : n === 0 ? id : `${id}.p${n + 1}`,
-        title: clipped(title, 100) + (n === 0 ? "" : " (continued)"),
+        title: clipText(title, 100) + (n === 0 ? "" : " (continued)"),
         path,
         line,
         text: piece,

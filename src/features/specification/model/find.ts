@@ -13,7 +13,7 @@ const sectionsMax = 20_000;
 /** Null where the pointers turn out to be none. An error is a sentence without a full stop. */
 export function specificationIn(
   tree: Tree,
-  pointers: readonly Pointer[],
+  pointers: readonly SpecPointer[],
   sectionCharsMax: number,
 ): Result<Specification | null, string> {
   const found = pointers.map((pointer) => filesOf(tree, pointer));
@@ -53,7 +53,7 @@ function faultOf(tree: Tree, path: Path, start: string): string | null {
 }
 
 /** The exact path, else the only one that ends so, whatever its case; a folder's documents. */
-function filesOf(tree: Tree, { path, isLink }: Pointer): readonly Path[] {
+function filesOf(tree: Tree, { path, isLink }: SpecPointer): readonly Path[] {
   const all = [...tree.keys()];
   const parts = path.split("/");
   // A branch name may contain slashes.
@@ -71,7 +71,7 @@ function filesOf(tree: Tree, { path, isLink }: Pointer): readonly Path[] {
 
 // Where an issue points to its specification. A mere mention of a document is no pointer.
 
-export interface Pointer {
+export interface SpecPointer {
   /** A file or folder. From a link to GitHub, it still starts with the branch. */
   readonly path: string;
   readonly isLink: boolean;
@@ -109,7 +109,7 @@ export function pointersIn(
   texts: readonly string[],
   repository: string,
   isEmpty: boolean,
-): readonly Pointer[] {
+): readonly SpecPointer[] {
   const text = texts
     .flatMap(visibleBlocks)
     .flatMap((block) => (block.kind === "prose" && block.text.trim() ? [block.text] : []))
@@ -141,7 +141,7 @@ export function pointersIn(
 }
 
 /** What follows `Specification:` on its line or in the list below; null without such a label. */
-function labelledPointersIn(lines: readonly string[]): readonly Pointer[] | null {
+function labelledPointersIn(lines: readonly string[]): readonly SpecPointer[] | null {
   const values = lines.flatMap((line, i) => {
     const value = label.exec(line)?.[1]?.trim();
     if (value !== "") return value ?? [];

@@ -1,7 +1,7 @@
 // The outline of a specification, folded to fit, look-ups of its sections, and names for its
 // topics.
 import { sharesOf } from "../../../core/context/view.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import {
   charsIn,
   requirementsIn,
@@ -66,7 +66,7 @@ function lineOf(ref: string, group: readonly SpecSection[], width: number): stri
     ...(first?.reading ? [length === 0 ? "informative" : `${length} req.`] : []),
   ];
   const head = `${ref} ${first?.title} (${facts.join(", ")})`;
-  return width === 0 ? head : clipped(`${head} ${first?.reading?.summary ?? ""}`, width);
+  return width === 0 ? head : clipText(`${head} ${first?.reading?.summary ?? ""}`, width);
 }
 
 /** The ids and ranges in a list such as `§2.3 (Names), 4 – 6`. */

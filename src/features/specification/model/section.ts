@@ -1,7 +1,7 @@
 // A run's specification: sections whose text is frozen in the journal, like that of the issue.
 import { openingTokens, sharesOf } from "../../../core/context/view.ts";
 import type { Instant } from "../../../core/kernel.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 
 export interface SpecSection {
   /** Such as `2.3.1`. It starts with the id of the section that contains it. */
@@ -22,7 +22,7 @@ export interface SectionReading {
   readonly requirements: readonly SpecRequirement[];
 }
 
-export type Readings = readonly (SectionReading & { readonly id: string })[];
+export type SectionReadings = readonly (SectionReading & { readonly id: string })[];
 
 export interface SpecRequirement {
   /** The section's id and a letter, such as `2.3.1b`. Test names cite it. */
@@ -35,7 +35,7 @@ export interface SpecRequirement {
 }
 
 /** Sections that a brief gives to no unit. */
-export interface Unassigned {
+export interface UnassignedSections {
   readonly sections: readonly string[];
   readonly because: string;
 }
@@ -44,7 +44,7 @@ export interface Specification {
   readonly paths: readonly string[];
   /** In document order. A child run has only those of its part. */
   readonly sections: readonly SpecSection[];
-  readonly unassigned?: readonly Unassigned[];
+  readonly unassigned?: readonly UnassignedSections[];
   /** The batches that are still to be read; `tries` counts unusable answers. */
   readonly unread?: readonly {
     readonly batch: number;
@@ -144,13 +144,13 @@ export function sectionsText(sections: readonly SpecSection[], charsMax = Infini
     const note = share < text.length ? `\n[cut; READ §${id}, or see ${path}:${line}]` : "";
     return `[§${id}]\n${text.slice(0, share).toWellFormed().trimEnd()}${note}`;
   });
-  return clipped(texts.join("\n\n"), Math.ceil(charsMax * 1.25));
+  return clipText(texts.join("\n\n"), Math.ceil(charsMax * 1.25));
 }
 
 // The evidence for a requirement: test names that cite it.
 
 /** What one unit did for the specification. */
-export interface Work {
+export interface SpecWork {
   /** `u2`, or `u3/u1` in the child run of u3. */
   readonly unit: string;
   readonly sections: readonly string[];
@@ -160,8 +160,8 @@ export interface Work {
 }
 
 export interface Coverage {
-  readonly work: readonly Work[];
-  readonly unassigned: readonly Unassigned[];
+  readonly work: readonly SpecWork[];
+  readonly unassigned: readonly UnassignedSections[];
 }
 
 const requirementId = String.raw`(?:[dx]?\d+|[a-z])(?:[._](?:[px]?\d+|[a-z](?=[a-z._])))*?[a-z]`;
@@ -169,17 +169,17 @@ const ended = String.raw`${requirementId}(?![a-z\d])`;
 const citation = new RegExp(String.raw`spec(?:[ _:§]+|(?=\d))((?:${ended}[ _,§]*)+)`, "gu");
 
 /** The requirement ids, in lower case, in `… (spec 2.3a, 2.3b)` or `test_x_spec_2_3a`. */
-export const citedIn = (text: string): readonly string[] =>
+export const requirementsCitedIn = (text: string): readonly string[] =>
   [...text.toLowerCase().matchAll(citation)]
     .flatMap(([, ids = ""]) => ids.match(new RegExp(ended, "gu")) ?? [])
     .map((id) => id.replaceAll("_", "."));
 
 /** The names that are the first to cite some requirement. */
-export function firstCiting(names: readonly string[]): readonly string[] {
+export function firstCitingTests(names: readonly string[]): readonly string[] {
   const seen = new Set<string>();
   return names.filter((name) => {
     const { size } = seen;
-    for (const id of citedIn(name)) seen.add(id);
+    for (const id of requirementsCitedIn(name)) seen.add(id);
     return seen.size > size;
   });
 }

@@ -2,31 +2,35 @@
 // what the solutions of a unit with a duty are shown and have to fulfil.
 import type { Duty } from "../../../core/brief/brief.ts";
 import { harnessFor } from "../../../core/comparison/harness.ts";
-import type { Observation, Observing, Patch } from "../../../core/election/election.ts";
+import type { Observation, ObservationTask, Patch } from "../../../core/election/election.ts";
 import { digest } from "../../../core/kernel.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import type { Section } from "../../../core/prompts/question.ts";
-import { spoiled } from "../../../core/prompts/tools.ts";
+import { spoilSample } from "../../../core/prompts/tools.ts";
 import { flaggedField, linesText } from "../../../core/red-flags/flag.ts";
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
-import { once } from "../../../core/test-output/reader.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { withoutRepeatNumber } from "../../../core/test-output/reader.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { Workplace } from "../../../engine/agents/agents.ts";
-import type { Checked, Context, UnitContext } from "../../../engine/agents/assignment.ts";
-import { failed } from "../../../engine/agents/patching.ts";
+import type {
+  AgentContext,
+  CheckedAnswer,
+  UnitContext,
+} from "../../../engine/agents/assignment.ts";
+import { failTry } from "../../../engine/agents/patching.ts";
 import { runProbe } from "../../../engine/agents/probes.ts";
 import {
-  edited,
   failuresIn,
   failuresText,
   leavesIn,
+  treeAfterEdits,
   tryTests,
 } from "../../../engine/agents/suites.ts";
-import { noSandbox } from "../../../engine/verification/sandbox.ts";
+import { noSandboxError } from "../../../engine/verification/sandbox.ts";
 import { readText } from "../../../languages/manifests.ts";
-import { reaches, type Reading } from "../../measurements/model.ts";
+import { reachesBar, type MeasureReading } from "../../measurements/model.ts";
 import { starterOf } from "../../new-project/model.ts";
 import { publicImport } from "../../new-project/prompts.ts";
 import {
@@ -44,9 +48,9 @@ import {
 import {
   dutyOf,
   entryOf,
-  measurements,
+  measurementsOf,
   runsScripts,
-  scripted,
+  scriptedRequirements,
   suitesWith,
   withHelpers,
 } from "../run/units.ts";
@@ -63,7 +67,7 @@ export async function runSuites(
   code: readonly Edit[] = [],
 ) {
   const { sandbox } = place;
-  if (sandbox === null) throw noSandbox();
+  if (sandbox === null) throw noSandboxError();
   const wanted = suites.flatMap(({ edits }) => edits[0]?.path ?? []);
   const tests = withHelpers(place.run, suites);
   const tried = await tryTests({ ...place, sandbox }, { outdated: [] }, code, tests, wanted);
@@ -82,7 +86,7 @@ export const entryHarness = ({ run, tree }: Workplace) => harnessFor(tree, entry
 export async function measureWith(
   script: string,
   place: Workplace,
-): Promise<Omit<Reading, "requirement">> {
+): Promise<Omit<MeasureReading, "requirement">> {
   const harness = entryHarness(place);
   if (!harness || !place.sandbox || script === "")
     return { value: null, because: "no script could measure it" };
@@ -94,7 +98,7 @@ export async function measureWith(
   if (shown !== "" && Number.isFinite(Number(shown))) return { value: Number(shown), because: "" };
   return {
     value: null,
-    because: `the script did not show one number: ${clipped(shown || noise, 600)}`,
+    because: `the script did not show one number: ${clipText(shown || noise, 600)}`,
   };
 }
 
@@ -110,7 +114,7 @@ export async function readmeProblems(place: Workplace): Promise<readonly string[
   const blocks = readmeBlocks(tree).filter(({ text }) => !old.includes(text));
   if (blocks.every(({ calls }) => calls.length === 0)) return ["No new example states a result."];
   const problems = blocks.map(async ({ text, setup, calls }) => {
-    const block = `The block that ends in \`${clipped(text.split("\n").at(-1) ?? "", 100)}\``;
+    const block = `The block that ends in \`${clipText(text.split("\n").at(-1) ?? "", 100)}\``;
     if (/(?:\/\/|#) =>/u.test(setup)) return [`${block} has a result without an unindented call.`];
     const script = harness.scriptOf(
       setup,
@@ -122,19 +126,19 @@ export async function readmeProblems(place: Workplace): Promise<readonly string[
       const result = rows[i]?.result ?? "";
       return isStated(result, expected)
         ? []
-        : [`${call} gives ${clipped(result, 600)}, not ${expected}`];
+        : [`${call} gives ${clipText(result, 600)}, not ${expected}`];
     });
   });
   return (await Promise.all(problems)).flat();
 }
 
-const leftoversAt = ({ run, tree, base = tree, read }: Workplace & Pick<Context, "read">) =>
+const leftoversAt = ({ run, tree, base = tree, read }: Workplace & Pick<AgentContext, "read">) =>
   read(tree, (sources) => leftoversIn(sources, base, entryOf(run)));
 
 /** Runs conformance tests on the run branch or, without any, surveys it. */
 export async function observeBranch(
-  { version, suites, scripts }: Observing,
-  place: Workplace & Pick<Context, "read">,
+  { version, suites, scripts }: ObservationTask,
+  place: Workplace & Pick<AgentContext, "read">,
 ): Promise<Observation> {
   const { run } = place;
   const runs = suites.map(async (suite) => {
@@ -143,8 +147,8 @@ export async function observeBranch(
   });
   const observation = { of: version?.key ?? "", cells: [], suites: await Promise.all(runs) };
   if (suites.length > 0) return observation;
-  const readings: Reading[] = [];
-  for (const [n, { id }] of scripted(run).entries()) {
+  const readings: MeasureReading[] = [];
+  for (const [n, { id }] of scriptedRequirements(run).entries()) {
     readings.push({ requirement: id, ...(await measureWith(scripts[n] ?? "", place)) });
   }
   // In the first round, the README that Quorum adds is still being written.
@@ -170,7 +174,7 @@ export async function dutySections(context: UnitContext): Promise<readonly Secti
     const starter = run.plan.units[0]?.starter;
     const manifest = starter && readText(tree, starterOf(starter).manifest);
     return [
-      ["the package's manifest", clipped(manifest ?? "", 2000)],
+      ["the package's manifest", clipText(manifest ?? "", 2000)],
       ["the README's path in this repository", path === readmePath ? "" : path],
       ["what must stay", run.spec?.paths.includes(path) ? onlyAppendRule(path) : ""],
       [
@@ -182,7 +186,7 @@ export async function dutySections(context: UnitContext): Promise<readonly Secti
     ];
   }
   if (duty?.kind === "threshold") {
-    const measured = measurements(run).find(({ id }) => id === duty.requirement);
+    const measured = measurementsOf(run).find(({ id }) => id === duty.requirement);
     return [["the script that measures it", measured?.script ?? ""]];
   }
   if (duty?.kind !== "fix" || !run.whole) return [];
@@ -191,9 +195,9 @@ export async function dutySections(context: UnitContext): Promise<readonly Secti
     .filter(({ name }) => duty.cases.includes(name))
     .map(
       ({ name, error, batch }) =>
-        `${name}\n${rowOf(name, suites[batch]?.diff ?? "")}\n${clipped(error, 400)}`,
+        `${name}\n${rowOf(name, suites[batch]?.diff ?? "")}\n${clipText(error, 400)}`,
     );
-  return [["tests that must pass", clipped(cases.join("\n\n"), 14_000)]];
+  return [["tests that must pass", clipText(cases.join("\n\n"), 14_000)]];
 }
 
 /** What the ballots on a README need not work out. */
@@ -212,29 +216,29 @@ function rowOf(name: string, diff: string): string {
   const lines = diff.split("\n").map((line) => line.slice(1).trim());
   const scores = lines.map((line) => words.filter((word) => line.includes(word)).join("").length);
   const at = scores.indexOf(Math.max(...scores));
-  return clipped(
+  return clipText(
     lines.slice(at, at + (/[\])}][,;]?$/u.test(lines[at] ?? "") ? 1 : 5)).join(" "),
     500,
   );
 }
 
 /** Continues the usual try of a solution. One that does not fulfil the duty does not count. */
-export async function tryDuty(usual: Checked, context: UnitContext): Promise<Checked> {
+export async function tryDuty(usual: CheckedAnswer, context: UnitContext): Promise<CheckedAnswer> {
   const { answer } = usual;
   const duty = dutyOf(context.run, context.unit);
   if (!duty || answer.kind !== "code") return usual;
   const problem =
     (await findUnmetDuty(duty, answer, context)) ||
     (await findConformanceFailures(duty, answer, context));
-  if (problem) return failed({ ...spoiled("check", problem), draft: answer.diff }, problem);
+  if (problem) return failTry({ ...spoilSample("check", problem), draft: answer.diff }, problem);
   const isExcused = answer.flags.includes("api-broken") && (await isInternal(answer, context));
-  const judged = isExcused ? onlyWarned(answer, "api-broken", context) : answer;
+  const judged = isExcused ? withFlagAsWarning(answer, "api-broken", context) : answer;
   if (duty.kind !== "refactoring" || judged.flags.length === 0) return { ...usual, answer: judged };
   // The program is right without it, so it is not worth a person's review.
   const lines = judged.flags.map((id) => id + linesText(id, judged.flagged)).join("\n");
   const cause = `a refactoring may raise no red flag: ${judged.flags.join(", ")}`;
-  return failed(
-    { ...spoiled("check", cause), draft: answer.diff },
+  return failTry(
+    { ...spoilSample("check", cause), draft: answer.diff },
     `Avoid these red flags:\n${lines}`,
   );
 }
@@ -251,7 +255,11 @@ export const joinPatches = (code: Patch, tests: Patch): Patch => ({
 });
 
 /** The patch with a flag that is shown and needs no approval, unless the settings name it. */
-export const onlyWarned = <P extends Patch>(patch: P, flag: string, { run }: UnitContext): P =>
+export const withFlagAsWarning = <P extends Patch>(
+  patch: P,
+  flag: string,
+  { run }: UnitContext,
+): P =>
   run.started.config.redFlags[flag]
     ? patch
     : {
@@ -271,7 +279,7 @@ async function isInternal({ edits }: Patch, context: UnitContext) {
     unit.duty?.kind === "refactoring" ? ({ symbol }) => symbol.name : declarationOf;
   const declared = (of: Tree) =>
     read(of, (sources) => publicSymbols(entryOf(run), sources).map(identify));
-  const after = await declared(edited(tree, edits));
+  const after = await declared(treeAfterEdits(tree, edits));
   return (await declared(tree)).every((one) => after.includes(one));
 }
 
@@ -282,7 +290,7 @@ async function findUnmetDuty(duty: Duty, patch: Patch, context: UnitContext): Pr
     return (await isInternal(patch, context)) ? "" : rule;
   }
   const { edits } = patch;
-  const after = { ...context, tree: edited(context.tree, edits) };
+  const after = { ...context, tree: treeAfterEdits(context.tree, edits) };
   if (duty.kind === "readme") {
     const { run, tree, base = tree } = context;
     const { path } = readmeIn(tree);
@@ -299,11 +307,13 @@ async function findUnmetDuty(duty: Duty, patch: Patch, context: UnitContext): Pr
   }
   const wanted =
     duty.kind === "threshold" &&
-    measurements(context.run).find(({ id }) => id === duty.requirement);
+    measurementsOf(context.run).find(({ id }) => id === duty.requirement);
   if (!wanted) return "";
   const { value, because } = await measureWith(wanted.script, after);
   if (value === null) return because;
-  return reaches(value, wanted.measure) ? "" : `The threshold is still missed: measured ${value}`;
+  return reachesBar(value, wanted.measure)
+    ? ""
+    : `The threshold is still missed: measured ${value}`;
 }
 
 /** The conformance tests that the patch has to fix and does not, or that it breaks. */
@@ -323,9 +333,12 @@ async function findConformanceFailures(
   const working = run.whole.last.suites.flatMap((one) => (one?.cases.length ? [one] : []));
   const suites = [...new Set([...working, ...suitesWith(run, own)])];
   const after = await runSuites(context, suites, edits);
-  const due = new Set([...own, ...suites.flatMap(({ cases }) => cases)].map(once));
-  for (const { name } of run.whole.last.upheld) if (!own.includes(name)) due.delete(once(name));
-  const failures = after.failed.filter(({ name }) => after.broken !== null || due.has(once(name)));
+  const due = new Set([...own, ...suites.flatMap(({ cases }) => cases)].map(withoutRepeatNumber));
+  for (const { name } of run.whole.last.upheld)
+    if (!own.includes(name)) due.delete(withoutRepeatNumber(name));
+  const failures = after.failed.filter(
+    ({ name }) => after.broken !== null || due.has(withoutRepeatNumber(name)),
+  );
   if (failures.length === 0) return "";
   return `Conformance tests fail with your edits:\n${failuresText(failures.slice(0, 20))}`;
 }

@@ -2,40 +2,40 @@
 // implementation: not in their prompt, their look-ups or their feedback.
 import { codePathsOf, type Unit } from "../../../core/brief/brief.ts";
 import { readBrief } from "../../../core/brief/read.ts";
-import { signatures } from "../../../core/context/excerpts.ts";
+import { signaturesText } from "../../../core/context/excerpts.ts";
 import { stemOf } from "../../../core/context/file.ts";
 import type { Patch, Task, TaskOf } from "../../../core/election/election.ts";
 import { isRefused } from "../../../core/election/rulings.ts";
 import { assert } from "../../../core/kernel.ts";
 import { editForm, readEdits } from "../../../core/patch/format.ts";
-import { readReview } from "../../../core/prompts/ballot.ts";
+import { readResultBallot } from "../../../core/prompts/ballot.ts";
 import type { Section } from "../../../core/prompts/question.ts";
-import { fencedIn, spoiled } from "../../../core/prompts/tools.ts";
+import { fencedIn, spoilSample } from "../../../core/prompts/tools.ts";
 import { isOffLimits, isTestPath, namedLikeTests } from "../../../core/red-flags/paths.ts";
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import { findPath, textAt, type Tree } from "../../../core/tree.ts";
 import { caseFilesIn } from "../../../core/verify/affected-tests.ts";
-import { listed } from "../../../core/verify/verdict.ts";
+import { firstTestNamesText } from "../../../core/verify/verdict.ts";
 import {
   issueSections,
-  malformed,
-  type Checked,
-  type Job,
+  refuseMalformed,
+  type AgentAssignment,
+  type CheckedAnswer,
   type UnitContext,
 } from "../../../engine/agents/assignment.ts";
-import { failed, patching } from "../../../engine/agents/patching.ts";
-import { edited, failuresText } from "../../../engine/agents/suites.ts";
-import { timedOut } from "../../../languages/scripts.ts";
+import { failTry, openPatching } from "../../../engine/agents/patching.ts";
+import { failuresText, treeAfterEdits } from "../../../engine/agents/suites.ts";
+import { timedOutText } from "../../../languages/scripts.ts";
 import { supportAt } from "../../../languages/table.ts";
 import { designSection } from "../../modules/run.ts";
 import { outlineText } from "../../specification/model/outline.ts";
 import { requirementsIn, sectionsText } from "../../specification/model/section.ts";
 import { interfaceText, sourcePaths, withoutSource } from "../model/code.ts";
 import {
-  amendTask,
   ballotForm,
   ballotTask,
+  correctionTask,
   leadTask,
   measureTask,
   refactoringLimits,
@@ -48,20 +48,23 @@ import {
   entryOf,
   hasLeadAuthor,
   leadTests,
-  scripted,
+  scriptedRequirements,
   testBatches,
   withHelpers,
 } from "../run/units.ts";
-import { entryHarness, measureWith, onlyWarned, runSuites } from "./checks.ts";
+import { entryHarness, measureWith, runSuites, withFlagAsWarning } from "./checks.ts";
 
 /** Null for a measurement in a language without scripts. */
-export async function conformanceJob(task: Task, context: UnitContext): Promise<Job | null> {
+export async function conformanceAssignment(
+  task: Task,
+  context: UnitContext,
+): Promise<AgentAssignment | null> {
   if (task.role === "brief") return structureAssignment(task, context);
   const { run, tree, read } = context;
   const offered = await read(tree, (sources) => interfaceText(entryOf(run), sources));
   const general: Section[] = [
     ...issueSections(run),
-    ["public interface", clipped(offered, 10_000)],
+    ["public interface", clipText(offered, 10_000)],
   ];
   if (task.role === "script") return measureAssignment(task, general, context);
   const batch = testBatches(run)[task.round] ?? [];
@@ -124,20 +127,20 @@ function helpersOf(context: UnitContext): string {
     .filter((path) => !cases.has(path) && supportAt(path) === support)
     .map((path) => ({ path, text: textAt(tree, path) ?? "" }))
     .filter(({ path, text }) => !importsInternals(path, text, context));
-  const merged = clipped(helpers.map(({ path, text }) => `${path}\n${text}`).join("\n"), 8000);
+  const merged = clipText(helpers.map(({ path, text }) => `${path}\n${text}`).join("\n"), 8000);
   const { helpers: edits } = leadTests(run);
-  return `${merged}\n${clipped(fileOf({ edits }, tree), 12_000)}`.trim();
+  return `${merged}\n${clipText(fileOf({ edits }, tree), 12_000)}`.trim();
 }
 
 const fileOf = ({ edits }: Pick<Patch, "edits">, tree: Tree): string =>
-  edits[0] ? `${edits[0].path}\n${textAt(edited(tree, edits), edits[0].path)}` : "";
+  edits[0] ? `${edits[0].path}\n${textAt(treeAfterEdits(tree, edits), edits[0].path)}` : "";
 
 const helpersSection = (context: UnitContext): Section => [
   "helpers of the tests; import them instead of writing your own",
   helpersOf(context),
 ];
 
-function askTests(batch: number, leads: boolean, context: UnitContext): Job["asked"] {
+function askTests(batch: number, leads: boolean, context: UnitContext): AgentAssignment["asked"] {
   const { run, tree } = context;
   const { group, head, path } = placeOf(batch, context);
   const files = leads ? leadTask(testBatches(run).length) : "Create only the file named below.";
@@ -148,7 +151,7 @@ function askTests(batch: number, leads: boolean, context: UnitContext): Job["ask
     sections: [
       ["test command", shownTestCommand(run)],
       first
-        ? ["the start of the first file of these tests; keep to its form", clipped(first, 2000)]
+        ? ["the start of the first file of these tests; keep to its form", clipText(first, 2000)]
         : ["imports of a neighbouring test, for framework and style", head],
       helpersSection(context),
       ["your new file", path],
@@ -156,12 +159,15 @@ function askTests(batch: number, leads: boolean, context: UnitContext): Job["ask
   };
 }
 
-function askCorrection({ suite, wrong }: TaskOf<"amend">, context: UnitContext): Job["asked"] {
+function askCorrection(
+  { suite, wrong }: TaskOf<"amend">,
+  context: UnitContext,
+): AgentAssignment["asked"] {
   const rejected = wrong.map(
     (one) => `- ${"name" in one ? one.name : ""}\n  ${withoutSource(one.why, context.tree)}`,
   );
   return {
-    task: amendTask,
+    task: correctionTask,
     form: editForm,
     sections: [
       helpersSection(context),
@@ -175,18 +181,18 @@ function authorAssignment(
   task: TaskOf<"tests" | "amend">,
   shown: readonly Section[],
   context: UnitContext,
-): Job {
+): AgentAssignment {
   const { run, tree } = context;
   const start = task.role === "amend" ? task.suite.edits : [];
   const path = start[0]?.path ?? placeOf(task.round, context).path;
   const { helpers } = leadTests(run);
   // Imports of the helpers must resolve. The first batch has them among its own edits.
-  const helped = task.round === 0 ? context : { ...context, tree: edited(tree, helpers) };
-  const patches = patching(helped, "tests", start, (patch) => {
+  const helped = task.round === 0 ? context : { ...context, tree: treeAfterEdits(tree, helpers) };
+  const patches = openPatching(helped, "tests", start, (patch) => {
     const edits = patch.edits.toSorted((a, b) => Number(b.path === path) - Number(a.path === path));
     return edits[0]?.path === path
       ? tryFile({ ...patch, edits }, task, context)
-      : Promise.resolve(malformed(`Write ${path}.`));
+      : Promise.resolve(refuseMalformed(`Write ${path}.`));
   });
   const leads = task.role === "tests" && task.round === 0 && hasLeadAuthor(run);
   const { sections, ...question } =
@@ -203,7 +209,7 @@ function authorAssignment(
       const paths = new Set(edits.ok ? edits.value.map((edit) => edit.path) : []);
       const [other, ...more] = [...paths].filter((one) => one !== path);
       if (!other || (leads && more.length === 0 && !tree.has(other))) return patches.check(reply);
-      return malformed(`Write only ${path}${leads ? " and one new file of helpers" : ""}.`);
+      return refuseMalformed(`Write only ${path}${leads ? " and one new file of helpers" : ""}.`);
     },
   };
 }
@@ -213,16 +219,16 @@ async function tryFile(
   patch: Patch,
   task: TaskOf<"tests" | "amend">,
   context: UnitContext,
-): Promise<Checked> {
+): Promise<CheckedAnswer> {
   const result = await runSuites(context, [patch]);
   const red = result.failed.length > 0;
   const answer = {
     kind: "tests",
-    ...onlyWarned(patch, "large", context),
+    ...withFlagAsWarning(patch, "large", context),
     red,
     cases: result.passed,
   } as const;
-  const refuse = (problem: string) => failed(spoiled("check", problem), problem);
+  const refuse = (problem: string) => failTry(spoilSample("check", problem), problem);
   const errors = (some: typeof result.failed) =>
     withoutSource(failuresText(some.slice(0, 4)), context.tree);
   if (task.role === "amend") {
@@ -232,38 +238,42 @@ async function tryFile(
     const upheld = before.failed.map(({ name }) => name).filter((name) => !wrong.includes(name));
     const now = result.failed.map(({ name }) => name);
     const lost = upheld.filter((name) => !now.includes(name));
-    if (lost.length > 0) return refuse(`These cases must stay as they were: ${listed(lost)}`);
+    if (lost.length > 0)
+      return refuse(`These cases must stay as they were: ${firstTestNamesText(lost)}`);
     if (result.passed.length < before.passed.length)
       return refuse("Cases that were right are gone.");
     const left = now.filter((name) => !upheld.includes(name));
-    return left.length > 0 ? refuse(`Remove these cases: ${listed(left)}`) : { answer };
+    return left.length > 0 ? refuse(`Remove these cases: ${firstTestNamesText(left)}`) : { answer };
   }
   // A run that hits a limit may have found an endless loop: ballots decide.
   if (result.broken !== null)
     return /in time|limit/u.test(result.broken) ? { answer } : refuse(errors(result.failed));
   if (result.fresh.length === 0) return refuse("The test command runs no case of the file.");
   if (result.passed.length === 0) {
-    return failed(answer, `Every case fails:\n${errors(result.failed)}`, "If the tests are right");
+    return failTry(answer, `Every case fails:\n${errors(result.failed)}`, "If the tests are right");
   }
   if (answer.flags.length === 0) return { answer };
   const problem = `A person would have to approve these red flags: ${answer.flags.join(", ")}`;
-  return failed(answer, problem, "If they cannot be avoided");
+  return failTry(answer, problem, "If they cannot be avoided");
 }
 
 async function ballotAssignment(
   task: TaskOf<"review">,
   shown: readonly Section[],
   context: UnitContext,
-): Promise<Job> {
+): Promise<AgentAssignment> {
   const { run, tree, read } = context;
   const paths = sourcePaths(tree);
   const chars = Math.min(700, Math.floor(16_000 / task.findings.length));
   const cases = task.findings.map((one, i) =>
-    one.kind === "case" ? `[${i + 1}] ${one.name}\n${clipped(one.error, chars)}` : "",
+    one.kind === "case" ? `[${i + 1}] ${one.name}\n${clipText(one.error, chars)}` : "",
   );
   const sections: Section[] = [
     ...shown,
-    ["source files", await read(tree, (sources) => signatures(paths.slice(0, 60), sources, 6000))],
+    [
+      "source files",
+      await read(tree, (sources) => signaturesText(paths.slice(0, 60), sources, 6000)),
+    ],
     ["helpers of the tests", helpersOf(context)],
     ...task.suites.map((suite): Section => ["test file", fileOf(suite, tree)]),
     ["findings", cases.join("\n")],
@@ -272,14 +282,14 @@ async function ballotAssignment(
     task,
     asked: { task: ballotTask, form: ballotForm, sections },
     effort: 1 / 2,
-    tree: () => edited(tree, withHelpers(run, task.suites)),
+    tree: () => treeAfterEdits(tree, withHelpers(run, task.suites)),
     check({ body }) {
       const text = body
         .replace(/^[-*` ]*code[*`]*:/gimu, "misses:")
         .replace(/^[-*` ]*test[*`]*:/gimu, "fine:");
-      const marks = readReview(text, task.findings);
+      const marks = readResultBallot(text, task.findings);
       if (!marks.ok)
-        return malformed(marks.error.replace("misses:", "code:").replace("fine:", "test:"));
+        return refuseMalformed(marks.error.replace("misses:", "code:").replace("fine:", "test:"));
       const answer = { kind: "review", marks: marks.value } as const;
       const isPlaced = marks.value
         .filter(isRefused)
@@ -296,8 +306,8 @@ function measureAssignment(
   task: TaskOf<"script">,
   shown: readonly Section[],
   context: UnitContext,
-): Job | null {
-  const [harness, wanted] = [entryHarness(context), scripted(context.run)[task.round]];
+): AgentAssignment | null {
+  const [harness, wanted] = [entryHarness(context), scriptedRequirements(context.run)[task.round]];
   if (!harness || !wanted) return null;
   return {
     task,
@@ -311,13 +321,14 @@ function measureAssignment(
     tree: () => visibleFiles(context.tree, context),
     async check({ body }) {
       const text = fencedIn(body);
-      if (text === null) return malformed("The reply holds no complete fenced block.");
+      if (text === null) return refuseMalformed("The reply holds no complete fenced block.");
       const { value, because } = await measureWith(text, context);
       // Too slow a program is a result, and no reason for a smaller workload.
-      if (value !== null || because.endsWith(timedOut)) return { answer: { kind: "script", text } };
+      if (value !== null || because.endsWith(timedOutText))
+        return { answer: { kind: "script", text } };
       const problem = withoutSource(because, context.tree) || "The script did not show one number.";
       const next = "Send the corrected script, whole.";
-      return { answer: spoiled("check", problem), feedback: { problem, next } };
+      return { answer: spoilSample("check", problem), feedback: { problem, next } };
     },
   };
 }
@@ -326,7 +337,7 @@ function measureAssignment(
  * An agent reads the finished program as its future maintainer, and plans the refactorings that its
  * authors could not make because they worked apart.
  */
-function structureAssignment(task: TaskOf<"brief">, context: UnitContext): Job {
+function structureAssignment(task: TaskOf<"brief">, context: UnitContext): AgentAssignment {
   const { run, tree, base = tree } = context;
   const written = sourcePaths(tree)
     .filter((path) => !base.has(path))
@@ -339,18 +350,18 @@ function structureAssignment(task: TaskOf<"brief">, context: UnitContext): Job {
       sections: [
         ...issueSections(run),
         designSection(run),
-        ["the source files that they wrote", clipped(written.join("\n"), 12_000)],
+        ["the source files that they wrote", clipText(written.join("\n"), 12_000)],
       ],
     },
     effort: 1,
     check({ body }) {
       const brief = readBrief(body, []);
-      if (!brief.ok) return malformed(brief.error);
+      if (!brief.ok) return refuseMalformed(brief.error);
       const units = brief.value.kind === "change" ? brief.value.units : [];
       const problem = mistakesIn(units, context).join("\n");
       if (problem === "") return { answer: { kind: "brief", brief: brief.value } };
       const next = "Send the corrected plan, whole.";
-      return { answer: spoiled("format", problem), feedback: { problem, next } };
+      return { answer: spoilSample("format", problem), feedback: { problem, next } };
     },
   };
 }

@@ -1,12 +1,18 @@
 // What is read from a finished program's files: its public interface, its repeated helpers and dead
 // code, and the examples of its README.
 import { docLine } from "../../../core/context/excerpts.ts";
-import { seenAt, stemOf, type Place, type Seen, type Sources } from "../../../core/context/file.ts";
-import { using } from "../../../core/context/index.ts";
+import {
+  skimFileAt,
+  stemOf,
+  type SkimmedFile,
+  type Sources,
+  type SymbolInFile,
+} from "../../../core/context/file.ts";
+import { filesUsing } from "../../../core/context/index.ts";
 import type { Leftover } from "../../../core/election/election.ts";
 import { parsedAt } from "../../../core/patch/edit.ts";
 import { formWithoutParameterNames } from "../../../core/patch/vote-key.ts";
-import { isTestPath, protectedPath } from "../../../core/red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../../../core/red-flags/paths.ts";
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { folderOf } from "../../../languages/modules.ts";
 import { anyOf } from "../../../languages/red-flags.ts";
@@ -19,16 +25,16 @@ const wholeModule =
   /^(?:export \*|pub mod |pub use .*\*|from \S+ import \*|require_relative ).*/gmu;
 
 const wordsIn = (text: string): readonly string[] => text.match(/[\w$-]+/gu) ?? [];
-const topName = ({ symbol }: Place): string => symbol.name.split(".", 1)[0] ?? "";
+const topName = ({ symbol }: SymbolInFile): string => symbol.name.split(".", 1)[0] ?? "";
 
 /** The files that hold code, without tests. */
 export const sourcePaths = (tree: Tree): readonly Path[] =>
   [...tree.keys()].filter((path) => languageOf(path) !== null && !isTestPath(path, tree));
 
 /** What the entry files export or re-export, and the types that those declarations name. */
-export function publicSymbols(entry: readonly string[], sources: Sources): readonly Place[] {
-  const files = sourcePaths(sources.tree).flatMap((path) => seenAt(path, sources) ?? []);
-  const isEntry = ({ path }: Seen): boolean =>
+export function publicSymbols(entry: readonly string[], sources: Sources): readonly SymbolInFile[] {
+  const files = sourcePaths(sources.tree).flatMap((path) => skimFileAt(path, sources) ?? []);
+  const isEntry = ({ path }: SkimmedFile): boolean =>
     supportAt(path)?.redFlags.exportsByFolder
       ? entry.some((one) => folderOf(one) === folderOf(path))
       : entry.includes(path);
@@ -56,12 +62,12 @@ export function publicSymbols(entry: readonly string[], sources: Sources): reado
 }
 
 /** A type in full; anything else without its body. */
-export const declarationOf = ({ seen, symbol }: Place): string =>
+export const declarationOf = ({ seen, symbol }: SymbolInFile): string =>
   symbol.kind === "type" && !seen.skim.symbols.some((one) => hasBodyIn(one, symbol))
     ? seen.text.slice(symbol.start, symbol.end)
     : symbol.signature;
 
-const hasBodyIn = (inner: Place["symbol"], outer: Place["symbol"]): boolean =>
+const hasBodyIn = (inner: SymbolInFile["symbol"], outer: SymbolInFile["symbol"]): boolean =>
   inner.start > outer.start && inner.end <= outer.end && inner.kind === "method";
 
 export const interfaceText = (entry: readonly string[], sources: Sources): string =>
@@ -103,10 +109,10 @@ export function leftoversIn(
 ): readonly Leftover[] {
   const { tree } = sources;
   const written = sourcePaths(tree)
-    .filter((path) => !protectedPath(path) && textAt(tree, path) !== textAt(base, path))
-    .flatMap((path) => seenAt(path, sources) ?? [])
+    .filter((path) => !isProtectedPath(path) && textAt(tree, path) !== textAt(base, path))
+    .flatMap((path) => skimFileAt(path, sources) ?? [])
     .flatMap((seen) => {
-      const old = seenAt(seen.path, { ...sources, tree: base })?.skim.symbols ?? [];
+      const old = skimFileAt(seen.path, { ...sources, tree: base })?.skim.symbols ?? [];
       return seen.skim.symbols
         .filter(({ name }) => /^[\w$]+$/u.test(name) && !old.some((one) => one.name === name))
         .map((symbol) => ({ seen, symbol }));
@@ -120,10 +126,10 @@ export function leftoversIn(
   return [...repeated, ...internal.flatMap((one) => findUnused(one, sources))];
 }
 
-const refOf = ({ seen, symbol }: Place): string => `${seen.path}#${symbol.name}`;
+const refOf = ({ seen, symbol }: SymbolInFile): string => `${seen.path}#${symbol.name}`;
 
 /** The canonical form of a function, without its own name and those of its parameters. */
-function keyOf({ seen, symbol }: Place, { tree, syntax }: Sources): string | null {
+function keyOf({ seen, symbol }: SymbolInFile, { tree, syntax }: Sources): string | null {
   if (symbol.kind !== "function" && symbol.kind !== "variable") return null;
   const parsed = parsedAt(tree, seen.path, syntax);
   if (parsed === null) return null;
@@ -140,7 +146,7 @@ function keyOf({ seen, symbol }: Place, { tree, syntax }: Sources): string | nul
   return form.replaceAll(JSON.stringify(symbol.name), "self");
 }
 
-function findUnused(place: Place, sources: Sources): readonly Leftover[] {
+function findUnused(place: SymbolInFile, sources: Sources): readonly Leftover[] {
   const { seen, symbol } = place;
   // A decorator may register what it decorates.
   const isDecorated = /^[ \t]*@/mu.test(seen.text.slice(symbol.start, symbol.end));
@@ -148,10 +154,10 @@ function findUnused(place: Place, sources: Sources): readonly Leftover[] {
   const rest = seen.text.slice(0, symbol.start) + seen.text.slice(symbol.end);
   if (rest.split(/[^\w$]+/u).includes(symbol.name)) return [];
   const hasOwn = (path: Path): boolean =>
-    seenAt(path, sources)?.skim.symbols.some(
+    skimFileAt(path, sources)?.skim.symbols.some(
       ({ name, kind }) => name === symbol.name && kind === "function",
     ) === true && !symbol.exported;
-  const users = using(sources.index, symbol.name).filter(
+  const users = filesUsing(sources.index, symbol.name).filter(
     (path) => path !== seen.path && !hasOwn(path),
   );
   if (users.some((path) => !sources.isTest(path))) return [];

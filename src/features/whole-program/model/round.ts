@@ -2,19 +2,19 @@
 // its tests are written and run, ballots judge the failures, and wrong cases are corrected.
 import type { Unit } from "../../../core/brief/brief.ts";
 import {
-  blocked,
+  awaitTasks,
+  blockElection,
   observationOf,
-  open,
   type AnswerOf,
-  type Blocked,
+  type BlockedElection,
   type Election,
   type Finding,
-  type Open,
+  type OpenElection,
   type Patch,
   type Survey,
 } from "../../../core/election/election.ts";
-import { isRefused, review } from "../../../core/election/rulings.ts";
-import { collect } from "../../../core/election/samples.ts";
+import { isRefused, judgeFindings } from "../../../core/election/rulings.ts";
+import { collectAnswers } from "../../../core/election/samples.ts";
 
 type Suite = AnswerOf<"tests">;
 
@@ -64,7 +64,10 @@ export function branchVersion(name: string | number): Patch {
 export const isBranchVersion = (key: string): boolean => key.startsWith(prefix);
 
 /** The `round` of a task is the index of its batch, or of its measured requirement. */
-export function decideRound(election: Election, terms: RoundTerms): Open | Blocked | Round {
+export function decideRound(
+  election: Election,
+  terms: RoundTerms,
+): OpenElection | BlockedElection | Round {
   const batches = Array.from({ length: terms.batches }, (_, n) => batchOf(election, n, terms));
   const surveyed = surveyOf(election, terms);
   if (surveyed.kind === "blocked") return surveyed;
@@ -72,14 +75,14 @@ export function decideRound(election: Election, terms: RoundTerms): Open | Block
   const pending = [surveyed, ...batches].filter((one) => one.kind === "open");
   if (pending.length > 0 || surveyed.kind === "open") {
     const tasks = pending.flatMap((one) => one.tasks);
-    return open(
+    return awaitTasks(
       tasks,
       pending.flatMap((one) => one.observing),
     );
   }
   const done = batches.filter((one) => one.kind === "batch");
   if (done.every(({ suite }) => suite === null)) {
-    return blocked(`no agent wrote usable tests: ${authorOf(election, 0).cause}`);
+    return blockElection(`no agent wrote usable tests: ${authorOf(election, 0).cause}`);
   }
   return {
     ...surveyed,
@@ -97,21 +100,21 @@ interface Batch extends Pick<Round, "upheld" | "rejected" | "stuck"> {
 }
 
 export const authorOf = (election: Election, batch: number) =>
-  collect(election, "tests", { role: "tests" }, batch, 1);
+  collectAnswers(election, "tests", { role: "tests" }, batch, 1);
 
-function batchOf(election: Election, batch: number, terms: RoundTerms): Open | Batch {
+function batchOf(election: Election, batch: number, terms: RoundTerms): OpenElection | Batch {
   const { last, ballots, hasLead } = terms;
   const empty = { kind: "batch", suite: null, upheld: [], rejected: [], stuck: [] } as const;
   const author = authorOf(election, batch);
   const written = last?.suites[batch] ?? author.answers[0];
   if (!written) {
     const follows = hasLead && batch > 0 && !last?.suites[0];
-    if (follows && authorOf(election, 0).tasks.length > 0) return open([]);
-    return author.tasks.length > 0 ? open(author.tasks) : empty;
+    if (follows && authorOf(election, 0).tasks.length > 0) return awaitTasks([]);
+    return author.tasks.length > 0 ? awaitTasks(author.tasks) : empty;
   }
   const version = branchVersion(batch);
   const observed = observationOf(election, version.key);
-  if (!observed) return open([], [{ version, scripts: [], suites: [written] }]);
+  if (!observed) return awaitTasks([], [{ version, scripts: [], suites: [written] }]);
   const [ran] = observed.suites;
   if (!ran) return { ...empty, suite: written, stuck: ["the conformance tests gave no result"] };
   const suite = { ...written, cases: ran.passed };
@@ -120,7 +123,7 @@ function batchOf(election: Election, batch: number, terms: RoundTerms): Open | B
   const shared = { kind: "case", versions: [], required: true, suite: suite.key } as const;
   const findings = ran.failed.map((one, i) => ({ ...shared, ...one, id: String(i) }));
   const ballot = { role: "review", versions: [], suites: [suite], scripts: [], findings } as const;
-  const result = review(election, ballot, batch, ballots);
+  const result = judgeFindings(election, ballot, batch, ballots);
   if (result.kind === "open") return result;
   if (result.kind === "blocked") return { ...empty, suite, stuck: [result.cause] };
   // A case goes only if a majority calls it wrong.
@@ -137,26 +140,26 @@ function batchOf(election: Election, batch: number, terms: RoundTerms): Open | B
   if (wrong.length === 0) return { ...empty, suite, upheld };
 
   const amend = { role: "amend", suite, winner: version, wrong, keep: [], scripts: [] } as const;
-  const { tasks, answers, cause } = collect(election, "tests", amend, batch, 1);
-  if (tasks.length > 0) return open(tasks);
+  const { tasks, answers, cause } = collectAnswers(election, "tests", amend, batch, 1);
+  if (tasks.length > 0) return awaitTasks(tasks);
   if (answers[0]) return { ...empty, suite: answers[0], upheld, rejected: wrong };
   return { ...empty, suite, upheld, stuck: [`wrong test cases could not be removed: ${cause}`] };
 }
 
 function surveyOf(election: Election, { measures, last, reviewsStructure }: RoundTerms) {
   const planners = Number(reviewsStructure && !last);
-  const planner = collect(election, "brief", { role: "brief", faults: [] }, 0, planners);
+  const planner = collectAnswers(election, "brief", { role: "brief", faults: [] }, 0, planners);
   const authors = Array.from({ length: last ? 0 : measures }, (_, n) =>
-    collect(election, "script", { role: "script", versions: [] }, n, 1),
+    collectAnswers(election, "script", { role: "script", versions: [] }, n, 1),
   );
   const tasks = [planner, ...authors].flatMap((one) => one.tasks);
-  if (tasks.length > 0) return open(tasks);
+  if (tasks.length > 0) return awaitTasks(tasks);
   const scripts = last?.scripts ?? authors.map(({ answers }) => answers[0]?.text ?? "");
   const version = branchVersion("survey");
   const observed = observationOf(election, version.key);
-  if (!observed) return open([], [{ version, scripts, suites: [] }]);
+  if (!observed) return awaitTasks([], [{ version, scripts, suites: [] }]);
   const { survey } = observed;
-  if (!survey) return blocked("the checks of the whole program gave no result");
+  if (!survey) return blockElection("the checks of the whole program gave no result");
   const refactorings = planner.answers.flatMap(({ brief }) =>
     brief.kind === "change" ? brief.units : [],
   );

@@ -1,26 +1,26 @@
 // What a finished round does to the plan. The conformance unit waits for the units that it adds,
 // runs again, and is elected only when none of its tests fails.
 import type { Unit } from "../../../core/brief/brief.ts";
-import type { Won } from "../../../core/election/winner.ts";
+import type { Winner } from "../../../core/election/winner.ts";
 import { digest } from "../../../core/kernel.ts";
 import type { Run } from "../../../core/run/state.ts";
 import {
-  openUnits,
-  planned,
-  released,
-  revised,
-  withUnitRevised,
+  markStatusStale,
+  releaseDependents,
+  startReadyUnits,
+  withUnitAndStatus,
+  withUnitPlan,
 } from "../../../core/run/unit/plan.ts";
 import { blockedPhase, electedPhase, type UnitPhase } from "../../../core/run/unit/state.ts";
-import { listed } from "../../../core/verify/verdict.ts";
+import { firstTestNamesText } from "../../../core/verify/verdict.ts";
 import type { Round } from "../model/round.ts";
-import { followUps, isFixed, roundOf } from "./units.ts";
+import { followUpUnits, isFixed, roundOf } from "./units.ts";
 
 /** Rounds of added units before a person is asked. Each answer or retry allows one more. */
 const roundsMax = 3;
 
 /** The run after a sample or an observation entered the election of unit `i`. */
-export function advanced(run: Run, i: number): Run {
+export function advanceDutyUnit(run: Run, i: number): Run {
   const [duty, phase] = [run.plan.units[i]?.duty, run.units[i]?.phase];
   if (!duty || !phase) return run;
   if (duty.kind === "cleanup" && phase.kind === "blocked") return skipUnit(run, i, phase.cause);
@@ -49,16 +49,16 @@ function concludeRound(before: Run, i: number, last: Round): Run {
   };
   const leaving = (left: number): Run => ({ ...before, whole: { ...whole, roundsLeft: left } });
   const run = leaving(roundsLeft);
-  const added = roundsLeft > 0 ? followUps(run, last) : [];
+  const added = roundsLeft > 0 ? followUpUnits(run, last) : [];
   if (added.length > 0) return waitForUnits(leaving(roundsLeft - 1), i, added);
   const phase = phaseAfter(last);
   const after = phase.kind === "blocked" ? leaving(Math.max(1, roundsLeft)) : run;
-  return withUnitRevised(after, i, (state) => ({ ...state, phase }));
+  return withUnitAndStatus(after, i, (state) => ({ ...state, phase }));
 }
 
 function phaseAfter({ upheld, stuck, suites }: Round): UnitPhase {
   if (upheld.length > 0) {
-    const names = listed(upheld.map(({ name }) => name));
+    const names = firstTestNamesText(upheld.map(({ name }) => name));
     const question = {
       text: `These conformance tests still fail: ${names}. Are they right?`,
       options: ["They are right: fix the code", "They are wrong: correct or remove them"],
@@ -67,7 +67,7 @@ function phaseAfter({ upheld, stuck, suites }: Round): UnitPhase {
   }
   if (stuck[0]) return blockedPhase(stuck[0]);
   const all = suites.filter((one) => one !== null);
-  const won: Won = {
+  const won: Winner = {
     changed: [],
     unchanged: 0,
     caught: [],
@@ -107,19 +107,21 @@ function waitForUnits(run: Run, i: number, added: readonly Unit[]): Run {
     attemptsMax: state.attemptsMax + 1,
     phase: { kind: "waiting", missing: awaited.length },
   });
-  return openUnits(revised(planned({ ...run, active }, { ...run.plan, units }, states)));
+  return startReadyUnits(
+    markStatusStale(withUnitPlan({ ...run, active }, { ...run.plan, units }, states)),
+  );
 }
 
 /** The unit ends without a change. The next round finds whatever it left undone. */
 function skipUnit(run: Run, i: number, because: string): Run {
   const { head } = run.branch;
   if (head === null) return run;
-  const after = withUnitRevised(run, i, ({ pull, ...state }) => ({
+  const after = withUnitAndStatus(run, i, ({ pull, ...state }) => ({
     ...state,
     skipped: because,
     pull: null,
     dropped: pull === null ? [] : [{ attempt: state.attempt, pull, because }],
     phase: { kind: "merged", won: null, proof: null, measured: null, head, commit: head },
   }));
-  return released(after, i, head);
+  return releaseDependents(after, i, head);
 }

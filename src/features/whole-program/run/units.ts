@@ -2,31 +2,31 @@
 // finish it, and how the elections of those units differ.
 import {
   emptyLists,
-  lastNumber,
+  highestIdNumber,
   measureLine,
   pathsOf,
   type Duty,
   type Requirement,
   type Unit,
 } from "../../../core/brief/brief.ts";
-import { decideUnit, type Decided } from "../../../core/election/decide.ts";
+import { decideUnit, type ElectionOutcome } from "../../../core/election/decide.ts";
 import {
-  blocked,
+  awaitTasks,
+  blockElection,
   observationOf,
-  open,
   type Election,
   type Leftover,
   type Patch,
 } from "../../../core/election/election.ts";
 import { panelOf } from "../../../core/election/samples.ts";
-import type { Won } from "../../../core/election/winner.ts";
+import type { Winner } from "../../../core/election/winner.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import { isTestPath } from "../../../core/red-flags/paths.ts";
 import type { Run } from "../../../core/run/state.ts";
 import type { TransitionContext } from "../../../core/run/unit/state.ts";
-import { clipped } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import { languageOf, supportAt } from "../../../languages/table.ts";
-import { reaches } from "../../measurements/model.ts";
+import { reachesBar } from "../../measurements/model.ts";
 import { documentsOf, topicOf } from "../../specification/model/outline.ts";
 import {
   batchesOf,
@@ -89,7 +89,7 @@ export function batchName(run: Run, batch: number): string {
 }
 
 /** Requirements with a threshold that no command of the settings measures. */
-export const scripted = ({ requirements, started }: Run) =>
+export const scriptedRequirements = ({ requirements, started }: Run) =>
   requirements.flatMap(({ measure, ...rest }) =>
     measure && !Object.hasOwn(started.config.measures, measure.metric)
       ? [{ ...rest, measure }]
@@ -101,16 +101,16 @@ export const isAboutReadme = ({ read, says }: Requirement): boolean =>
   read && /(?:^(?:the )?|\ba (?:\w+ )?)`?readme\b/iu.test(says);
 
 /** What the last round measured for each of those requirements. */
-export const measurements = (run: Run) =>
-  scripted(run).map(({ id, measure }, n) => {
+export const measurementsOf = (run: Run) =>
+  scriptedRequirements(run).map(({ id, measure }, n) => {
     const { value = null, because = "not measured yet" } = run.whole?.last.survey.readings[n] ?? {};
     const text = `${measureLine(measure)}: ${value === null ? because : `measured ${value}`}`;
     const script = run.whole?.last.scripts[n] ?? "";
-    return { id, measure, script, text, holds: value !== null && reaches(value, measure) };
+    return { id, measure, script, text, holds: value !== null && reachesBar(value, measure) };
   });
 
 /** What the last round left open besides failing tests. A person has to accept each line. */
-export function unverified(run: Run): readonly string[] {
+export function unverifiedLines(run: Run): readonly string[] {
   if (!run.whole) return [];
   const { suites, survey } = run.whole.last;
   const untested = testBatches(run).flatMap((batch, n) =>
@@ -118,7 +118,7 @@ export function unverified(run: Run): readonly string[] {
   );
   return [
     ...(untested.length > 0 ? [`no usable tests for sections ${untested.join(", ")}`] : []),
-    ...measurements(run).flatMap(({ id, text, holds }) => (holds ? [] : [`${id} ${text}`])),
+    ...measurementsOf(run).flatMap(({ id, text, holds }) => (holds ? [] : [`${id} ${text}`])),
     ...survey.readme.map((problem) => `${readmePath}: ${problem}`),
   ];
 }
@@ -130,7 +130,7 @@ type UnitDraft = Pick<Unit, "title" | "does"> & Partial<Unit>;
 const blank = { ...emptyLists, lines: 60 };
 
 function numberUnits({ plan }: Run, drafts: readonly UnitDraft[]): readonly Unit[] {
-  const last = lastNumber(plan.units);
+  const last = highestIdNumber(plan.units);
   return drafts.map((draft, n) => ({ ...blank, ...draft, id: `u${last + n + 1}` }));
 }
 
@@ -165,13 +165,13 @@ const readmeUnit = (run: Run, problems: readonly string[]): UnitDraft => ({
 });
 
 /** A unit for each finding of a round. Causes in one file share a unit, to avoid conflicts. */
-export function followUps(run: Run, round: Round): readonly Unit[] {
+export function followUpUnits(run: Run, round: Round): readonly Unit[] {
   const repairs = numberUnits(run, repairsFor(run, round));
   const refactorings = refactoringUnits(run, round.refactorings, repairs);
   const added = [...repairs, ...refactorings];
   const hasReadme = run.plan.units.some((unit) => dutyOf(run, unit)?.kind === "readme");
   if (hasReadme || !run.started.reviewsStructure) return added;
-  const id = `u${lastNumber([...run.plan.units, ...added]) + 1}`;
+  const id = `u${highestIdNumber([...run.plan.units, ...added]) + 1}`;
   return [...added, { ...blank, ...readmeUnit(run, []), id, needs: added.map((unit) => unit.id) }];
 }
 
@@ -179,7 +179,7 @@ export function followUps(run: Run, round: Round): readonly Unit[] {
  * Refactorings come after the repairs, whose authors were told where the code is before it moves.
  */
 function refactoringUnits(run: Run, planned: readonly Unit[], repairs: readonly Unit[]) {
-  const last = lastNumber([...run.plan.units, ...repairs]);
+  const last = highestIdNumber([...run.plan.units, ...repairs]);
   const renumber = (id: string): string => `u${last + Number(id.slice(1))}`;
   return planned.map(({ id, title, does, files, lines, needs }): Unit => ({
     ...blank,
@@ -199,7 +199,7 @@ function refactoringUnits(run: Run, planned: readonly Unit[], repairs: readonly 
 function repairsFor(run: Run, { upheld, survey, refactorings }: Round): readonly UnitDraft[] {
   const fileOf = ({ why }: JudgedCase) =>
     why.match(/[\w./@-]+\.\w+/gu)?.find((one) => languageOf(one));
-  const missed = measurements(run).filter(({ holds, script }) => !holds && script !== "");
+  const missed = measurementsOf(run).filter(({ holds, script }) => !holds && script !== "");
   const tried = run.plan.units.flatMap(({ duty }) => (duty?.kind === "cleanup" ? duty.refs : []));
   const fresh = survey.leftovers.filter(
     (one) => isRemovable(one) && one.refs.some((ref) => !tried.includes(ref)),
@@ -230,7 +230,7 @@ function fixUnit(run: Run, file: string | undefined, cases: readonly JudgedCase[
     return ids.includes(cited) ? [cited] : ids;
   });
   const causes = [...Map.groupBy(cases, ({ why }) => why)].map(
-    ([why, same]) => `- ${why} (${clipped(same.map(({ name }) => name).join("; "), 300)})`,
+    ([why, same]) => `- ${why} (${clipText(same.map(({ name }) => name).join("; "), 300)})`,
   );
   const musts = run.requirements.filter((one) => one.kind === "must" && !one.read && !one.measure);
   const general = musts.find(({ example }) => !example) ?? musts[0];
@@ -239,7 +239,7 @@ function fixUnit(run: Run, file: string | undefined, cases: readonly JudgedCase[
     title: `Fix conformance failures${file ? ` in ${file}` : ""}`,
     does:
       "Conformance tests, which are merged later, fail for these causes. Fix each in general, " +
-      `wherever it lies, and nothing else.\n${clipped(causes.join("\n"), 6000)}`,
+      `wherever it lies, and nothing else.\n${clipText(causes.join("\n"), 6000)}`,
     requirements: general ? [general.id] : [],
     files: file ? [file] : entryOf(run),
     context: entryOf(run),
@@ -273,7 +273,7 @@ function cleanupUnit(run: Run, all: readonly Leftover[]): UnitDraft {
 export const roundOf = (run: Run, election: Election) =>
   decideRound(election, {
     batches: testBatches(run).length,
-    measures: scripted(run).length,
+    measures: scriptedRequirements(run).length,
     ballots: panelOf(run.started.config.vote.ballots),
     reviewsStructure: run.started.reviewsStructure === true,
     hasLead: hasLeadAuthor(run),
@@ -316,10 +316,11 @@ export const suitesWith = ({ whole }: Run, cases: readonly string[]) =>
   );
 
 /** No ballot can excuse a change of behaviour. The tests in its patch are verified with it. */
-function acceptRefactoring(won: Won): Decided {
+function acceptRefactoring(won: Winner): ElectionOutcome {
   const [changed] = won.changed;
-  if (changed) return blocked(`it changes the result of ${clipped(changed.input, 200)}`, won.diff);
-  if (won.flags.length > 0) return blocked(`it has the red flag ${won.flags[0]}`, won.diff);
+  if (changed)
+    return blockElection(`it changes the result of ${clipText(changed.input, 200)}`, won.diff);
+  if (won.flags.length > 0) return blockElection(`it has the red flag ${won.flags[0]}`, won.diff);
   const { code = [], tests = [] } = Object.groupBy(won.code, ({ path }) =>
     isTestPath(path) ? "tests" : "code",
   );
@@ -332,15 +333,18 @@ export function withDuty(run: Run, i: number, context: TransitionContext): Trans
   if (!duty) return context;
   const keepsBehaviour = ["cleanup", "refactoring", "threshold"].includes(duty.kind);
   const rules = { ...context.rules, examples: [], ...(!keepsBehaviour && { scripts: 0 }) };
-  const decide = (election: Election): Decided => {
+  const decide = (election: Election): ElectionOutcome => {
     if (duty.kind === "conformance") {
       const round = roundOf(run, election);
       // A finished round changes the plan, which `advanceDutyUnit` does.
-      return round.kind === "round" ? open([]) : round;
+      return round.kind === "round" ? awaitTasks([]) : round;
     }
     const isRepeated = (run.units[i]?.attempt ?? 1) > 1;
     if (duty.kind === "fix" && isRepeated && !observationOf(election, recheck.key)) {
-      return open([], [{ version: recheck, scripts: [], suites: suitesWith(run, duty.cases) }]);
+      return awaitTasks(
+        [],
+        [{ version: recheck, scripts: [], suites: suitesWith(run, duty.cases) }],
+      );
     }
     const result = decideUnit(election, rules);
     if (result.kind !== "elected") return result;

@@ -3,8 +3,14 @@ import { execFileSync } from "node:child_process";
 import { afterEach, expect, it } from "vitest";
 import { machineClock } from "../../../../src/adapters/clock.ts";
 import { connectJob } from "../../../../src/adapters/github/action/connect.ts";
-import { openRunFiles, readStored } from "../../../../src/adapters/github/action/journal-files.ts";
-import { journalRef, type Snapshot } from "../../../../src/adapters/github/action/journal-ref.ts";
+import {
+  openRunFiles,
+  readStoredJournal,
+} from "../../../../src/adapters/github/action/journal-files.ts";
+import {
+  journalRef,
+  type JournalSnapshot,
+} from "../../../../src/adapters/github/action/journal-ref.ts";
 import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
 import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
 import { assert } from "../../../../src/core/kernel.ts";
@@ -29,7 +35,7 @@ async function open(fetcher = fetch) {
   const dir = forge.repositoryDir(name);
   const git = (...args: string[]) => execFileSync("git", ["-C", dir, ...args]).toString();
   const save = async (
-    parent: Snapshot | null,
+    parent: JournalSnapshot | null,
     files: Iterable<readonly [string, string | null]>,
   ) => {
     const written = await ref.write({ parent, changed: new Map(files), at: 1e12 });
@@ -83,8 +89,8 @@ it("opens a state of format 1, but not in a copy of the repository", async () =>
     '"identities":[{"appId":15368,"login":"github-actions[bot]"}],"handled":{"comment:7:9":4},' +
     '"unsent":[[9,"Done."]],"days":{"2026-12-25":5},"app":{"login":"quorum[bot]","told":false}}';
   await save(null, [["state.json", text]]);
-  expect((await readStored(ref, 7)).state).toEqual(JSON.parse(text));
-  expect((await readStored(ref, 8)).state).toBeNull();
+  expect((await readStoredJournal(ref, 7)).state).toEqual(JSON.parse(text));
+  expect((await readStoredJournal(ref, 8)).state).toBeNull();
 });
 
 it("opens a state with the replies that earlier versions kept in it", async () => {
@@ -95,13 +101,13 @@ it("opens a state with the replies that earlier versions kept in it", async () =
   const usage = { inputTokens: 1, outputTokens: 1, microUsd: 1 };
   const replies = { [`7/1-abcd ${key}`]: { digest: { kind: "refused", text: "No.", usage } } };
   await save(null, [["state.json", JSON.stringify({ ...whole, replies })]]);
-  expect((await readStored(ref, 7)).state).toEqual(whole);
+  expect((await readStoredJournal(ref, 7)).state).toEqual(whole);
 });
 
 it.each(["{", '{"format":2}'])("refuses the state %s without changing it", async (text) => {
   const { ref, save } = await open();
   await save(null, [["state.json", text]]);
-  await expect(readStored(ref, 7)).rejects.toThrow(/damaged, or a newer version/);
+  await expect(readStoredJournal(ref, 7)).rejects.toThrow(/damaged, or a newer version/);
 });
 
 it("keeps runs in order, and loads those that have ended only on request", async () => {

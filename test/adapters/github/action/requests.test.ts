@@ -1,11 +1,11 @@
 // A job carries out labels and commands in the order in which they were made.
 import { expect, it } from "vitest";
 import { schedule } from "../../../../lab/simulate/schedule.ts";
-import type { Item } from "../../../../src/adapters/github/action/feed.ts";
+import type { FeedItem } from "../../../../src/adapters/github/action/feed.ts";
 import { openRequests } from "../../../../src/adapters/github/action/requests.ts";
 import { makeReplyLimit } from "../../../../src/adapters/github/trigger/reply.ts";
-import { defaultLabels, ignored } from "../../../../src/adapters/github/webhook/payload.ts";
-import { makeTurns } from "../../../../src/engine/limits/queues.ts";
+import { defaultLabels, ignoredOutcome } from "../../../../src/adapters/github/webhook/payload.ts";
+import { openKeyedLock } from "../../../../src/engine/limits/queues.ts";
 
 const now = 1_700_000_000_000;
 const unused = (): never => {
@@ -16,14 +16,14 @@ const unused = (): never => {
 async function handled(commentAt: number, withEvents: boolean): Promise<readonly string[]> {
   const clock = schedule(now);
   const keys: string[] = [];
-  const item = (key: string, at: number): Item => ({
+  const item = (key: string, at: number): FeedItem => ({
     key,
     at,
     issue: 7,
     isComment: key === "stop",
     async outcome() {
       keys.push(key);
-      return ignored("only the order counts");
+      return ignoredOutcome("only the order counts");
     },
   });
   const [stop, label] = [item("stop", commentAt), item("label", now - 5000)];
@@ -34,7 +34,7 @@ async function handled(commentAt: number, withEvents: boolean): Promise<readonly
     context: {
       clock,
       labels: defaultLabels,
-      turns: makeTurns(),
+      turns: openKeyedLock(),
       replyLimit: makeReplyLimit(clock),
       repository: unused,
       api: unused,

@@ -3,8 +3,8 @@ import { execFileSync } from "node:child_process";
 import { expect, onTestFinished } from "vitest";
 import { simulatedAgents } from "../../../../lab/simulate/agents.ts";
 import { connectJob, type JobSettings } from "../../../../src/adapters/github/action/connect.ts";
-import { runJob, type Ending } from "../../../../src/adapters/github/action/job.ts";
-import { jobTimes, retrying } from "../../../../src/adapters/github/action/retry.ts";
+import { runJob, type JobEnding } from "../../../../src/adapters/github/action/job.ts";
+import { jobTimes, retryJobRequest } from "../../../../src/adapters/github/action/retry.ts";
 import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
 import { wait } from "../../../../src/adapters/github/waiting.ts";
 import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
@@ -72,7 +72,7 @@ export async function jobStage(scene: Scene = {}) {
   const start = (event: JobSettings["event"], options: JobOptions = {}) => {
     const { minutes = 330, callMs = 1000, wrap = (given) => given } = options;
     const [job, cancel] = [(jobs += 1), new AbortController()];
-    const state: { ending?: Ending | Error; frozen?: Promise<void> } = {};
+    const state: { ending?: JobEnding | Error; frozen?: Promise<void> } = {};
     const fetcher = wrap(contract.fetch);
     const model: Model = {
       costMax: () => 1,
@@ -86,12 +86,12 @@ export async function jobStage(scene: Scene = {}) {
         return { kind: "answered", text: "right", finish: "stop", usage };
       },
     };
-    const run = async (): Promise<Ending> => {
+    const run = async (): Promise<JobEnding> => {
       const sending: typeof fetch = async (url, init) => {
         await state.frozen;
         return await send(() => fetcher(url, init));
       };
-      const github = await retrying({ clock, log }, () => connect(event, sending, options));
+      const github = await retryJobRequest({ clock, log }, () => connect(event, sending, options));
       const quick = scene.agents ?? simulatedAgents({ plan: twoUnits, ...scene });
       const agents: Agents = {
         ...quick,

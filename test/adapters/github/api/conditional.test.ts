@@ -1,6 +1,6 @@
 // What is kept for conditional requests, and what is not.
 import { expect, it } from "vitest";
-import { conditional } from "../../../../src/adapters/github/api/request.ts";
+import { withConditionalRequests } from "../../../../src/adapters/github/api/request.ts";
 
 /** A server whose bodies never change. `confirmed` lists the paths that it answered with 304. */
 function serving(bodyOf: (path: string) => string, charactersMax?: number) {
@@ -15,7 +15,7 @@ function serving(bodyOf: (path: string) => string, charactersMax?: number) {
     const headers = { etag: `"${path}"`, "content-type": "application/json", link: "<next>" };
     return new Response(bodyOf(path), { headers });
   };
-  const fetcher = conditional(server, charactersMax);
+  const fetcher = withConditionalRequests(server, charactersMax);
   const send = (path: string, method = "GET") => fetcher(`https://github.test${path}`, { method });
   return { confirmed, send };
 }

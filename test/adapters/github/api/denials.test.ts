@@ -1,7 +1,7 @@
 // Each cause of a 403 is told apart from a rate limit and from the others, wherever it appears.
-import { nock } from "../../../nock.ts";
 import { afterEach, describe, expect, it } from "vitest";
 import { anything } from "../../../../src/adapters/github/api/responses.ts";
+import { nock } from "../../../nock.ts";
 import { bench, host, R, repo, tokensFor } from "../world.ts";
 
 afterEach(() => nock.cleanAll());

@@ -1,8 +1,8 @@
 // Every way in which GitHub can fail a request, and what Quorum makes of it.
-import { nock } from "../../../nock.ts";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { anything } from "../../../../src/adapters/github/api/responses.ts";
 import { OutsideError } from "../../../../src/engine/ports.ts";
+import { nock } from "../../../nock.ts";
 import { bench, host, R, tokensFor } from "../world.ts";
 
 beforeEach(() => {

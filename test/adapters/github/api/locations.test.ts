@@ -1,7 +1,10 @@
 // Where repositories are now: learnt from webhooks, never believed of an unreadable one.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { makePlaces, type Places } from "../../../../src/adapters/github/api/clients.ts";
+import {
+  makeRepositoryAddresses,
+  type RepositoryAddresses,
+} from "../../../../src/adapters/github/api/clients.ts";
 import { parsePayload, repositoryOf } from "../../../../src/adapters/github/webhook/payload.ts";
 import { repo } from "../world.ts";
 
@@ -11,11 +14,11 @@ const body = (name: string, installation = repo.installation) => ({
 });
 
 it("leaves a repository that it never heard of where it was", () => {
-  expect(makePlaces().current(repo)).toEqual(repo);
+  expect(makeRepositoryAddresses().current(repo)).toEqual(repo);
 });
 
 it("knows the newest name and installation of a repository by its id", () => {
-  const places = makePlaces();
+  const places = makeRepositoryAddresses();
   learnFrom(places, body("renamed"));
   expect(places.current(repo)).toEqual({ ...repo, name: "renamed" });
   learnFrom(places, body("renamed", 99));
@@ -26,7 +29,7 @@ it("knows the newest name and installation of a repository by its id", () => {
 });
 
 it("hears anything without a word", () => {
-  const places = makePlaces();
+  const places = makeRepositoryAddresses();
   fc.assert(
     fc.property(fc.anything(), (payload) => {
       learnFrom(places, payload);
@@ -35,7 +38,7 @@ it("hears anything without a word", () => {
   expect(places.current(repo)).toEqual(repo);
 });
 
-function learnFrom(places: Places, payload: unknown): void {
+function learnFrom(places: RepositoryAddresses, payload: unknown): void {
   const found = repositoryOf(parsePayload(payload));
   if (found) places.learn(found);
 }

@@ -1,7 +1,7 @@
 // What somebody may do is asked of GitHub, and believed only for the same numeric id.
-import { nock } from "../../../nock.ts";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { atLeast, permissionOf } from "../../../../src/adapters/github/api/permission.ts";
+import { atLeast, readPermission } from "../../../../src/adapters/github/api/permission.ts";
+import { nock } from "../../../nock.ts";
 import { bench, host, R, tokensFor } from "../world.ts";
 
 beforeEach(() => {
@@ -11,7 +11,7 @@ afterEach(() => nock.cleanAll());
 
 const answers = (status: number, body: object) =>
   nock(host).get(`${R}/collaborators/ann/permission`).times(2).reply(status, body);
-const ask = () => permissionOf(bench().api, { id: 9, login: "ann" });
+const ask = () => readPermission(bench().api, { id: 9, login: "ann" });
 
 describe("a permission", () => {
   it.each([

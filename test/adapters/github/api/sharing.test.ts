@@ -1,10 +1,10 @@
 // Identical reads share a request, but never one that began before them.
 import { expect, it } from "vitest";
-import { makeShare } from "../../../../src/adapters/github/api/request.ts";
+import { makeSharedReads } from "../../../../src/adapters/github/api/request.ts";
 import { until } from "../../../until.ts";
 
 function reading() {
-  const share = makeShare<string>();
+  const share = makeSharedReads<string>();
   const sent: { answer(value: string): void; fail(error: Error): void }[] = [];
   const read = (key = "a") =>
     share(key, () => new Promise((answer, fail) => sent.push({ answer, fail })));

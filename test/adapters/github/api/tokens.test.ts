@@ -1,13 +1,13 @@
 // Tokens are narrow, short-lived and no wider than the manifest.
-import { nock } from "../../../nock.ts";
 import { afterEach, describe, expect, it } from "vitest";
 import { anything } from "../../../../src/adapters/github/api/responses.ts";
-import { permissions, type Phase } from "../../../../src/adapters/github/api/tokens.ts";
+import { phasePermissions, type TokenPhase } from "../../../../src/adapters/github/api/tokens.ts";
+import { nock } from "../../../nock.ts";
 import { bench, host, R, repo, standingClock, tokensFor } from "../world.ts";
 
 afterEach(() => nock.cleanAll());
 
-const look = (phase: Phase) =>
+const look = (phase: TokenPhase) =>
   ({ route: "GET /repos/{owner}/{repo}", phase, doing: "looking", shape: anything }) as const;
 
 describe("a token that GitHub does not give", () => {
@@ -46,7 +46,7 @@ describe("tokens", () => {
     expect(asked).toEqual(
       (["read", "refs", "talk", "merge"] as const).map((phase) => ({
         repository_ids: [repo.id],
-        permissions: permissions[phase],
+        permissions: phasePermissions[phase],
       })),
     );
   });
@@ -71,7 +71,7 @@ describe("tokens", () => {
   });
 
   it("never hold what the manifest does not ask for", () => {
-    const granted = new Set(Object.values(permissions).flatMap((one) => Object.keys(one)));
+    const granted = new Set(Object.values(phasePermissions).flatMap((one) => Object.keys(one)));
     expect([...granted].toSorted()).toEqual([
       "actions",
       "checks",

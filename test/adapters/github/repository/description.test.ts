@@ -1,29 +1,32 @@
 // What stays of a person's edits when Quorum rewrites a pull request's title and description.
 import { expect, it } from "vitest";
-import { reworded, stamped } from "../../../../src/adapters/github/repository/pulls.ts";
+import {
+  mergeDescriptions,
+  stampedBody,
+} from "../../../../src/adapters/github/repository/pulls.ts";
 
 const first = { title: "Old", body: "Part of #1.\n\n- [ ] I agree\n\nCost: 1\n\nUndo" };
 const second = { title: "New", body: "Fixes #1.\n\n- [ ] I agree\n\nCost: 2\n\nUndo" };
 const shown = (body: string) => body.replace(/\n\n<!--.*/u, "").split("\n\n");
 
 it("replaces all that nobody edited", () => {
-  const there = { ...first, body: stamped(first).replaceAll("\n", "\r\n") };
-  const after = reworded(there, second);
+  const there = { ...first, body: stampedBody(first).replaceAll("\n", "\r\n") };
+  const after = mergeDescriptions(there, second);
   expect([after.title, shown(after.body)]).toEqual(["New", shown(second.body)]);
-  expect(reworded(after, second)).toEqual(after);
+  expect(mergeDescriptions(after, second)).toEqual(after);
 });
 
 it("keeps a person's title, paragraphs, ticks and removals, also the next time", () => {
-  const edited = stamped(first).replace("[ ]", "[x]").replace("\n\nUndo", "");
-  const once = reworded({ title: "Mine", body: `Note\n\n${edited}\n\nThanks` }, second);
-  const twice = reworded(once, { ...second, body: second.body.replace("2", "3") });
+  const edited = stampedBody(first).replace("[ ]", "[x]").replace("\n\nUndo", "");
+  const once = mergeDescriptions({ title: "Mine", body: `Note\n\n${edited}\n\nThanks` }, second);
+  const twice = mergeDescriptions(once, { ...second, body: second.body.replace("2", "3") });
   expect(twice.title).toBe("Mine");
   expect(shown(twice.body)).toEqual(["Note", "Fixes #1.", "- [x] I agree", "Cost: 3", "Thanks"]);
 });
 
 it("leaves a description that a person replaced, and rewrites an earlier version's", () => {
   const replaced = { title: "Mine", body: "All mine" };
-  expect(reworded(replaced, second)).toEqual(replaced);
+  expect(mergeDescriptions(replaced, second)).toEqual(replaced);
   const earlier = { title: "Old", body: "<summary>Machine-readable summary</summary>" };
-  expect(reworded(earlier, second)).toEqual({ title: "New", body: stamped(second) });
+  expect(mergeDescriptions(earlier, second)).toEqual({ title: "New", body: stampedBody(second) });
 });

@@ -1,10 +1,10 @@
 // Merging into a base branch, against single answers: at one head only.
-import { nock } from "../../../nock.ts";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { makeMerges } from "../../../../src/adapters/github/repository/merge.ts";
-import { makeGraph } from "../../../../src/adapters/github/repository/pull-record.ts";
-import { gate, type Pass } from "../../../../src/core/gate/gate.ts";
-import { unruled } from "../../../../src/engine/ports.ts";
+import { makeGraphqlClient } from "../../../../src/adapters/github/repository/pull-record.ts";
+import { evaluateGate, type Pass } from "../../../../src/core/gate/gate.ts";
+import { withoutBranchRules } from "../../../../src/engine/ports.ts";
+import { nock } from "../../../nock.ts";
 import { bench, host, R, repo, shaOf, tokensFor } from "../world.ts";
 import { pullFrom } from "./pull.ts";
 
@@ -20,11 +20,15 @@ const pull = pullFrom(draft.head, draft.base);
 
 function merges() {
   const { api } = bench();
-  return makeMerges({ api, graph: makeGraph(api, `${host}/graphql`), rules: unruled.rules });
+  return makeMerges({
+    api,
+    graph: makeGraphqlClient(api, `${host}/graphql`),
+    rules: withoutBranchRules.rules,
+  });
 }
 
 function pass(): Pass {
-  const verdict = gate({
+  const verdict = evaluateGate({
     title: "Add x",
     pull: 3,
     head,

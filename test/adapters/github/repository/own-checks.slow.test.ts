@@ -1,11 +1,11 @@
 // Quorum's own checks, workflow runs and commits among those of GitHub Actions.
-import { nock } from "../../../nock.ts";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { makeChecks, readUpcoming } from "../../../../src/adapters/github/repository/checks.ts";
 import { sha } from "../../../../src/core/kernel.ts";
 import { actionsApp } from "../../../../src/core/run/workflow-token.ts";
 import { name, tearDown } from "../../../flows/stage.ts";
 import { tokenRepository } from "../../../flows/token-stage.ts";
+import { nock } from "../../../nock.ts";
 import { appId, bench, host, R, shaOf, tokensFor } from "../world.ts";
 
 afterEach(async () => {

@@ -1,15 +1,15 @@
 // Pull requests against single answers: adopted, refused, described, closed.
-import { nock } from "../../../nock.ts";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { makeGraph } from "../../../../src/adapters/github/repository/pull-record.ts";
-import { makePulls, stamped } from "../../../../src/adapters/github/repository/pulls.ts";
+import { makeGraphqlClient } from "../../../../src/adapters/github/repository/pull-record.ts";
+import { makePulls, stampedBody } from "../../../../src/adapters/github/repository/pulls.ts";
+import { nock } from "../../../nock.ts";
 import { bench, host, R, repo, shaOf, tokensFor } from "../world.ts";
 import { pullFrom } from "./pull.ts";
 
 const head = shaOf("a");
 const [unit, line] = ["quorum/7-abcd.u1-x", "quorum/7-abcd"];
 const draft = { head: unit, base: line, title: "T", body: "B", draft: true };
-const sent = { ...draft, body: stamped(draft) };
+const sent = { ...draft, body: stampedBody(draft) };
 const exists = { message: "A pull request already exists for octo:x." };
 
 beforeEach(() => {
@@ -22,7 +22,7 @@ const pull = (more: object = {}) => pullFrom(draft.head, draft.base)({ body: sen
 function pulls() {
   const { api } = bench();
   const reviews = () => Promise.resolve({ changesRequestedBy: [], approvedBy: [] });
-  return makePulls(api, reviews, makeGraph(api, `${host}/graphql`));
+  return makePulls(api, reviews, makeGraphqlClient(api, `${host}/graphql`));
 }
 
 const lists = (list: readonly object[]) =>
@@ -120,7 +120,7 @@ describe("describing", () => {
       .get(`${R}/pulls/3`)
       .reply(200, pull({ draft: true }));
     const patched = nock(host)
-      .patch(`${R}/pulls/3`, { title: "T2", body: stamped({ title: "T2", body: "B2" }) })
+      .patch(`${R}/pulls/3`, { title: "T2", body: stampedBody({ title: "T2", body: "B2" }) })
       .reply(200, {});
     const ready = nock(host)
       .post("/graphql", (body: { variables?: object }) => body.variables !== undefined)

@@ -1,10 +1,10 @@
 // Branches and commits against single answers: namespace, races, adoption.
-import { nock } from "../../../nock.ts";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { makeRefs } from "../../../../src/adapters/github/repository/refs.ts";
-import { ownBranch } from "../../../../src/core/run/names.ts";
+import { requireOwnBranch } from "../../../../src/core/run/names.ts";
 import { parsePath, type Change } from "../../../../src/core/tree.ts";
 import { OutsideError, type CommitDraft } from "../../../../src/engine/ports.ts";
+import { nock } from "../../../nock.ts";
 import { bench, host, R, shaOf, tokensFor } from "../world.ts";
 
 const [a, b, c, t, t2] = ["a", "b", "c", "1", "2"].map(shaOf);
@@ -60,9 +60,9 @@ describe("the branch chokepoint", () => {
     "quorum/7-abcd/x",
     "quorum/",
     "Quorum/7-abcd",
-  ])("refuses %s", (name) => expect(() => ownBranch(name)).toThrow("not Quorum's own"));
+  ])("refuses %s", (name) => expect(() => requireOwnBranch(name)).toThrow("not Quorum's own"));
   it.each(["quorum/7-abcd", "quorum/7-abcd.u2-add-slugify"])("takes %s", (name) =>
-    expect(ownBranch(name)).toBe(name),
+    expect(requireOwnBranch(name)).toBe(name),
   );
   it("stands before every write of a ref", async () => {
     const refs = makeRefs(bench().api);

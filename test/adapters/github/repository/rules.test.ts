@@ -1,9 +1,9 @@
 // Branch rules where GitHub does not tell all of them.
-import { nock } from "../../../nock.ts";
 import { afterEach, expect, it } from "vitest";
-import { makeGraph } from "../../../../src/adapters/github/repository/pull-record.ts";
+import { makeGraphqlClient } from "../../../../src/adapters/github/repository/pull-record.ts";
 import { makeRules } from "../../../../src/adapters/github/repository/rules.ts";
 import { noRules } from "../../../../src/core/gate/branch-rules.ts";
+import { nock } from "../../../nock.ts";
 import { bench, host, R, tokensFor } from "../world.ts";
 
 afterEach(() => nock.cleanAll());
@@ -16,7 +16,7 @@ function rules(rulesets: readonly [number, object], graphql: object) {
     .reply(...rulesets);
   nock(host).post("/graphql").reply(200, graphql);
   const { api } = bench();
-  return makeRules(api, makeGraph(api, `${host}/graphql`))("main");
+  return makeRules(api, makeGraphqlClient(api, `${host}/graphql`))("main");
 }
 
 it("finds none on a plan without rulesets and a server without merge queues", async () => {

@@ -1,7 +1,7 @@
 // Which workflow runs and check suites are waited for, with and without `actions: read`.
-import { nock } from "../../../nock.ts";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { readUpcoming } from "../../../../src/adapters/github/repository/checks.ts";
+import { nock } from "../../../nock.ts";
 import { appId, bench, host, R, shaOf, tokensFor } from "../world.ts";
 
 beforeEach(() => {

@@ -1,9 +1,9 @@
 // Journals that somebody with write access has edited before the App takes them over.
 import { expect, it } from "vitest";
 import {
-  readStored,
+  readStoredJournal,
   stateFile,
-  type State,
+  type JournalState,
 } from "../../../../src/adapters/github/action/journal-files.ts";
 import { sha } from "../../../../src/core/kernel.ts";
 import { dayOf } from "../../../../src/engine/stores.ts";
@@ -26,9 +26,9 @@ async function waiting(scene: Scene = {}) {
   return { s, issue, path, text: s.git("show", `${journal}:${path}`) };
 }
 
-async function forge(s: JobStage, files: Record<string, string>, more: Partial<State> = {}) {
+async function forge(s: JobStage, files: Record<string, string>, more: Partial<JournalState> = {}) {
   const pushing = s.connect(schedule).then(async ({ parts: { ref } }) => {
-    const { snapshot, state } = await readStored(ref, s.id);
+    const { snapshot, state } = await readStoredJournal(ref, s.id);
     const edited = state ? [stateFile({ ...state, ...more })] : [];
     const changed = new Map([...edited, ...Object.entries(files)]);
     return await ref.write({ parent: snapshot, changed, at: 0 });

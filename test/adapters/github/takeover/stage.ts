@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { simulatedAgents } from "../../../../lab/simulate/agents.ts";
 import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
-import { githubEdge, type GithubEdge } from "../../../../src/adapters/github/edge.ts";
+import { openGithubEdge, type GithubEdge } from "../../../../src/adapters/github/edge.ts";
 import { events as subscribed, permissions } from "../../../../src/adapters/github/manifest.ts";
-import { tryOutIn } from "../../../../src/adapters/github/takeover/try-out.ts";
+import { makeTryOut } from "../../../../src/adapters/github/takeover/try-out.ts";
 import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
 import { openDisk } from "../../../../src/adapters/sqlite/disk.ts";
 import { openInbox } from "../../../../src/adapters/sqlite/inbox.ts";
@@ -110,7 +110,7 @@ export async function installApp(s: JobStage, options: Options = {}) {
       return isDead ? await never : response;
     };
     const days = memoryDays(ledger);
-    const edge: GithubEdge = githubEdge(
+    const edge: GithubEdge = openGithubEdge(
       {
         appId,
         privateKey,
@@ -143,7 +143,7 @@ export async function installApp(s: JobStage, options: Options = {}) {
         pushUnverified,
         pace: githubPace,
         async tryOut(all) {
-          const verdicts = sandbox ? tryOutIn(sandbox)(all) : Promise.resolve([]);
+          const verdicts = sandbox ? makeTryOut(sandbox)(all) : Promise.resolve([]);
           await s.send(() => verdicts.then(() => new Response()));
           return await verdicts;
         },

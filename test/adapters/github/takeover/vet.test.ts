@@ -1,6 +1,10 @@
 // What the App makes of the events of a run in a repository's ref.
 import { expect, it } from "vitest";
-import { foldAll, permitted, vet } from "../../../../src/adapters/github/takeover/vet.ts";
+import {
+  endUnlessPermitted,
+  foldAll,
+  vetRun,
+} from "../../../../src/adapters/github/takeover/vet.ts";
 import { treeUsesAction } from "../../../../src/adapters/github/trigger/workflows.ts";
 import { renderWorkflow } from "../../../../src/cli/init/workflow.ts";
 import { replacementsFor } from "../../../../src/core/run/models.ts";
@@ -12,7 +16,7 @@ it.each(names().filter((name) => recorded(name).started.format === 2))(
   "accepts a real journal, which stays the same run: %s",
   (name) => {
     const { started, events, terms } = recorded(name);
-    const vetted = vet(started.run, events, terms);
+    const vetted = vetRun(started.run, events, terms);
     if (!vetted.ok) throw new Error(vetted.error);
     const [before, after] = [foldAll(events), foldAll(vetted.value)];
     expect(after.started.config).toMatchObject(started.config);
@@ -23,7 +27,7 @@ it.each(names().filter((name) => recorded(name).started.format === 2))(
 it("drops the terms of a workflow's token unless the run has pushed with it", () => {
   const { started, events, terms } = recorded("workflow-token");
   const tokenOf = (all: typeof events | [typeof started]) => {
-    const vetted = vet(started.run, all, terms);
+    const vetted = vetRun(started.run, all, terms);
     return vetted.ok ? vetted.value[0].workflowToken : vetted.error;
   };
   expect(tokenOf([started])).toBeUndefined();
@@ -34,7 +38,7 @@ it("gives an open run the operator's word on unverified pushes", () => {
   const { started, terms } = recorded("approved");
   const config = { ...started.config, test: "npm test" };
   const forged = { ...started, config, sandboxed: true, pushUnverified: true };
-  const { events } = permitted([forged], { ...terms, pushUnverified: false });
+  const { events } = endUnlessPermitted([forged], { ...terms, pushUnverified: false });
   expect(events).toEqual([{ ...forged, pushUnverified: false }]);
 });
 
@@ -63,7 +67,7 @@ it.each([
 it("keeps the settings for checks", () => {
   const { started, terms } = recorded("approved");
   const config = { ...started.config, checks: { required: [], reruns: 0 } };
-  const vetted = vet(started.run, [{ ...started, config }], terms);
+  const vetted = vetRun(started.run, [{ ...started, config }], terms);
   expect(vetted.ok && vetted.value[0].config.checks).toEqual(config.checks);
 });
 
@@ -74,5 +78,5 @@ it.each([
 ])("holds the project %j to the limits of the settings file", (given, isValid) => {
   const { started, terms } = recorded("approved");
   const project = { name: "web", by: "line", format: null, lint: null, ...given } as const;
-  expect(vet(started.run, [{ ...started, project }], terms).ok).toBe(isValid);
+  expect(vetRun(started.run, [{ ...started, project }], terms).ok).toBe(isValid);
 });

@@ -1,7 +1,7 @@
 // Which comments belong to an issue.
-import { nock } from "../../../nock.ts";
 import { afterEach, expect, it } from "vitest";
-import { discussionOf } from "../../../../src/adapters/github/trigger/start.ts";
+import { readDiscussion } from "../../../../src/adapters/github/trigger/start.ts";
+import { nock } from "../../../nock.ts";
 import { bench, host, R, tokensFor } from "../world.ts";
 
 afterEach(() => nock.cleanAll());
@@ -39,7 +39,7 @@ it("keeps what the author and people with write access said up to the trigger", 
     .reply(200, { permission: "write", user: ann })
     .get(`${R}/collaborators/tom/permission`)
     .reply(200, { permission: "read", user: tom });
-  expect(await discussionOf(bench().api, { number: 7, author: eve }, Date.parse(at))).toEqual([
+  expect(await readDiscussion(bench().api, { number: 7, author: eve }, Date.parse(at))).toEqual([
     { by: "eve", body: "Negative ones too." },
     { by: "ann", body: "Yes." },
     { by: "eve", body: "Edited before." },

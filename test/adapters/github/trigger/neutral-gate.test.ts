@@ -1,10 +1,10 @@
 // The limit on neutral gates, and a head that a live run does not know as its own yet.
-import { nock } from "../../../nock.ts";
 import { afterEach, expect, it } from "vitest";
 import { makeChecks } from "../../../../src/adapters/github/repository/checks.ts";
 import type { Runs } from "../../../../src/adapters/github/runs.ts";
 import { makeNeutralGates } from "../../../../src/adapters/github/trigger/neutral-gate.ts";
 import { noRules } from "../../../../src/core/gate/branch-rules.ts";
+import { nock } from "../../../nock.ts";
 import { started } from "../started.ts";
 import {
   appId,

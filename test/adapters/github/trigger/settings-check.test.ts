@@ -1,10 +1,10 @@
 // What somebody without access gets out of the settings check by opening pull requests.
-import { nock } from "../../../nock.ts";
 import { afterEach, expect, it } from "vitest";
 import { makeChecks } from "../../../../src/adapters/github/repository/checks.ts";
 import { makeReplyLimit } from "../../../../src/adapters/github/trigger/reply.ts";
 import { checkSettings } from "../../../../src/adapters/github/trigger/settings-check.ts";
 import type { CheckDraft } from "../../../../src/engine/ports.ts";
+import { nock } from "../../../nock.ts";
 import { appId, bench, host, R, repo, shaOf, standingClock, tokensFor } from "../world.ts";
 
 afterEach(() => nock.cleanAll());

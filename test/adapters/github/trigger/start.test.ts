@@ -1,18 +1,18 @@
 // From a label or a command to a run: who may, what stops it, and that it happens once.
 import { describe, expect, it } from "vitest";
-import { digest } from "../../../../src/adapters/github/trigger/start.ts";
-import type { Level } from "../../../../src/core/command/command.ts";
+import { runSuffixOf } from "../../../../src/adapters/github/trigger/start.ts";
+import type { AccessLevel } from "../../../../src/core/command/command.ts";
 import { OutsideError, type Repository } from "../../../../src/engine/ports.ts";
 import { commentBody, labelBody, treeOf } from "../memory.ts";
 import { reactor } from "../reactor.ts";
 import { started } from "../started.ts";
 import { repo } from "../world.ts";
 
-const stage = (level: Level | OutsideError = "write", more: Partial<Repository> = {}) =>
+const stage = (level: AccessLevel | OutsideError = "write", more: Partial<Repository> = {}) =>
   reactor({ level, repository: more });
 
 const unreachable = new OutsideError("GitHub did not respond", { outcome: "none" });
-const levels: readonly Level[] = ["none", "read", "triage", "write", "admin"];
+const levels: readonly AccessLevel[] = ["none", "read", "triage", "write", "admin"];
 
 describe("who may start a run", () => {
   const triggers: readonly [name: string, event: string, payload: object][] = [
@@ -75,7 +75,7 @@ describe("a started run", () => {
   it("carries the issue as the webhook had it, the base and the operator's terms", async () => {
     expect(await aStart()).toMatchObject({
       kind: "started",
-      run: `42/7-${digest("label:1001:quorum:2026-11-24T12:00:00Z")}`,
+      run: `42/7-${runSuffixOf("label:1001:quorum:2026-11-24T12:00:00Z")}`,
       repository: repo,
       issue: { number: 7, title: "Add slugify", body: "Please add slugify." },
       by: { id: 9, login: "ann" },
@@ -151,9 +151,9 @@ describe("a started run", () => {
   });
 
   it("is named by four characters that only its cause decides", () => {
-    expect(digest("a")).toMatch(/^[a-z0-9]{4}$/);
-    expect(digest("a")).toBe(digest("a"));
-    const names = Array.from({ length: 500 }, (_, n) => digest(String(n)));
+    expect(runSuffixOf("a")).toMatch(/^[a-z0-9]{4}$/);
+    expect(runSuffixOf("a")).toBe(runSuffixOf("a"));
+    const names = Array.from({ length: 500 }, (_, n) => runSuffixOf(String(n)));
     expect(new Set(names).size).toBeGreaterThan(498);
   });
 });

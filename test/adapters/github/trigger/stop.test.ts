@@ -1,7 +1,7 @@
 // What becomes of a run when its issue is closed, leaves, or loses its label.
 import { describe, expect, it } from "vitest";
 import type { IssueNow } from "../../../../src/adapters/github/webhook/payload.ts";
-import type { Level } from "../../../../src/core/command/command.ts";
+import type { AccessLevel } from "../../../../src/core/command/command.ts";
 import { ann, issueBody, labelBody } from "../memory.ts";
 import { reactor, type Given } from "../reactor.ts";
 
@@ -72,7 +72,7 @@ describe("a run goes on", () => {
   });
 
   it("when somebody takes the label off who may not stop it", async () => {
-    for (const level of ["none", "read", "triage", "write", "admin"] satisfies Level[]) {
+    for (const level of ["none", "read", "triage", "write", "admin"] satisfies AccessLevel[]) {
       const { runs, hear } = reactor({ level, issue: now() });
       const started = reactor();
       await started.hear("issues", labelBody("quorum"));

@@ -1,7 +1,11 @@
 // Which way CI reaches a run, read from workflow files, and the filter patterns in them.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { admits, ciRoute, matches } from "../../../../src/adapters/github/trigger/workflows.ts";
+import {
+  admitsBranch,
+  ciRoute,
+  matchesBranchPattern,
+} from "../../../../src/adapters/github/trigger/workflows.ts";
 import { renderWorkflow } from "../../../../src/cli/init/workflow.ts";
 import { parseConfig } from "../../../../src/core/config/parse.ts";
 import { processorMs } from "../../../processor.ts";
@@ -106,18 +110,20 @@ describe("a filter pattern", () => {
     ["ab+c", "abbbc", true],
     ["ab+c", "ac", false],
     ["[", "[", true],
-  ])("%s against %s: %s", (pattern, name, want) => expect(matches(pattern, name)).toBe(want));
+  ])("%s against %s: %s", (pattern, name, want) =>
+    expect(matchesBranchPattern(pattern, name)).toBe(want),
+  );
 
   it("takes away what an earlier one admitted, in order", () => {
-    expect(admits(["releases/**", "!releases/**-alpha"], "releases/10-alpha")).toBe(false);
-    expect(admits(["!a", "a"], "a")).toBe(true);
-    expect(admits([], "a")).toBe(false);
+    expect(admitsBranch(["releases/**", "!releases/**-alpha"], "releases/10-alpha")).toBe(false);
+    expect(admitsBranch(["!a", "a"], "a")).toBe(true);
+    expect(admitsBranch([], "a")).toBe(false);
   });
 
   it("agrees with a plain equality where it has no special character", () => {
     const plain = fc.string({ unit: fc.constantFrom("a", "b", "/", "-", "."), maxLength: 6 });
     fc.assert(
-      fc.property(plain, plain, (a, b) => matches(a, b) === (a === b)),
+      fc.property(plain, plain, (a, b) => matchesBranchPattern(a, b) === (a === b)),
       { seed: 1 },
     );
   });
@@ -125,7 +131,7 @@ describe("a filter pattern", () => {
   it("takes bounded time, whatever it is", () => {
     const spent = processorMs(() => {
       for (const piece of ["*", "**", "a?", "a+", "[a-z]", "*a"]) {
-        matches(`${piece.repeat(250)}x`, "a".repeat(250));
+        matchesBranchPattern(`${piece.repeat(250)}x`, "a".repeat(250));
       }
     });
     expect(spent).toBeLessThan(2000);

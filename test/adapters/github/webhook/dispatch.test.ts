@@ -2,10 +2,10 @@
 import { describe, expect, it } from "vitest";
 import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
 import {
-  againAt,
   makeDispatcher,
   makeReceiver,
-  type Event,
+  nextDeliveryTryAt,
+  type WebhookEvent,
 } from "../../../../src/adapters/github/webhook/dispatch.ts";
 import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
 import { openInbox } from "../../../../src/adapters/sqlite/inbox.ts";
@@ -102,16 +102,18 @@ describe("the dispatcher", () => {
 
 describe("when a delivery is tried again", () => {
   it("waits longer each time, at least as long as GitHub asked", () => {
-    const waits = [1, 2, 3, 9].map((tries) => againAt(tries, new Error("x"), 0));
+    const waits = [1, 2, 3, 9].map((tries) => nextDeliveryTryAt(tries, new Error("x"), 0));
     expect(waits).toEqual([5000, 10_000, 20_000, 600_000]);
     const asked = new OutsideError("x", { outcome: "none", retryAfterMs: 70_000 });
-    expect(againAt(1, asked, 0)).toBe(70_000);
-    expect(againAt(1, new OutsideError("x", { outcome: "unknown" }), 0)).toBe(60_000);
+    expect(nextDeliveryTryAt(1, asked, 0)).toBe(70_000);
+    expect(nextDeliveryTryAt(1, new OutsideError("x", { outcome: "unknown" }), 0)).toBe(60_000);
   });
 
   it("gives up what cannot help, and after ten times", () => {
-    expect(againAt(1, new OutsideError("x", { outcome: "none", lasting: true }), 0)).toBeNull();
-    expect(againAt(10, new Error("x"), 0)).toBeNull();
+    expect(
+      nextDeliveryTryAt(1, new OutsideError("x", { outcome: "none", lasting: true }), 0),
+    ).toBeNull();
+    expect(nextDeliveryTryAt(10, new Error("x"), 0)).toBeNull();
   });
 });
 
@@ -129,7 +131,7 @@ describe("Probot", () => {
   const delivery = { delivery: "d1", event: "issues", payload, at: 0, tries: 1 };
 
   it("hands every event to the one handler, known to it or not", async () => {
-    const seen: Event[] = [];
+    const seen: WebhookEvent[] = [];
     const receive = makeReceiver(
       settings,
       (event) => {

@@ -4,16 +4,17 @@ import { describe, expect, it } from "vitest";
 import { readWebhook } from "../../../../src/adapters/github/webhook/parse.ts";
 import {
   defaultLabels,
-  identify,
+  identifyDelivery,
   parsePayload,
-  type Own,
+  type OwnApp,
 } from "../../../../src/adapters/github/webhook/payload.ts";
 import { examples, titleOf } from "../examples.ts";
 
-const own: Own = { appId: 77, login: "quorum[bot]" };
+const own: OwnApp = { appId: 77, login: "quorum[bot]" };
 const read = (event: string, payload: unknown) =>
   readWebhook(event, parsePayload(payload), own, defaultLabels);
-const semanticKey = (body: unknown, digest: string) => identify(parsePayload(body), digest).key;
+const semanticKey = (body: unknown, digest: string) =>
+  identifyDelivery(parsePayload(body), digest).key;
 
 const installation = { id: 5 };
 const repository = { id: 42, name: "hello", owner: { login: "octo" }, default_branch: "main" };

@@ -1,6 +1,6 @@
 // Redelivery over several rounds: long logs, many failures, interruptions.
 import { describe, expect, it } from "vitest";
-import type { Attempt } from "../../../../src/adapters/github/api/app.ts";
+import type { DeliveryAttempt } from "../../../../src/adapters/github/api/app.ts";
 import { makeRedeliver } from "../../../../src/adapters/github/webhook/redeliver.ts";
 import { OutsideError } from "../../../../src/engine/ports.ts";
 import { manualClock } from "../../models/manual-clock.ts";
@@ -11,7 +11,7 @@ const hourMs = 3_600_000;
 /** A log with one entry a page and an hour between entries. */
 function stage(statuses: readonly number[], redelivered = 202, relay?: { isConnected(): boolean }) {
   const clock = manualClock();
-  const log: Attempt[] = [];
+  const log: DeliveryAttempt[] = [];
   const asked: string[] = [];
   const github = { pages: 0, brokenPage: -1, refused: "", lasting: true };
   const add = (guid: string, status_code: number): void => {

@@ -1,8 +1,8 @@
 // Webhooks through a smee channel: the ingress decides, and a lost connection is made again.
 import { expect, it, onTestFinished } from "vitest";
-import { makeIngress, sign, webhookPath } from "../../../../src/adapters/github/ingress.ts";
+import { makeIngress, signWebhook, webhookPath } from "../../../../src/adapters/github/ingress.ts";
 import { openRelay } from "../../../../src/adapters/github/webhook/relay.ts";
-import type { Incoming } from "../../../../src/engine/inbox.ts";
+import type { IncomingDelivery } from "../../../../src/engine/inbox.ts";
 import type { Clock } from "../../../../src/engine/ports.ts";
 import { openServer } from "../../../../src/service/http-server.ts";
 import { openChannel } from "../../../cli/app-setup/channel.ts";
@@ -12,7 +12,7 @@ const secrets = ["7c1e9a40d2b86f35"] as const;
 
 async function stage() {
   const channel = await openChannel();
-  const [kept, logged] = [new Array<Incoming>(), new Array<string>()];
+  const [kept, logged] = [new Array<IncomingDelivery>(), new Array<string>()];
   const say = (fields: object, text: string) => void logged.push(text + JSON.stringify(fields));
   const log = { debug: () => {}, info: () => {}, warn: say, error: say };
   const timers = new Set<{ when: number; wake: () => void }>();
@@ -31,14 +31,14 @@ async function stage() {
       timer?.wake();
       return timer !== undefined && (timers.delete(timer) || true);
     });
-  const inbox = { put: async (one: Incoming) => (kept.push(one), "new" as const) };
+  const inbox = { put: async (one: IncomingDelivery) => (kept.push(one), "new" as const) };
   const parts = { secrets, clock, log };
   const ingress = makeIngress({ ...parts, inbox, arrived: () => {}, unready: () => null });
   const server = await openServer(ingress, "127.0.0.1", 0);
   const relay = openRelay({ ...parts, channel: channel.url, target: server.url + webhookPath });
   onTestFinished(() => relay.close().then(() => server.close()));
   await relay.tried;
-  const deliver = (body: string, signature = sign(body, secrets[0])) => {
+  const deliver = (body: string, signature = signWebhook(body, secrets[0])) => {
     const named = { "x-github-event": "issues", "x-github-delivery": "d-1" };
     const headers = { ...named, "x-hub-signature-256": signature };
     return fetch(channel.url, { method: "POST", headers, body });
@@ -59,7 +59,7 @@ it.each([
 
 it("takes nothing that is changed, unsigned or no webhook, and continues after it", async () => {
   const { channel, deliver, kept, logged } = await stage();
-  await deliver('{"a":2}', sign('{"a":1}', secrets[0]));
+  await deliver('{"a":2}', signWebhook('{"a":1}', secrets[0]));
   await deliver('{"a":2}', "");
   channel.send("not JSON");
   await deliver('{"a":3}');

@@ -1,10 +1,10 @@
 // The sweep behind the webhooks: failed deliveries asked for again, lost labels rebuilt once.
-import { nock } from "../../../nock.ts";
 import { afterEach, describe, expect, it } from "vitest";
 import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
-import { githubEdge } from "../../../../src/adapters/github/edge.ts";
+import { openGithubEdge } from "../../../../src/adapters/github/edge.ts";
 import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
 import { openInbox } from "../../../../src/adapters/sqlite/inbox.ts";
+import { nock } from "../../../nock.ts";
 import { ann, issueBody } from "../memory.ts";
 import { started } from "../started.ts";
 import {
@@ -37,7 +37,7 @@ function stage() {
     sweepMs: 300_000,
     fetch: asking,
   };
-  const edge = githubEdge(settings, runs, inbox, standingClock(), silence);
+  const edge = openGithubEdge(settings, runs, inbox, standingClock(), silence);
   return { runs, inbox, edge };
 }
 

@@ -1,10 +1,10 @@
 // Model calls through the queue, on a real server, with workers and connections that fail.
-import { nock } from "../../../nock.ts";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { machineClock } from "../../../../src/adapters/clock.ts";
 import { openModel } from "../../../../src/adapters/models/model.ts";
 import type { Database } from "../../../../src/adapters/postgres/database.ts";
 import { OutsideError } from "../../../../src/engine/ports.ts";
+import { nock } from "../../../nock.ts";
 import { completion, draw, host, prompt, saying, settings } from "../../models/questions.ts";
 import { hasPostgres, needsPostgres, usePostgres } from "../stage.ts";
 import {

@@ -8,9 +8,9 @@ import type { Draw, Prompt, Sample } from "../../../../src/core/prompts/prompt.t
 import { parseStoredPath, type Entry, type Tree } from "../../../../src/core/tree.ts";
 import type {
   JobSignal,
-  Project,
   SandboxJob,
   SandboxOutcome,
+  SandboxProject,
 } from "../../../../src/core/verify/sandbox-port.ts";
 import type { Model } from "../../../../src/engine/ports.ts";
 import { worker } from "../stage.ts";
@@ -79,7 +79,7 @@ export const passed = (output: string): SandboxOutcome => ({
 
 export function heldSandbox(slots = 1) {
   const jobs: Held<SandboxJob, SandboxOutcome>[] = [];
-  const prepared: Project[] = [];
+  const prepared: SandboxProject[] = [];
   const sandbox: LocalSandbox = {
     slots,
     run: (job) => hold(jobs, job, { kind: "unavailable", because: "aborted" }, job.signal),
@@ -99,7 +99,7 @@ export function treeOf(files: Readonly<Record<string, string | Entry>>): Tree {
   );
 }
 
-export function projectOf(id: string, tree: Tree): Project {
+export function projectOf(id: string, tree: Tree): SandboxProject {
   const head = parseSha("a".repeat(40));
   assert(head !== null, "a sha");
   return { id, base: { head, tree }, manifests: tree, install: { scripts: false, enabled: false } };

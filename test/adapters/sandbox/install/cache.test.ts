@@ -5,14 +5,14 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { removePaths } from "../../../../src/adapters/sandbox/folders.ts";
 import {
-  evict,
-  hold,
-  publish,
+  evictFromCache,
+  holdFolder,
+  publishDraft,
   readEntry,
   withDraft,
 } from "../../../../src/adapters/sandbox/install/cache.ts";
-import { cacheKey, sharedWork } from "../../../../src/adapters/sandbox/install/installer.ts";
-import { combined } from "../../../../src/adapters/sandbox/provision.ts";
+import { cacheKey, openSharedWork } from "../../../../src/adapters/sandbox/install/installer.ts";
+import { combineProvisions } from "../../../../src/adapters/sandbox/provision.ts";
 import { write } from "../../../cli/halves.ts";
 import { treeOf } from "../job.ts";
 import { scratch } from "./registry.ts";
@@ -21,7 +21,7 @@ it("has a key that depends on inputs, command, scope and registries, and on no o
   const tree = treeOf({ lock: "1" });
   const unused = { source: "", manager: "", registries: [], programs: [], env: {} };
   const install = { ...unused, command: "a", inputs: [...tree.keys()] };
-  const task = { install, tree, routes: [], toolchains: combined() };
+  const task = { install, tree, routes: [], toolchains: combineProvisions() };
   const keys = [
     cacheKey(task, []),
     cacheKey(task, ["other"]),
@@ -37,7 +37,7 @@ it("replaces a damaged install, and keeps the first of two complete ones", async
   const cache = scratch();
   write(cache, { "key/install.json": "" });
   for (const name of ["first", "second"]) {
-    await withDraft(cache, (draft) => publish(draft, join(cache, "key"), [name]));
+    await withDraft(cache, (draft) => publishDraft(draft, join(cache, "key"), [name]));
   }
   expect((await readEntry(join(cache, "key")))?.warnings).toEqual(["first"]);
   expect(readdirSync(cache)).toEqual(["key"]);
@@ -51,10 +51,10 @@ it("evicts abandoned drafts, then by age and size, but nothing in use or foreign
     write(folder, { "install.json": '{"bytes":10,"warnings":[]}' });
     utimesSync(folder, 0, Date.now() / 1000 - age * 86_400);
   }
-  const release = hold(join(cache, "e".repeat(32)));
+  const release = holdFolder(join(cache, "e".repeat(32)));
   const left: string[] = [];
   for (const bytesMax of [100, 20, 0]) {
-    await evict(cache, bytesMax);
+    await evictFromCache(cache, bytesMax);
     left.push(readdirSync(cache).reduce((all, name) => all + name.charAt(0), ""));
   }
   release();
@@ -72,7 +72,7 @@ it("removes the tree's own files from a layer without following links", async ()
 });
 
 it("aborts shared work only when the last caller has left", async () => {
-  const share = sharedWork();
+  const share = openSharedWork();
   const signals: AbortSignal[] = [];
   const start = (signal: AbortSignal) => (signals.push(signal), once(signal, "abort"));
   const callers = [new AbortController(), new AbortController()];

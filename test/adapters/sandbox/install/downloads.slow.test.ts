@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { readInstallSettings } from "../../../../src/adapters/sandbox/install/registries.ts";
 import { assert } from "../../../../src/core/kernel.ts";
-import type { Project } from "../../../../src/core/verify/sandbox-port.ts";
+import type { SandboxProject } from "../../../../src/core/verify/sandbox-port.ts";
 import { write } from "../../../cli/halves.ts";
 import { until } from "../../../until.ts";
 import { job, projectWith, treeOf } from "../job.ts";
@@ -28,7 +28,7 @@ async function scene() {
     onTestFinished(() => sandbox.end());
     return sandbox;
   }
-  function locked(lock: string, check = "", options = ""): Project {
+  function locked(lock: string, check = "", options = ""): SandboxProject {
     const get = `curl -fsS ${options} ${alias}$one >> got`;
     const download = `for one in $(cat lock); do ${get}; done; ${check}`;
     const recipe = { source: "the settings", install: { download, files: ["lock"] } };

@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { sha } from "../../../../src/core/kernel.ts";
-import type { Project } from "../../../../src/core/verify/sandbox-port.ts";
+import type { SandboxProject } from "../../../../src/core/verify/sandbox-port.ts";
 import { until } from "../../../until.ts";
 import { job, treeOf } from "../job.ts";
 import { finished, isolates, needsBubblewrap, opened } from "../opened.ts";
@@ -19,8 +19,8 @@ async function scene(postinstall?: string, env: Record<string, string> = {}) {
   const tree = treeOf(registry.files);
   const base = { head: sha("a".repeat(40)), tree };
   const install = { scripts: postinstall !== undefined };
-  const project: Project = { id: "octo/hello", base, manifests: tree, install };
-  const output = async (command: string, more: Partial<Project> = {}) =>
+  const project: SandboxProject = { id: "octo/hello", base, manifests: tree, install };
+  const output = async (command: string, more: Partial<SandboxProject> = {}) =>
     finished(await sandbox.run(job(command, { project: { ...project, ...more } }))).output;
   return { ...registry, open, sandbox, project, output };
 }
@@ -147,7 +147,7 @@ describe.runIf(isolates)(`the install scripts of dependencies${needsBubblewrap}`
 
   it("run by default, but not if they are turned off or the run has no recipe", async () => {
     const { output, requests } = await scene("touch built");
-    const isBuilt = async (more: Partial<Project>) =>
+    const isBuilt = async (more: Partial<SandboxProject>) =>
       (await output("ls node_modules/sign", more)).includes("built");
     expect(await isBuilt(byDefault)).toBe(true);
     expect(await isBuilt({ ...byDefault, install: { scripts: false } })).toBe(false);

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import {
   parseRegistries,
   readInstallSettings,
-  resolve,
+  routeRequest,
   routesFor,
 } from "../../../../src/adapters/sandbox/install/registries.ts";
 
@@ -17,7 +17,7 @@ const file = `
 function sent(url: string, name: string | null = "acme/App") {
   const read = parseRegistries(file, { TOKEN: "t" });
   const defaults = ["https://public.test/simple/", "https://other.test"];
-  const found = resolve(routesFor(read.ok ? read.value : [], name, defaults), new URL(url));
+  const found = routeRequest(routesFor(read.ok ? read.value : [], name, defaults), new URL(url));
   return found && [found.target.href, found.route.authorization];
 }
 

@@ -1,22 +1,26 @@
 // The output of `doctor`.
 import { describe, expect, it } from "vitest";
 import {
+  doctorRowOf,
+  doctorSubjects,
+  isRepeatedRow,
   readinessLines,
-  repeats,
-  rowOf,
-  subjects,
-  verdicts,
-  type Finding,
+  readinessOf,
+  type DoctorFinding,
 } from "../../../../src/core/report/terminal/doctor.ts";
 
-type States = Readonly<Partial<Record<Finding["name"], Finding["state"]>>>;
+type States = Readonly<Partial<Record<DoctorFinding["name"], DoctorFinding["state"]>>>;
 
 /** Everything good but what is told. */
-const found = (states: States): readonly Finding[] =>
-  subjects.map((name) => ({ name, state: states[name] ?? "good", lines: [`${name} was seen`] }));
+const found = (states: States): readonly DoctorFinding[] =>
+  doctorSubjects.map((name) => ({
+    name,
+    state: states[name] ?? "good",
+    lines: [`${name} was seen`],
+  }));
 
 const ready = (states: States) =>
-  Object.fromEntries(verdicts(found(states)).map((one) => [one.purpose, one.ready]));
+  Object.fromEntries(readinessOf(found(states)).map((one) => [one.purpose, one.ready]));
 
 describe("what a machine is ready for", () => {
   it.each<[States, object]>([
@@ -66,7 +70,7 @@ describe("what a machine is ready for", () => {
       npm run quorum -- run: not ready: see sandbox above
       npm start: not ready: see GitHub App, model above"
     `);
-    expect(verdicts(found({ model: "bad" })).map((one) => one.words)).toMatchInlineSnapshot(`
+    expect(readinessOf(found({ model: "bad" })).map((one) => one.words)).toMatchInlineSnapshot(`
       [
         "npm run demo: ready, with the sample's answer book; no working model is configured",
         "npm run quorum -- run: ready with an answer book; no working model is configured",
@@ -77,7 +81,9 @@ describe("what a machine is ready for", () => {
 });
 
 it("takes a cached install for the one that was announced", () => {
-  const announced = rowOf("install: npm, from package.json");
-  expect(repeats(rowOf("install: npm, from package.json (cached)"), announced)).toBe(true);
-  expect(repeats(rowOf("install: npm, from a/package.json"), announced)).toBe(false);
+  const announced = doctorRowOf("install: npm, from package.json");
+  expect(isRepeatedRow(doctorRowOf("install: npm, from package.json (cached)"), announced)).toBe(
+    true,
+  );
+  expect(isRepeatedRow(doctorRowOf("install: npm, from a/package.json"), announced)).toBe(false);
 });

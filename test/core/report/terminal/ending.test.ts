@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { gateCheck } from "../../../../src/core/report/gate.ts";
 import { unitPull } from "../../../../src/core/report/pull-request.ts";
-import { ending } from "../../../../src/core/report/terminal/ending.ts";
+import { endingText } from "../../../../src/core/report/terminal/ending.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import * as facts from "../../run/facts.ts";
 import * as story from "../story.ts";
@@ -16,7 +16,8 @@ const place = {
   folder: "/tmp/q",
   kept: false,
 };
-const told = (events: readonly Event[], where = place): string => ending(story.told(events), where);
+const told = (events: readonly Event[], where = place): string =>
+  endingText(story.told(events), where);
 
 describe("the end of a run at the terminal", () => {
   it("is how to take over what was merged", () => {
@@ -87,7 +88,7 @@ describe("the end of a run at the terminal", () => {
     const flagged = [{ id: "suppression", path: "src/a.py", line: 12, text: "f()  # noqa @ann" }];
     const elected = story.judged(0, undefined, { flags: ["suppression"], flagged });
     const run = story.told([...story.planned, ...elected, ...story.proposed, story.green]);
-    expect(ending(run, place)).toContain("  - src/a.py:12: f()  # noqa @ann\n");
+    expect(endingText(run, place)).toContain("  - src/a.py:12: f()  # noqa @ann\n");
     const inert = "  - `src/a.py:12`: <code>f()  &#x23; noqa &#x40;ann</code>";
     expect(unitPull(run, 0).body).toContain(inert);
     expect(gateCheck(run, 0).summary).toContain(inert);

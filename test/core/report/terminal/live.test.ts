@@ -1,13 +1,13 @@
 // One line a fact: what somebody sees who watches a run in a terminal.
 import { expect, it } from "vitest";
-import { dollars, duration, utc } from "../../../../src/core/report/numbers.ts";
-import { localLine, oneLine } from "../../../../src/core/report/terminal/live.ts";
+import { dollars, duration, utcTimeText } from "../../../../src/core/report/numbers.ts";
+import { eventLine, localEventLine } from "../../../../src/core/report/terminal/live.ts";
 import * as facts from "../../run/facts.ts";
 import * as story from "../story.ts";
 
 it("tells a run from the trigger to the final pull request", () => {
   const lines = story.finished.map((event, i) =>
-    oneLine(event, story.told(story.finished.slice(0, i + 1))),
+    eventLine(event, story.told(story.finished.slice(0, i + 1))),
   );
   expect(lines.filter(Boolean).join("\n")).toMatchInlineSnapshot(`
     "run 42/7-k3fa: “Join two tables” on main at aaaaaaaaaaaa
@@ -39,7 +39,7 @@ it("tells a run from the trigger to the final pull request", () => {
 
 it("tells a local run without words that suggest that something left the machine", () => {
   const lines = story.finished.flatMap(
-    (event, i) => localLine(event, story.told(story.finished.slice(0, i + 1))) ?? [],
+    (event, i) => localEventLine(event, story.told(story.finished.slice(0, i + 1))) ?? [],
   );
   expect(lines.filter((line) => /push|pull request|\bCI\b|gate/.test(line))).toEqual([]);
   expect(lines).toContain("u1 committed as bbbbbbbbbbbb in the local copy");
@@ -49,7 +49,7 @@ it("tells a local run without words that suggest that something left the machine
 it("writes no line break and no terminal control, whatever a text holds", () => {
   const run = story.told(story.planned);
   const because = "one\ntwo\u001b[2J\u0007";
-  const line = oneLine({ kind: "failed", at: 0, because }, run);
+  const line = eventLine({ kind: "failed", at: 0, because }, run);
   expect(line).toBe("failed: one two");
 });
 
@@ -76,7 +76,11 @@ it("says what a verification found, and how often a try failed", () => {
   } as const;
   const tried = (times: number) =>
     story.told([...story.planned, ...Array.from({ length: times }, () => falter)]);
-  expect([oneLine(verified, run), oneLine(falter, tried(1)), oneLine(falter, tried(3))]).toEqual([
+  expect([
+    eventLine(verified, run),
+    eventLine(falter, tried(1)),
+    eventLine(falter, tried(3)),
+  ]).toEqual([
     "u1 verification failed: failed: adds up",
     "error, retrying: no slot",
     "error (3 times), retrying: no slot",
@@ -89,7 +93,7 @@ it("tells that one unit gets a new brief, and not that the run has one", () => {
     ...story.failing(),
     ...facts.briefed(facts.planOf(facts.unit("u1")), { unit: 0 }),
   ];
-  const lines = events.map((event) => oneLine(event, (run = facts.plus(run, event))));
+  const lines = events.map((event) => eventLine(event, (run = facts.plus(run, event))));
   expect(lines.slice(3).join("\n")).toMatchInlineSnapshot(`
     "u1 solution 4: spoiled (check): the test "sorts" fails → needs a new brief: 4 of 4 answers failed because the test "sorts" fails
     u1 proposal 1: 1 unit
@@ -99,7 +103,7 @@ it("tells that one unit gets a new brief, and not that the run has one", () => {
 
 it("tells nothing of bookkeeping", () => {
   const run = story.told(story.planned);
-  expect(oneLine({ kind: "reserved", at: 0, microUsd: 1 }, run)).toBeNull();
+  expect(eventLine({ kind: "reserved", at: 0, microUsd: 1 }, run)).toBeNull();
 });
 
 it("writes money, durations and times of day", () => {
@@ -109,11 +113,11 @@ it("writes money, durations and times of day", () => {
     "3 min 12 s",
     "2 h 5 min",
   ]);
-  expect([utc(0), utc(43_385_999)]).toEqual(["00:00:00 UTC", "12:03:05 UTC"]);
+  expect([utcTimeText(0), utcTimeText(43_385_999)]).toEqual(["00:00:00 UTC", "12:03:05 UTC"]);
 });
 
 it("counts as red only the new tests that fail today", () => {
   const tests = { ...facts.patch("t"), kind: "tests", red: true, cases: ["a", "b", "c"] } as const;
   const event = facts.answered({ unit: 0, attempt: 1 }, "tests", 0, { ...tests, redCases: 2 });
-  expect(oneLine(event, story.told(story.planned))).toContain("3 new tests, 2 of them red on");
+  expect(eventLine(event, story.told(story.planned))).toContain("3 new tests, 2 of them red on");
 });

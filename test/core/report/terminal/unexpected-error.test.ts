@@ -1,9 +1,12 @@
 // The words of a command that ended as nobody expected.
 import { describe, expect, it } from "vitest";
-import { errorMessage, type Cause } from "../../../../src/core/report/terminal/unexpected-error.ts";
+import {
+  unexpectedErrorText,
+  type ErrorCause,
+} from "../../../../src/core/report/terminal/unexpected-error.ts";
 
-const words = (cause: Cause, folder: string | null = null): string =>
-  errorMessage(cause, { command: "run --repo .", folder });
+const words = (cause: ErrorCause, folder: string | null = null): string =>
+  unexpectedErrorText(cause, { command: "run --repo .", folder });
 
 describe("the words of cause", () => {
   it("say of a full disk what is kept and what to do", () => {

@@ -1,9 +1,9 @@
 // Equal parts of the explorer's states share one object and one number, so that nothing is folded,
 // asked or spelt out twice.
-import type { Due } from "../../../../src/core/run/action.ts";
+import type { DueAction } from "../../../../src/core/run/action.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import { evolve } from "../../../../src/core/run/evolve.ts";
-import { allDue } from "../../../../src/core/run/next.ts";
+import { allDueActions } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
 
 /** What an owner found out or did and has not recorded yet. */
@@ -75,19 +75,19 @@ export function after(run: Run, what: Held): Run {
   return fresh;
 }
 
-const asked = new WeakMap<Run, readonly Due[]>();
+const asked = new WeakMap<Run, readonly DueAction[]>();
 
 /**
  * What should be running; publishing is left out, and the gate's check counts as posted.
  * @param run canonical.
  */
-export function due(run: Run): readonly Due[] {
+export function due(run: Run): readonly DueAction[] {
   const known = asked.get(run);
   if (known) return known;
-  const posted = allDue(run).flatMap(({ action }) =>
+  const posted = allDueActions(run).flatMap(({ action }) =>
     action.kind === "postGate" ? [{ ...action, kind: "gatePosted", at: 0 } as const] : [],
   );
-  const list = allDue(posted.reduce<Run>(evolve, run)).filter(
+  const list = allDueActions(posted.reduce<Run>(evolve, run)).filter(
     ({ action }) => action.kind !== "publish" && action.kind !== "postGate",
   );
   asked.set(run, list);

@@ -2,7 +2,7 @@
 // count keeps a wrong one out. Observations and ballots change nothing outside: they come with it.
 import { keyOf, type ActionOf } from "../../../../src/core/run/action.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
-import { allDue } from "../../../../src/core/run/next.ts";
+import { allDueActions } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
 import { answered, code, plus } from "../facts.ts";
 import { held, numberOf, type Held } from "./shared.ts";
@@ -24,7 +24,7 @@ function eventsOf(run: Run, { unit, attempt, task }: ActionOf<"sample">, text: s
     return { kind: "observed", at: 0, ...poll, observation };
   });
   const events = [...observed, answered(poll, "code", task.n, code(text))];
-  const ballots = allDue(plus(run, events)).flatMap(({ action }): Event[] => {
+  const ballots = allDueActions(plus(run, events)).flatMap(({ action }): Event[] => {
     if (action.kind !== "sample" || action.task.role !== "review") return [];
     const { findings, round } = action.task;
     const marks = findings.map(({ id }) => ({ finding: id, verdict: "asked", why: "" }) as const);

@@ -1,6 +1,6 @@
 // Owners that the journal has outrun: what they find is refused, so only what they can still do
 // outside is walked; one that can do nothing outside may as well have forgotten what it knew.
-import type { Due } from "../../../../src/core/run/action.ts";
+import type { DueAction } from "../../../../src/core/run/action.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
 import { due } from "./shared.ts";
 import { nobody, reduces, type Owner, type Setting, type State } from "./state.ts";
@@ -27,7 +27,7 @@ function mayAct(state: State, owner: Owner, setting: Setting): boolean {
 function canChange(
   state: State,
   run: Run,
-  { action }: Due,
+  { action }: DueAction,
   looked: boolean,
   { without }: Setting,
 ): boolean {

@@ -1,7 +1,7 @@
 // How one unit moves: elections, checks, attempts, and what somebody else did to its branch.
 import { describe, expect, it } from "vitest";
 import type { Event, EventOf } from "../../../../src/core/run/event.ts";
-import { allDue, blockedUnits } from "../../../../src/core/run/next.ts";
+import { allDueActions, blockedUnits } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
 import {
   commit,
@@ -26,7 +26,7 @@ import {
 } from "../facts.ts";
 
 const one = planOf(unit("u1"));
-const keys = (run: Run): string[] => allDue(run).map((d) => d.key);
+const keys = (run: Run): string[] => allDueActions(run).map((d) => d.key);
 const cause = (run: Run): string => blockedUnits(run)[0]?.cause ?? "not blocked";
 const retried: Event = { kind: "retried", at: 1, by: maintainer };
 
@@ -71,7 +71,7 @@ describe("an inconclusive verification", () => {
   const run = plus(opened(one, sandboxed), elect(0));
 
   it("is asked for again after a growing pause and spoils nothing", () => {
-    const due = (r: Run) => allDue(r).find((d) => d.key.startsWith("verify"))?.due;
+    const due = (r: Run) => allDueActions(r).find((d) => d.key.startsWith("verify"))?.due;
     const once = plus(run, verified(0, "inconclusive", { at: 1000 }));
     expect(due(once)).toBe(6000);
     const twice = plus(once, verified(0, "inconclusive", { at: 6000 }));
