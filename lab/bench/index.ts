@@ -3,7 +3,7 @@ import { performance } from "node:perf_hooks";
 import { setImmediate as breathe } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
-import { rankFiles } from "../../src/core/context/index.ts";
+import { rankFiles } from "../../src/core/context/code-index.ts";
 import { openIndexes } from "../../src/engine/tree/indexes.ts";
 import { languageOf } from "../../src/languages/table.ts";
 import { corpus } from "./packages.ts";

@@ -1,6 +1,6 @@
 // Measures recall: a doc comment used as a query must find the file that it came from.
-import { factsOf, indexOf, rankFiles } from "../../src/core/context/index.ts";
-import type { ParsedText, Syntax } from "../../src/core/patch/edit.ts";
+import { factsOf, indexOf, rankFiles } from "../../src/core/context/code-index.ts";
+import type { ParsedText, Syntax } from "../../src/core/patch/syntax-port.ts";
 import { isTestPath } from "../../src/core/red-flags/paths.ts";
 import { textAt } from "../../src/core/tree.ts";
 import type { SyntaxNode } from "../../src/languages/syntax.ts";

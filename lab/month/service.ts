@@ -13,7 +13,7 @@ import { openDisk, type Disk } from "../../src/adapters/sqlite/disk.ts";
 import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
 import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { openTakeovers, openWelcomes } from "../../src/adapters/sqlite/repositories.ts";
-import type { Syntax } from "../../src/core/patch/edit.ts";
+import type { Syntax } from "../../src/core/patch/syntax-port.ts";
 import type { SandboxJob } from "../../src/core/verify/sandbox-port.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
 import type { Log } from "../../src/engine/log.ts";

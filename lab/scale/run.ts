@@ -1,7 +1,7 @@
 // A tree of runs in virtual time: the real engine and agents, simulated ports, and crashes.
 import { defaultConfig } from "../../src/core/config/config.ts";
 import { assert, type Sha } from "../../src/core/kernel.ts";
-import type { Syntax } from "../../src/core/patch/edit.ts";
+import type { Syntax } from "../../src/core/patch/syntax-port.ts";
 import { runId } from "../../src/core/run/names.ts";
 import type { Started } from "../../src/core/run/started.ts";
 import { parsePath, type Tree } from "../../src/core/tree.ts";

@@ -36,9 +36,10 @@ import {
   workAt,
   type LoadedRun,
 } from "./loop/loaded-run.ts";
+import { monotonicClock } from "./loop/monotonic-clock.ts";
 import { trackRunning } from "./loop/shutdown.ts";
 import { openSampleSlots } from "./loop/slots.ts";
-import { monotonicClock, openWakes } from "./loop/wakes.ts";
+import { openWakes } from "./loop/wakes.ts";
 import type { Ports, Version } from "./ports.ts";
 import { memoryDays } from "./stores.ts";
 

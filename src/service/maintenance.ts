@@ -1,7 +1,12 @@
 // What the running service does for its storage: it watches the room, and forgets expired runs.
 import { statfs } from "node:fs/promises";
-import { isPaused, type Paused } from "../adapters/github/settings.ts";
-import { dayMs, hasEndedBefore, openFamilies, type RunEraser } from "../engine/journal/archive.ts";
+import { isPaused, type Paused } from "../adapters/github/kill-switch.ts";
+import {
+  dayMs,
+  hasEndedBefore,
+  openFamilies,
+  type RunEraser,
+} from "../engine/journal/forgetting.ts";
 import { causeOf, type Log } from "../engine/log.ts";
 import type { Clock } from "../engine/ports.ts";
 import type { RepositoryShare } from "../engine/stores.ts";

@@ -2,7 +2,7 @@
 // and the GitHub edge on the given stores.
 import { machineClock, machineTimeSlices } from "../adapters/clock.ts";
 import { openGithubEdge, type GithubEdge } from "../adapters/github/edge.ts";
-import { pausedInbox, pausedJournal } from "../adapters/github/settings.ts";
+import { pausedInbox, pausedJournal } from "../adapters/github/kill-switch.ts";
 import { makeTryOut } from "../adapters/github/takeover/try-out.ts";
 import { httpFetch } from "../adapters/http.ts";
 import { parseModelSettings, type ModelSettings } from "../adapters/models/settings.ts";
@@ -19,7 +19,7 @@ import type { Agents } from "../engine/agents/agents.ts";
 import { openAgents } from "../engine/agents/microagents.ts";
 import type { Inbox } from "../engine/inbox.ts";
 import type { Engine } from "../engine/interface.ts";
-import type { RunEraser } from "../engine/journal/archive.ts";
+import type { RunEraser } from "../engine/journal/forgetting.ts";
 import type { Journal, Model, Ports } from "../engine/ports.ts";
 import type { DayStore, TakeoverStore, WelcomeStore } from "../engine/stores.ts";
 import type { Service } from "./backend.ts";

@@ -1,6 +1,6 @@
 // The table of `run --timing`: every moment counts once.
 import { expect, it } from "vitest";
-import { openTiming } from "../../src/cli/progress.ts";
+import { openTiming } from "../../src/cli/timing.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { draw, prompt } from "../adapters/models/questions.ts";
 

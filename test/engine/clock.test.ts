@@ -1,6 +1,6 @@
 // A machine's clock that is set back makes no wait longer, and no journal run backwards.
 import { describe, expect, it } from "vitest";
-import { monotonicClock } from "../../src/engine/loop/wakes.ts";
+import { monotonicClock } from "../../src/engine/loop/monotonic-clock.ts";
 import type { Clock } from "../../src/engine/ports.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 

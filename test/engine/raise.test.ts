@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { defaultConfig, type Config } from "../../src/core/config/config.ts";
-import { blockingBudget, raiseProblem } from "../../src/core/report/blocked.ts";
+import { blockingBudget, raiseProblem } from "../../src/core/report/budget.ts";
 import { asksOf } from "../../src/core/report/headline.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";

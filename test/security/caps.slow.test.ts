@@ -10,7 +10,7 @@ import {
   decodeContent,
   requireWithinTreeLimits,
   treeLimits,
-} from "../../src/engine/tree/digest.ts";
+} from "../../src/engine/tree/size-limits.ts";
 import { labelBody, treeOf } from "../adapters/github/memory.ts";
 import { reactor } from "../adapters/github/reactor.ts";
 import { silence, standingClock } from "../adapters/github/world.ts";

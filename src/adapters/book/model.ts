@@ -1,5 +1,5 @@
 // The answer book as a Model: no language model, but prepared answers that are drawn by seed.
-import type { Syntax } from "../../core/patch/edit.ts";
+import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Draw, Prompt, Sample } from "../../core/prompts/prompt.ts";
 import type { Model } from "../../engine/ports.ts";
 import { chanceOf, detours, drawWeighted, type Book, type Chance } from "./book.ts";

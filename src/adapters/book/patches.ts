@@ -2,8 +2,9 @@
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import { compareLines } from "../../core/patch/diff.ts";
-import type { Edit, Syntax } from "../../core/patch/edit.ts";
+import type { Edit } from "../../core/patch/edit.ts";
 import { readEdits, writeEdits } from "../../core/patch/format.ts";
+import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { textAt, withChanges, type Path, type Tree } from "../../core/tree.ts";
 import type { BookAnswer, BookEntry } from "./book.ts";
 import { withSymbol } from "./format1-symbols.ts";

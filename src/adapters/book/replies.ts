@@ -4,7 +4,7 @@ import { readBrief } from "../../core/brief/read.ts";
 import { harnessOrShellFor, shellHarness } from "../../core/comparison/harness.ts";
 import type { Finding, Mark, Patch, TaskOf } from "../../core/election/election.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import type { Syntax } from "../../core/patch/edit.ts";
+import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Prompt } from "../../core/prompts/prompt.ts";
 import {
   drawWeighted,

@@ -4,7 +4,7 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseStoredPath, type Mode, type Path } from "../../core/tree.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import { parseMode } from "../../engine/tree/digest.ts";
+import { parseMode } from "../../engine/tree/size-limits.ts";
 
 export const botName = "quorum[bot]";
 export const botEmail = `${botName}@users.noreply.github.com`;

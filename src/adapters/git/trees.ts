@@ -7,7 +7,11 @@ import { lfsPointer } from "../../core/checkout/files.ts";
 import { sha } from "../../core/kernel.ts";
 import type { Entry, Path, Tree } from "../../core/tree.ts";
 import { OutsideError, type CommitDraft } from "../../engine/ports.ts";
-import { decodeContent, requireWithinTreeLimits, treeLimits } from "../../engine/tree/digest.ts";
+import {
+  decodeContent,
+  requireWithinTreeLimits,
+  treeLimits,
+} from "../../engine/tree/size-limits.ts";
 import { copyCommit, git, listCommitFiles, readBlobs, type StoredFile } from "./git.ts";
 
 const submodule = "160000";

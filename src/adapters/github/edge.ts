@@ -12,21 +12,17 @@ import { makeRateLimit, type RateLimit } from "./api/rate-limit.ts";
 import { makeApi, makeOctokit, type Api } from "./api/request.ts";
 import { makeTokens } from "./api/tokens.ts";
 import { makeIngress, type HttpHandler } from "./ingress.ts";
+import { isPaused } from "./kill-switch.ts";
 import { makeLifecycle, type Lifecycle } from "./lifecycle.ts";
 import { openOutbound } from "./outbound.ts";
 import type { BotIdentity } from "./repository/comments.ts";
 import { makeRepository } from "./repository/repository.ts";
 import { keepRecentTrees } from "./repository/tree.ts";
 import type { Runs } from "./runs.ts";
-import {
-  isAccountAllowed,
-  isPaused,
-  onlyAllowedAccounts,
-  type GithubSettings,
-} from "./settings.ts";
+import { isAccountAllowed, onlyAllowedAccounts, type GithubSettings } from "./settings.ts";
 import type { ImportTarget } from "./takeover/import.ts";
 import { readTakeoverRecord } from "./takeover/record.ts";
-import { makeTakeovers, noTakeovers } from "./takeover/takeovers.ts";
+import { makeTakeovers, noTakeovers } from "./takeover/watch.ts";
 import { makeTargetReads } from "./trigger/base-and-project.ts";
 import { makePullChecks } from "./trigger/check.ts";
 import { makeNeutralGates, makeSuiteCompleter } from "./trigger/neutral-gate.ts";

@@ -6,7 +6,8 @@ import type { Log } from "../../engine/log.ts";
 import { redactedJson } from "../../engine/secrets.ts";
 import { httpFetch } from "../http.ts";
 import { apiVersion } from "./api/request.ts";
-import { isPaused, type GithubSettings } from "./settings.ts";
+import { isPaused } from "./kill-switch.ts";
+import type { GithubSettings } from "./settings.ts";
 
 interface Outbound {
   readonly fetch: typeof fetch;

@@ -1,6 +1,6 @@
 // Deletes runs, webhooks and texts from PostgreSQL, also while workers are running.
 import type { RunId } from "../../core/run/names.ts";
-import type { Eraser, EraseScope, ForgottenRun } from "../../engine/journal/archive.ts";
+import type { Eraser, EraseScope, ForgottenRun } from "../../engine/journal/forgetting.ts";
 import type { Database } from "./database.ts";
 
 /** Names a repository of which its worker has deleted data in memory. */

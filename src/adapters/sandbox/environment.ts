@@ -13,7 +13,7 @@ import { dirname, join } from "node:path";
 import { reservedVariable } from "../../core/recipe/recipe.ts";
 import { makeFolders } from "./folders.ts";
 import type { Mount } from "./provision.ts";
-import { realPathOf } from "./refusal.ts";
+import { realPathOf } from "./tools.ts";
 
 const secretName = /TOKEN|SECRET|KEY|PASS|CREDENTIAL|AUTH|PRIVATE/iu;
 const valueLengthMax = 1024;

@@ -14,13 +14,10 @@ import { limitsOf, unavailableOutcome, type JobLimits, type SandboxMachine } fro
 import { openProjects } from "./projects.ts";
 import type { Conda, Workshop } from "./provision.ts";
 import {
-  findTools,
   missingToolRefusal,
   noChildrenRefusal,
   noFolderRefusal,
-  npmFolder,
   platformRefusal,
-  systemFolders,
   type SandboxRefusal,
 } from "./refusal.ts";
 import { openRunner, openSlots } from "./runner.ts";
@@ -29,6 +26,7 @@ import { selfTest } from "./self-test.ts";
 import { openSnapshots } from "./snapshots/snapshots.ts";
 import { openStage, type Stage } from "./stage.ts";
 import { canReadChildren } from "./supervise.ts";
+import { findTools, npmFolder, systemFolders } from "./tools.ts";
 
 export interface SandboxOptions extends Partial<JobLimits> {
   readonly local?: LocalCheckout;

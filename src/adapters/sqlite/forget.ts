@@ -5,7 +5,7 @@ import { DatabaseSync } from "node:sqlite";
 import { setImmediate } from "node:timers/promises";
 import type { Instant } from "../../core/kernel.ts";
 import { parseRunId, type RunId } from "../../core/run/names.ts";
-import type { Eraser, EraseScope, ForgottenRun } from "../../engine/journal/archive.ts";
+import type { Eraser, EraseScope, ForgottenRun } from "../../engine/journal/forgetting.ts";
 import type { SqliteJournal } from "./journal.ts";
 import { openTakeovers } from "./repositories.ts";
 

@@ -7,7 +7,7 @@ import {
 } from "node:worker_threads";
 import { LRUCache } from "lru-cache";
 import { packageFile } from "../../core/package-files.ts";
-import type { Syntax } from "../../core/patch/edit.ts";
+import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { languageOf, languages, type Language } from "../../languages/table.ts";
 import {
   openParser,

@@ -5,7 +5,7 @@ import { performance } from "node:perf_hooks";
 import { setFlagsFromString } from "node:v8";
 import { parseSync, type ParserOptions } from "oxc-parser";
 import { Language as Grammar, Parser, type Tree, type TreeCursor } from "web-tree-sitter";
-import type { IndexedNames, ParsedText, Skim } from "../../core/patch/edit.ts";
+import type { IndexedNames, ParsedText, Skim } from "../../core/patch/syntax-port.ts";
 import { grammarErrors, type SyntaxNode } from "../../languages/syntax.ts";
 import { grammarOf, supportOf, type Language } from "../../languages/table.ts";
 import { symbolsIn, usesIn } from "./symbols.ts";

@@ -1,6 +1,6 @@
 // The symbols of a file, which a brief can name and a signature belongs to, and the names that the
 // file uses.
-import type { NameUse } from "../../core/patch/edit.ts";
+import type { NameUse } from "../../core/patch/syntax-port.ts";
 import type { Navigation } from "../../languages/language.ts";
 import {
   isComment,

@@ -6,7 +6,7 @@ import { copyCommit, git as gitInCopy } from "../../adapters/git/git.ts";
 import { copyExternal, readTree } from "../../adapters/git/trees.ts";
 import type { Tree } from "../../core/tree.ts";
 import { firstTestNamesText } from "../../core/verify/verdict.ts";
-import { requireWithinTreeLimits, treeLimits } from "../../engine/tree/digest.ts";
+import { requireWithinTreeLimits, treeLimits } from "../../engine/tree/size-limits.ts";
 import { Refusal } from "../verb.ts";
 import { git, uncommittedFiles, type Checkout } from "./checkout.ts";
 

@@ -11,7 +11,7 @@ import {
   openFamilies,
   type Eraser,
   type EraseScope,
-} from "../../engine/journal/archive.ts";
+} from "../../engine/journal/forgetting.ts";
 import { causeOf } from "../../engine/log.ts";
 import { hasContent, spoolFiles } from "../../service/spool.ts";
 import { appSettings, connectTo } from "../stored-runs.ts";

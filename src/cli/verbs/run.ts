@@ -25,7 +25,7 @@ import {
   type LocalWork,
 } from "../local-run.ts";
 import { chooseModel, requireCapableModels, type ChosenModel } from "../model.ts";
-import { openProgress, openTiming, testCommands } from "../progress.ts";
+import { openProgress } from "../progress.ts";
 import { approveOnTerminal, askOnTerminal, confirmOnTerminal } from "../questions.ts";
 import {
   readInputs,
@@ -37,6 +37,7 @@ import {
 import { openLocalSetups } from "../setup-agent.ts";
 import { openCostHistory } from "../spending.ts";
 import { asInvoked } from "../terminal.ts";
+import { openTiming, testCommands } from "../timing.ts";
 import { Misuse, textOf, type OptionValues, type Verb } from "../verb.ts";
 import { requireGit } from "../versions.ts";
 

@@ -1,23 +1,5 @@
-// The issue, briefs, units and requirements as agents read them. Agents see all that people see of
-// an issue, and nothing is left out without a note.
-import { contractText } from "../../features/contracts/model/text.ts";
-import { designText } from "../../features/modules/model/interface.ts";
-import { formatPackage } from "../../languages/packages.ts";
-import { clipAroundDifferences } from "../text/clip.ts";
+// The issue as agents read it: all that people see of it, and nothing left out without a note.
 import { sanitizePlain, visibleBlocks, type Block } from "../text/sanitize.ts";
-import { openPrompts } from "../text/templates.ts";
-import {
-  isChild,
-  letterOf,
-  measureLine,
-  pathsOf,
-  type Brief,
-  type Requirement,
-  type Unit,
-} from "./brief.ts";
-import { isDeclared } from "./unit-graph.ts";
-
-const prompts = openPrompts("src/core/brief/issue.yaml");
 
 /** About 9,000 tokens of English. */
 const issueCharsMax = 32_000;
@@ -181,83 +163,4 @@ function keepEnds(text: string, chars: number): string {
   const left = text.length - head.length - tail.length;
   const short = `${head}\n[Quorum left out ${left} characters here]\n${tail}`;
   return short.length < text.length ? short : text;
-}
-
-// Briefs, units and requirements as agents read them.
-
-/** One requirement a line, each with its example and what that gives today. */
-export function requirementsText(requirements: readonly Requirement[]): string {
-  const setup = requirements.find(({ example }) => example)?.example?.setup ?? "";
-  const lines = requirements.map((requirement) => {
-    const { id, kind, says, example, measure, read } = requirement;
-    const how = read ? " (checked by reading, needs no test)" : "";
-    const head = `${id} ${kind}${how}: ${says}${measure ? ` (${measureLine(measure)})` : ""}`;
-    if (!example) return head + contractLines(requirement);
-    const today = clipAroundDifferences(example.today, [example.expected], 200);
-    const then = kind === "must" && example.expected ? `; afterwards ${example.expected}` : "";
-    return `${head}\n  ${example.call} gives today ${today}${then}${contractLines(requirement)}`;
-  });
-  return [...lines, ...(setup === "" ? [] : [`The examples ran after:\n${setup}`])].join("\n");
-}
-
-function contractLines({ contract, contractNote = "" }: Requirement): string {
-  if (!contract) return "";
-  const text = contractText(contract).replace(/^/gmu, "    ");
-  return `\n  ${prompts("contract")}\n${text}\n  ${contractNote}`;
-}
-
-/** What a unit builds, and the existing tests that change with it. */
-export function unitText(unit: Unit): string {
-  const { title, does, outdated, packages = [], generate, mechanical } = unit;
-  const tests = outdated.map((name) => prompts("outdatedTest", { name }));
-  const added = packages.map((one) => prompts("newPackage", { name: formatPackage(one) }));
-  const kinds = [
-    unit.onlyTests && prompts("onlyTests"),
-    generate && prompts("generator", { command: generate }),
-    unit.duty?.kind === "refactoring"
-      ? prompts("refactoring")
-      : mechanical && prompts("mechanical", { files: mechanical }),
-  ].filter((line) => typeof line === "string");
-  return [`${title}. ${does}`, ...kinds, ...added, ...tests].join("\n");
-}
-
-/** A whole proposal, for ballots. */
-export function briefText(brief: Brief): string {
-  switch (brief.kind) {
-    case "answer":
-      return prompts("answerBrief", { reply: brief.reply });
-    case "holds":
-      return prompts("holdsBrief", { reply: brief.reply });
-    case "question": {
-      const { text } = brief.question;
-      if (brief.blamesEnvironment) return prompts("environmentBrief", { complaint: text });
-      const options = brief.question.options.map((one, i) => `(${letterOf(i)}) ${one}`);
-      return [prompts("questionBrief", { question: text }), ...options].join("\n");
-    }
-    case "change": {
-      const units = brief.units.map((unit) => {
-        if (unit.starter) return `Unit ${unit.id}, done by Quorum itself: ${unitText(unit)}`;
-        const after = unit.needs.length > 0 ? `, after ${unit.needs.join(" ")}` : "";
-        const owned = isDeclared(unit) ? ` It owns ${pathsOf(unit).join(", ")}.` : "";
-        const where = isChild(unit)
-          ? `It is split further later.${owned}`
-          : `Files: ${unit.files.join(", ")}. Tests: ${unit.tests.join(", ") || "none"}.`;
-        const sections = unit.sections ? `, sections ${unit.sections.join(" ")}` : "";
-        const head = `Unit ${unit.id} (${unit.requirements.join(" ")}${sections}${after})`;
-        const declared = unit.interface
-          ? `\nAbout ${unit.lines} lines. Interface: ${unit.interface}`
-          : "";
-        const facts = unit.facts ? `\nIts author found out: ${unit.facts}` : "";
-        return `${head}: ${unitText(unit)}\n${where}${declared}${facts}`;
-      });
-      return [
-        ...(brief.design ? [`Design notes:\n${designText(brief.design)}`] : []),
-        ...units,
-        ...(brief.unassigned ?? []).map(
-          (one) => `No unit has the sections ${one.sections.join(" ")}: ${one.because}`,
-        ),
-        requirementsText(brief.requirements),
-      ].join("\n");
-    }
-  }
 }

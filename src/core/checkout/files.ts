@@ -3,7 +3,7 @@ import { sha1 } from "@noble/hashes/legacy.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { decodeUtf16, decodeUtf8, encodingOf, toBytes } from "../text/encoding.ts";
 import { isUndecodable, type Entry, type Tree } from "../tree.ts";
-import { conversionsIn, type Attributes } from "./attributes.ts";
+import { conversionsIn, type Attributes } from "./git-patterns.ts";
 
 type Files = ReadonlyMap<string, Entry>;
 

@@ -10,7 +10,7 @@ import {
   type Wrapping,
 } from "../../languages/syntax.ts";
 import { supportOf } from "../../languages/table.ts";
-import type { Syntax } from "../patch/edit.ts";
+import type { Syntax } from "../patch/syntax-port.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
 import { lineRanges } from "./difference.ts";
 

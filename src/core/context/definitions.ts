@@ -1,5 +1,6 @@
 // Where the names that code uses are defined, as far as names and imports tell.
 import { supportAt } from "../../languages/table.ts";
+import { filesDefining } from "./code-index.ts";
 import {
   isVisibleFrom,
   lastPart,
@@ -10,7 +11,6 @@ import {
   type Sources,
   type SymbolInFile,
 } from "./file.ts";
-import { filesDefining } from "./index.ts";
 
 /** A name with more definitions than this, none of them imported, may mean anything. */
 const unsureMax = 3;

@@ -2,9 +2,9 @@
 // which files are likely to import each other.
 import type { SymbolSpan } from "../../languages/syntax.ts";
 import { languageOf, supportAt, supportedLanguages } from "../../languages/table.ts";
-import type { Skim, Syntax } from "../patch/edit.ts";
+import type { Skim, Syntax } from "../patch/syntax-port.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
-import type { RepositoryIndex } from "./index.ts";
+import type { RepositoryIndex } from "./code-index.ts";
 
 /** A tree, and the means to read its code. */
 export interface Sources {

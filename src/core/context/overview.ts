@@ -2,6 +2,7 @@
 import { isInFolder } from "../../languages/manifests.ts";
 import { supportedLanguages } from "../../languages/table.ts";
 import type { Path } from "../tree.ts";
+import { filesDefining, filesUsing, rankFiles } from "./code-index.ts";
 import { addCalled, type LocatedSymbol } from "./excerpts.ts";
 import {
   fileAt,
@@ -13,7 +14,6 @@ import {
   type SourceFile,
   type Sources,
 } from "./file.ts";
-import { filesDefining, filesUsing, rankFiles } from "./index.ts";
 import {
   addRelevant,
   byRelevance,

@@ -2,6 +2,7 @@
 // reference means.
 import { supportAt } from "../../languages/table.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../tree.ts";
+import { rankFiles, wordsOf } from "./code-index.ts";
 import {
   blockAt,
   contains,
@@ -14,7 +15,6 @@ import {
   type NamedRange,
   type SourceFile,
 } from "./file.ts";
-import { rankFiles, wordsOf } from "./index.ts";
 import { takeFitting, type ExcerptView } from "./view.ts";
 
 const testCall =

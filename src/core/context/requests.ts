@@ -3,6 +3,7 @@
 import { languageOf } from "../../languages/table.ts";
 import { openPrompts } from "../text/templates.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
+import { filesDefining } from "./code-index.ts";
 import {
   contains,
   fileAt,
@@ -14,7 +15,6 @@ import {
   type SourceFile,
   type Sources,
 } from "./file.ts";
-import { filesDefining } from "./index.ts";
 import { outlineOf, parseRef, rangesOf, similarPaths } from "./parts.ts";
 import { isAuxiliary, isVendored } from "./places.ts";
 import { cutLine, headingOf, openView, sharesOf, shortenLine, takeFitting } from "./view.ts";

@@ -1,8 +1,8 @@
 // Parts of texts that are too long to be shown whole: verbatim, in order, none twice, and never
 // above a size limit. What is left out is always said.
 import type { Path } from "../tree.ts";
+import { eachWord, wordHash } from "./code-index.ts";
 import { subtractRanges, textIn, type LineRange, type SourceFile } from "./file.ts";
-import { eachWord, wordHash } from "./index.ts";
 
 /** The size that the material of a first prompt is measured by, whichever model is asked. */
 export const openingTokens = (limits: { readonly contextTokensMax?: number | undefined }): number =>

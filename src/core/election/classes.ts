@@ -1,6 +1,6 @@
 // Versions as votes: which of them behave alike, which are out, and which is the best of a class.
+import { isRefused, type RuledFinding, type Ruling } from "./ballots.ts";
 import { lintWarning, type Patch, type ResultFinding, type Solution } from "./election.ts";
-import { isRefused, type RuledFinding, type Ruling } from "./rulings.ts";
 
 export interface Candidate {
   readonly patch: Solution;

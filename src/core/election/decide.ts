@@ -2,6 +2,7 @@
 // batch is examined, the best version is repaired once, and classes of behaviour are counted.
 import { contractQuestion } from "../../features/contracts/model/breaches.ts";
 import { flaggedField } from "../red-flags/flag.ts";
+import { isRefused, type RuledFinding } from "./ballots.ts";
 import {
   bestOf,
   candidatesOf,
@@ -33,7 +34,6 @@ import {
   type Panels,
 } from "./examine.ts";
 import { findingLine, questionOn, resultsOn } from "./question.ts";
-import { isRefused, type RuledFinding } from "./rulings.ts";
 import { blockIfEnvironmentBlamed, failuresMax } from "./samples.ts";
 import {
   castVote,

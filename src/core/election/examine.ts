@@ -3,6 +3,7 @@
 import type { Example } from "../brief/brief.ts";
 import { isQuoted, issueText } from "../brief/issue.ts";
 import { unsteady } from "../comparison/script-output.ts";
+import { isRefused, judgeFindings, type RuledFinding, type Ruling } from "./ballots.ts";
 import { distinctPatches, markPrevailingResults } from "./classes.ts";
 import {
   awaitTasks,
@@ -20,7 +21,6 @@ import {
   type Solution,
   type Suite,
 } from "./election.ts";
-import { isRefused, judgeFindings, type RuledFinding, type Ruling } from "./rulings.ts";
 import { collectAnswers, panelOf, type CollectedAnswers } from "./samples.ts";
 
 export interface Panels {

@@ -3,9 +3,9 @@ import type { Question } from "../brief/brief.ts";
 import { setupFor } from "../comparison/pasteable-calls.ts";
 import { notReached, unsteady } from "../comparison/script-output.ts";
 import { clipAroundDifferences, clipText } from "../text/clip.ts";
+import { isRefused, type RuledFinding } from "./ballots.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
 import type { ResultFinding } from "./election.ts";
-import { isRefused, type RuledFinding } from "./rulings.ts";
 
 /** A finding in one line, such as "`f(0)` gives 1: the issue asks for an error". */
 export function findingLine(finding: RuledFinding): string {

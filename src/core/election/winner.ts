@@ -3,6 +3,7 @@
 import { setupFor } from "../comparison/pasteable-calls.ts";
 import { notReached, unsteady } from "../comparison/script-output.ts";
 import type { Edit } from "../patch/edit.ts";
+import { isRefused, type RuledFinding } from "./ballots.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
 import {
   awaitTasks,
@@ -19,7 +20,6 @@ import {
 } from "./election.ts";
 import type { Departure, Examination } from "./examine.ts";
 import { findingLine } from "./question.ts";
-import { isRefused, type RuledFinding } from "./rulings.ts";
 import { collectAnswers } from "./samples.ts";
 
 /** An input whose result the winner changes. */

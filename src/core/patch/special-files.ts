@@ -1,6 +1,6 @@
 // Files that agents may not simply edit: workflow files, whose edits are handed to a person as a
 // patch, and generated files, where an edit by hand would be lost.
-import { attributeIn } from "../checkout/attributes.ts";
+import { attributeIn } from "../checkout/git-patterns.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import { applyEdits } from "./apply.ts";
 import { diffOf } from "./diff.ts";

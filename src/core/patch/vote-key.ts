@@ -3,7 +3,7 @@ import { visit, type SyntaxNode } from "../../languages/syntax.ts";
 import { rulesOf } from "../../languages/table.ts";
 import { digest, type Brand } from "../kernel.ts";
 import { withChanges, type Change, type Path, type Tree } from "../tree.ts";
-import { parsedAt, type ParsedText, type Syntax } from "./edit.ts";
+import { parsedAt, type ParsedText, type Syntax } from "./syntax-port.ts";
 
 /** Names a class of answers: `k1:v6:<hash>`. */
 type VoteKey = Brand<string, "VoteKey">;

@@ -18,7 +18,7 @@ import {
   supportOf,
   type Language,
 } from "../../languages/table.ts";
-import { parsedAt, type ParsedText, type Syntax } from "../patch/edit.ts";
+import { parsedAt, type ParsedText, type Syntax } from "../patch/syntax-port.ts";
 import { canonicalOf, formWithoutParameterNames, isBroken } from "../patch/vote-key.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import { codeAfter, hasNodeRole } from "./changed-code.ts";

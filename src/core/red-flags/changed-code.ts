@@ -2,7 +2,7 @@
 import type { NodeTypes } from "../../languages/red-flags.ts";
 import { textOf, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf, rulesOf } from "../../languages/table.ts";
-import type { ParsedText } from "../patch/edit.ts";
+import type { ParsedText } from "../patch/syntax-port.ts";
 import type { FileReading } from "./flag.ts";
 import { isProse } from "./paths.ts";
 

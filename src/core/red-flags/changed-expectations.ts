@@ -10,7 +10,7 @@ import {
 } from "../../languages/syntax.ts";
 import { patternsOf, supportedLanguages } from "../../languages/table.ts";
 import { linesOf } from "../patch/diff.ts";
-import type { ParsedText } from "../patch/edit.ts";
+import type { ParsedText } from "../patch/syntax-port.ts";
 import { containsLiteral, hasNodeRole, isLiteral } from "./changed-code.ts";
 import { isBinary } from "./files.ts";
 import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";

@@ -3,7 +3,8 @@
 import { anyOf, escapeRegExp, functionNameOf, variablePattern } from "../../languages/red-flags.ts";
 import { childAt, partsOf, textOf, visit, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf, patternsOf, supportAt } from "../../languages/table.ts";
-import type { ParsedText, Span } from "../patch/edit.ts";
+import type { Span } from "../patch/edit.ts";
+import type { ParsedText } from "../patch/syntax-port.ts";
 import { textAt } from "../tree.ts";
 import {
   codeOnly,

@@ -6,8 +6,8 @@ import { lfsPointer, resolveLinks } from "../checkout/files.ts";
 import { memoizeByText, memoizeWeakly } from "../kernel.ts";
 import { isScript, withMoves } from "../patch/apply.ts";
 import { changedLines } from "../patch/diff.ts";
-import type { ParsedText } from "../patch/edit.ts";
 import { isMarkedGenerated } from "../patch/special-files.ts";
+import type { ParsedText } from "../patch/syntax-port.ts";
 import {
   hasFolder,
   isSameEntry,

@@ -3,7 +3,7 @@
 import type { Prover } from "../../features/proofs/model/prover.ts";
 import type { Moves } from "../patch/apply.ts";
 import { compareLines, linesOf } from "../patch/diff.ts";
-import type { ParsedText, Syntax } from "../patch/edit.ts";
+import type { ParsedText, Syntax } from "../patch/syntax-port.ts";
 import { clipText } from "../text/clip.ts";
 import { redactShapes } from "../text/redact.ts";
 import type { Change, Path, Tree } from "../tree.ts";

@@ -17,7 +17,7 @@ import {
   type SyntaxNode,
 } from "../../languages/syntax.ts";
 import { flagRulesOf, languageOf, patternsOf, type Language } from "../../languages/table.ts";
-import type { ParsedText, Syntax } from "../patch/edit.ts";
+import type { ParsedText, Syntax } from "../patch/syntax-port.ts";
 import {
   codeAfter,
   codeBefore,

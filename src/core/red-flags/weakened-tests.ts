@@ -16,7 +16,8 @@ import {
   type SyntaxNode,
 } from "../../languages/syntax.ts";
 import { flagRulesOf, patternsOf, type Language } from "../../languages/table.ts";
-import { parsedAt, testNamesIn, type ParsedText, type Span } from "../patch/edit.ts";
+import type { Span } from "../patch/edit.ts";
+import { parsedAt, testNamesIn, type ParsedText } from "../patch/syntax-port.ts";
 import {
   codeBefore,
   codeOnly,

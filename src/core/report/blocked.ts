@@ -1,18 +1,14 @@
-// What a person needs to unblock a run: the question that decides, the best drafts, a remedy for
-// red CI, and a higher budget.
-import { budgetOf } from "../../features/child-runs/run/budget.ts";
+// What a person needs to unblock a run: the question that decides, the best drafts, and a remedy
+// for red CI.
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import type { FinalProblem } from "../../features/final-pull-request/run/state.ts";
 import { fixablePulls } from "../../features/review-comments/run/rounds.ts";
 import { letterOf, setupHeading, type Question } from "../brief/brief.ts";
-import { tokensMax, usdMax } from "../config/config.ts";
 import { allQuestions } from "../run/question.ts";
-import type { BudgetAmount, BudgetLimit } from "../run/spend.ts";
 import type { Run } from "../run/state.ts";
 import { clipText } from "../text/clip.ts";
 import { code, exact, fenced, fitLines, flat, folded, neutral, prose } from "./markdown.ts";
-import { dollars } from "./numbers.ts";
 
 const setupCharsMax = 800;
 
@@ -131,59 +127,4 @@ export function problemRemedy({ branch, started }: Run, kind: FinalProblem["kind
     sandbox: `Push a fix to ${own}`,
     base: `Merge ${code(started.base.branch, 120)} into ${own}`,
   }[kind];
-}
-
-// Which budget blocks a run, and how a person raises it.
-
-const limitFormats = {
-  runUsd: { isMoney: true, suffix: "" },
-  runTokens: { isMoney: false, suffix: " tokens" },
-  unitUsd: { isMoney: true, suffix: " per unit" },
-  unitTokens: { isMoney: false, suffix: " tokens per unit" },
-} as const;
-
-/** The limit that blocks the run, one of its units or a child run; null where none does. */
-export function blockingBudget({ phase, active, units }: Run): BudgetLimit | null {
-  if (phase.kind === "blocked") return phase.budget ?? null;
-  if (phase.kind !== "units") return null;
-  const limits = active.flatMap((i) => {
-    const state = units[i];
-    if (state?.phase.kind === "blocked") return state.phase.paused?.budget ?? [];
-    const view = state?.child?.view;
-    return view?.standing === "waiting" ? (view.budget ?? []) : [];
-  });
-  return limits[0] ?? null;
-}
-
-/** `$10.00`, `5000 tokens per unit`. */
-export const budgetText = ({ limit, amount }: BudgetAmount): string =>
-  `${limitFormats[limit].isMoney ? dollars(amount * 1e6) : amount}${limitFormats[limit].suffix}`;
-
-/** What to type to double a limit, rounded up to a whole number. */
-export function doubledBudgetText(run: Run, limit: BudgetLimit): string {
-  const { isMoney, suffix } = limitFormats[limit];
-  const twice = Math.max(1, Math.ceil(2 * (budgetOf(run)[limit] ?? 0)));
-  return `${Math.min(twice, isMoney ? usdMax : tokensMax)}${suffix}`;
-}
-
-/** The command that raises a limit, in Markdown. A child run does not know the total. */
-export function budgetAsk(run: Run, limit: BudgetLimit): string {
-  const { parent } = run.started;
-  const command = parent
-    ? `\`/quorum budget AMOUNT${limitFormats[limit].suffix}\` on #${parent.root ?? parent.issue}`
-    : `\`/quorum budget ${doubledBudgetText(run, limit)}\``;
-  return `Comment ${command} to raise the budget to that total; finished work is kept.`;
-}
-
-/** Why an amount would raise nothing; null where it raises the limit. */
-export function raiseProblem(run: Run, { limit, amount }: BudgetAmount): string | null {
-  const { parent } = run.started;
-  if (parent) {
-    return `this run has a share of the budget of #${parent.root ?? parent.issue}; raise it there`;
-  }
-  const now = budgetOf(run)[limit];
-  if (now === null) return `the run has no \`budget.${limit}\` limit to raise`;
-  if (amount > now) return null;
-  const words = budgetText({ limit, amount: now });
-  return `the budget is already ${words}. Give a higher total, such as \`${doubledBudgetText(run, limit)}\``;
 }

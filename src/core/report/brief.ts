@@ -9,7 +9,7 @@ import {
   readingsOf,
 } from "../../features/measurements/run/unit.ts";
 import { droppedList } from "../../features/plan-edits/report.ts";
-import { rejectionReasonsOf } from "../../features/plan-edits/run/wishes.ts";
+import { rejectionReasonsOf } from "../../features/plan-edits/run/brief-history.ts";
 import { specSummary } from "../../features/specification/report.ts";
 import {
   isAboutReadme,

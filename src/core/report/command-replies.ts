@@ -18,7 +18,8 @@ import { allQuestions, parseAddressedAnswer } from "../run/question.ts";
 import { isOver, type Run } from "../run/state.ts";
 import { unitAt } from "../run/unit/approval.ts";
 import { awaitsApproval } from "../run/unit/next.ts";
-import { noSuchOptionText, questionMarkdown, raiseProblem } from "./blocked.ts";
+import { noSuchOptionText, questionMarkdown } from "./blocked.ts";
+import { raiseProblem } from "./budget.ts";
 import { prose } from "./markdown.ts";
 
 /** The reply to a command that does not apply to the run; null if it applies. */

@@ -1,14 +1,11 @@
-// The texts of a change: a unit's pull request with its evidence, the final pull request that
-// people review, and commit messages.
+// Titles and bodies of pull requests: a unit's with its evidence, and the final one.
 import { childIssues } from "../../features/child-runs/run/parent.ts";
 import { contractsMarkdown } from "../../features/contracts/report.ts";
 import { documentationLines, templateAbove } from "../../features/conventions/report.ts";
-import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
+import { conventionalTitleOf } from "../../features/conventions/run.ts";
 import { costMarkdown } from "../../features/cost-estimate/report.ts";
-import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { omitsPartOfIssue } from "../../features/plan-edits/run/edits.ts";
 import { isDecidedByProver } from "../../features/proofs/run.ts";
-import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { riskMarkdown } from "../../features/risk/report.ts";
 import { coverageMarkdown } from "../../features/specification/report.ts";
 import { summaryMarkdown } from "../../features/summary/report.ts";
@@ -336,46 +333,3 @@ function finalRecord(run: Run): string {
   };
   return fenced(JSON.stringify({ ...value, inputs: inputsDigest(run) }, null, 1), 2000, "json");
 }
-
-const titleMax = 72;
-
-/**
- * Subject, one line a requirement, and the trailers of the run, unit and accounts. Holds no
- * closing keyword, mention or reference: a commit must not close the issue before the last merge.
- * @param i index of a unit of the plan.
- */
-export function commitMessage(run: Run, i: number): string {
-  const unit = run.plan.units[i];
-  assert(unit !== undefined, `unit ${i} is not in the plan`);
-  const served = unit.requirements.map((id) => {
-    const requirement = run.requirements.find((r) => r.id === id);
-    const words = requirement ? `: ${plain(requirement.says, 300)}` : "";
-    return `${plain(id, 12)}${words}`;
-  });
-  const own = [`Quorum-Run: ${run.started.run}`, `Quorum-Unit: ${plain(unit.id, 12)}`];
-  const subject = (max: number) => plain(unit.title, max) || `Unit ${plain(unit.id, 12)}`;
-  const later = laterSubject(run, i);
-  const formed = conventionalTitleOf(run, later ?? subject(120), i);
-  const lines = later === null ? served : [];
-  const body = formed === null ? lines : lines.map(wrapLine);
-  return [
-    formed ?? later ?? subject(titleMax),
-    body.join("\n"),
-    [...own, ...creditsOf(run)].join("\n"),
-  ]
-    .filter((part) => part !== "")
-    .join("\n\n");
-}
-
-/** Why a commit follows the unit's first one; null if it is the first, or only has a new base. */
-function laterSubject(run: Run, i: number): string | null {
-  const { phase, pushedWon, evidence, ciEvidence } = run.units[i] ?? {};
-  const won = phase?.kind === "elected" ? phase.won : null;
-  if (!won || !pushedWon || won.diff === pushedWon.diff || isAmendment(run, i)) return null;
-  if (openRounds(run, i).length > 0) return "Address review comments";
-  return ciEvidence?.includes(evidence?.at(-1) ?? "") ? "Fix the failing checks" : null;
-}
-
-/** commitlint limits the length of lines. Indented, no line can be taken for a trailer. */
-const wrapLine = (line: string): string =>
-  line.match(/\S.{0,69}(?= |$)|\S{70}/gu)?.join("\n  ") ?? "";

@@ -1,5 +1,5 @@
-// What people read about their repository: its branch rules, the run's base branch and project, and
-// what a workflow's token cannot do.
+// What people read about a run's conditions: the branch rules, its base branch and project, what a
+// workflow's token cannot do, and models that were replaced.
 import type {
   ChoiceSubject,
   ChosenProject,
@@ -10,6 +10,7 @@ import type { Config } from "../config/config.ts";
 import type { BranchRules, MergeMethod, RunRules } from "../gate/branch-rules.ts";
 import type { UnapprovedRun } from "../gate/checks.ts";
 import { unreachable } from "../kernel.ts";
+import { unmetRoles } from "../run/models.ts";
 import type { Run } from "../run/state.ts";
 import { pullsSetting, type TokenTerms } from "../run/workflow-token.ts";
 import { nearestWord } from "../text/nearest.ts";
@@ -243,4 +244,26 @@ export function tokenNotes(run: Run): readonly string[] {
       "Merges with a workflow's token start no `push` workflows, such as deployments.",
   ];
   return [...unstartedNote(run), ...notes.filter((one) => typeof one === "string")];
+}
+
+/** Says which models took over; null for a run that still has its own. */
+export function replacedModelsText(run: Run, show: (name: string) => string): string | null {
+  if (!run.formerModels) return null;
+  const former = run.formerModels.filter((name) => name !== "").map(show);
+  const now = run.started.models.map(({ name }) => show(name)).join(", ");
+  const subject = `${former.join(", ") || "the first model"} ${former.length > 1 ? "are" : "is"}`;
+  return `${subject} no longer configured, so the run goes on with ${now}`;
+}
+
+/** Notes on models that were replaced, and on roles whose model is not there. */
+export function modelNotes(run: Run): readonly string[] {
+  const replaced = replacedModelsText(run, (name) => code(name, 100));
+  return [...(replaced === null ? [] : [`**Note:** ${replaced}.`]), ...rolesNote(run)];
+}
+
+function rolesNote({ started }: Run): readonly string[] {
+  const keys = unmetRoles(started).map((key) => `\`roles.${key}\``);
+  if (keys.length === 0 || started.parent) return [];
+  const models = started.models.map(({ name }) => code(name, 100)).join(", ");
+  return [`**Note:** Ignored ${keys.join(", ")}: this run's models are ${models}.`];
 }

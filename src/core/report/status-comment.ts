@@ -5,7 +5,7 @@ import { estimateMarkdown } from "../../features/cost-estimate/report.ts";
 import { materialNotes } from "../../features/linked-material/report.ts";
 import { manualCommitList } from "../../features/manual-commits/report.ts";
 import { workflowOffer } from "../../features/new-project/report.ts";
-import { editHint, modelNotes, planningNotes } from "../../features/plan-edits/report.ts";
+import { editHint, planningNotes } from "../../features/plan-edits/report.ts";
 import { ciNotes } from "../../features/red-ci/report.ts";
 import { remarkList } from "../../features/review-comments/report.ts";
 import { coverageMarkdown } from "../../features/specification/report.ts";
@@ -20,7 +20,7 @@ import { flagLine } from "./gate.ts";
 import { asksOf, fileNotes, headlineSentence, retiredNote, statusLine } from "./headline.ts";
 import { folded, neutral, paragraphs, sentence } from "./markdown.ts";
 import { dollars, interruptedCost, usageText } from "./numbers.ts";
-import { rulesMarkdown, targetMarkdown, tokenNotes } from "./repository.ts";
+import { modelNotes, rulesMarkdown, targetMarkdown, tokenNotes } from "./repository.ts";
 import { setupCostText } from "./terminal/live.ts";
 import { unitGraph, unitTable } from "./unit-table.ts";
 

@@ -18,13 +18,15 @@ import { shortSha, unreachable } from "../kernel.ts";
 import { dueActionsIn } from "../run/next.ts";
 import { questionOf } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
-import { deferralOf, parkedBehind } from "../run/unit/ahead.ts";
+import { parkedBehind } from "../run/unit/ahead.ts";
+import { deferralOf } from "../run/unit/deferred-merge.ts";
 import { nextToMerge, unitHoldingPushes } from "../run/unit/merge-order.ts";
 import { unitContext } from "../run/unit/plan.ts";
 import type { UnitPhase, UnitState } from "../run/unit/state.ts";
 import { electionOutcomeOf } from "../run/unit/transitions.ts";
 import { verdictOf } from "../run/unit/verdict.ts";
-import { budgetAsk, chooseAsk, ciBlockOf, readableCause } from "./blocked.ts";
+import { chooseAsk, ciBlockOf, readableCause } from "./blocked.ts";
+import { budgetAsk } from "./budget.ts";
 import { many } from "./numbers.ts";
 import { approvalAsk } from "./repository.ts";
 

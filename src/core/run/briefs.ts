@@ -3,7 +3,7 @@ import { forecastOf } from "../../features/cost-estimate/run/forecast.ts";
 import { addDesign, withRevisions } from "../../features/modules/run.ts";
 import { mayStartProject } from "../../features/new-project/run.ts";
 import { divideUnit } from "../../features/plan-edits/model.ts";
-import { markBriefReplaced, withPlanning } from "../../features/plan-edits/run/wishes.ts";
+import { markBriefReplaced, withPlanning } from "../../features/plan-edits/run/brief-history.ts";
 import { verifiesWhole } from "../../features/whole-program/run/units.ts";
 import { highestIdNumber, isChild, type Brief, type Unit } from "../brief/brief.ts";
 import { splitInPlace } from "../brief/unit-graph.ts";

@@ -4,8 +4,8 @@ import { pollFinalNow, retryFinal } from "../../features/final-pull-request/run/
 import { missedOnBranch, waiveThresholds } from "../../features/measurements/run/run-branch.ts";
 import { approvePackages, rejectPackage } from "../../features/new-packages/run.ts";
 import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
+import { withPlanning } from "../../features/plan-edits/run/brief-history.ts";
 import { rejectBrief } from "../../features/plan-edits/run/edits.ts";
-import { withPlanning } from "../../features/plan-edits/run/wishes.ts";
 import { advanceBriefing } from "./briefs.ts";
 import type { Event, EventOf } from "./event.ts";
 import type { BudgetLimit } from "./spend.ts";

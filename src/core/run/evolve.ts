@@ -9,8 +9,8 @@ import {
 import { adoptManualCommits } from "../../features/manual-commits/run.ts";
 import { recordMeasurements } from "../../features/measurements/run/unit.ts";
 import { recordPreparedFiles } from "../../features/new-packages/run.ts";
+import { withBriefTime } from "../../features/plan-edits/run/brief-history.ts";
 import { applyIssueEdit } from "../../features/plan-edits/run/edits.ts";
-import { withBriefTime } from "../../features/plan-edits/run/wishes.ts";
 import { recordRerun, withReruns } from "../../features/red-ci/run.ts";
 import {
   advanceRounds,
@@ -40,7 +40,8 @@ import { recordModelCall, recordObservation, recordSample } from "./samples.ts";
 import { recordPublication } from "./schedule.ts";
 import type { Run } from "./state.ts";
 import { recordBaseTest } from "./test-commands.ts";
-import { recordDeferral, withUnitsAhead } from "./unit/ahead.ts";
+import { withUnitsAhead } from "./unit/ahead.ts";
+import { recordDeferral } from "./unit/deferred-merge.ts";
 import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
 import {
   displaceUnit,

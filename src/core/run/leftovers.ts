@@ -6,7 +6,7 @@ import type { TimedAction } from "./action.ts";
 import { finalWithoutGate } from "./control.ts";
 import type { EventOf } from "./event.ts";
 import type { ClosingPulls, Run } from "./state.ts";
-import { mustDequeue } from "./unit/ahead.ts";
+import { mustDequeue } from "./unit/deferred-merge.ts";
 import { markStatusStale, withUnit } from "./unit/plan.ts";
 
 /** The pull requests that are open as far as the run knows. */

@@ -1,5 +1,5 @@
 // When CI is polled without a webhook, and when the status comment is edited.
-import { markBriefShown } from "../../features/plan-edits/run/wishes.ts";
+import { markBriefShown } from "../../features/plan-edits/run/brief-history.ts";
 import { awaitsCi, type CiReading } from "../gate/checks.ts";
 import type { Instant } from "../kernel.ts";
 import type { EventOf } from "./event.ts";

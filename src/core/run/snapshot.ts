@@ -12,7 +12,7 @@ import { runBranch, runOfBranch, type RepositoryRef, type RunId } from "./names.
 import { allDueActions, type RunPlace } from "./next.ts";
 import { retriesMax } from "./retries.ts";
 import { isOver, type Phase, type Run } from "./state.ts";
-import { deferralOf, recheckAt } from "./unit/ahead.ts";
+import { deferralOf, recheckAt } from "./unit/deferred-merge.ts";
 import { completingPull } from "./unit/merge-order.ts";
 import type { UnitState } from "./unit/state.ts";
 import { conclusionOf, verdictOf } from "./unit/verdict.ts";

@@ -12,7 +12,7 @@ import {
   type ToolchainNeed,
   type Tooling,
 } from "../../languages/tooling.ts";
-import { compilePattern } from "../checkout/attributes.ts";
+import { compilePattern } from "../checkout/git-patterns.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import { isProtectedPath, isTestPath } from "../red-flags/paths.ts";
 import { parsePath, parseStoredPath, type Change, type Path, type Tree } from "../tree.ts";

@@ -1,13 +1,14 @@
 // The actions on a unit's branch and pull request, from the push to the merge.
 import type { Sha } from "../../core/kernel.ts";
+import { commitMessage } from "../../core/report/commit-message.ts";
 import { gateCheck } from "../../core/report/gate.ts";
-import { commitMessage, unitPull } from "../../core/report/pull-request.ts";
+import { unitPull } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { gateCheckId, gateName, isOwnBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
-import { deferralOf } from "../../core/run/unit/ahead.ts";
 import { approversOf } from "../../core/run/unit/approval.ts";
+import { deferralOf } from "../../core/run/unit/deferred-merge.ts";
 import { completesRun, isDraft, isDraftTarget } from "../../core/run/unit/merge-order.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { runsWorkflows, verdictOf } from "../../core/run/unit/verdict.ts";

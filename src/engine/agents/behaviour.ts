@@ -1,7 +1,7 @@
 // What changes for callers: the assignments of writing scripts and judging their results, and the
 // runs of those scripts on each version.
 import { letterOf } from "../../core/brief/brief.ts";
-import { requirementsText } from "../../core/brief/issue.ts";
+import { requirementsText } from "../../core/brief/text.ts";
 import { unreachedText } from "../../core/comparison/coverage.ts";
 import { compareTrees } from "../../core/comparison/difference.ts";
 import { isDirectCall } from "../../core/comparison/pasteable-calls.ts";
@@ -14,7 +14,7 @@ import {
 } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
 import { diffOf, linesOf } from "../../core/patch/diff.ts";
-import type { Syntax } from "../../core/patch/edit.ts";
+import type { Syntax } from "../../core/patch/syntax-port.ts";
 import {
   askResultBallot,
   markRepeats,

@@ -1,9 +1,9 @@
 // The assignments of proposing a brief and of approving briefs: for a run, a part, or a unit that
 // failed. A proposed brief is tried on today's code.
 import { pathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
-import { requirementsText, unitText } from "../../core/brief/issue.ts";
 import { briefMistakes, type BriefBounds } from "../../core/brief/mistakes.ts";
 import { commandIn, contractMistakes, readBrief, withTestUnits } from "../../core/brief/read.ts";
+import { requirementsText, unitText } from "../../core/brief/text.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import { installSettings, unitLinesMax } from "../../core/config/config.ts";
 import { repositoryOverview } from "../../core/context/overview.ts";
@@ -31,7 +31,7 @@ import { moduleBounds } from "../../features/modules/engine.ts";
 import { withModules } from "../../features/modules/model/brief.ts";
 import { designSection, interfaceSections } from "../../features/modules/run.ts";
 import { manifestsIn, packageMistake } from "../../features/new-packages/model.ts";
-import { withWishes } from "../../features/plan-edits/run/wishes.ts";
+import { withWishes } from "../../features/plan-edits/run/brief-history.ts";
 import {
   briefProofSection,
   proofMistakes,

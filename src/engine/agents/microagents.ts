@@ -2,7 +2,7 @@
 // with a model.
 import type { Role, Task } from "../../core/election/election.ts";
 import { assert, digest } from "../../core/kernel.ts";
-import type { Syntax } from "../../core/patch/edit.ts";
+import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { conversationTokens, nonceOf } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/paths.ts";

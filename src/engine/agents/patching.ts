@@ -1,6 +1,6 @@
 // Answers that are edits: read, applied and checked for red flags before they are tried.
 import { exemptFiles, filesMaxOf, pathsOf } from "../../core/brief/brief.ts";
-import { unitText } from "../../core/brief/issue.ts";
+import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
 import { lintWarning, type Answer, type Patch } from "../../core/election/election.ts";
 import { digest } from "../../core/kernel.ts";
@@ -11,8 +11,8 @@ import { readEdits } from "../../core/patch/format.ts";
 import { voteKey } from "../../core/patch/vote-key.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { flaggedField, linesText, type ProposedChange } from "../../core/red-flags/flag.ts";
-import { flagWithGenerated } from "../../core/red-flags/judge.ts";
 import { isOffLimits, isSnapshot, isTestPath } from "../../core/red-flags/paths.ts";
+import { flagWithGenerated } from "../../core/red-flags/raise.ts";
 import { redFlags as allFlags } from "../../core/red-flags/table.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";

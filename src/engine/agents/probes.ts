@@ -14,7 +14,7 @@ import {
 } from "../../core/comparison/difference.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import { isWorkingResult, readRows, type ScriptRow } from "../../core/comparison/script-output.ts";
-import type { Syntax } from "../../core/patch/edit.ts";
+import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { ComparedChange, Parser, ProbeJob } from "../../languages/scripts.ts";
 import { supportAt } from "../../languages/table.ts";

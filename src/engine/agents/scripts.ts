@@ -4,7 +4,7 @@ import type { UnreachedLines } from "../../core/comparison/coverage.ts";
 import { compareTrees } from "../../core/comparison/difference.ts";
 import { harnessOrShellFor, shellHarness } from "../../core/comparison/harness.ts";
 import type { Cell } from "../../core/election/election.ts";
-import type { Syntax } from "../../core/patch/edit.ts";
+import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { isTestPath } from "../../core/red-flags/paths.ts";
 import type { Path, Tree } from "../../core/tree.ts";
 import type { Harness } from "../../languages/scripts.ts";

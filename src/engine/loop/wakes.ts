@@ -1,9 +1,8 @@
-// When the engine wakes: the polls that webhooks ask for, and a clock that never goes back.
+// Schedules the polls that webhooks ask for: a burst shares one, and each repository has a limit.
 import type { Instant } from "../../core/kernel.ts";
 import { actions, laneOf } from "../../core/run/action.ts";
 import { dueActionsIn } from "../../core/run/next.ts";
 import { mayChangeDecision, placesOf, type GitHubNews } from "../../core/run/snapshot.ts";
-import type { Clock } from "../ports.ts";
 import type { LoadedRun } from "./loaded-run.ts";
 
 /** Polls of one repository that may start without being spaced out. */
@@ -48,36 +47,5 @@ export function openWakes(): (loaded: LoadedRun, news: GitHubNews, now: Instant)
       }
     }
     return loaded.dirty.size > 0;
-  };
-}
-
-interface MonotonicClock extends Clock {
-  /** Ensures that the clock never returns a time before this one, which a journal recorded. */
-  notBefore(instant: Instant): void;
-}
-
-/**
- * Compensates for every backward jump: a machine's clock may be set back, and no wait may grow by
- * that.
- */
-export function monotonicClock(clock: Clock): MonotonicClock {
-  let ahead = 0;
-  let last = Number.NEGATIVE_INFINITY;
-
-  function now(): Instant {
-    const seen = clock.now() + ahead;
-    if (seen < last) ahead += last - seen;
-    last = Math.max(last, seen);
-    return last;
-  }
-
-  return {
-    now,
-    at: (when, wake) => clock.at(when - ahead, wake),
-    notBefore(instant) {
-      if (now() >= instant) return;
-      ahead += instant - last;
-      last = instant;
-    },
   };
 }

@@ -1,12 +1,9 @@
-// Digests of files and fingerprints of trees, the same for content held as text or as bytes, and
-// the limits within which a tree is read.
+// Digests of files and fingerprints of trees, the same for content held as text or as bytes.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
 import { memoizeWeakly } from "../../core/kernel.ts";
-import { plain } from "../../core/report/markdown.ts";
 import { toBytes } from "../../core/text/encoding.ts";
-import { layersOf, type Entry, type Mode, type Tree } from "../../core/tree.ts";
-import { OutsideError } from "../ports.ts";
+import { layersOf, type Entry, type Tree } from "../../core/tree.ts";
 
 /** Kept while a tree holds the file: a patched tree shares most with its base. */
 const digests = new WeakMap<Entry | Uint8Array, string>();
@@ -60,66 +57,3 @@ export const publicFingerprint = openFingerprints("");
 
 /** Nobody can make two trees agree in it, since its key never leaves this process. */
 export const secretFingerprint = openFingerprints(bytesToHex(randomBytes(16)));
-
-// How much of a tree a Repository reads, and which files count as text.
-
-export interface TreeLimits {
-  readonly entriesMax: number;
-  readonly bytesMax: number;
-  /** Larger text files are kept as bytes, so that no prompt carries them. */
-  readonly textBytesMax: number;
-}
-
-export const treeLimits: TreeLimits = {
-  entriesMax: 50_000,
-  bytesMax: 1024 * 1024 * 1024,
-  textBytesMax: 512 * 1024,
-};
-
-/** Smaller, because a server holds the trees of many repositories in memory. */
-export const appTreeLimits: TreeLimits = { ...treeLimits, bytesMax: 512 * 1024 * 1024 };
-
-const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
-
-export function decodeContent(bytes: Uint8Array, limits: TreeLimits): Entry["content"] {
-  if (bytes.length > limits.textBytesMax) return new Uint8Array(bytes);
-  try {
-    return utf8.decode(bytes);
-  } catch {
-    return new Uint8Array(bytes);
-  }
-}
-
-export function parseMode(text: string): Mode | null {
-  return text === "100644" || text === "100755" || text === "120000" || text === "160000"
-    ? text
-    : null;
-}
-
-const mebibytes = (bytes: number): string => `${Math.ceil(bytes / 1024 / 1024)} MiB`;
-
-type Sizes = readonly { readonly path: string; readonly size: number }[];
-
-/** Throws a lasting OutsideError that names the largest file. */
-export function requireWithinTreeLimits(files: Sizes, limits: TreeLimits): void {
-  if (files.length > limits.entriesMax) throw treeTooLargeError(`${files.length} files`, limits);
-  const bytes = files.reduce((sum, { size }) => sum + size, 0);
-  if (bytes > limits.bytesMax) throw treeTooLargeError(mebibytes(bytes) + largestOf(files), limits);
-}
-
-/** For a download that was stopped at the limit. @param files those that it had reached. */
-export const tooManyBytesError = (files: Sizes, limits: TreeLimits): OutsideError =>
-  treeTooLargeError(`more than ${mebibytes(limits.bytesMax)}${largestOf(files)}`, limits);
-
-function largestOf(files: Sizes): string {
-  const { path, size } = files.reduce((a, b) => (b.size > a.size ? b : a), { path: "", size: 0 });
-  return size === 0 ? "" : `, of which \`${plain(path)}\` has ${mebibytes(size)}`;
-}
-
-export function treeTooLargeError(what: string, limits: TreeLimits): OutsideError {
-  return new OutsideError(
-    `The repository is too large for Quorum: ${what}; the limits are ${limits.entriesMax} files ` +
-      `and ${mebibytes(limits.bytesMax)}. Files in Git LFS or in submodules do not count.`,
-    { outcome: "none", lasting: true },
-  );
-}

@@ -8,10 +8,10 @@ import {
   wordsOf,
   type RepositoryIndex,
   type TextFacts,
-} from "../../core/context/index.ts";
+} from "../../core/context/code-index.ts";
 import { isVendored } from "../../core/context/places.ts";
 import { digest } from "../../core/kernel.ts";
-import type { Skim, Syntax } from "../../core/patch/edit.ts";
+import type { Skim, Syntax } from "../../core/patch/syntax-port.ts";
 import { textAt, type Entry, type Path, type Tree } from "../../core/tree.ts";
 import { languageOf, supportAt, type Language } from "../../languages/table.ts";
 

@@ -1,9 +1,9 @@
 // What is written about child runs: a child's issue, the view that its parent gets of it, and the
 // tree of parts in the status comment.
 import { isChild } from "../../core/brief/brief.ts";
-import { requirementsText, unitText } from "../../core/brief/issue.ts";
+import { requirementsText, unitText } from "../../core/brief/text.ts";
 import { assert } from "../../core/kernel.ts";
-import { blockingBudget } from "../../core/report/blocked.ts";
+import { blockingBudget } from "../../core/report/budget.ts";
 import { canRetry } from "../../core/report/command-replies.ts";
 import { headlineOf, waitsBelow } from "../../core/report/headline.ts";
 import { fenced, fitLines, flat, neutral, plain, sentence } from "../../core/report/markdown.ts";

@@ -4,7 +4,7 @@ import type { Brief } from "../../core/brief/brief.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import type { Answer, Breach } from "../../core/election/election.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
-import type { Syntax } from "../../core/patch/edit.ts";
+import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { textAt, type Tree } from "../../core/tree.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";

@@ -2,7 +2,8 @@
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/paths.ts";
-import { commitMessage, finalPull, unitPull } from "../../core/report/pull-request.ts";
+import { commitMessage } from "../../core/report/commit-message.ts";
+import { finalPull, unitPull } from "../../core/report/pull-request.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";

@@ -1,13 +1,13 @@
 // Reads what people changed on a unit's branch and raises red flags on it, so that the unit
 // continues from there.
 import { pathsOf } from "../../core/brief/brief.ts";
-import { unitText } from "../../core/brief/issue.ts";
+import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
 import { assert, type Sha } from "../../core/kernel.ts";
-import type { Syntax } from "../../core/patch/edit.ts";
+import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { flaggedField } from "../../core/red-flags/flag.ts";
-import { flagChange } from "../../core/red-flags/judge.ts";
 import { isTestPath } from "../../core/red-flags/paths.ts";
+import { flagChange } from "../../core/red-flags/raise.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { isUndecodable, parseStoredPath, withChanges } from "../../core/tree.ts";

@@ -3,7 +3,7 @@ import { codePathsOf, ownsPath, type Unit } from "../../core/brief/brief.ts";
 import type { BriefBounds } from "../../core/brief/mistakes.ts";
 import { isDocument } from "../../core/context/places.ts";
 import type { Cell, Patch } from "../../core/election/election.ts";
-import { parsedAt } from "../../core/patch/edit.ts";
+import { parsedAt } from "../../core/patch/syntax-port.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import type { ProposedChange } from "../../core/red-flags/flag.ts";
 import type { Run } from "../../core/run/state.ts";

@@ -1,11 +1,9 @@
-// What people read about a rejected or edited brief, about edits of the issue, and about models
-// that were replaced.
-import { code, fitLines, neutral, prose, sentence } from "../../core/report/markdown.ts";
+// What people read about a rejected or edited brief, and about edits of the issue.
+import { fitLines, neutral, prose, sentence } from "../../core/report/markdown.ts";
 import type { CommandEvent } from "../../core/run/event.ts";
-import { unmetRoles } from "../../core/run/models.ts";
 import type { Run } from "../../core/run/state.ts";
+import { isBriefUnseen } from "./run/brief-history.ts";
 import { untrustedEditsMax } from "./run/edits.ts";
-import { isBriefUnseen } from "./run/wishes.ts";
 
 const restartAdvice = "comment `/quorum stop`, then `/quorum run`";
 
@@ -77,26 +75,4 @@ export function unseenProblem(run: Run, event: CommandEvent): string | null {
     ? "Nothing was done: the brief changed, and this command was written before the status " +
         "comment showed that. Read the brief there, then repeat the command."
     : null;
-}
-
-/** Says which models took over; null for a run that still has its own. */
-export function replacedModelsText(run: Run, show: (name: string) => string): string | null {
-  if (!run.formerModels) return null;
-  const former = run.formerModels.filter((name) => name !== "").map(show);
-  const now = run.started.models.map(({ name }) => show(name)).join(", ");
-  const subject = `${former.join(", ") || "the first model"} ${former.length > 1 ? "are" : "is"}`;
-  return `${subject} no longer configured, so the run goes on with ${now}`;
-}
-
-/** Notes on models that were replaced, and on roles whose model is not there. */
-export function modelNotes(run: Run): readonly string[] {
-  const replaced = replacedModelsText(run, (name) => code(name, 100));
-  return [...(replaced === null ? [] : [`**Note:** ${replaced}.`]), ...rolesNote(run)];
-}
-
-function rolesNote({ started }: Run): readonly string[] {
-  const keys = unmetRoles(started).map((key) => `\`roles.${key}\``);
-  if (keys.length === 0 || started.parent) return [];
-  const models = started.models.map(({ name }) => code(name, 100)).join(", ");
-  return [`**Note:** Ignored ${keys.join(", ")}: this run's models are ${models}.`];
 }

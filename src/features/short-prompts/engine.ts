@@ -2,8 +2,8 @@
 // other.
 import { parseRef } from "../../core/context/parts.ts";
 import type { TaskOf } from "../../core/election/election.ts";
-import { parsedAt } from "../../core/patch/edit.ts";
 import { writeEdits } from "../../core/patch/format.ts";
+import { parsedAt } from "../../core/patch/syntax-port.ts";
 import { refusedText } from "../../core/prompts/code.ts";
 import { requirementsOf } from "../../core/run/unit/plan.ts";
 import { clipText } from "../../core/text/clip.ts";

@@ -2,7 +2,8 @@
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { editsForText } from "../../core/patch/between.ts";
 import { endingOf } from "../../core/patch/diff.ts";
-import { applySplices, type Edit, type ParsedText, type Syntax } from "../../core/patch/edit.ts";
+import { applySplices, type Edit } from "../../core/patch/edit.ts";
+import type { ParsedText, Syntax } from "../../core/patch/syntax-port.ts";
 import type { Path, Tree } from "../../core/tree.ts";
 import { isComment, type SymbolSpan } from "../../languages/syntax.ts";
 import { rulesOf } from "../../languages/table.ts";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { zstdCompressSync } from "node:zlib";
 import { readInstallSettings } from "../../../src/adapters/sandbox/install/registries.ts";
 import { channel } from "../../../src/adapters/sandbox/micromamba.ts";
-import { isExecutable } from "../../../src/adapters/sandbox/refusal.ts";
+import { isExecutable } from "../../../src/adapters/sandbox/tools.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { write } from "../../cli/halves.ts";
 import { listener, scratch } from "./install/registry.ts";

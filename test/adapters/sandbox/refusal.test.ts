@@ -3,8 +3,8 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { findTools, systemFolders } from "../../../src/adapters/sandbox/refusal.ts";
 import { openSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
+import { findTools, systemFolders } from "../../../src/adapters/sandbox/tools.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { isolates, needsBubblewrap } from "./opened.ts";
 

@@ -13,7 +13,7 @@ import { obey } from "../../../src/cli.ts";
 import { openTerminal } from "../../../src/cli/terminal.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { parseRunId, type RunId } from "../../../src/core/run/names.ts";
-import { dayMs } from "../../../src/engine/journal/archive.ts";
+import { dayMs } from "../../../src/engine/journal/forgetting.ts";
 import { connect, hasPostgres, usePostgres } from "../../adapters/postgres/stage.ts";
 import { eventsOf } from "../../golden/golden.ts";
 

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { isIgnored, parseIgnoreRules } from "../../../src/core/checkout/attributes.ts";
+import { isIgnored, parseIgnoreRules } from "../../../src/core/checkout/git-patterns.ts";
 import { inFolder } from "../../adapters/sandbox/host.ts";
 
 const files = ["a.log", "keep.log", "x.pyc", "#x", "!x", "a ", "d/a.log", "d/out", "d/e/x.pyc"];

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { readSettings } from "../../../src/core/config/file.ts";
 import { parseConfig } from "../../../src/core/config/parse.ts";
-import { decodeContent, treeLimits } from "../../../src/engine/tree/digest.ts";
+import { decodeContent, treeLimits } from "../../../src/engine/tree/size-limits.ts";
 import { treeOf } from "../patch/trees.ts";
 
 const plain =

@@ -9,7 +9,7 @@ import {
   positionOf,
   wordHash,
   wordsOf,
-} from "../../../src/core/context/index.ts";
+} from "../../../src/core/context/code-index.ts";
 
 describe("facts", () => {
   it("count words, and hold names that are defined and used", () => {

@@ -10,7 +10,7 @@ import {
   rankFiles,
   wordsOf,
   type RepositoryIndex,
-} from "../../../src/core/context/index.ts";
+} from "../../../src/core/context/code-index.ts";
 import { isVendored } from "../../../src/core/context/places.ts";
 import { parsePath } from "../../../src/core/tree.ts";
 import { languageOf } from "../../../src/languages/table.ts";

@@ -1,12 +1,12 @@
 // A small repository with its index, for tests of what an agent is shown of it.
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { factsOf, indexOf } from "../../../src/core/context/code-index.ts";
 import {
   skimFileAt,
   type SkimmedFile,
   type Sources,
   type SymbolInFile,
 } from "../../../src/core/context/file.ts";
-import { factsOf, indexOf } from "../../../src/core/context/index.ts";
 import { isTestPath } from "../../../src/core/red-flags/paths.ts";
 import { parsePath, textAt, type Path, type Tree } from "../../../src/core/tree.ts";
 import { languageOf } from "../../../src/languages/table.ts";

@@ -1,7 +1,7 @@
 // What counts as a word: identifiers whole and in parts, whatever the text around them is.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { eachWord, nameHash, wordHash } from "../../../src/core/context/index.ts";
+import { eachWord, nameHash, wordHash } from "../../../src/core/context/code-index.ts";
 
 function words(text: string): string[] {
   const found: string[] = [];

@@ -1,7 +1,7 @@
 // Canonical forms by example: comments and layout count only where a program can observe them.
 import { describe, expect, it } from "vitest";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
-import type { ParsedText } from "../../../src/core/patch/edit.ts";
+import type { ParsedText } from "../../../src/core/patch/syntax-port.ts";
 import { canonicalOf, isBroken } from "../../../src/core/patch/vote-key.ts";
 import type { Language } from "../../../src/languages/table.ts";
 

@@ -1,7 +1,7 @@
 // Names of tests as reporters print them.
 import { describe, expect, it } from "vitest";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
-import { testNamesIn } from "../../../src/core/patch/edit.ts";
+import { testNamesIn } from "../../../src/core/patch/syntax-port.ts";
 import type { Language } from "../../../src/languages/table.ts";
 
 const syntax = await openSyntax();

@@ -1,7 +1,7 @@
 // A flag names the line that raised it, and a repository's habits need no review.
 import { describe, expect, it } from "vitest";
 import { linesText } from "../../../src/core/red-flags/flag.ts";
-import { flagChange } from "../../../src/core/red-flags/judge.ts";
+import { flagChange } from "../../../src/core/red-flags/raise.ts";
 import { file, key } from "./examples.ts";
 import { proposed, type Asked } from "./reading.ts";
 

@@ -1,7 +1,7 @@
 // Tests and protected files by path.
 import { describe, expect, it } from "vitest";
-import { flagChange } from "../../../src/core/red-flags/judge.ts";
 import { isProtectedPath, isTestPath } from "../../../src/core/red-flags/paths.ts";
+import { flagChange } from "../../../src/core/red-flags/raise.ts";
 import type { Tree } from "../../../src/core/tree.ts";
 import { changesOf, treeOf } from "../patch/trees.ts";
 import { proposed } from "./reading.ts";

@@ -3,7 +3,7 @@ import { withSymbol, type ImportLine } from "../../../src/adapters/book/format1-
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { voteKey } from "../../../src/core/patch/vote-key.ts";
 import type { ProposedChange } from "../../../src/core/red-flags/flag.ts";
-import { flagChange } from "../../../src/core/red-flags/judge.ts";
+import { flagChange } from "../../../src/core/red-flags/raise.ts";
 import type { Entry } from "../../../src/core/tree.ts";
 import { changesOf, targetAt, treeOf } from "../patch/trees.ts";
 

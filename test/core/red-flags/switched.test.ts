@@ -1,6 +1,6 @@
 // What a repository's settings make of a flag.
 import { describe, expect, it } from "vitest";
-import { flagChange } from "../../../src/core/red-flags/judge.ts";
+import { flagChange } from "../../../src/core/red-flags/raise.ts";
 import { body } from "./examples.ts";
 import { flagsOf, proposed } from "./reading.ts";
 

@@ -1,8 +1,9 @@
 // Pull requests, commits and the gate's check: the evidence is there, and nothing in it acts.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { commitMessage } from "../../../src/core/report/commit-message.ts";
 import { gateCheck } from "../../../src/core/report/gate.ts";
-import { commitMessage, finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
+import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import * as facts from "../run/facts.ts";

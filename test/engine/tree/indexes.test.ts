@@ -1,7 +1,7 @@
 // An index is built once for a tree, reads each text once, and lets others have their turn.
 import { describe, expect, it } from "vitest";
-import { filesDefining, rankFiles } from "../../../src/core/context/index.ts";
-import type { Syntax } from "../../../src/core/patch/edit.ts";
+import { filesDefining, rankFiles } from "../../../src/core/context/code-index.ts";
+import type { Syntax } from "../../../src/core/patch/syntax-port.ts";
 import { parsePath, withChanges, type Tree } from "../../../src/core/tree.ts";
 import { openIndexes, withoutPauses } from "../../../src/engine/tree/indexes.ts";
 import { treeOf } from "../../core/patch/trees.ts";

@@ -1,6 +1,6 @@
 // Reading in turns makes what reading at once makes, and reads each text once.
 import { expect, it } from "vitest";
-import type { Skim, Syntax } from "../../../src/core/patch/edit.ts";
+import type { Skim, Syntax } from "../../../src/core/patch/syntax-port.ts";
 import { parseInSlices, withoutPauses } from "../../../src/engine/tree/indexes.ts";
 import type { Language } from "../../../src/languages/table.ts";
 

@@ -1,6 +1,7 @@
 // A repository's pull request template, filled in.
 import { expect, it } from "vitest";
-import { commitMessage, finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
+import { commitMessage } from "../../../src/core/report/commit-message.ts";
+import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import { conventionsIn } from "../../../src/features/conventions/model/find.ts";
 import {
   isClaimShown,

@@ -1,8 +1,8 @@
 // Design notes: how a brief states them, who reads them, and how a later brief replaces one.
 import { expect, it } from "vitest";
 import type { Brief } from "../../../src/core/brief/brief.ts";
-import { briefText } from "../../../src/core/brief/issue.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
+import { briefText } from "../../../src/core/brief/text.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { briefMarkdown } from "../../../src/core/report/brief.ts";
 import { releaseDependents } from "../../../src/core/run/unit/plan.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { applyEdits } from "../../../src/core/patch/apply.ts";
-import { parsedAt } from "../../../src/core/patch/edit.ts";
+import { parsedAt } from "../../../src/core/patch/syntax-port.ts";
 import { resolvePath, type Tree } from "../../../src/core/tree.ts";
 import { declarationEdits, declarationsIn } from "../../../src/features/short-prompts/model.ts";
 

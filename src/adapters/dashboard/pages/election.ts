@@ -1,5 +1,6 @@
 // One election as it stands: its answers, what tells them apart, its red flags and its cost.
 import { letterOf, type Brief } from "../../../core/brief/brief.ts";
+import type { RuledFinding } from "../../../core/election/ballots.ts";
 import { decideBrief } from "../../../core/election/briefs.ts";
 import { distinctPatches } from "../../../core/election/classes.ts";
 import { decideUnit, type Recount } from "../../../core/election/decide.ts";
@@ -13,7 +14,6 @@ import {
   type Patch,
 } from "../../../core/election/election.ts";
 import { findingLine } from "../../../core/election/question.ts";
-import type { RuledFinding } from "../../../core/election/rulings.ts";
 import { majorityOf, panelOf } from "../../../core/election/samples.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
 import { capitalize, many } from "../../../core/report/numbers.ts";

@@ -13,7 +13,7 @@ import {
   type Sha,
 } from "../../../core/kernel.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import { appTreeLimits } from "../../../engine/tree/digest.ts";
+import { appTreeLimits } from "../../../engine/tree/size-limits.ts";
 import { shortMessage } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 import {

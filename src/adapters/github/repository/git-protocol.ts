@@ -8,7 +8,7 @@ import { z } from "zod";
 import { parseStoredPath, type Mode, type Path } from "../../../core/tree.ts";
 import { causeOf } from "../../../engine/log.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import { treeTooLargeError, type TreeLimits } from "../../../engine/tree/digest.ts";
+import { treeTooLargeError, type TreeLimits } from "../../../engine/tree/size-limits.ts";
 import { shortMessage } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 

@@ -1,11 +1,11 @@
 // One repository through one installation: the engine's Repository port over GitHub's REST API.
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import type { Repository } from "../../../engine/ports.ts";
-import { appTreeLimits } from "../../../engine/tree/digest.ts";
+import { appTreeLimits } from "../../../engine/tree/size-limits.ts";
 import type { Api } from "../api/request.ts";
 import { makeSources } from "../linked-material.ts";
 import { readAdvisories } from "./advisories.ts";
-import { makeChecks, makeWorkflowJobs, readUpcoming, type OwnChecks } from "./checks.ts";
+import { makeChecks, readUpcoming, type OwnChecks } from "./checks.ts";
 import { makeCommenter, makeIssues, type BotIdentity } from "./comments.ts";
 import { gitUrl } from "./git-protocol.ts";
 import { makeHistory, makePastReader } from "./history.ts";
@@ -17,6 +17,7 @@ import { makeRemarks, makeReviews } from "./reviews.ts";
 import { makeRules } from "./rules.ts";
 import { makeThreads, type Threads } from "./threads.ts";
 import { makeTreeReader, readSharedFiles, type KeepTree } from "./tree.ts";
+import { makeWorkflowJobs } from "./workflow-jobs.ts";
 
 interface RepositoryParts {
   readonly api: Api;

@@ -14,7 +14,7 @@ import {
   tooManyBytesError,
   treeTooLargeError,
   type TreeLimits,
-} from "../../../engine/tree/digest.ts";
+} from "../../../engine/tree/size-limits.ts";
 import type { Api } from "../api/request.ts";
 import type { TokenPhase } from "../api/tokens.ts";
 import { gitFetch, listPackedFiles, objectNotSentError, type ListedFile } from "./git-protocol.ts";

@@ -6,7 +6,7 @@ import type { Pace } from "../../../core/run/started.ts";
 import type { Engine } from "../../../engine/interface.ts";
 import { OutsideError, type Journal } from "../../../engine/ports.ts";
 import { dayOf, type DayStore, type TakeoverStore } from "../../../engine/stores.ts";
-import { appTreeLimits } from "../../../engine/tree/digest.ts";
+import { appTreeLimits } from "../../../engine/tree/size-limits.ts";
 import { openRunFiles, type JournalState, type RunFiles } from "../action/journal-files.ts";
 import {
   journalRef,

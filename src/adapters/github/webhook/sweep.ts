@@ -8,7 +8,7 @@ import { soleShare, type RepositoryShare } from "../../../engine/stores.ts";
 import type { AsApp, InstalledRepository } from "../api/app.ts";
 import type { Api } from "../api/request.ts";
 import type { Runs } from "../runs.ts";
-import type { Takeovers } from "../takeover/takeovers.ts";
+import type { Takeovers } from "../takeover/watch.ts";
 import type { PullChecks } from "../trigger/check.ts";
 import type { NeutralGates } from "../trigger/neutral-gate.ts";
 import { missedLabel } from "../trigger/refusals.ts";

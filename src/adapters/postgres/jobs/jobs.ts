@@ -2,8 +2,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
 import type { Model } from "../../../engine/ports.ts";
+import { openAsking, openLoop, serveQueue } from "./ask-and-perform.ts";
 import { modelPerformer, queuedModel } from "./model.ts";
-import { openAsking, openLoop, serveQueue } from "./perform.ts";
 import {
   deleteUnusedBlobs,
   openPresence,

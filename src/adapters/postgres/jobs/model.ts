@@ -4,7 +4,7 @@ import { inputTokensMax } from "../../../engine/budget/model-call.ts";
 import type { Model } from "../../../engine/ports.ts";
 import type { ServerKnowledge } from "../../../engine/stores.ts";
 import type { Member } from "../member.ts";
-import type { AskWorker, Performer } from "./perform.ts";
+import type { AskWorker, Performer } from "./ask-and-perform.ts";
 
 interface ModelRequest {
   readonly prompt: Prompt;

@@ -17,7 +17,7 @@ import type {
 import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { causeOf } from "../../../engine/log.ts";
 import { treeDigest } from "../../../engine/tree/trees.ts";
-import type { AskWorker, Performer } from "./perform.ts";
+import type { AskWorker, Performer } from "./ask-and-perform.ts";
 import {
   getBlobs,
   putBlobs,

@@ -22,8 +22,8 @@ import {
   type Provision,
   type Workshop,
 } from "../provision.ts";
-import { systemFolders } from "../refusal.ts";
 import type { Stage } from "../stage.ts";
+import { systemFolders } from "../tools.ts";
 import { openScreen, stageGenerated, stageInstalled, type InstalledPackages } from "./installed.ts";
 import {
   oncePerKey,

@@ -5,7 +5,7 @@ import { globSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import semver from "semver";
 import { platform } from "../micromamba.ts";
-import { realPathOf } from "../refusal.ts";
+import { realPathOf } from "../tools.ts";
 
 interface Kit {
   readonly title: string;

@@ -18,17 +18,17 @@ import {
 import { dirname, join } from "node:path";
 import { setImmediate as breathe, setTimeout as sleep } from "node:timers/promises";
 import {
-  conversionsIn,
-  isIgnored,
-  parseIgnoreRules,
-  type IgnoreRule,
-} from "../../../core/checkout/attributes.ts";
-import {
   checkOutFiles,
   convertForCommit,
   leadsOutside,
   withSubmodules,
 } from "../../../core/checkout/files.ts";
+import {
+  conversionsIn,
+  isIgnored,
+  parseIgnoreRules,
+  type IgnoreRule,
+} from "../../../core/checkout/git-patterns.ts";
 import { toBytes } from "../../../core/text/encoding.ts";
 import {
   isUndecodable,

@@ -5,7 +5,6 @@ import { isChildEvent } from "../../../features/child-runs/run/parent.ts";
 import { finalEventLine } from "../../../features/final-pull-request/report.ts";
 import { isFinalPullEvent } from "../../../features/final-pull-request/run/transitions.ts";
 import { noCodeText } from "../../../features/new-project/report.ts";
-import { replacedModelsText } from "../../../features/plan-edits/report.ts";
 import { remarkLine } from "../../../features/review-comments/report.ts";
 import type { RemarkEvent } from "../../../features/review-comments/run/remarks.ts";
 import { isRemarkEvent } from "../../../features/review-comments/run/rounds.ts";
@@ -18,10 +17,11 @@ import type { CommandEvent, ElectionRef, Event, EventOf } from "../../run/event.
 import { actualSpend } from "../../run/spend.ts";
 import type { Run } from "../../run/state.ts";
 import { resultText } from "../../verify/trial.ts";
-import { budgetText } from "../blocked.ts";
+import { budgetText } from "../budget.ts";
 import { headlineOf } from "../headline.ts";
 import { flat } from "../markdown.ts";
 import { dollars, many, scoreText } from "../numbers.ts";
+import { replacedModelsText } from "../repository.ts";
 import { sampleNames } from "../waits.ts";
 
 const lineMax = 300;

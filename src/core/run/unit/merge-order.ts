@@ -4,7 +4,8 @@ import { closingUnits } from "../../../features/whole-program/run/units.ts";
 import { evaluateGate, type GateInput } from "../../gate/gate.ts";
 import { isOwnBranch } from "../names.ts";
 import type { Run } from "../state.ts";
-import { deferralOf, isParked } from "./ahead.ts";
+import { isParked } from "./ahead.ts";
+import { deferralOf } from "./deferred-merge.ts";
 import { conclusionOf, gateInputOf, verdictOf } from "./verdict.ts";
 
 /** The unit that may merge or be rebuilt. */

@@ -6,7 +6,7 @@ import { isWorkingResult, readRows } from "../../../core/comparison/script-outpu
 import { switchesOf } from "../../../core/config/config.ts";
 import { hasNoCallers } from "../../../core/context/places.ts";
 import { voteKey } from "../../../core/patch/vote-key.ts";
-import { flagChange } from "../../../core/red-flags/judge.ts";
+import { flagChange } from "../../../core/red-flags/raise.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
 import { clipAroundDifferences, clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";

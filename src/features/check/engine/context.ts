@@ -3,7 +3,7 @@ import { markLines } from "../../../core/comparison/coverage.ts";
 import { compareTrees, findHunks } from "../../../core/comparison/difference.ts";
 import type { Config } from "../../../core/config/config.ts";
 import { hasNoCallers, isDocument } from "../../../core/context/places.ts";
-import type { Syntax } from "../../../core/patch/edit.ts";
+import type { Syntax } from "../../../core/patch/syntax-port.ts";
 import { statedRecipe } from "../../../core/recipe/workflows.ts";
 import { isProtectedPath, isTestPath } from "../../../core/red-flags/paths.ts";
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";

@@ -1,6 +1,6 @@
 // The two actions of a pull request's check: comparing its head, and showing the result on GitHub.
 import { assert } from "../../../core/kernel.ts";
-import { budgetAsk } from "../../../core/report/blocked.ts";
+import { budgetAsk } from "../../../core/report/budget.ts";
 import { sentence } from "../../../core/report/markdown.ts";
 import { capitalize } from "../../../core/report/numbers.ts";
 import { spentText } from "../../../core/report/terminal/live.ts";

@@ -22,7 +22,7 @@ import type { UnitState } from "../../../core/run/unit/state.ts";
 import { requirementForChild } from "../../contracts/run/record.ts";
 import { expectedUnits } from "../../cost-estimate/run/forecast.ts";
 import { designOf, interfacesFor } from "../../modules/run.ts";
-import { rejectionReasonsText } from "../../plan-edits/run/wishes.ts";
+import { rejectionReasonsText } from "../../plan-edits/run/brief-history.ts";
 import { specOfPart } from "../../specification/run.ts";
 import {
   budgetLimitOf,

@@ -1,6 +1,6 @@
 // Contracts in a brief: when its authors are offered one, and what its run on today's code means.
 import { ownsPath, pathsOf, type Requirement, type Unit } from "../../../core/brief/brief.ts";
-import { unitText } from "../../../core/brief/issue.ts";
+import { unitText } from "../../../core/brief/text.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { Contract, ContractNotRun, ContractResult, CounterExample } from "./contract.ts";
 import { resultText } from "./text.ts";

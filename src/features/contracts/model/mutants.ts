@@ -1,6 +1,6 @@
 // Chooses the mutants of a contract's function, and counts those that the contract kills.
 import { no, ok, type Result } from "../../../core/kernel.ts";
-import type { ParsedText, Syntax } from "../../../core/patch/edit.ts";
+import type { ParsedText, Syntax } from "../../../core/patch/syntax-port.ts";
 import type { Path } from "../../../core/tree.ts";
 import { dialectOf, mutantsOf, type Mutant } from "../../../languages/mutants.ts";
 import {

@@ -6,7 +6,7 @@ import type { Event, EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { markStatusStale, usesSandbox, withUnitAndStatus } from "../../../core/run/unit/plan.ts";
 import { retryUnit } from "../../../core/run/unit/transitions.ts";
-import { markBriefReplaced, withPlanning } from "../../plan-edits/run/wishes.ts";
+import { markBriefReplaced, withPlanning } from "../../plan-edits/run/brief-history.ts";
 import { contractOptions } from "../model/breaches.ts";
 import { withContract } from "../model/brief.ts";
 import type { Contract } from "../model/contract.ts";

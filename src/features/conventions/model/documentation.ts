@@ -3,7 +3,7 @@
 import type { readRows } from "../../../core/comparison/script-output.ts";
 import { isDocument } from "../../../core/context/places.ts";
 import type { DocPart, DocsStatus } from "../../../core/election/election.ts";
-import { parsedAt, type Syntax } from "../../../core/patch/edit.ts";
+import { parsedAt, type Syntax } from "../../../core/patch/syntax-port.ts";
 import { isPublic, unpublishedPath } from "../../../core/red-flags/broken-references.ts";
 import { isTestPath } from "../../../core/red-flags/paths.ts";
 import { clipText } from "../../../core/text/clip.ts";

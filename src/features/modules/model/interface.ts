@@ -1,7 +1,7 @@
 // What a brief fixes for all units of a large program: each module's exported declarations, and the
 // design notes.
 import type { Field } from "../../../core/brief/fields.ts";
-import { parsedAt, type Syntax } from "../../../core/patch/edit.ts";
+import { parsedAt, type Syntax } from "../../../core/patch/syntax-port.ts";
 import { codeOnly } from "../../../core/red-flags/changed-code.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { findPath, type Tree } from "../../../core/tree.ts";

@@ -1,7 +1,8 @@
 // How a brief changes before its approval: by commands that edit the plan, by a rejection, or by an
 // edit of the issue. Afterwards actions, branches and pull requests refer to units by their places.
 import { isChild, ownsPath, pathsOf, type Unit } from "../../../core/brief/brief.ts";
-import { briefText, isSameIssue, issueRefusal } from "../../../core/brief/issue.ts";
+import { isSameIssue, issueRefusal } from "../../../core/brief/issue.ts";
+import { briefText } from "../../../core/brief/text.ts";
 import { choiceIn } from "../../../core/config/base-and-project.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import {
@@ -21,7 +22,7 @@ import {
   type EditedUnits,
   type IssueEdited,
 } from "../model.ts";
-import { markBriefReplaced, rejectionNote, withPlanning } from "./wishes.ts";
+import { markBriefReplaced, rejectionNote, withPlanning } from "./brief-history.ts";
 
 type Edit = EventOf<"planEdited">;
 

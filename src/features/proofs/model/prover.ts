@@ -1,6 +1,6 @@
 // What Quorum needs of a prover: how its files are frozen, how it runs, and how its report is read.
 // Also the search for words outside comments and strings, which all provers share.
-import { compilePattern } from "../../../core/checkout/attributes.ts";
+import { compilePattern } from "../../../core/checkout/git-patterns.ts";
 import { parseStoredPath, type Path, type Tree } from "../../../core/tree.ts";
 
 /** One entry of `provers:`. Without `command`, it is the preset. */

@@ -1,5 +1,6 @@
 // What is read from a finished program's files: its public interface, its repeated helpers and dead
 // code, and the examples of its README.
+import { filesUsing } from "../../../core/context/code-index.ts";
 import { docLine } from "../../../core/context/excerpts.ts";
 import {
   skimFileAt,
@@ -8,9 +9,8 @@ import {
   type Sources,
   type SymbolInFile,
 } from "../../../core/context/file.ts";
-import { filesUsing } from "../../../core/context/index.ts";
 import type { Leftover } from "../../../core/election/election.ts";
-import { parsedAt } from "../../../core/patch/edit.ts";
+import { parsedAt } from "../../../core/patch/syntax-port.ts";
 import { formWithoutParameterNames } from "../../../core/patch/vote-key.ts";
 import { isProtectedPath, isTestPath } from "../../../core/red-flags/paths.ts";
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";

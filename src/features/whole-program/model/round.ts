@@ -1,6 +1,7 @@
 // One round of verifying the whole program. Each batch of the specification advances by itself:
 // its tests are written and run, ballots judge the failures, and wrong cases are corrected.
 import type { Unit } from "../../../core/brief/brief.ts";
+import { isRefused, judgeFindings } from "../../../core/election/ballots.ts";
 import {
   awaitTasks,
   blockElection,
@@ -13,7 +14,6 @@ import {
   type Patch,
   type Survey,
 } from "../../../core/election/election.ts";
-import { isRefused, judgeFindings } from "../../../core/election/rulings.ts";
 import { collectAnswers } from "../../../core/election/samples.ts";
 
 type Suite = AnswerOf<"tests">;

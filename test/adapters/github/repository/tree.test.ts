@@ -18,7 +18,11 @@ import {
   type KeepTree,
 } from "../../../../src/adapters/github/repository/tree.ts";
 import { sha } from "../../../../src/core/kernel.ts";
-import { appTreeLimits, treeLimits, type TreeLimits } from "../../../../src/engine/tree/digest.ts";
+import {
+  appTreeLimits,
+  treeLimits,
+  type TreeLimits,
+} from "../../../../src/engine/tree/size-limits.ts";
 import { bench } from "../world.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "quorum-tree-"));

@@ -1,6 +1,6 @@
 // Kinds of files that a text change must not make.
 import { expect, it } from "vitest";
-import { flagChange } from "../../../../src/core/red-flags/judge.ts";
+import { flagChange } from "../../../../src/core/red-flags/raise.ts";
 import type { Mode } from "../../../../src/core/tree.ts";
 import { pathAt } from "../../patch/trees.ts";
 import { examples, f, file } from "../examples.ts";

@@ -1,6 +1,6 @@
 // Files that are marked as generated, and the flags on what a generator wrote.
 import { expect, it } from "vitest";
-import { flagWithGenerated } from "../../../../src/core/red-flags/judge.ts";
+import { flagWithGenerated } from "../../../../src/core/red-flags/raise.ts";
 import { changesOf } from "../../patch/trees.ts";
 import { examples, file, key } from "../examples.ts";
 import { proposed } from "../reading.ts";

@@ -1,6 +1,6 @@
 // Changes of several files: what counts as added, what is a test, and what the model is told.
 import { describe, expect, it } from "vitest";
-import { flagChange } from "../../../src/core/red-flags/judge.ts";
+import { flagChange } from "../../../src/core/red-flags/raise.ts";
 import { restoreProtectedFiles } from "../../../src/core/verify/verdict.ts";
 import { treeOf } from "../patch/trees.ts";
 import { body, f, file, lines, test } from "./examples.ts";

@@ -1,7 +1,7 @@
 // An index of a repository at one commit: which files mention, define or use a name, and which are
 // likeliest to match a query.
 import { memoizeByText } from "../kernel.ts";
-import type { IndexedNames } from "../patch/edit.ts";
+import type { IndexedNames } from "../patch/syntax-port.ts";
 import type { Path } from "../tree.ts";
 
 /**

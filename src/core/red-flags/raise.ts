@@ -1,5 +1,5 @@
 // Checks a change against every red flag.
-import { parsedAt } from "../patch/edit.ts";
+import { parsedAt } from "../patch/syntax-port.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
 import { switchesForGenerated } from "./files.ts";
 import { flaggedLine, type FileReading, type ProposedChange, type RaisedFlag } from "./flag.ts";
