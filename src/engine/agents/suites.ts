@@ -67,6 +67,8 @@ interface TriedTests extends Pick<CaseChanges, "fresh" | "lost"> {
   readonly failed: SuiteRun["failed"];
   /** Why the run says nothing about single cases, in a few words; null where it does. */
   readonly broken: string | null;
+  /** A limit of the sandbox ended the run. */
+  readonly hitLimit?: true;
   /** No case fails and the command does, as under a threshold of coverage or a linter. */
   readonly objects: boolean;
   readonly tail: string;
@@ -150,6 +152,7 @@ export async function tryTests(
       ? cases.failed.map((name) => ({ name, error: tailOf(after.output, 4000) }))
       : errorsOf(after, after.output, cases.failed),
     broken: after.limit === null ? failure : stoppedText(after.limit),
+    ...(after.limit !== null && { hitLimit: true }),
     objects: unexplained && before.code === 0 && !narrowed,
     tail: tailOf(after.output),
   };

@@ -1,6 +1,5 @@
-/* oxlint-disable no-unused-vars -- process-watch.cjs is inserted below, and reads files. */
+// Runs a script. When a row hangs or crashes, the script starts again without that row.
 const { spawn } = require("node:child_process");
-const { readFileSync } = require("node:fs");
 const skipped = [];
 let reported = 0, timeouts = 0;
 

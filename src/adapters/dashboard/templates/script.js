@@ -1,6 +1,5 @@
 // The dashboard's only script. It fetches the page again and changes just the nodes that differ, so
 // that focus, selection, scroll position and opened details stay. Every page works without it.
-// oxlint-disable unicorn/prefer-add-event-listener, typescript/no-floating-promises
 
 const byId = (id) => document.getElementById(id);
 const [pause, connection, form] = ["pause", "connection", "token-form"].map(byId);
@@ -49,10 +48,10 @@ function say(text) {
 async function follow() {
   let isPaused = false;
   pause.hidden = false;
-  pause.onclick = () => {
+  pause.addEventListener("click", () => {
     isPaused = !isPaused;
     pause.textContent = isPaused ? "Resume updates" : "Pause updates";
-  };
+  });
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, 2000));
     if (isPaused || document.hidden) continue;
@@ -69,5 +68,5 @@ function signIn() {
   form.submit();
 }
 
-if (pause) follow();
+if (pause) void follow();
 if (form) signIn();

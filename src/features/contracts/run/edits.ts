@@ -16,6 +16,7 @@ import { contractsOf } from "./record.ts";
 
 type Edit = Pick<EventOf<"contractEdited">, "requirement" | "contract" | "by">;
 
+/** The journals of child runs mark a person's contract by this note, so it must not change. */
 const notRunNote = "It was not run on today's code.";
 
 export const isContractByPerson = ({ contractNote = "" }: Requirement): boolean =>

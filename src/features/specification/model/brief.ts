@@ -43,6 +43,7 @@ export const unassignedIn = (values: readonly string[]): readonly UnassignedSect
     })
     .filter(({ sections }) => sections.length > 0);
 
+/** Briefs in journals hold this sentence as the requirement's name, so it must not change. */
 const followsSpecText =
   "The code follows the specification: each unit, the sections that it names.";
 

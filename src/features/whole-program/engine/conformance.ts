@@ -246,8 +246,7 @@ async function tryFile(
     return left.length > 0 ? refuse(`Remove these cases: ${firstTestNamesText(left)}`) : { answer };
   }
   // A run that hits a limit may have found an endless loop: ballots decide.
-  if (result.broken !== null)
-    return /in time|limit/u.test(result.broken) ? { answer } : refuse(errors(result.failed));
+  if (result.broken !== null) return result.hitLimit ? { answer } : refuse(errors(result.failed));
   if (result.fresh.length === 0) return refuse("The test command runs no case of the file.");
   if (result.passed.length === 0) {
     return failTry(answer, `Every case fails:\n${errors(result.failed)}`, "If the tests are right");

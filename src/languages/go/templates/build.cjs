@@ -1,6 +1,5 @@
 // Compiles a script. A row that does not compile is replaced by its error, and the imports and
 // variables that this leaves unused are silenced. Exits with 1 and the errors if it cannot build.
-/* oxlint-disable unicorn/prefer-string-starts-ends-with */
 const fs = require("node:fs"), { spawnSync } = require("node:child_process");
 const cwd = fs.readFileSync(".quorum-root", "utf8"), file = cwd + "/script.go";
 const standard = ("bufio bytes context errors fmt io math net os reflect regexp slices sort " +
@@ -48,7 +47,7 @@ function editFor(line, column, message) {
     const single = /^\s*func\(\) any \{\s*return (.*?)\s*\}$/s.exec(body)?.[1];
     const lines = body.replace(/[^\n]/g, "");
     const edit = (text) => [from, to, " func() any { " + lines + text + " }"];
-    if (single && /^too many return values/.test(message) && !single.startsWith("values(")) {
+    if (single && message.startsWith("too many return values") && !single.startsWith("values(")) {
       return edit("return values(" + single + ")");
     }
     if (single && /no value\) used as value/.test(message)) {

@@ -1,7 +1,6 @@
 // Runs the install scripts of dependencies, each by itself: a package manager would stop at the
 // first one that fails for lack of a network. The arguments name the packages whose scripts may
 // run; none means all. It must also run on old versions of Node.js, whose catch needs a name.
-/* oxlint-disable no-unused-vars, unicorn/no-useless-spread */
 const fs = require("fs"), path = require("path"), { spawnSync } = require("child_process");
 const allowed = process.argv.slice(1), end = Date.now() + process.env.QUORUM_BUILD_SECONDS * 1000;
 const options = { encoding: "utf8", maxBuffer: Infinity, stdio: ["ignore", "pipe", "pipe"] };
@@ -14,7 +13,7 @@ for (const file of files.stdout.split("\n").sort()) {
   try {
     const copy = { ...JSON.parse(fs.readFileSync(file, "utf8")), folder: path.dirname(file) };
     packages.set(name, [...(packages.get(name) || []), copy]);
-  } catch (error) {}
+  } catch (_error) {}
 }
 
 function build(name, { folder, scripts, gypfile }) {
@@ -41,7 +40,7 @@ function visit(name) {
   }
   if (allowed.length === 0 || allowed.includes(name)) for (const one of copies) build(name, one);
 }
-for (const name of [...packages.keys()]) visit(name);
+for (const name of Array.from(packages.keys())) visit(name);
 
 // A script, such as esbuild's, may replace its command by a native program. pnpm's launcher was
 // written before that, and would still start it with Node.
@@ -52,5 +51,5 @@ for (const file of launchers.stdout.split("\n")) {
     const [, target] = /exec node +"\$basedir\/([^"]+)"/.exec(text);
     const start = fs.readFileSync(path.join(path.dirname(file), target)).toString("latin1", 0, 4);
     if (start === "\x7fELF") fs.writeFileSync(file, text.replace(/exec \S*node"? +/g, "exec "));
-  } catch (error) {}
+  } catch (_error) {}
 }
