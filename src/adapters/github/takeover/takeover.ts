@@ -206,7 +206,12 @@ interface Claim {
 }
 
 const triesMax = 5;
-const journalPath = /^(?:state\.json|runs\/\d{1,15}\/[\w.-]{1,40}\/(?:ended|\d{1,10}\.jsonl))$/;
+const journalPaths = [
+  /^state\.json$/,
+  /^runs\/\d{1,15}\/[\w.-]{1,40}\/(?:ended|\d{1,10}\.jsonl)$/,
+  /^conversations\/\d{1,15}\/[\w.-]{1,40}\/\w[\w.%-]{0,199}\/\d{1,10}\.json$/,
+];
+const isJournalPath = (path: string): boolean => journalPaths.some((one) => one.test(path));
 
 /**
  * Throws OutsideError, lasting for a journal that cannot be read or written.
@@ -217,7 +222,7 @@ async function claimJournal(open: () => JournalRef, wish: Claim): Promise<Stored
     const ref = open();
     const { snapshot, state } = await readStoredJournal(ref, wish.repository);
     if (state ? state.app : !(await wish.isWanted())) return { snapshot, state };
-    if ([...(snapshot?.files.keys() ?? [])].some((path) => !journalPath.test(path))) {
+    if ([...(snapshot?.files.keys() ?? [])].some((path) => !isJournalPath(path))) {
       const because = `The journal in ${journalRef} holds files that Quorum did not write.`;
       throw new OutsideError(`${because} ${startOverText}`, { outcome: "none", lasting: true });
     }

@@ -91,6 +91,21 @@ it.runIf(isolates)("leaves each forged run out, says why, and continues the othe
   expect([app.journal.live(), openHistory(app.journal)()]).toEqual([[], []]);
 });
 
+it.runIf(isolates)(
+  "takes over a journal in which a job left an unfinished conversation",
+  async () => {
+    const { s, issue, text } = await waiting();
+    const { run }: { run: string } = JSON.parse(text.split("\n")[0] ?? "");
+    const key = encodeURIComponent("sample/run/1/brief.0/0");
+    await forge(s, { [`conversations/${run}/${key}/0.json`]: '[0,"{}",0]' });
+    const app = await installApp(s);
+    app.start();
+    await s.pass(10 * minute);
+    await s.admin.comment(name, "ann", issue, "/quorum approve");
+    await expectDone(s, issue);
+  },
+);
+
 it.each([
   ["is damaged", { "state.json": "{" }],
   ["is too large", { "state.json": `[${"{},".repeat(100_000)}{}]` }],
