@@ -1,9 +1,10 @@
 // What a feature adds to every run through `table.ts`, with no other change to core or engine.
+import { winnerOf } from "../core/report/numbers.ts";
 import type { Run } from "../core/run/state.ts";
 
 /** A line `name: text` with which the author of a unit's code begins its answer. */
 interface AuthorField {
-  /** Lower-case letters. The winning answer keeps the text as `stated[name]`. */
+  /** Lower-case words, such as `weak spot`. The answer keeps the text as `stated[name]`. */
   readonly name: string;
   /** What the author is told to write there. */
   readonly instruction: string;
@@ -18,3 +19,7 @@ export interface Feature {
    */
   readonly pullRequestLines?: (run: Run, unit?: number) => readonly string[];
 }
+
+/** What the winning authors of one unit, or of all, wrote in a field. It is not yet escaped. */
+export const statedIn = (run: Run, { name }: AuthorField, unit?: number): readonly string[] =>
+  run.units.flatMap((state, i) => (i === (unit ?? i) && winnerOf(state)?.stated?.[name]) || []);
