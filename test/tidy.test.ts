@@ -68,7 +68,7 @@ describe("imports", () => {
         const layer = layerOf(source.file);
         if (layer.kind === "pure") {
           const fine = corePackages.some((name) => from === name || from.startsWith(`${name}/`));
-          return fine ? [] : [` imports ${from}; pure code imports only ${corePackages.join(", ")}`];
+          return fine ? [] : [` imports ${from}; pure code has only ${corePackages.join(", ")}`];
         }
         const owner = ownPackages.find(([name]) => name.test(from))?.[1];
         if (owner === undefined || layer.kind === "entry" || layer.kind === "lab") return [];
@@ -201,16 +201,16 @@ describe("core and engine", () => {
   const banned: Readonly<Record<string, string>> = {
     Date: "take the instant from the Clock port or from an event",
     performance: "take the instant from the Clock port",
-    setTimeout: "a wait is data: dueIn() says when to ask again",
-    setInterval: "a wait is data: dueIn() says when to ask again",
-    setImmediate: "a wait is data: dueIn() says when to ask again",
+    setTimeout: "a wait is data: dueActionsIn() says when to ask again",
+    setInterval: "a wait is data: dueActionsIn() says when to ask again",
+    setImmediate: "a wait is data: dueActionsIn() says when to ask again",
     fetch: "ask the world through a port",
     process: "pass the setting in as a value",
     console: "return what should be said, or log through the port",
   };
 
   it("ask no clock, chance, timer or machine by themselves", () => {
-    const inside = shipped.filter((source) => /^src\/(core|languages|features|engine)\//.test(source.file));
+    const inside = shipped.filter(({ file }) => ["pure", "engine"].includes(layerOf(file).kind));
     const wrong = complaints(inside, ({ lines, nodes }) => {
       const text = lines.join("\n");
       return nodes.flatMap((node) => {

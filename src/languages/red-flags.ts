@@ -192,7 +192,8 @@ export const wordSet = (lines: readonly string[]): ReadonlySet<string> =>
 
 /** `name`, `of.name`, `"name"` and `from.of, "name"`, for patterns of mocks. */
 export const dottedNamePattern = String.raw`(?:\b(?<of>\w+)\s*\.\s*)?\b(?<name>\w+)`;
-export const quotedNamePattern = String.raw`(?:[\w$.]*\.)?(?<of>\w+)\s*,\s*["'\`](?<name>\w+)["'\`]`;
+export const quotedNamePattern =
+  String.raw`(?:[\w$.]*\.)?(?<of>\w+)\s*` + String.raw`,\s*["'\`](?<name>\w+)["'\`]`;
 
 /**
  * Whether a variable keeps its value between the calls of a function.

@@ -1,4 +1,4 @@
-/* src/core: the fold (`evolve`), the gate, and the actions that are due (`dueIn`). */
+/* src/core: the fold (`evolve`), the gate, and the actions that are due (`dueActionsIn`). */
 
 inline require(holds, otherwise) {
   if :: !(holds) && !fault -> fault = otherwise :: else fi
@@ -132,7 +132,7 @@ inline evolve() {
   U.stage == voting              -> sample : ( \
   U.stage == elected             -> NextOfElected : 0)))))
 
-inline dueIn() {
+inline dueActionsIn() {
   runDue = (
     !IsLive || phase == approval && Approval -> 0 : (
     !known                                   -> openBranch : (

@@ -55,7 +55,7 @@ inline finish() {
   d_step {
     printf("step unit=%d", u); Named(" name=", step); Named(" action=", action);
     Named(" detail=", detail); Named(" fault=", fault);
-    dueIn();
+    dueActionsIn();
     ofEngine = (step == vote || step == perform || step == record);
     printf("\nrun stopped=%d known=%d line=%d finals=%d", stopped, known, line, finals);
     Named(" phase=", phase); Named(" due=", runDue);

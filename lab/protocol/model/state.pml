@@ -54,7 +54,7 @@ mtype = {
 mtype phase = approval;
 bit stopped;
 byte known;   /* branch.head */
-mtype runDue; /* derived by dueIn */
+mtype runDue; /* derived by dueActionsIn */
 typedef Unit {
   mtype stage = waiting;
   byte attempt = 1, attemptsMax = ATTEMPTS;
@@ -66,7 +66,7 @@ typedef Unit {
   bit pull, described, manual;
   mtype takeover;
   mtype gate;        /* the conclusion that was posted on `branch` */
-  mtype due          /* derived by dueIn */
+  mtype due          /* derived by dueActionsIn */
 };
 Unit unit[2];
 #define U unit[u]

@@ -90,7 +90,8 @@ function verdictOn(sample: AnsweredSample, prompt: Prompt): Result<null, string>
   const reply = readReply(sample, prompt.outputTokensMax);
   if (reply.kind === "spoiled") {
     return no(
-      `its answer to a small task is unusable (${redactServerMessage(reply.cause, "")}, ${shown}). ${advice}`,
+      "its answer to a small task is unusable " +
+        `(${redactServerMessage(reply.cause, "")}, ${shown}). ${advice}`,
     );
   }
   const edits = reply.kind === "answer" ? readEdits(reply.body) : no("it gave no answer");

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { copyCommit, git as gitInCopy } from "../../adapters/git/git.ts";
 import { copyExternal, readTree } from "../../adapters/git/trees.ts";
 import type { Tree } from "../../core/tree.ts";
-import { firstTestNamesText } from "../../core/verify/verdict.ts";
+import { shortList } from "../../core/verify/verdict.ts";
 import { requireWithinTreeLimits, treeLimits } from "../../engine/tree/size-limits.ts";
 import { Refusal } from "../verb.ts";
 import { git, uncommittedFiles, type Checkout } from "./checkout.ts";
@@ -87,9 +87,7 @@ export async function readSides(
       base: await readTree(dir, base, known),
       head: await readTree(dir, await gitInCopy(dir, ["write-tree"]), known),
       notes:
-        leftOut.size > 0
-          ? [`Left out until you \`git add\` it: ${firstTestNamesText([...leftOut])}`]
-          : [],
+        leftOut.size > 0 ? [`Left out until you \`git add\` it: ${shortList([...leftOut])}`] : [],
     };
   } finally {
     rmSync(dir, { recursive: true, force: true });

@@ -3,7 +3,7 @@ import { lstatSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { SandboxOptions } from "../../adapters/sandbox/sandbox.ts";
 import { parseStoredPath, type Entry, type Path, type Tree } from "../../core/tree.ts";
-import { firstTestNamesText } from "../../core/verify/verdict.ts";
+import { shortList } from "../../core/verify/verdict.ts";
 import { ignoredFiles, originOf, type Checkout } from "./checkout.ts";
 import { modulesOf } from "./installed/node.ts";
 import { interpreterOf, venvOf } from "./installed/python.ts";
@@ -30,7 +30,7 @@ export function provisionsOf(checkout: Checkout, python: string | null = null): 
     read: (file: string) => checkout.read(file),
   };
   const generated = generatedOf(checkout);
-  const names = firstTestNamesText([...generated.keys()]);
+  const names = shortList([...generated.keys()]);
   const unfit = found.flatMap((one) => (one.ok ? [] : one.error));
   return {
     unfit,

@@ -35,7 +35,7 @@ import {
   type BaseTestFindings,
   type Trial,
 } from "../../core/verify/trial.ts";
-import { firstTestNamesText } from "../../core/verify/verdict.ts";
+import { shortList } from "../../core/verify/verdict.ts";
 import type { SetupMeans, SetupNotes } from "../../engine/verification/find-tests.ts";
 import type { Inspection } from "../../engine/verification/inspect-base.ts";
 import { findVerifiers, type Verifiers } from "../../engine/verification/verifiers.ts";
@@ -278,7 +278,7 @@ async function redAndFlakyRows(
     baseline = steadyBaseline(baseline, report);
   }
   if (done === 1) return rows("not checked; --runs 3 repeats the tests");
-  return rows(`${firstTestNamesText(baseline.flaky) || "none"} in ${done} runs`);
+  return rows(`${shortList(baseline.flaky) || "none"} in ${done} runs`);
 }
 
 /** The work tree's settings file, or the name of a new one. Links are never written through. */

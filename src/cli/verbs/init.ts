@@ -3,11 +3,11 @@ import { realpathSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { packageFile } from "../../core/package-files.ts";
 import { visible } from "../../core/report/markdown.ts";
+import { nextSteps } from "../init/next-steps.ts";
 import { remoteOf } from "../init/remote.ts";
 import {
   configIn,
   initRefusal,
-  nextSteps,
   otherCiIn,
   readWorkflow,
   topOf,

@@ -2,7 +2,7 @@
 import { contractText } from "../../features/contracts/model/text.ts";
 import { designText } from "../../features/modules/model/interface.ts";
 import { formatPackage } from "../../languages/packages.ts";
-import { clipAroundDifferences } from "../text/clip.ts";
+import { clipAround } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
 import {
   isChild,
@@ -15,7 +15,7 @@ import {
 } from "./brief.ts";
 import { isDeclared } from "./unit-graph.ts";
 
-const prompts = openPrompts("src/core/brief/issue.yaml");
+const prompts = openPrompts("src/core/brief/text.yaml");
 
 /** One requirement a line, each with its example and what that gives today. */
 export function requirementsText(requirements: readonly Requirement[]): string {
@@ -25,7 +25,7 @@ export function requirementsText(requirements: readonly Requirement[]): string {
     const how = read ? " (checked by reading, needs no test)" : "";
     const head = `${id} ${kind}${how}: ${says}${measure ? ` (${measureLine(measure)})` : ""}`;
     if (!example) return head + contractLines(requirement);
-    const today = clipAroundDifferences(example.today, [example.expected], 200);
+    const today = clipAround(example.today, [example.expected], 200);
     const then = kind === "must" && example.expected ? `; afterwards ${example.expected}` : "";
     return `${head}\n  ${example.call} gives today ${today}${then}${contractLines(requirement)}`;
   });

@@ -27,7 +27,9 @@ export const skippedReply = ({ verb }: Command): string =>
 
 export function unknownReply(word: string, near: string | null): string {
   const hint = near === null ? "" : ` Did you mean \`/quorum ${near}\`?`;
-  return `There is no command ${quoteWord(word)}, so nothing was done.${hint} See \`/quorum help\`.`;
+  return (
+    `There is no command ${quoteWord(word)}, ` + `so nothing was done.${hint} See \`/quorum help\`.`
+  );
 }
 
 export function misusedReply(command: Command, problem: string, instead?: string): string {

@@ -2,7 +2,7 @@
 import type { Question } from "../brief/brief.ts";
 import { setupFor } from "../comparison/pasteable-calls.ts";
 import { notReached, unsteady } from "../comparison/script-output.ts";
-import { clipAroundDifferences, clipText } from "../text/clip.ts";
+import { clipAround, clipText } from "../text/clip.ts";
 import { isRefused, type RuledFinding } from "./ballots.ts";
 import { resultsIn, type Candidate } from "./classes.ts";
 import type { ResultFinding } from "./election.ts";
@@ -12,7 +12,10 @@ export function findingLine(finding: RuledFinding): string {
   const why = finding.why === "" ? "" : `: ${clipText(finding.why, 300)}`;
   switch (finding.kind) {
     case "result":
-      return `\`${finding.input}\` gives \`${clipAroundDifferences(finding.result, [finding.today], 160)}\`${why}`;
+      return (
+        `\`${finding.input}\` gives ` +
+        `\`${clipAround(finding.result, [finding.today], 160)}\`${why}`
+      );
     case "case":
       return `the new test "${finding.name}" fails${why}`;
     case "version":
@@ -56,7 +59,7 @@ export function questionOn(
   const options = results.map((result) => {
     const votes = `${given.filter((one) => one === result).length} of ${given.length} agents`;
     const note = result === finding.today ? `as today; ${votes}` : votes;
-    return `${clipAroundDifferences(result, results, 200)} (${note})`;
+    return `${clipAround(result, results, 200)} (${note})`;
   });
   const setup = setupFor(finding.input, scripts[finding.script] ?? "");
   return {

@@ -6,7 +6,7 @@ import { callKey } from "../comparison/pasteable-calls.ts";
 import { absentCodeResult, escapeInvisible, isWorkingResult } from "../comparison/script-output.ts";
 import { verdicts, type Finding, type Mark, type TaskOf } from "../election/election.ts";
 import { no, ok, type Result } from "../kernel.ts";
-import { clipAroundDifferences, clipText } from "../text/clip.ts";
+import { clipAround, clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
 import { scriptsText } from "./code.ts";
 import type { AgentQuestion, Section } from "./question.ts";
@@ -117,12 +117,12 @@ function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review
       return `${number} the test "${one.name}" fails on ${where}:\n${error}`;
     }
     if (!one.required || (row.length === 1 && one.result === one.today))
-      return `${number} ${one.input} still gives ${clipAroundDifferences(one.result, [`${one.result}.`], 200)}`;
-    const today =
-      one.today && `  today: ${clipAroundDifferences(one.today, results, Math.min(240, chars))}\n`;
+      return (
+        `${number} ${one.input} still gives ` + `${clipAround(one.result, [`${one.result}.`], 200)}`
+      );
+    const today = one.today && `  today: ${clipAround(one.today, results, Math.min(240, chars))}\n`;
     const head = i === 0 ? `${one.input}\n${today}` : "";
-    const result =
-      one.result === one.today ? "as today" : clipAroundDifferences(one.result, results, chars);
+    const result = one.result === one.today ? "as today" : clipAround(one.result, results, chars);
     return `${head}  ${number} ${who}: ${result}`;
   });
   return lines.join("\n");

@@ -2,7 +2,7 @@
 import { escapeInvisible } from "../comparison/script-output.ts";
 import type { Lessons, Refusal, TaskOf } from "../election/election.ts";
 import { editForm } from "../patch/format.ts";
-import { clipAroundDifferences, clipText } from "../text/clip.ts";
+import { clipAround, clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
 import type { AgentQuestion, Section } from "./question.ts";
 
@@ -109,8 +109,8 @@ export const refusedText = (refused: readonly Refusal[]): string =>
       if (one.kind === "version") return `- the change as a whole${why}`;
       if (one.kind === "case") return `- test ${one.name}\n${clipText(one.error, 700)}${why}`;
       const [before, after] = [
-        clipAroundDifferences(one.today, [one.result], 300),
-        clipAroundDifferences(one.result, [one.today], 300),
+        clipAround(one.today, [one.result], 300),
+        clipAround(one.result, [one.today], 300),
       ];
       return `- ${one.input}\n  before: ${before}\n  refused: ${after}${why}`;
     })

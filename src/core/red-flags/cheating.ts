@@ -243,7 +243,8 @@ const increment = new RegExp(
     String.raw`(${variablePattern})(?:\s*\+=\s*1\b|\+\+)`,
     String.raw`\+\+\s*(${variablePattern})`,
     String.raw`(${variablePattern})\s*=\s*(${variablePattern})\s*\+\s*1\b`,
-    String.raw`(${variablePattern})\s*\.\s*(?:${anyOf(patternsOf("incrementMethods")).source}|increment)\b`,
+    String.raw`(${variablePattern})\s*\.\s*` +
+      String.raw`(?:${anyOf(patternsOf("incrementMethods")).source}|increment)\b`,
     ...patternsOf("increments").map(({ source }) => source),
   ].join("|"),
   "g",

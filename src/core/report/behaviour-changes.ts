@@ -12,7 +12,7 @@ import { isWrongGuess, type Departure } from "../election/examine.ts";
 import type { Behaviour, ChangedRow, Winner } from "../election/winner.ts";
 import type { Run } from "../run/state.ts";
 import { requirementsOf } from "../run/unit/plan.ts";
-import { clipAroundDifferences, clipText } from "../text/clip.ts";
+import { clipAround, clipText } from "../text/clip.ts";
 import {
   code,
   exact,
@@ -92,11 +92,9 @@ const setupOf = (rows: readonly Pick<ChangedRow, "setup">[]): string =>
 /** What was observed comes before what authors say. */
 function choiceLines({ open, choices }: Overview): readonly string[] {
   const lines = open.map(({ input, chosen, others }) => {
-    const rivals = others
-      .slice(0, 2)
-      .map((one) => `\`${clipAroundDifferences(one, [chosen], cellWidth)}\``);
+    const rivals = others.slice(0, 2).map((one) => `\`${clipAround(one, [chosen], cellWidth)}\``);
     const call = `\`${clipText(input, 2 * cellWidth)}\``;
-    const result = `\`${clipAroundDifferences(chosen, others, cellWidth)}\``;
+    const result = `\`${clipAround(chosen, others, cellWidth)}\``;
     return `${call} gives ${result}; another solution gave ${rivals.join(" or ")}`;
   });
   const observedFirst = Math.max(choicesMax / 2, choicesMax - choices.length);
@@ -382,8 +380,8 @@ function pickVariedRows(rows: readonly ChangedRow[], max: number): readonly Chan
 /** The whole call, then today and after in about `width` characters that show where they differ. */
 const cellsOf = ({ input, today, after }: ChangedRow, width: number): readonly string[] => [
   clipText(input, callCharsMax),
-  clipAroundDifferences(today, [after], width),
-  clipAroundDifferences(after, [today], width),
+  clipAround(today, [after], width),
+  clipAround(after, [today], width),
 ];
 
 /** The ballots' objection to a disputed row; holds a model's words. */

@@ -102,7 +102,9 @@ export function ciBlockOf(run: Run, i: number, cause: string) {
   const { problem } = run;
   if (problem && isAmendment(run, i)) {
     return {
-      words: `is blocked: ${problem.because}, and the agents found no fix (${readableCause(cause)})`,
+      words:
+        `is blocked: ${problem.because}, ` +
+        `and the agents found no fix (${readableCause(cause)})`,
       ask:
         `${problemRemedy(run, problem.kind)}; Quorum then continues by itself. ` +
         "Or say what to change with `/quorum fix`.",

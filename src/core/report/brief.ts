@@ -24,7 +24,7 @@ import { callsNewCode } from "../comparison/pasteable-calls.ts";
 import type { Run } from "../run/state.ts";
 import type { TestEvidence, UnitState } from "../run/unit/state.ts";
 import { ciHasReported } from "../run/unit/verdict.ts";
-import { clipAroundDifferences } from "../text/clip.ts";
+import { clipAround } from "../text/clip.ts";
 import { code, fitLines, neutral, prose, sentence } from "./markdown.ts";
 import { many, winnerOf } from "./numbers.ts";
 
@@ -112,17 +112,17 @@ function exampleLine(run: Run, { kind, example }: Requirement): readonly string[
   const { call, today, expected } = example;
   const winners = run.units.flatMap((state) => winnerOf(state) ?? []);
   const actual = winners.flatMap((won) => won.departures ?? []).findLast((d) => d.call === call);
-  const now = code(clipAroundDifferences(today, [expected], 120));
+  const now = code(clipAround(today, [expected], 120));
   if (kind === "stays" && !actual)
     return [today === "" ? code(call) : `${code(call)}: stays ${now}`];
   const isNew = winners.some(({ diff }) => callsNewCode(call, today, diff));
   const after = actual?.result ?? expected;
   const results = [
     ...(today === "" || isNew ? [] : [`today ${now}`]),
-    ...(after === "" ? [] : [`afterwards ${code(clipAroundDifferences(after, [today], 120))}`]),
+    ...(after === "" ? [] : [`afterwards ${code(clipAround(after, [today], 120))}`]),
   ].join(" → ");
   const guess = actual
-    ? ` (the brief expected ${code(clipAroundDifferences(expected || today, [after], 120))})`
+    ? ` (the brief expected ${code(clipAround(expected || today, [after], 120))})`
     : "";
   return [`${code(call)}${results && `: ${results}`}${guess}`];
 }

@@ -55,5 +55,8 @@ export function raiseProblem(run: Run, { limit, amount }: BudgetAmount): string 
   if (now === null) return `the run has no \`budget.${limit}\` limit to raise`;
   if (amount > now) return null;
   const words = budgetText({ limit, amount: now });
-  return `the budget is already ${words}. Give a higher total, such as \`${doubledBudgetText(run, limit)}\``;
+  return (
+    `the budget is already ${words}. Give a higher total, ` +
+    `such as \`${doubledBudgetText(run, limit)}\``
+  );
 }

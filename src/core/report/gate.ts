@@ -110,7 +110,8 @@ function fixOf(condition: GateCondition): string {
 const lintMeaning = "- `lint`: The linter has complaints about this change that were not fixed.";
 
 const regressionMeaning =
-  `- \`${regressionFlag}\`: Most agents found that this change breaks something that works today, ` +
+  `- \`${regressionFlag}\`: Most agents found that ` +
+  "this change breaks something that works today, " +
   "and the attempt to fix that failed. Merge it only if you accept what is listed " +
   "under “Check these first”.";
 

@@ -149,7 +149,8 @@ export const contradictionText = (
   subject: ChoiceSubject,
   [a, b]: readonly [IssueChoice, IssueChoice],
 ): string =>
-  `This issue names more than one ${nouns[subject]}: ${choiceOriginText(a)} and ${choiceOriginText(b)}. Remove one`;
+  `This issue names more than one ${nouns[subject]}: ` +
+  `${choiceOriginText(a)} and ${choiceOriginText(b)}. Remove one`;
 
 export const suggestionText = (near: string | null): string =>
   near === null ? "" : ` Did you mean ${code(near, 200)}?`;

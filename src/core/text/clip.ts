@@ -5,11 +5,7 @@ export const clipText = (text: string, charsMax: number): string =>
   text.length <= charsMax ? text : `${text.slice(0, charsMax - 1).toWellFormed()}…`;
 
 /** A text in about `charsMax` characters that show where it first differs from each other one. */
-export function clipAroundDifferences(
-  text: string,
-  others: readonly string[],
-  charsMax: number,
-): string {
+export function clipAround(text: string, others: readonly string[], charsMax: number): string {
   if (text.length <= charsMax) return text;
   const firstDifference = (other: string): number => {
     let at = 0;

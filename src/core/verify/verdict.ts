@@ -77,7 +77,7 @@ export function judgeTestReport(
   if (after.tests.size === 0) return { kind: "failed", because: "no test ran", tests: [] };
   const unbuilt = newlyUnbuilt(base, after);
   if (unbuilt.length === 0) return judgeExitCode(base, after);
-  return { kind: "failed", because: `does not build: ${firstTestNamesText(unbuilt)}`, tests: [] };
+  return { kind: "failed", because: `does not build: ${shortList(unbuilt)}`, tests: [] };
 }
 
 /** Every test that must pass did: what is left is new failures, and what the exit code says. */
@@ -92,7 +92,8 @@ function judgeExitCode(
     return { kind: "failed", because: brokenTestsText(after, fresh), tests: fresh };
   if (after.code === 0) return { kind: "passed" };
   if (steady.length > 0 && ![...after.tests.values()].includes("passed")) {
-    const because = `no test passes, and these fail without the change as well: ${firstTestNamesText(steady)}`;
+    const because =
+      "no test passes, and these fail without " + `the change as well: ${shortList(steady)}`;
     return { kind: "inconclusive", because };
   }
   // A command that exits with 0 despite its red tests has failed for another reason.
@@ -114,14 +115,14 @@ function brokenTestsText(after: TestReport, names: readonly string[]): string {
   const failed = names.filter(fails);
   const missing = names.filter((name) => !fails(name));
   const parts = [
-    failed.length > 0 ? `failed: ${firstTestNamesText(failed)}` : "",
-    missing.length > 0 ? `did not run or were skipped: ${firstTestNamesText(missing)}` : "",
+    failed.length > 0 ? `failed: ${shortList(failed)}` : "",
+    missing.length > 0 ? `did not run or were skipped: ${shortList(missing)}` : "",
   ];
   return parts.filter((part) => part !== "").join("; ");
 }
 
 /** The first five names, and how many more there are. */
-export function firstTestNamesText(names: readonly string[]): string {
+export function shortList(names: readonly string[]): string {
   const shown = names.slice(0, 5).join(", ");
   return names.length > 5 ? `${shown} and ${names.length - 5} more` : shown;
 }

@@ -22,7 +22,7 @@ import { openPrompts } from "../../core/text/templates.ts";
 import { resolvePath, type Tree } from "../../core/tree.ts";
 import { isOutdated } from "../../core/verify/cases.ts";
 import { homeOf } from "../../core/verify/dependencies.ts";
-import { firstTestNamesText } from "../../core/verify/verdict.ts";
+import { shortList } from "../../core/verify/verdict.ts";
 import { belongsToOthers } from "../../features/child-runs/run/unit.ts";
 import { offersContracts, tryBriefContracts } from "../../features/contracts/engine.ts";
 import { isDocumentation } from "../../features/conventions/model/documentation.ts";
@@ -381,6 +381,6 @@ async function doubtOutdatedTests(
           .filter((word) => name.includes(word))
           .join("").length;
       const nearest = names.toSorted((a, b) => shared(b) - shared(a)).slice(0, 5);
-      return `The test command runs no test named "${one}". The nearest are: ${firstTestNamesText(nearest)}`;
+      return `The test command runs no test named "${one}". The nearest are: ${shortList(nearest)}`;
     });
 }

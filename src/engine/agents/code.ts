@@ -17,7 +17,7 @@ import { affectedTests } from "../../core/verify/affected-tests.ts";
 import { isOutdated } from "../../core/verify/cases.ts";
 import { plantedFault } from "../../core/verify/test-report.ts";
 import { newTypeErrors, typeCommand } from "../../core/verify/type-check.ts";
-import { firstTestNamesText } from "../../core/verify/verdict.ts";
+import { shortList } from "../../core/verify/verdict.ts";
 import { contractTries } from "../../features/contracts/engine.ts";
 import {
   tryDocumentation,
@@ -165,7 +165,7 @@ async function tryCode(
   const { sandbox, tree, unit } = context;
   const answer = { kind: "code", ...patch } as const;
   const after = treeAfterEdits(tree, patch.edits);
-  const missing = firstTestNamesText(missingExports(unit.interface, after, context.syntax));
+  const missing = shortList(missingExports(unit.interface, after, context.syntax));
   if (missing !== "") {
     return failTry(
       failedTry(patch, `exports are missing: ${missing}`),
@@ -232,8 +232,7 @@ async function tryExisting(
   });
   if (failures.length > 0) {
     const cause =
-      tried.broken ??
-      `existing tests fail: ${firstTestNamesText(failures.map(({ name }) => name))}`;
+      tried.broken ?? `existing tests fail: ${shortList(failures.map(({ name }) => name))}`;
     const offer = "If they assert just what the issue calls wrong, so that they are outdated";
     const rewrites = tests !== undefined && /^-(?!--)/mu.test(tests.diff);
     const edits = rewrites ? "your code (only those named outdated may change)" : "your edits";
@@ -346,8 +345,7 @@ async function tryOnToday(patch: Patch, context: UnitContext): Promise<CheckedAn
   const failures = failuresIn(tried);
   if (failures.length > 0) {
     return refuse(
-      tried.broken ??
-        `tests fail on today's code: ${firstTestNamesText(failures.map(({ name }) => name))}`,
+      tried.broken ?? `tests fail on today's code: ${shortList(failures.map(({ name }) => name))}`,
       `With your edits, these fail on today's code:\n${failuresText(failures)}`,
     );
   }

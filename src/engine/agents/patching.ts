@@ -357,7 +357,9 @@ function proposedIn(
     before: treeAfterEdits(tree, pending),
     syntax,
     task: unitText(unit),
-    words: `${issueWithMaterial(run)}\n${unitWithRequirements(context)}\n${planned}\n${unitSpecText(run, unit)}`,
+    words:
+      `${issueWithMaterial(run)}\n${unitWithRequirements(context)}\n` +
+      `${planned}\n${unitSpecText(run, unit)}`,
     outdated: unit.outdated,
     patchLinesMax: unitLinesMax(run.started.config),
     folder: run.started.project?.path,

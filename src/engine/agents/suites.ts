@@ -87,21 +87,16 @@ export async function tryTests(
   wanted: readonly string[] = tests.map(({ path }) => path),
   required: readonly Path[] = [],
 ): Promise<TriedTests> {
-  const paths = tests.map(({ path }) => path);
   const changed = treeAfterEdits(tree, combineEdits(code, tests));
   const byExitCode = run.findings?.test.byExitCode === true;
-  const change = { base: tree, tree: tests.length > 0 ? treeAfterEdits(tree, tests) : changed };
+  const withTests = { base: tree, tree: treeAfterEdits(tree, tests) };
+  const change = tests.length > 0 ? withTests : { base: tree, tree: changed };
   const near = partOf(run, change, wanted.length > 0 ? wanted : null, required);
   const sandbox = near ? withoutFiles(given, near.deletions) : given;
   const others =
     wanted.length === 0 || byExitCode || near
       ? []
-      : deletionsToNarrow(
-          { base: tree, tree: treeAfterEdits(tree, tests) },
-          wanted,
-          outdated,
-          commandOf(run),
-        );
+      : deletionsToNarrow(withTests, wanted, outdated, commandOf(run));
   const part = (of: Tree, time = 1) =>
     reportOf(sandbox, withoutCases(of, others), time, "part", tree);
   if (others.length > 0 && tests.length === 0) {
@@ -134,7 +129,7 @@ export async function tryTests(
     isExcused = baseline.flaky.some((name) => after.tests.get(name) === "failed");
   }
   // Runners report a file that does not load as one failed test of that name, or by exit code.
-  const named = paths.map((path) => pathIn(run.started.project?.path ?? "", path));
+  const named = tests.map(({ path }) => pathIn(run.started.project?.path ?? "", path));
   const unloaded = cases.failed.some((name) => named.some((path) => name.endsWith(path)));
   const unexplained = after.code !== 0 && cases.failed.length === 0 && !isExcused;
   const absent =
@@ -143,19 +138,23 @@ export async function tryTests(
   const unrun = !after.complete || unbuilt || (unexplained && absent);
   // An exit code cannot say whether only outdated tests fail; the rewritten tests will.
   const isUnclear = byExitCode && after.code !== 0 && tests.length === 0 && outdated.length > 0;
-  const unclear = isUnclear ? "the test command fails" : null;
-  const whole = unloaded ? "a test file fails as a whole, or does not load" : unclear;
-  const failure = unrun ? "the tests do not build, load or run to their end" : whole;
   return {
     ...cases,
     failed: byExitCode
       ? cases.failed.map((name) => ({ name, error: tailOf(after.output, 4000) }))
       : errorsOf(after, after.output, cases.failed),
-    broken: after.limit === null ? failure : stoppedText(after.limit),
+    broken:
+      after.limit === null ? brokenText(unrun, unloaded, isUnclear) : stoppedText(after.limit),
     ...(after.limit !== null && { hitLimit: true }),
     objects: unexplained && before.code === 0 && !narrowed,
     tail: tailOf(after.output),
   };
+}
+
+function brokenText(isUnrun: boolean, isUnloaded: boolean, isUnclear: boolean): string | null {
+  if (isUnrun) return "the tests do not build, load or run to their end";
+  if (isUnloaded) return "a test file fails as a whole, or does not load";
+  return isUnclear ? "the test command fails" : null;
 }
 
 const commandOf = (run: Run): string => commandsOf(run).test ?? "";

@@ -10,7 +10,7 @@ import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/paths.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { findPath, type Tree } from "../../core/tree.ts";
-import { firstTestNamesText } from "../../core/verify/verdict.ts";
+import { shortList } from "../../core/verify/verdict.ts";
 import { stemOf } from "../../features/modules/model/brief.ts";
 import { testsRule } from "../../features/modules/prompts.ts";
 import { importSection } from "../../features/new-project/prompts.ts";
@@ -147,7 +147,7 @@ async function tryNewTests(patch: Patch, context: SandboxedContext): Promise<Che
   }
   // A failing case may end the run before later tests; on the versions they all have to run.
   if (!red && lost.length > 0) {
-    const cause = `existing tests no longer run: ${firstTestNamesText(lost)}`;
+    const cause = `existing tests no longer run: ${shortList(lost)}`;
     return failTry(spoilSample("check", cause), `With your edits, ${cause}`);
   }
   // Reviewers may ask for a change that shows no new behaviour, or for none to the tests.
@@ -202,7 +202,7 @@ async function filesRunText({ sandbox, tree }: SandboxedContext): Promise<string
     if (!isTestPath(path, tree) || typeof content !== "string") return [];
     return output.includes(path) || titles.some((title) => content.includes(title)) ? [path] : [];
   });
-  return files.length === 0 ? "" : `It runs these files: ${firstTestNamesText(files)}.`;
+  return files.length === 0 ? "" : `It runs these files: ${shortList(files)}.`;
 }
 
 async function tryCorrectedTests(
@@ -213,7 +213,7 @@ async function tryCorrectedTests(
   const tried = await tryTests(context, context.unit, winner.edits, patch.edits);
   const failures = failuresIn(tried);
   if (failures.length > 0) {
-    const cause = `they fail on the elected code: ${firstTestNamesText(failures.map(({ name }) => name))}`;
+    const cause = `they fail on the elected code: ${shortList(failures.map(({ name }) => name))}`;
     return failTry(
       spoilSample("check", cause),
       `These fail on the accepted code:\n${failuresText(failures)}`,

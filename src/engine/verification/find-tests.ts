@@ -4,7 +4,7 @@ import type { Recipe } from "../../core/recipe/recipe.ts";
 import { statedRecipe } from "../../core/recipe/workflows.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { hasTestFiles, shortCommandText } from "../../core/verify/trial.ts";
-import { firstTestNamesText } from "../../core/verify/verdict.ts";
+import { shortList } from "../../core/verify/verdict.ts";
 import { shortfallOf as shortfallToCi } from "../../core/verify/workflow.ts";
 import {
   findRecipe,
@@ -295,7 +295,7 @@ async function tryWithoutVariables(
   if (!env || bench.settings.recipe?.env || !mayImprove(result, bench)) return tried;
   const plain = await inspectWith(recipe, bench, progress);
   if (!isBetterWithoutVariables(plain.result, result)) return tried;
-  const names = firstTestNamesText(Object.keys(env));
+  const names = shortList(Object.keys(env));
   const warning = `Tests do better without the workflow's variables, so these are unset: ${names}.`;
   return { ...plain, result: withNotes(plain.result, [warning]) };
 }

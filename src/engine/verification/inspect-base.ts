@@ -472,7 +472,8 @@ function findingsOf(
   const { test, counts, report, outcome } = trial;
   const isReplaced =
     first.problem !== null && first.test.command !== test.command && !test.isBuildOnly;
-  const replaced = `\`${shortCommandText(first.test)}\` (${first.test.source}) is not used: ${first.problem}`;
+  const replaced =
+    `\`${shortCommandText(first.test)}\` ` + `(${first.test.source}) is not used: ${first.problem}`;
   return {
     test,
     counts,

@@ -25,10 +25,10 @@ import { exitCodeRunner, readOutcome } from "../../core/verify/test-report.ts";
 import { limitText } from "../../core/verify/trial.ts";
 import {
   controlTree,
-  firstTestNamesText,
   judgeTestReport,
   restoreProtectedFiles,
   seesFailure,
+  shortList,
   type ReportVerdict,
   type ReportWithCode,
 } from "../../core/verify/verdict.ts";
@@ -256,7 +256,7 @@ async function repeatNewTests(
     const next = await runSuite(tests, tree, time);
     if (next.kind !== "ran")
       return testVerdict("inconclusive", `in run ${time}, ${next.because}`, 0);
-    const differing = firstTestNamesText(failingIn(next));
+    const differing = shortList(failingIn(next));
     if (differing !== "")
       return testVerdict(
         "failed",
@@ -294,11 +294,7 @@ async function excuseFlakyTests(
     if (flakySuspects(baseline, runs.after.ran).length === 0) return baseline;
   }
   for (const time of [3, 4, 5]) if (!(await passIn(time))) return baseline;
-  return testVerdict(
-    "inconclusive",
-    `failed in one of five runs: ${firstTestNamesText(suspects)}`,
-    0,
-  );
+  return testVerdict("inconclusive", `failed in one of five runs: ${shortList(suspects)}`, 0);
 }
 
 const namesMax = 60;
@@ -324,7 +320,7 @@ function verdictAgainst(
 const flakyNote = ({ flaky }: Baseline): string =>
   flaky.length === 0
     ? ""
-    : `; not counted, because two runs of the base differ in them: ${firstTestNamesText(flaky)}`;
+    : `; not counted, because two runs of the base differ in them: ${shortList(flaky)}`;
 
 type Refusal = Exclude<ReportVerdict, { readonly kind: "passed" }>;
 
@@ -349,7 +345,7 @@ function refuseProtectedFiles(
   { ran }: SuiteRun,
 ): TestVerdict {
   const so = result.kind === "passed" ? "it passed" : result.because;
-  const because = `the change writes protected files (${firstTestNamesText(restored)}); without that, ${so}`;
+  const because = `the change writes protected files (${shortList(restored)}); without that, ${so}`;
   return testVerdict("failed", because, ran.tests.size);
 }
 

@@ -7,7 +7,7 @@ import {
 } from "../../core/verify/sandbox-port.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
 import { causeIn } from "../../core/verify/trial.ts";
-import { firstTestNamesText } from "../../core/verify/verdict.ts";
+import { shortList } from "../../core/verify/verdict.ts";
 import { OutsideError } from "../ports.ts";
 
 type EndedOutcome = Exclude<SandboxOutcome, { readonly kind: "unavailable" }>;
@@ -89,9 +89,7 @@ function strainIn(outcome: EndedOutcome, known: EndedOutcome, byExitCode: boolea
         timeoutTestName.test(name) || timedOut.test(error) || exhausted.test(error),
     )
     .map(({ name }) => name);
-  return starved.length === 0
-    ? null
-    : `ran out of time or resources in ${firstTestNamesText(starved)}`;
+  return starved.length === 0 ? null : `ran out of time or resources in ${shortList(starved)}`;
 }
 
 /** @param cause continues "the tests". */

@@ -50,4 +50,5 @@ async function findFirstBroken({ whole, steps, run }: ScriptCheck, base: Tree, t
 }
 
 const brokenStepText = (step: FoundCommand, output: string): string =>
-  `\`${shortCommandText(step)}\` passes on the base and fails with the change\n${tailOf(output, 1200)}`;
+  `\`${shortCommandText(step)}\` passes on the base ` +
+  `and fails with the change\n${tailOf(output, 1200)}`;

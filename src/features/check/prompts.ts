@@ -2,7 +2,7 @@
 import { escapeInvisible } from "../../core/comparison/script-output.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
-import { clipAroundDifferences } from "../../core/text/clip.ts";
+import { clipAround } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Harness } from "../../languages/scripts.ts";
 import type { CheckFinding } from "./model.ts";
@@ -38,7 +38,8 @@ type ShownDifference = Pick<CheckFinding, "call" | "before" | "after">;
 
 export const differenceText = ({ call, before, after }: ShownDifference): string =>
   escapeInvisible(
-    `${call}\n  before: ${clipAroundDifferences(before, [after], 300)}\n  after: ${clipAroundDifferences(after, [before], 300)}`,
+    `${call}\n  before: ${clipAround(before, [after], 300)}\n` +
+      `  after: ${clipAround(after, [before], 300)}`,
   );
 
 export const askBallot = (

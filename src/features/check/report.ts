@@ -10,7 +10,7 @@ import {
   visible,
 } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
-import { clipAroundDifferences } from "../../core/text/clip.ts";
+import { clipAround } from "../../core/text/clip.ts";
 import { redactShapes } from "../../core/text/redact.ts";
 import { needsAttention, type CheckFinding, type CheckResult } from "./model.ts";
 
@@ -54,8 +54,8 @@ const proofOf = ({ setup, call, before, after, similar = [] }: CheckFinding): st
   [
     ...(setup === "" ? [] : [setup]),
     call,
-    `  before: ${clipAroundDifferences(before, [after], 300)}`,
-    `  after:  ${clipAroundDifferences(after, [before], 300)}`,
+    `  before: ${clipAround(before, [after], 300)}`,
+    `  after:  ${clipAround(after, [before], 300)}`,
     ...similar.slice(0, similarMax).map((one) => `${one.call}\n  ${one.before} → ${one.after}`),
   ].join("\n");
 

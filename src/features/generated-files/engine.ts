@@ -13,7 +13,7 @@ import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isSameEntry, type Change, type Tree } from "../../core/tree.ts";
-import { firstTestNamesText } from "../../core/verify/verdict.ts";
+import { shortList } from "../../core/verify/verdict.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
 import type { UnitContext } from "../../engine/agents/assignment.ts";
 import { treeAfterEdits } from "../../engine/agents/suites.ts";
@@ -85,7 +85,7 @@ export async function regenerateEdits(
   const { tree: after, undone, ...generation } = result.value;
   if (undone.length > 0) {
     const advice = ". Change what it is generated from, or take that edit back.";
-    return refuse(`the generator undoes the edit of ${firstTestNamesText(undone)}`, advice);
+    return refuse(`the generator undoes the edit of ${shortList(undone)}`, advice);
   }
   // An author's edit of a file that stays as it is would only conflict when the base moves.
   const needed = own.filter(({ path }) => !isSameEntry(tree.get(path), after.get(path)));
@@ -95,7 +95,7 @@ export async function regenerateEdits(
     const count = added.length > 0 && { written: kept.length };
     return ok({ edits: [...kept, ...added], generation, ...count });
   }
-  const paths = firstTestNamesText(regeneratedIn(generation));
+  const paths = shortList(regeneratedIn(generation));
   return refuse(`the generated changes have more than ${editCharsMax} characters`, `: ${paths}`);
 }
 
@@ -109,7 +109,7 @@ export function showGenerated(
 ): string {
   if (made.length === 0) return "";
   const heads = (generation?.regenerated ?? []).map(
-    ({ command, paths }) => `# Written by \`${command}\`: ${firstTestNamesText(paths)}`,
+    ({ command, paths }) => `# Written by \`${command}\`: ${shortList(paths)}`,
   );
   const isTest = ({ path }: Change) => Number(isTestPath(path, tree));
   const diff = diffOf(
@@ -148,5 +148,5 @@ export async function explainStale(
   const stale = await findStaleGenerated(given, tree);
   if (stale.length === 0) return null;
   const commands = given.generators.map(({ command }) => `\`${command}\``).join(" and ");
-  return `generated files are out of date: running ${commands} changes ${firstTestNamesText(stale)}`;
+  return `generated files are out of date: running ${commands} changes ${shortList(stale)}`;
 }

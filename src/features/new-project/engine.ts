@@ -86,6 +86,7 @@ export async function tryStarter(
   return findings.counts.passed > 0 && counts.failed > findings.counts.failed
     ? ok(findings)
     : no(
-        `\`${shortCommandText(test)}\` does not report passing and failing tests in the new project`,
+        `\`${shortCommandText(test)}\` does not report ` +
+          "passing and failing tests in the new project",
       );
 }

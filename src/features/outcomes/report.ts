@@ -48,7 +48,8 @@ export function outcomeSummary({ runs, all, p }: Outcomes): readonly string[] {
       `Of the merged: ${reverted} reverted, ${fixed} fixed later, ` +
         `${corrected} corrected before the merge.`,
     tooEarly > 0 &&
-      `Too early to tell for ${many(tooEarly, "unit")}, merged less than ${outcomeWindowDays} days ago.`,
+      `Too early to tell for ${many(tooEarly, "unit")}, ` +
+        `merged less than ${outcomeWindowDays} days ago.`,
     unchecked > 0 &&
       `Not judged: ${many(unchecked, "merged unit")} that the history which was read lacks.`,
     judged > 0 &&

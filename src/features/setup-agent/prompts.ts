@@ -24,7 +24,7 @@ import {
   shortCommandText,
   type Trial,
 } from "../../core/verify/trial.ts";
-import { firstTestNamesText } from "../../core/verify/verdict.ts";
+import { shortList } from "../../core/verify/verdict.ts";
 import { isInFolder } from "../../languages/manifests.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
 
@@ -151,7 +151,7 @@ export function trialText(trial: Trial): string {
     ...commands,
     `result after ${Math.ceil(outcome.ms / 1000)} s: ${problem ?? resultText(trial)}`,
     ...examples,
-    ...(skipped.length > 0 ? [`skipped: ${firstTestNamesText(skipped)}`] : []),
+    ...(skipped.length > 0 ? [`skipped: ${shortList(skipped)}`] : []),
     ...(problem !== null && examples.length === 0 ? [endOf(outcome.output, 2500)] : []),
   ].join("\n");
 }

@@ -48,7 +48,8 @@ const patterns: Patterns = {
   assertions: [/\bt\s*\.\s*(?:Error|Errorf|Fatal|Fatalf|Fail|FailNow)\b|\brequire\s*\.\s*[A-Z]\w*/],
   increments: [
     new RegExp(
-      String.raw`\batomic\.Add\w+\(\s*&(${variablePattern})|(${variablePattern})\s*\.\s*Add\(\s*1\s*\)`,
+      String.raw`\batomic\.Add\w+\(\s*` +
+        String.raw`&(${variablePattern})|(${variablePattern})\s*\.\s*Add\(\s*1\s*\)`,
     ),
   ],
   skips: [/\b(?:t|ctx|context|this)\s*\.\s*(?:Skip|Skipf|SkipNow)\b/],

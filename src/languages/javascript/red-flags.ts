@@ -155,10 +155,12 @@ export const redFlags: FlagRules = {
   dynamicCalls: { narrows: narrowsUnion, asyncResult: /^\s*:\s*Promise</ },
   mocks: [
     new RegExp(
-      String.raw`\bspyOn\s*\(\s*${quotedNamePattern}\s*\)\s*\.\s*mock(?:Return|Resolved|Reject|Impl)`,
+      String.raw`\bspyOn\s*\(\s*${quotedNamePattern}\s*\)\s*` +
+        String.raw`\.\s*mock(?:Return|Resolved|Reject|Impl)`,
     ),
     new RegExp(
-      String.raw`${dottedNamePattern}\s*\)?\s*\.\s*mock(?:(?:Return|Resolved|Rejected)Value|Implementation)` +
+      String.raw`${dottedNamePattern}\s*\)?\s*\.\s*` +
+        String.raw`mock(?:(?:Return|Resolved|Rejected)Value|Implementation)` +
         String.raw`(?:Once)?\s*\(`,
     ),
     new RegExp(String.raw`\b(?:sinon|sandbox)\s*\.\s*stub\s*\(\s*${quotedNamePattern}`),

@@ -189,7 +189,8 @@ function rangeOf(text: string): string | null {
 
 /** Puts back the URLs that `managerSetup` changed. */
 const restoreHosts =
-  `awk 'NR == FNR { k = $0; sub("https://registry.yarnpkg.com", "${npmRegistry}", k); was[k] = $0; ` +
+  `awk 'NR == FNR { k = $0; sub("https://registry.yarnpkg.com", ` +
+  `"${npmRegistry}", k); was[k] = $0; ` +
   "next } { print (($0 in was) ? was[$0] : $0) }' /tmp/old.lock yarn.lock >/tmp/new.lock && " +
   "cp /tmp/new.lock yarn.lock";
 

@@ -1,7 +1,7 @@
 // Shortened text keeps to its size and shows what differs.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { clipAroundDifferences, clipText } from "../../../src/core/text/clip.ts";
+import { clipAround, clipText } from "../../../src/core/text/clip.ts";
 
 it("clips to the limit, marks the cut, and leaves no half of a character", () => {
   fc.assert(
@@ -19,7 +19,7 @@ it("shows where each of several long texts differs from today's", () => {
     fc.property(fc.array(fc.nat(900), { minLength: 1, maxLength: 5 }), (places) => {
       const texts = places.map((at) => `${"a".repeat(at)}X`.padEnd(1000, "a"));
       for (const text of texts) {
-        const short = clipAroundDifferences(text, ["a".repeat(1000), ...texts], 120);
+        const short = clipAround(text, ["a".repeat(1000), ...texts], 120);
         expect(short).toContain("X");
         expect(short.length).toBeLessThan(130);
       }

@@ -4,9 +4,9 @@ import { assert } from "../../../src/core/kernel.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { statedIn } from "../../../src/features/feature.ts";
-import { eventsOf } from "../../golden/golden.ts";
 import { readAccount } from "../../../src/features/summary/prompts.ts";
 import { ask, coding, patchOf, right, swap, workplace } from "../../engine/agents/workplace.ts";
+import { eventsOf } from "../../golden/golden.ts";
 
 const account = { summary: "Halves went up. They now go away from zero.", choices: ["-0 stays"] };
 const names = ["summary", "choice"];

@@ -20,7 +20,7 @@ import { capitalize, many } from "../../../core/report/numbers.ts";
 import { answerSummary } from "../../../core/report/terminal/live.ts";
 import { briefPending, sampleNames, unitPending } from "../../../core/report/waits.ts";
 import type { TransitionContext } from "../../../core/run/unit/state.ts";
-import { clipAroundDifferences } from "../../../core/text/clip.ts";
+import { clipAround } from "../../../core/text/clip.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { isPollOpen, type Poll } from "../fold.ts";
 import type { Page } from "../frame.ts";
@@ -160,9 +160,10 @@ function proposalsSection({ run }: RunSubject, election: Election): Html {
       const approvals = marks.filter(({ approved }) => approved).length;
       const isWinner = decided.kind === "elected" && decided.brief === brief;
       const id = `proposal-${round}-${n}`;
+      const badge = isWinner && pill("good", "Elected");
       return markup`<li id="${id}"><div class="spread">
 <h3 class="beside">${mark(isWinner ? "good" : "busy", letterOf(i))}
-${capitalize(answerSummary({ kind: "brief", brief }))}</h3>${isWinner && pill("good", "Elected")}</div>
+${capitalize(answerSummary({ kind: "brief", brief }))}</h3>${badge}</div>
 ${facts(
   marks.length > 0 && `Approved by ${approvals} of ${many(marks.length, "ballot")}`,
   marks.length > 0 && `Covers ${many(Math.max(...marks.map(({ covered }) => covered)), "demand")}`,
@@ -291,8 +292,7 @@ ${isDismissed ? pill("plain", "Test dismissed") : verdict}</div>`;
     const [first, second] = row;
     if (!first || !second) return [];
     const texts = [first.today, ...row.map(({ result }) => result)].map(redact);
-    const shown = (text: string): Html =>
-      code(clipAroundDifferences(redact(text), texts, 240), 400);
+    const shown = (text: string): Html => code(clipAround(redact(text), texts, 240), 400);
     return markup`<li id="call-${id}"><h3>${code(first.input, 400)}</h3>
 <div class="result"><span class="muted">Today</span><span>${shown(first.today)}</span></div>
 ${row.map((one) => outcome(one, shown(one.result)))}</li>`;

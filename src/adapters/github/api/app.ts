@@ -380,7 +380,8 @@ function* reachWarnings(owner: string, installedOn: readonly string[], accounts:
   const absent = accounts?.filter((one) => !installedOn.some((on) => on.toLowerCase() === one));
   if (absent?.length && installedOn.length > 0) {
     yield (
-      `QUORUM_ACCOUNTS lists accounts that have not installed the app: ${firstNamesText(absent)}. ` +
+      "QUORUM_ACCOUNTS lists accounts that have not " +
+      `installed the app: ${firstNamesText(absent)}. ` +
       `Check their spelling; a private app can only be installed on ${owner}`
     );
   }

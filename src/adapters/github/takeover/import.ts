@@ -17,7 +17,7 @@ import {
 } from "../action/journal-ref.ts";
 import type { Api } from "../api/request.ts";
 import type { TryOut } from "./try-out.ts";
-import { endUnlessPermitted, vetRun, type ImportTerms, type RunEvents } from "./vet.ts";
+import { endUnlessPermitted, vetRun, type ImportTerms, type RunEvents } from "./validate-runs.ts";
 
 /** Where imported runs go, and the operator's terms for them. */
 export interface ImportTarget {

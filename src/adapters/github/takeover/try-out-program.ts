@@ -5,7 +5,7 @@ import { statusReply } from "../../../core/report/status-comment.ts";
 import { explainRun } from "../../../core/report/why.ts";
 import { allDueActions } from "../../../core/run/next.ts";
 import { causeOf } from "../../../engine/log.ts";
-import { foldAll, type RunEvents } from "./vet.ts";
+import { foldAll, type RunEvents } from "./validate-runs.ts";
 
 const parseEvents = (line: string) => JSON.parse(line) as RunEvents;
 

@@ -7,7 +7,7 @@ import { packageFile } from "../../../core/package-files.ts";
 import { parsePath, type Entry, type Path, type Tree } from "../../../core/tree.ts";
 import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import type { RunEvents } from "./vet.ts";
+import type { RunEvents } from "./validate-runs.ts";
 
 /** @returns for each run why it cannot be folded, or null. Throws OutsideError. */
 export type TryOut = (runs: readonly RunEvents[]) => Promise<readonly (string | null)[]>;

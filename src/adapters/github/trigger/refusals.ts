@@ -8,7 +8,8 @@ import { shortName, type RunId } from "../../../core/run/names.ts";
 const again = "then add the label again or comment `/quorum run`.";
 
 export const notAllowed = (login: string): string =>
-  `${quoteWord(login)} may not start a run: it needs write access to this repository. Nothing was ` +
+  `${quoteWord(login)} may not start a run: ` +
+  "it needs write access to this repository. Nothing was " +
   "started. Somebody with write access can comment `/quorum run`.";
 
 export const noRoom = (): string =>
@@ -35,7 +36,8 @@ export const wordyIssue = (refusal: string): string =>
   `No run was started. ${refusal} Or shorten it or split it into several issues, ${again}`;
 
 export const alreadyRunning = (id: RunId): string =>
-  `Run ${quoteWord(shortName(id))} is already working on this issue, so no second one was started. ` +
+  `Run ${quoteWord(shortName(id))} is already working ` +
+  "on this issue, so no second one was started. " +
   "`/quorum status` shows its progress; after `/quorum stop` a new one can be started.";
 
 export const noBranch = (branch: string): string =>

@@ -346,7 +346,8 @@ export function limitRefusal(
   const oldest = runs.startedBy(repository, by.id, now - hourMs).at(hourMax - 1);
   if (oldest === undefined) return null;
   return (
-    `No run was started: ${quoteWord(by.login)} has reached the limit of ${hourMax} started in an ` +
+    `No run was started: ${quoteWord(by.login)} has ` +
+    `reached the limit of ${hourMax} started in an ` +
     `hour (\`trigger.runsPerPersonHourMax\`). Comment \`/quorum run\` in ` +
     `${Math.ceil((oldest + hourMs - now) / 60_000)} min.`
   );

@@ -1,7 +1,7 @@
 // Explains how an install ended: the cause, what to do, and whether a retry can help.
 import { stripVTControlCharacters } from "node:util";
 import type { PrepareFailure, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
-import { firstTestNamesText } from "../../../core/verify/verdict.ts";
+import { shortList } from "../../../core/verify/verdict.ts";
 import type { Install } from "../../../languages/tooling.ts";
 import type { DownloadProblem } from "./proxy.ts";
 import { mebibyte, routeRequest, type InstallSettings, type Route } from "./registries.ts";
@@ -83,7 +83,7 @@ function failureWith(
 }
 
 export function describeScripts(install: Install, output: string): string[] {
-  const names = firstTestNamesText(install.skippedScripts?.(output) ?? []);
+  const names = shortList(install.skippedScripts?.(output) ?? []);
   const remedy = "If they are needed, set `install.scripts: true` in .github/quorum.yml.";
   return names === "" ? [] : [`The install scripts of ${names} were not run. ${remedy}`];
 }
@@ -122,14 +122,14 @@ export function describeWantedAddresses(
     ...new Map(urls.toReversed().map((url) => [url.origin, url])).values(),
   ].toReversed();
   if (wanted.length === 0) return [];
-  const addresses = firstTestNamesText(wanted.map(({ href }) => href.slice(0, 150)));
+  const addresses = shortList(wanted.map(({ href }) => href.slice(0, 150)));
   const entries = wanted
     .filter((url) => routeRequest(routes, url) === null)
     .map((url) => `\`- url: ${new URL(".", url).href.slice(0, 150)}\``);
   const allow =
     entries.length === 0
       ? ""
-      : `, and add ${firstTestNamesText(entries)} to the file in QUORUM_REGISTRIES_PATH`;
+      : `, and add ${shortList(entries)} to the file in QUORUM_REGISTRIES_PATH`;
   return [
     `Install scripts have no network, and asked for ${addresses}. ` +
       `If the tests need that, set \`install.scripts: true\` in .github/quorum.yml${allow}.`,
@@ -159,9 +159,7 @@ export function describeProblems(
     const hosts = groups.get(explain(url, problem)) ?? new Map<string, string>();
     groups.set(explain(url, problem), hosts.set(url.split("/")[2] ?? "", text));
   }
-  return [...groups].map(
-    ([cause, hosts]) => `${cause}: ${firstTestNamesText([...hosts.values()])}.`,
-  );
+  return [...groups].map(([cause, hosts]) => `${cause}: ${shortList([...hosts.values()])}.`);
 }
 
 /** The lines from the first error on, or else the last ones. */

@@ -4,7 +4,16 @@ import { KeyObject, webcrypto } from "node:crypto";
 import type { LookupAddress } from "node:dns";
 import { lookup } from "node:dns/promises";
 import { once } from "node:events";
-import { chmod, chown, mkdtemp, open, readFile, rm, writeFile } from "node:fs/promises";
+import {
+  chmod,
+  chown,
+  mkdtemp,
+  open,
+  readFile,
+  rm,
+  writeFile,
+  type FileHandle,
+} from "node:fs/promises";
 import {
   createServer,
   type IncomingHttpHeaders,
@@ -228,6 +237,14 @@ async function relayRequest(
   }
 }
 
+async function sendDownload(file: FileHandle, response: ServerResponse): Promise<void> {
+  const headers = {
+    "content-type": "application/octet-stream",
+    "content-length": (await file.stat()).size,
+  };
+  await pipeline(file.createReadStream(), response.writeHead(200, headers));
+}
+
 async function followRedirects(
   { routes, dispatcher, record, downloads }: Relay,
   asked: URL,
@@ -238,13 +255,7 @@ async function followRedirects(
   if (method !== "GET" && method !== "HEAD") return sendAnswer(response, 405, "only GET and HEAD");
   const name = downloads ? downloadName(routes, asked, request) : null;
   const file = name === null ? null : await downloads?.find(name);
-  if (file) {
-    const headers = {
-      "content-type": "application/octet-stream",
-      "content-length": (await file.stat()).size,
-    };
-    return pipeline(file.createReadStream(), response.writeHead(200, headers));
-  }
+  if (file) return await sendDownload(file, response);
   const closed = new AbortController();
   response.once("close", () => closed.abort());
   let url = asked;

@@ -9,7 +9,7 @@ import { languagesIn, type TestCommand } from "../../verify/candidates.ts";
 import { installsOf } from "../../verify/dependencies.ts";
 import type { SandboxProject } from "../../verify/sandbox-port.ts";
 import { resultText, type BaseTestFindings, type Trial } from "../../verify/trial.ts";
-import { firstTestNamesText } from "../../verify/verdict.ts";
+import { shortList } from "../../verify/verdict.ts";
 import { commandLines, weakerEvidence } from "../evidence.ts";
 import { flat } from "../markdown.ts";
 import { many } from "../numbers.ts";
@@ -172,7 +172,7 @@ export const redRows = (names: readonly string[]): readonly DoctorRow[] =>
     : [
         {
           name: "failing",
-          text: `${firstTestNamesText(names)} (a change may leave these failing)`,
+          text: `${shortList(names)} (a change may leave these failing)`,
         },
       ];
 

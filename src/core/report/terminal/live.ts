@@ -106,7 +106,10 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
     case "lineLooked":
       return branchLine(event, run);
     case "pushed":
-      return `${unitIdOf(run, event.unit)} pushed ${shortSha(event.head)} onto ${shortSha(event.onto)}`;
+      return (
+        `${unitIdOf(run, event.unit)} pushed ` +
+        `${shortSha(event.head)} onto ${shortSha(event.onto)}`
+      );
     case "displaced":
       return `${unitIdOf(run, event.unit)} cannot continue (${event.because}): ${event.detail}`;
     case "takenOver":

@@ -39,7 +39,10 @@ function sampledText({ poll, votes }: OldSampled, run: Run): string {
     )
     .join(", ");
   if (poll.kind === "step") {
-    return `${unitIdOf(run, poll.unit)} step ${poll.step + 1}${poll.part ? ", runoff" : ""}: ${words}`;
+    return (
+      `${unitIdOf(run, poll.unit)} step ` +
+      `${poll.step + 1}${poll.part ? ", runoff" : ""}: ${words}`
+    );
   }
   if (poll.kind === "locate") return `${poll.of}: ${words}`;
   if (poll.unit) return `${unitIdOf(run, poll.unit.index)} new plan: ${words}`;

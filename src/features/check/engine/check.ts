@@ -1,25 +1,21 @@
-// Checks a change: runs it beside its base, says what is different for callers, and finds the
-// changed line that causes each difference.
-import { addedLines, type Hunk } from "../../../core/comparison/difference.ts";
+// Checks a change: runs it beside its base, and says what is different for callers.
 import { callKey } from "../../../core/comparison/pasteable-calls.ts";
-import { isWorkingResult, readRows } from "../../../core/comparison/script-output.ts";
 import { switchesOf } from "../../../core/config/config.ts";
 import { hasNoCallers } from "../../../core/context/places.ts";
 import { voteKey } from "../../../core/patch/vote-key.ts";
 import { flagChange } from "../../../core/red-flags/raise.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
-import { clipAroundDifferences, clipText } from "../../../core/text/clip.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { withChanges } from "../../../core/tree.ts";
 import { installsOf } from "../../../core/verify/dependencies.ts";
-import { findCauses, variationsOf } from "../../../engine/agents/probes.ts";
+import { variationsOf } from "../../../engine/agents/probes.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { findTests } from "../../../engine/verification/find-tests.ts";
 import { supportAt } from "../../../languages/table.ts";
 import {
   emptyResult,
   needsAttention,
-  type CheckFinding,
   type CheckFlag,
   type CheckResult,
   type WrittenProbe,
@@ -33,13 +29,8 @@ import {
   type CheckedChange,
   type CheckMeans,
 } from "./context.ts";
-import {
-  observeVaried,
-  runWatched,
-  testChange,
-  type SeenDifference,
-  type TestedChange,
-} from "./observe.ts";
+import { buildFindings, failsNow, judgeByRule } from "./findings.ts";
+import { observeVaried, testChange, type SeenDifference, type TestedChange } from "./observe.ts";
 
 const namesMax = 200;
 
@@ -203,31 +194,7 @@ function findFlags(change: CheckedChange, { syntax }: CheckMeans): readonly Chec
     }),
   );
 }
-
-// Judged differences become findings, one for each cause.
-
-const findingOrder: readonly CheckFinding["kind"][] = [
-  "regression",
-  "difference",
-  "asked",
-  "harmless",
-];
-const findingsMax = 20;
 const probesMax = 6;
-
-const failsNow = ({ before, after }: SeenDifference): boolean =>
-  isWorkingResult(before) && !isWorkingResult(after);
-
-/** Without ballots, only a call that no longer returns is judged. */
-const judgeByRule = (seen: readonly SeenDifference[]): readonly CheckRuling[] =>
-  seen.map((one, index) => {
-    const own = { about: [index], place: null };
-    if (!failsNow(one) || one.isExpected === null)
-      return { ...own, kind: "difference", reason: "" };
-    if (one.isExpected) return { ...own, kind: "asked", reason: "The change's tests expect this." };
-    const reason = "The call returned before, and no test of the change expects it to fail.";
-    return { ...own, kind: "regression", reason };
-  });
 
 function probesBehind(
   seen: readonly SeenDifference[],
@@ -240,123 +207,4 @@ function probesBehind(
   return [...new Set(probes)]
     .slice(0, probesMax)
     .map(({ harness, script }) => ({ language: harness.language, script }));
-}
-
-async function buildFindings(
-  seen: readonly SeenDifference[],
-  rulings: readonly CheckRuling[],
-  context: CheckContext,
-): Promise<readonly CheckFinding[]> {
-  const groups = rulings
-    .flatMap((ruling) => {
-      const shown = seen[ruling.about[0] ?? -1];
-      return shown ? { ...ruling, shown } : [];
-    })
-    .toSorted((a, b) => findingOrder.indexOf(a.kind) - findingOrder.indexOf(b.kind));
-  const open = groups.filter(needsAttention);
-  const causes = await locateCauses(open, context);
-
-  const findings = groups.map(({ kind, about, reason, shown }): CheckFinding => ({
-    kind,
-    language: shown.probe.harness.language,
-    setup: clipText(redactShapes(shown.setup), 4000),
-    call: redactShapes(shown.call),
-    before: redactShapes(shown.before),
-    after: redactShapes(shown.after),
-    cause: causes.get(shown) ?? null,
-    reason: clipText(reason, 600),
-    others: about.length - 1,
-  }));
-  // Without a proved cause, failures count as having one cause only if their error is the same.
-  const keyOf = ({ kind, cause, reason, after }: CheckFinding): string =>
-    JSON.stringify([
-      kind,
-      cause,
-      reason,
-      cause?.isProved || isWorkingResult(after) || after.split(":")[0],
-    ]);
-  return [...Map.groupBy(findings, keyOf).values()].slice(0, findingsMax).flatMap((same) => {
-    const others = same.reduce((sum, one) => sum + one.others + 1, -1);
-    const similar = same.slice(1, findingsMax).map(({ call, before, after }) => ({
-      call: clipText(call, 200),
-      before: clipAroundDifferences(before, [after], 80),
-      after: clipAroundDifferences(after, [before], 80),
-    }));
-    return same
-      .slice(0, 1)
-      .map((first) => ({ ...first, others, ...(first.kind === "difference" && { similar }) }));
-  });
-}
-
-// Each finding is traced to the changed line that causes it.
-
-/** In a change with more hunks, the first findings are traced one by one. */
-const [hunksMax, tracedMax] = [10, 4];
-
-async function locateCauses(
-  open: readonly (CheckRuling & { readonly shown: SeenDifference })[],
-  context: CheckContext,
-): Promise<ReadonlyMap<SeenDifference, CheckFinding["cause"]>> {
-  const hunks = rankHunks(open, context);
-  const traces = new Map<SeenDifference, Awaited<ReturnType<typeof traceCall>>>();
-  for (const { shown } of hunks.length > hunksMax ? open.slice(0, tracedMax) : []) {
-    traces.set(shown, await traceCall(shown, hunks, context));
-  }
-  const rest = open.flatMap(({ shown }) => (traces.get(shown)?.proved ? [] : shown));
-  const causes = await findCauses(rest, hunks, context.head, 10_000);
-  return new Map(
-    open.map(({ shown, place }) => {
-      const proved = traces.get(shown)?.proved ?? causes.get(shown);
-      const named = hunks.find((one) => isNamed(one, place));
-      const likely = hunks.length > hunksMax ? traces.get(shown)?.likely : hunks[0];
-      const hunk = proved ?? named ?? likely;
-      return [shown, hunk ? { ...placeIn(hunk, place, context), isProved: hunk === proved } : null];
-    }),
-  );
-}
-
-/** Runs the call alone, and searches among the hunks that it reaches beyond its set-up. */
-async function traceCall(shown: SeenDifference, hunks: readonly Hunk[], context: CheckContext) {
-  const { coverage, head } = context;
-  const { harness } = shown.probe;
-  const run = (script: string) => runWatched(harness.job(coverage.tree(), script), context);
-  const probe = { harness, script: harness.scriptOf(shown.setup, [shown.call]) };
-  const output = await run(probe.script);
-  const byCall = coverage.linesIn(output);
-  const bySetup = coverage.linesIn(await run(harness.scriptOf(shown.setup, [])));
-  const reached = hunks.filter((hunk) =>
-    addedLines(hunk).some(
-      (line) => byCall.get(hunk.path)?.includes(line) && !bySetup.get(hunk.path)?.includes(line),
-    ),
-  );
-  const [row] = readRows(output).rows;
-  // A call that needs the rows before it shows nothing alone.
-  if (row?.result !== shown.after) return {};
-  const alone = { ...shown, probe, label: row.input };
-  return {
-    likely: reached[0],
-    proved: (await findCauses([alone], reached, head, 5000)).get(alone),
-  };
-}
-
-/** Models count the lines of a diff only roughly. */
-const isNamed = ({ path, line, added }: Hunk, place: CheckRuling["place"]): boolean =>
-  place?.path === path && place.line >= line - 2 && place.line <= line + added + 1;
-
-/** The likeliest causes first. */
-function rankHunks(rulings: readonly CheckRuling[], { hunks, compared, coverage }: CheckContext) {
-  const weigh = (hunk: Hunk): number =>
-    8 * Number(rulings.some(({ place }) => isNamed(hunk, place))) +
-    4 * Number(compared.lines.has(hunk.path)) +
-    2 * Number(addedLines(hunk).some((line) => coverage.hasRun(hunk.path, line))) +
-    Number(hunk.removed.length > 0);
-  return hunks.toSorted((a, b) => weigh(b) - weigh(a));
-}
-
-/** The line that a ballot names if the hunk has it, or else the first one that ran. */
-function placeIn(hunk: Hunk, named: CheckRuling["place"], { coverage }: CheckContext) {
-  const { path } = hunk;
-  const lines = addedLines(hunk).filter((line) => coverage.hasRun(path, line));
-  const own = lines.find((line) => named?.path === path && line >= named.line);
-  return { path, line: own ?? lines[0] ?? hunk.line };
 }

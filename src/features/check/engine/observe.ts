@@ -9,7 +9,7 @@ import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
 import { partFor } from "../../../core/verify/affected-tests.ts";
 import { testLimitMs } from "../../../core/verify/sandbox-port.ts";
 import { namesWith, shortCommandText, trialOf, type Trial } from "../../../core/verify/trial.ts";
-import { firstTestNamesText } from "../../../core/verify/verdict.ts";
+import { shortList } from "../../../core/verify/verdict.ts";
 import {
   compareProbe,
   recordCalls,
@@ -193,12 +193,10 @@ function noteOtherLosses(
   const failing = newFailures(before, after);
   // Where the base has failures too, the sandbox probably lacks what some tests need.
   if (failing.length > 0) {
-    (before.counts.failed > 0 ? notes : doubts).push(
-      `New tests fail: ${firstTestNamesText(failing)}.`,
-    );
+    (before.counts.failed > 0 ? notes : doubts).push(`New tests fail: ${shortList(failing)}.`);
   }
   if (after.counts.passed < before.counts.passed) {
-    const text = `Tests that passed no longer run: ${firstTestNamesText(lostTests(before, after))}.`;
+    const text = `Tests that passed no longer run: ${shortList(lostTests(before, after))}.`;
     const isDrastic =
       changes.tests.length === 0 && after.counts.passed < 0.9 * before.counts.passed;
     (isDrastic ? doubts : notes).push(text);

@@ -22,7 +22,7 @@ import {
   type BaseTestFindings,
   type Trial,
 } from "../../../core/verify/trial.ts";
-import { firstTestNamesText } from "../../../core/verify/verdict.ts";
+import { shortList } from "../../../core/verify/verdict.ts";
 import {
   inspectBase,
   type Inspection,
@@ -216,9 +216,7 @@ async function checkBuild({ job, trial }: FoundTests, bench: RecipeBench): Promi
   if (build?.source !== setupSource) return null;
   const alone = { ...job, setup: bench.settings.setup, command: build.command };
   const { changed } = await runAndListChanges(alone, bench);
-  return changed.length === 0
-    ? null
-    : `its build changes the repository: ${firstTestNamesText(changed)}`;
+  return changed.length === 0 ? null : `its build changes the repository: ${shortList(changed)}`;
 }
 
 /** The tests must notice broken code. A report that is merely printed survives broken tests. */
@@ -258,19 +256,15 @@ async function checkSecondRun({ job, trial }: FoundTests, bench: RecipeBench) {
   // Tests may write to their own data files.
   const rewritten = changed.filter((path) => languageOf(path) !== null || isProtectedPath(path));
   if (rewritten.length > 0 && trial.test.source === setupSource) {
-    return no(`its test command changes the repository: ${firstTestNamesText(rewritten)}`);
+    return no(`its test command changes the repository: ${shortList(rewritten)}`);
   }
   const second = trialOf(trial.test, outcome);
   if (second.problem !== null) return no(`its second run failed:\n${trialText(second)}`);
   const differing = steadyBaseline(trial.report, second.report).flaky;
   if (differing.length > Math.max(flaky.countMax, flaky.shareMax * trial.report.tests.size)) {
-    return no(
-      `two runs differ in the names or results of these tests: ${firstTestNamesText(differing)}`,
-    );
+    return no(`two runs differ in the names or results of these tests: ${shortList(differing)}`);
   }
-  return ok(
-    differing.length > 0 ? [`These tests are flaky: ${firstTestNamesText(differing)}.`] : [],
-  );
+  return ok(differing.length > 0 ? [`These tests are flaky: ${shortList(differing)}.`] : []);
 }
 
 /** Tests that often need what no sandbox has, however many they are. */
@@ -309,11 +303,9 @@ async function checkLeftOut(
   const due = leftOut.filter((path) => languages.has(supportAt(path)) && !specialTests.test(path));
   if (due.length > running.length) {
     const share = `${due.length} of ${due.length + running.length}`;
-    return no(
-      `its test command leaves out ${share} test files that should run: ${firstTestNamesText(due)}`,
-    );
+    return no(`its test command leaves out ${share} test files that should run: ${shortList(due)}`);
   }
-  const note = `${leftOut.length} of ${files.length} test files do not run: ${firstTestNamesText(leftOut)}.`;
+  const note = `${leftOut.length} of ${files.length} test files do not run: ${shortList(leftOut)}.`;
   return ok(leftOut.length > 0 ? [note] : []);
 }
 

@@ -16,7 +16,7 @@ import { shownTestCommand } from "../../../core/run/test-commands.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { findPath, textAt, type Tree } from "../../../core/tree.ts";
 import { caseFilesIn } from "../../../core/verify/affected-tests.ts";
-import { firstTestNamesText } from "../../../core/verify/verdict.ts";
+import { shortList } from "../../../core/verify/verdict.ts";
 import {
   issueSections,
   refuseMalformed,
@@ -238,12 +238,11 @@ async function tryFile(
     const upheld = before.failed.map(({ name }) => name).filter((name) => !wrong.includes(name));
     const now = result.failed.map(({ name }) => name);
     const lost = upheld.filter((name) => !now.includes(name));
-    if (lost.length > 0)
-      return refuse(`These cases must stay as they were: ${firstTestNamesText(lost)}`);
+    if (lost.length > 0) return refuse(`These cases must stay as they were: ${shortList(lost)}`);
     if (result.passed.length < before.passed.length)
       return refuse("Cases that were right are gone.");
     const left = now.filter((name) => !upheld.includes(name));
-    return left.length > 0 ? refuse(`Remove these cases: ${firstTestNamesText(left)}`) : { answer };
+    return left.length > 0 ? refuse(`Remove these cases: ${shortList(left)}`) : { answer };
   }
   // A run that hits a limit may have found an endless loop: ballots decide.
   if (result.broken !== null) return result.hitLimit ? { answer } : refuse(errors(result.failed));

@@ -12,7 +12,7 @@ import {
   withUnitPlan,
 } from "../../../core/run/unit/plan.ts";
 import { blockedPhase, electedPhase, type UnitPhase } from "../../../core/run/unit/state.ts";
-import { firstTestNamesText } from "../../../core/verify/verdict.ts";
+import { shortList } from "../../../core/verify/verdict.ts";
 import type { Round } from "../model/round.ts";
 import { followUpUnits, isFixed, roundOf } from "./units.ts";
 
@@ -58,7 +58,7 @@ function concludeRound(before: Run, i: number, last: Round): Run {
 
 function phaseAfter({ upheld, stuck, suites }: Round): UnitPhase {
   if (upheld.length > 0) {
-    const names = firstTestNamesText(upheld.map(({ name }) => name));
+    const names = shortList(upheld.map(({ name }) => name));
     const question = {
       text: `These conformance tests still fail: ${names}. Are they right?`,
       options: ["They are right: fix the code", "They are wrong: correct or remove them"],

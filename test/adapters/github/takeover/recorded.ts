@@ -1,5 +1,8 @@
 // A golden journal as the App would find it in a ref.
-import type { ImportTerms, RunEvents } from "../../../../src/adapters/github/takeover/vet.ts";
+import type {
+  ImportTerms,
+  RunEvents,
+} from "../../../../src/adapters/github/takeover/validate-runs.ts";
 import { eventsOf } from "../../../golden/golden.ts";
 
 export function recorded(name: string) {

@@ -4,7 +4,7 @@ import {
   endUnlessPermitted,
   foldAll,
   vetRun,
-} from "../../../../src/adapters/github/takeover/vet.ts";
+} from "../../../../src/adapters/github/takeover/validate-runs.ts";
 import { treeUsesAction } from "../../../../src/adapters/github/trigger/workflows.ts";
 import { renderWorkflow } from "../../../../src/cli/init/workflow.ts";
 import { replacementsFor } from "../../../../src/core/run/models.ts";
