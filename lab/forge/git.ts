@@ -1,5 +1,5 @@
 // The git binary on bare repositories: no user or system configuration, no hooks, no network.
-import { spawn } from "node:child_process";
+import { launch } from "./launcher.ts";
 
 interface GitRun {
   readonly code: number;
@@ -44,24 +44,9 @@ export function gitRun(
   more: GitOptions = {},
 ): Promise<GitRun> {
   const protocol = more.fromFile ? ["protocol.file.allow=always"] : [];
-  return new Promise((resolve, reject) => {
-    const child = spawn("git", [...gitArguments(protocol), ...args], {
-      cwd: dir,
-      env: { ...gitEnvironment(dir), ...more.env },
-      stdio: ["pipe", "pipe", "pipe"],
-    });
-    const out: Buffer[] = [];
-    const err: Buffer[] = [];
-    child.stdout.on("data", (chunk: Buffer) => out.push(chunk));
-    child.stderr.on("data", (chunk: Buffer) => err.push(chunk));
-    child.on("error", (cause) => reject(new GitError("git could not be started", { cause })));
-    child.on("close", (code) => {
-      const text = Buffer.concat(err).toString("utf8");
-      resolve({ code: code ?? 128, out: Buffer.concat(out), err: text });
-    });
-    // A command that refuses early closes its input; its exit code says the rest.
-    child.stdin.on("error", () => undefined);
-    child.stdin.end(more.input ?? "");
+  const given = { cwd: dir, env: { ...gitEnvironment(dir), ...more.env }, input: more.input ?? "" };
+  return launch(["git", ...gitArguments(protocol), ...args], given).catch((cause: unknown) => {
+    throw new GitError("git could not be started", { cause });
   });
 }
 
