@@ -1,5 +1,5 @@
 // The forge's runner with a small action of the test's own, as real processes.
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -77,7 +77,7 @@ describe("a job", () => {
     await say("hello");
     await say("skip");
     expect(await states()).toEqual(["success", "skipped"]);
-    const { env, event, cwd } = (await import(join(folder, "out.json"))).default;
+    const { env, event, cwd } = JSON.parse(readFileSync(join(folder, "out.json"), "utf8"));
     expect(event).toMatchObject({ action: "created", comment: { body: "hello" } });
     expect(env).toMatchObject({
       "INPUT_MODEL-KEY": "sk-first\nsk-second",
@@ -104,7 +104,7 @@ describe("a job", () => {
     runner.fire(repository, "schedule");
     expect(await states()).toEqual(["success"]);
     expect(runner.jobs[0]?.log).toEqual(["201", "403"]);
-    const token = (await import(join(folder, "out.json"))).default;
+    const token = JSON.parse(readFileSync(join(folder, "out.json"), "utf8"));
     expect((await stage.as(token)("GET", root)).status).toBe(401);
   });
 
