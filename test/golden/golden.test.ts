@@ -95,15 +95,14 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
 };
 
 describe("a fold that", () => {
+  const journals = names().map((name) => ({ name, events: eventsOf(name) }));
+
   it.each(Object.keys(kinds))("took no notice of %s would be noticed", (kind) => {
-    const noticed = names().filter(
-      (name) =>
-        !isKept(
-          name,
-          eventsOf(name).filter((event) => event.kind !== kind),
-        ),
-    );
-    expect(noticed).not.toEqual([]);
+    const isNoticed = journals.some(({ name, events }) => {
+      const others = events.filter((event) => event.kind !== kind);
+      return others.length < events.length && !isKept(name, others);
+    });
+    expect(isNoticed).toBe(true);
   });
 
   it("counted a vote for another version would be noticed", () => {

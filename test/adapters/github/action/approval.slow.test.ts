@@ -5,15 +5,15 @@ import type { Policy } from "../../../../lab/forge/policy.ts";
 import { oneUnit } from "../../../flows/held.ts";
 import { name, type Scene } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
-import { jobStage, schedule, type JobStage } from "./stage.ts";
+import { jobStage, quickStage, schedule, type JobStage } from "./stage.ts";
 
 /** The held run of Quorum's own workflow, which the approval starts together with CI. */
 const approval = { name: "pull_request", payload: { action: "opened" } };
 const dispatch = { name: "repository_dispatch", payload: { action: "quorum" } };
 
 /** A run whose first job has ended, because its pull request's CI is held. */
-async function held(scene: Scene) {
-  const s = await jobStage({ plan: oneUnit, ...scene });
+async function held(scene: Scene, open = quickStage) {
+  const s = await open({ plan: oneUnit, ...scene });
   const issue = await s.labelled("quorum:auto");
   expect(await s.start(s.last()).ended(3 * minute)).toBe("idle");
   const status = async () => (await s.status(issue))?.body ?? "";
@@ -86,7 +86,7 @@ it("still asks for CI after a gate has given the held run another conclusion", a
 });
 
 it("reads and saves the journal where Git's services require discovery", async () => {
-  const { s } = await held({ policy: { gitDiscovery: "required" } });
+  const { s } = await held({ policy: { gitDiscovery: "required" } }, jobStage);
   const asked = s.admin.requests().filter(({ path }) => path.endsWith("/info/refs"));
   expect(new Set(asked.map(({ query }) => query)).size).toBe(2);
 });

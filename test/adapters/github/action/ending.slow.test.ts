@@ -5,7 +5,7 @@ import { planOf } from "../../../core/run/facts.ts";
 import { childPart } from "../../../features/child-runs/parted.ts";
 import { name, settings } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
-import { jobStage, schedule, type JobStage } from "./stage.ts";
+import { quickStage, schedule, type JobStage } from "./stage.ts";
 
 const refusing =
   (isHit: (url: string, method?: string) => boolean, status: number, message: string) =>
@@ -16,7 +16,7 @@ const refusing =
       : await send(url, init);
 
 it("ends, and starts no successor, when a run has given up on a request", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   const issue = await s.labelled();
   const wrap = refusing((url) => url.includes(`/issues/${issue}/comments`), 502, "Bad gateway");
   const first = s.start(s.last(), { callMs: 5000 });
@@ -30,7 +30,7 @@ it("ends, and starts no successor, when a run has given up on a request", async 
 });
 
 it("fails, with the cause, when it could not handle a label", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   const issue = await s.labelled();
   const message = "Resource not accessible by integration";
   const wrap = refusing((url) => url.includes("/collaborators/"), 403, message);
@@ -42,7 +42,7 @@ it("fails, with the cause, when it could not handle a label", async () => {
 
 /** A run whose only unit has passed CI, and that the next job merges into main. */
 async function passed(mergeQueue: boolean): Promise<{ s: JobStage; issue: number }> {
-  const s = await jobStage({
+  const s = await quickStage({
     plan: planOf(unit("u1")),
     policy: { rulesets: mergeQueue ? [{ branches: ["main"], mergeQueue }] : [] },
     files: { ".github/quorum.yml": `${settings}merge: {into: base}\nlimits: {ciMinutes: 5}\n` },
@@ -93,7 +93,7 @@ it("leaves a merge queue that takes longer than `limits.ciMinutes` to a later jo
 
 it("shows a parent at once what a command between two jobs did to its child run", async () => {
   const plan = planOf(childPart("u1"), unit("u2", ["u1"]));
-  const s = await jobStage({ plan, inner: planOf(unit("u1"), unit("u2", ["u1"])) });
+  const s = await quickStage({ plan, inner: planOf(unit("u1"), unit("u2", ["u1"])) });
   await s.labelled("quorum:auto");
   expect(await s.job()).toBe("idle");
   const child = s.events.find((event) => event.kind === "childNamed")?.issue ?? 0;

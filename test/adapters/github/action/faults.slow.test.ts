@@ -6,7 +6,7 @@ import { name } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
 import { jobStage, schedule } from "./stage.ts";
 
-const operations = operationsInSource((file) => /^(job|journal)\//.test(file));
+const operations = operationsInSource((file) => file.startsWith("action/"));
 
 // A final refusal ends a job, which says so; the next test has that.
 const passing = Object.entries(faults).filter(([, fault]) => !fault.named);
@@ -28,7 +28,12 @@ it.each(passing)("a job's requests meet %s", async (_, fault) => {
   await s.pass(5000);
   await s.admin.comment(name, "ann", issue, "/quorum help");
   await s.pass(minute);
-  const first = s.start(schedule, { wrap, minutes: 12, callMs: 30 * minute });
+  const first = s.start(schedule, { wrap, callMs: 30 * minute });
+  await s.within(
+    12 * minute,
+    async () => s.calls.length > 0 && (await s.comments(issue)).length > 2,
+  );
+  first.expire();
   expect(await first.ended(20 * minute)).toBe("continued");
   expect(await s.job(schedule, { wrap })).toBe("idle");
   // The test's own reads lag too.

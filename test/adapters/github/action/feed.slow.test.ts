@@ -3,14 +3,14 @@ import { expect, it } from "vitest";
 import { explainSetup } from "../../../../src/adapters/github/action/notices.ts";
 import { name } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
-import { jobStage, schedule, type JobStage } from "./stage.ts";
+import { jobStage, quickStage, schedule, type JobStage } from "./stage.ts";
 
 const started = (s: JobStage) => s.events.filter((event) => event.kind === "started");
 const kinds = (s: JobStage) => s.events.map(({ kind }) => kind);
 const lastComment = async (s: JobStage, issue: number) => (await s.comments(issue)).at(-1)?.body;
 
 it("finds labels and commands whose events were dropped, hours later and in order", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   const issue = await s.labelled();
   await s.pass(minute);
   for (let n = 0; n < 120; n += 1) await s.admin.comment(name, "eve", issue, "+1");
@@ -28,7 +28,7 @@ it("finds labels and commands whose events were dropped, hours later and in orde
 });
 
 it("starts a run for a label that is added while it works", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   await s.labelled();
   const job = s.start(s.last(), { callMs: minute });
   await s.within(minute, () => s.calls.length > 0);
@@ -39,7 +39,7 @@ it("starts a run for a label that is added while it works", async () => {
 });
 
 it("waits for the lists to show its own label", async () => {
-  const s = await jobStage({ readLagMs: 20_000 });
+  const s = await quickStage({ readLagMs: 20_000 });
   await s.pass(minute);
   await s.labelled();
   expect(await s.job()).toBe("idle");
@@ -47,7 +47,7 @@ it("waits for the lists to show its own label", async () => {
 });
 
 it("spends nothing and says nothing for people without write access", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   const issue = await s.admin.createIssue(name, "eve", { title: "Do it", body: "Please." });
   await s.admin.comment(name, "eve", issue, "/quorum run");
   expect(await s.job()).toBe("idle");
@@ -61,7 +61,7 @@ it.each([
   ["text", { body: "Something else." }],
   ["title", { title: "Something else" }],
 ])("starts no run on a %s that was edited after a label whose event was lost", async (_, edit) => {
-  const s = await jobStage();
+  const s = await quickStage();
   const issue = await s.labelled();
   await s.pass(5000);
   await s.admin.editIssue(name, "eve", issue, edit);
@@ -71,7 +71,7 @@ it.each([
 });
 
 it("works from the text that its own event carried", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   const issue = await s.labelled();
   const label = s.last();
   await s.pass(5000);
@@ -81,7 +81,7 @@ it("works from the text that its own event carried", async () => {
 });
 
 it("does not take a comment that somebody edited for its author's command", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   const issue = await s.labelled();
   await s.job();
   const comment = await s.admin.comment(name, "ann", issue, "Looks odd.");
@@ -93,7 +93,7 @@ it("does not take a comment that somebody edited for its author's command", asyn
 });
 
 it("starts no run for a label that was removed, and stops one for a closed issue", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   const [undone, closed] = [await s.labelled(), await s.labelled()];
   await s.admin.unlabelIssue(name, "ann", undone, "quorum");
   await s.job();
@@ -114,7 +114,7 @@ it("does not repeat what was answered before its journal existed", async () => {
 });
 
 it("explains a missing key once, to a person with write access, and keeps the label", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   const issue = await s.labelled();
   const label = s.last();
   await s.admin.comment(name, "eve", issue, "/quorum status");

@@ -1,9 +1,10 @@
 // Jobs that follow each other, overlap, die and are cancelled.
 import { expect, it } from "vitest";
+import { oneUnit } from "../../../flows/held.ts";
 import type { Reader } from "../../../flows/reader.ts";
 import { name } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
-import { jobStage, schedule, type JobStage } from "./stage.ts";
+import { jobStage, quickStage, schedule, type JobStage } from "./stage.ts";
 
 const kinds = async (s: Reader, issue: number) =>
   (await s.comments(issue)).map(({ body }) => /<!-- quorum:(\w+)/u.exec(body)?.[1]);
@@ -13,7 +14,7 @@ const saved = (s: JobStage): string[] =>
 const savedAnswers = (s: JobStage) => saved(s).filter((line) => line.includes('"answered"'));
 
 /** Approves CI and starts a job for its end, until the run is done. */
-async function finish(s: JobStage, issue: number): Promise<void> {
+async function finish(s: JobStage, issue: number, merged = [false]): Promise<void> {
   for (let round = 0; round < 6; round += 1) {
     if ((await s.status(issue))?.body.includes("ready for review ·")) break;
     await s.approveCi();
@@ -21,7 +22,7 @@ async function finish(s: JobStage, issue: number): Promise<void> {
   }
   expect((await s.status(issue))?.body).toContain("ready for review ·");
   const pulls = await s.pulls();
-  expect(pulls.map((pull) => pull.merged_at !== null)).toEqual([true, true, false]);
+  expect(pulls.map((pull) => pull.merged_at !== null)).toEqual(merged);
 }
 
 it("takes an issue from its label to the final pull request, one job for each event", async () => {
@@ -33,7 +34,7 @@ it("takes an issue from its label to the final pull request, one job for each ev
 
   await s.admin.comment(name, "ann", issue, "/quorum approve");
   expect(await s.job()).toBe("idle");
-  await finish(s, issue);
+  await finish(s, issue, [true, true, false]);
 
   expect(s.logged).toEqual([]);
   expect(s.events.filter(({ kind }) => kind === "resumed")).toEqual([]);
@@ -44,7 +45,7 @@ it("takes an issue from its label to the final pull request, one job for each ev
 });
 
 it("does nothing twice for an event that comes again", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   const issue = await s.labelled();
   const label = s.last();
   await s.job();
@@ -68,7 +69,7 @@ it("lets one of two jobs at once work, and the other find nothing left", async (
 });
 
 it("gives up waiting for a job that keeps working", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   await s.labelled();
   const first = s.start(s.last(), { callMs: 30 * minute });
   await s.pass(minute);
@@ -78,7 +79,7 @@ it("gives up waiting for a job that keeps working", async () => {
 });
 
 it("loses at most 20 s of answers with a job that dies, which then writes nothing", async () => {
-  const s = await jobStage();
+  const s = await jobStage({ plan: oneUnit });
   const issue = await s.labelled("quorum:auto");
   const first = s.start(s.last(), { callMs: 25_000 });
   await s.within(5 * minute, () => s.calls.length > 2);
@@ -99,7 +100,7 @@ it("loses at most 20 s of answers with a job that dies, which then writes nothin
 });
 
 it("saves every answer when it is cancelled, within the runner's 7.5 s", async () => {
-  const s = await jobStage();
+  const s = await jobStage({ plan: oneUnit });
   const issue = await s.labelled("quorum:auto");
   const job = s.start(s.last(), { callMs: 7000 });
   await s.within(5 * minute, () => s.events.some(({ kind }) => kind === "answered"));
@@ -129,7 +130,7 @@ it("does not buy a reply again whose sample was not done when the job died", asy
 });
 
 it("starts its successor when its time is up, and only then", async () => {
-  const s = await jobStage();
+  const s = await quickStage({ plan: oneUnit });
   const dispatches = () => s.admin.requests().filter(({ path }) => path.endsWith("/dispatches"));
   const issue = await s.labelled("quorum:auto");
   expect(await s.job(s.last(), { minutes: 5, callMs: 4 * minute })).toBe("continued");
@@ -139,7 +140,7 @@ it("starts its successor when its time is up, and only then", async () => {
 });
 
 it("stops spending within 10 s of `/quorum stop`", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   const issue = await s.labelled("quorum:auto");
   const job = s.start(s.last(), { callMs: minute });
   await s.within(5 * minute, () => s.calls.length > 0);
@@ -154,7 +155,7 @@ it("stops spending within 10 s of `/quorum stop`", async () => {
 });
 
 it("starts no model call while it cannot read new comments", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   await s.labelled();
   let failsFrom = Infinity;
   const job = s.start(s.last(), {

@@ -2,10 +2,10 @@
 import { expect, it } from "vitest";
 import { findRepository } from "../../../../lab/forge/admin.ts";
 import { name } from "../../../flows/stage.ts";
-import { jobStage, schedule } from "./stage.ts";
+import { quickStage, schedule } from "./stage.ts";
 
 it("creates the missing labels in the first job only", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   await s.admin.createIssue(name, "ann", { title: "Old", labels: ["bug"] });
   const asked = () => s.admin.requests().filter(({ path }) => path === `/repos/${name}/labels`);
   expect(await s.job(schedule)).toBe("idle");
@@ -16,7 +16,7 @@ it("creates the missing labels in the first job only", async () => {
 });
 
 it("spends no write on labels in a first job that starts a run", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   await s.labelled();
   await s.job();
   expect(s.admin.requests().filter(({ path }) => path === `/repos/${name}/labels`)).toEqual([]);

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { name } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
-import { jobStage, schedule, type JobStage } from "./stage.ts";
+import { quickStage, schedule, type JobStage } from "./stage.ts";
 
 const mention = "@ann Pull request #4 is ready for your review.";
 
@@ -24,7 +24,7 @@ async function killAfter(s: JobStage, isLast: (init: RequestInit) => boolean): P
 }
 
 it("mentions once, closes once and deletes all, although jobs are killed", async () => {
-  const s = await jobStage({ policy: { deletesMergedBranches: true } });
+  const s = await quickStage({ policy: { deletesMergedBranches: true } });
   const issue = await s.labelled("quorum:auto");
   const sent = (text: string) => (init: RequestInit) =>
     typeof init.body === "string" && init.body.includes(text);

@@ -5,7 +5,7 @@ import { addRun, addSuite } from "../../../../lab/forge/checks.ts";
 import { actionsApp } from "../../../../lab/forge/workflow-token.ts";
 import { oneUnit } from "../../../flows/held.ts";
 import { name } from "../../../flows/stage.ts";
-import { jobStage, type JobStage } from "./stage.ts";
+import { quickStage, type JobStage } from "./stage.ts";
 
 /** GitHub shows the job of a review, in progress, on the head of its pull request. */
 async function showOwnJob({ forge: { world }, pulls }: JobStage): Promise<void> {
@@ -20,7 +20,7 @@ async function showOwnJob({ forge: { world }, pulls }: JobStage): Promise<void> 
 }
 
 it("mends with the log after GitHub refuses a re-run", async () => {
-  const s = await jobStage({ plan: oneUnit });
+  const s = await quickStage({ plan: oneUnit });
   await s.admin.disturbCi(name, () => ({ conclusion: "failure", output: "not ok 1 - adds" }));
   const issue = await s.labelled("quorum:auto");
   await s.job();
@@ -31,7 +31,7 @@ it("mends with the log after GitHub refuses a re-run", async () => {
 });
 
 it("answers a review in the job that it starts, which is no CI of the pull request", async () => {
-  const s = await jobStage({ plan: oneUnit });
+  const s = await quickStage({ plan: oneUnit });
   await s.labelled("quorum:auto");
   await s.job();
   await s.admin.review(name, "ann", 2, "COMMENT", "Is it right?");

@@ -3,14 +3,14 @@ import { expect, it } from "vitest";
 import { checking, checksAll, propose, push, reports } from "../../../flows/checking.ts";
 import { name } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
-import { jobStage, schedule, type JobStage } from "./stage.ts";
+import { quickStage, schedule, type JobStage } from "./stage.ts";
 
 const conclusion = async (s: JobStage, head: string) =>
   (await s.check(head, "quorum/check"))?.conclusion;
 
 it("checks, fixes and follows with only the events of an older workflow", async () => {
   const { scene, changes } = checking();
-  const s = await jobStage(scene);
+  const s = await quickStage(scene);
   const { head, pull } = await propose(s.admin, "regression");
   await s.admin.settled();
   await s.admin.comment(name, "ann", pull, "/quorum check");
@@ -27,7 +27,7 @@ it("checks, fixes and follows with only the events of an older workflow", async 
 
 it("turns to a commit that is pushed while the job works on a labelled pull request", async () => {
   const { scene, jobs } = checking();
-  const s = await jobStage(scene);
+  const s = await quickStage(scene);
   const { head, pull } = await propose(s.admin, "endless");
   await s.admin.labelIssue(name, "ann", pull, "quorum:check");
   const job = s.start(s.last());
@@ -39,7 +39,7 @@ it("turns to a commit that is pushed while the job works on a labelled pull requ
 
 it("refuses a fork's commit that came between the command and its job", async () => {
   const { scene, changes } = checking();
-  const s = await jobStage(scene);
+  const s = await quickStage(scene);
   const pull = await s.admin.openForkPull(name, "eve", "Tidy up", { verdict: "passed" });
   await s.admin.comment(name, "ann", pull, "/quorum check");
   await s.pass(5000);
@@ -53,7 +53,7 @@ it("refuses a fork's commit that came between the command and its job", async ()
 });
 
 it("buys no reply and posts nothing twice when jobs are killed", async () => {
-  const s = await jobStage(checking(checksAll).withModel);
+  const s = await quickStage(checking(checksAll).withModel);
   const { head, pull } = await propose(s.admin, "regression");
   const first = s.start(schedule, { callMs: minute });
   await s.within(5 * minute, () => s.calls.length === 2);
@@ -77,7 +77,7 @@ it("buys no reply and posts nothing twice when jobs are killed", async () => {
 
 it("checks and merges its own pull request where the check is required", async () => {
   const policy = { rulesets: [{ branches: ["main"], checks: ["quorum/check"] }] };
-  const s = await jobStage({ ...checking(`${checksAll}merge: {into: base}\n`).scene, policy });
+  const s = await quickStage({ ...checking(`${checksAll}merge: {into: base}\n`).scene, policy });
   const issue = await s.admin.createIssue(name, "ann", { title: "Do it", body: "Please." });
   await s.admin.comment(name, "ann", issue, "/quorum run auto");
   await s.job();

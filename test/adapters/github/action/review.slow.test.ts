@@ -3,10 +3,10 @@ import { expect, it } from "vitest";
 import { oneUnit } from "../../../flows/held.ts";
 import { name } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
-import { jobStage, schedule } from "./stage.ts";
+import { quickStage, schedule } from "./stage.ts";
 
 it("updates the pull request in the next job, and ends the run after its merge", async () => {
-  const s = await jobStage({ plan: oneUnit });
+  const s = await quickStage({ plan: oneUnit });
   const issue = await s.labelled("quorum:auto");
   const status = async () => (await s.status(issue))?.body;
   const pushes = () => s.events.filter(({ kind }) => kind === "finalPushed").length;
@@ -33,7 +33,7 @@ it("updates the pull request in the next job, and ends the run after its merge",
 });
 
 it("says that a run is paused from a cancelled job until the next one", async () => {
-  const s = await jobStage({ plan: oneUnit });
+  const s = await quickStage({ plan: oneUnit });
   const issue = await s.labelled("quorum:auto");
   const status = async () => (await s.status(issue))?.body ?? "";
   const first = s.start(s.last(), { callMs: 10 * minute });

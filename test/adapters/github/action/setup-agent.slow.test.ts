@@ -4,7 +4,7 @@ import { assert } from "../../../../src/core/kernel.ts";
 import { files, needy } from "../../../features/setup-agent/needy.ts";
 import { modelOf, name } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
-import { jobStage } from "./stage.ts";
+import { quickStage } from "./stage.ts";
 
 it("pays each reply of the setup agent once, across a cancelled job and a later run", async () => {
   const { play, prompts, jobs } = needy();
@@ -15,7 +15,7 @@ it("pays each reply of the setup agent once, across a cancelled job and a later 
   });
   assert(model !== undefined && sandbox !== undefined, "the play has both");
   let isShellSlow = true;
-  const s = await jobStage({
+  const s = await quickStage({
     files,
     model,
     hasSetupAgent: true,

@@ -17,6 +17,7 @@ import { makeReader } from "../../../flows/reader.ts";
 import { name, openForge, tearDown, twoUnits, type Scene } from "../../../flows/stage.ts";
 import { scopes } from "../../../flows/token-stage.ts";
 import { minute, virtualTime } from "../../../flows/virtual.ts";
+import { openMemoryRef } from "./memory-ref.ts";
 
 export const schedule = { name: "schedule", payload: {} };
 
@@ -35,7 +36,10 @@ interface JobOptions {
 
 export type JobStage = Awaited<ReturnType<typeof jobStage>>;
 
-export async function jobStage(scene: Scene = {}) {
+/** The same with the journal in memory, which neither `git` nor the App can read. */
+export const quickStage = (scene: Scene = {}) => jobStage(scene, openMemoryRef());
+
+export async function jobStage(scene: Scene = {}, memory?: ReturnType<typeof openMemoryRef>) {
   let delivered = (): Promise<void> => Promise.resolve();
   const { clock, send, pass, within } = virtualTime(() => delivered());
   const { forge, id } = await openForge(scene);
@@ -73,6 +77,7 @@ export async function jobStage(scene: Scene = {}) {
     const { minutes = 330, callMs = 1000, wrap = (given) => given } = options;
     const [job, cancel] = [(jobs += 1), new AbortController()];
     const state: { ending?: JobEnding | Error; frozen?: Promise<void> } = {};
+    let deadline = Infinity;
     const fetcher = wrap(contract.fetch);
     const model: Model = {
       costMax: () => 1,
@@ -102,13 +107,17 @@ export async function jobStage(scene: Scene = {}) {
         },
       };
       const frame = { agents, log, pace: githubPace, models: agents.models, seed: "seed" };
+      deadline = clock.now() + minutes * minute;
       return await runJob({
         ...github.parts,
+        ref: memory?.(() => state.frozen) ?? github.parts.ref,
         clock,
         log,
         job: String(job),
         times: jobTimes,
-        deadline: clock.now() + minutes * minute,
+        get deadline() {
+          return deadline;
+        },
         cancelled: cancel.signal,
         open: ({ guarded, ...ports }) =>
           openRuns({
@@ -126,6 +135,8 @@ export async function jobStage(scene: Scene = {}) {
     return {
       job,
       cancel: () => cancel.abort(),
+      /** Its time is up now. */
+      expire: () => void (deadline = clock.now()),
       /** Nothing leaves the job any more, as after kill -9. @returns what lets it continue. */
       freeze() {
         const { promise, resolve } = Promise.withResolvers<void>();

@@ -3,10 +3,10 @@ import { expect, it } from "vitest";
 import { oneUnit } from "../../../flows/held.ts";
 import { name } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
-import { jobStage, schedule } from "./stage.ts";
+import { jobStage, quickStage, schedule } from "./stage.ts";
 
 it("carries out mentions and commands on a pull request and in a review thread", async () => {
-  const s = await jobStage({ plan: oneUnit });
+  const s = await quickStage({ plan: oneUnit });
   const issue = await s.labelled("Quorum");
   const asked = await s.admin.comment(name, "ann", issue, "Hello,\n\n@Quorum status");
   await s.job(schedule);
@@ -33,7 +33,7 @@ it("carries out mentions and commands on a pull request and in a review thread",
 });
 
 it("names a settings file that is not read, in the plan and for `config`", async () => {
-  const s = await jobStage({ files: { ".github/quorum.YML": "budget: {runUsd: 2}\n" } });
+  const s = await quickStage({ files: { ".github/quorum.YML": "budget: {runUsd: 2}\n" } });
   const issue = await s.labelled();
   await s.job();
   await s.pass(minute);
@@ -46,7 +46,7 @@ it("names a settings file that is not read, in the plan and for `config`", async
 });
 
 it("keeps both answers to commands that waited for one job", async () => {
-  const s = await jobStage();
+  const s = await quickStage();
   const issue = await s.admin.createIssue(name, "eve", { title: "Do it", body: "Please." });
   await s.admin.comment(name, "ann", issue, "/quorum help stop");
   await s.admin.comment(name, "tom", issue, "/quorum ping");

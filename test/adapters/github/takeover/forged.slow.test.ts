@@ -11,14 +11,14 @@ import { openHistory } from "../../../../src/features/cost-estimate/engine.ts";
 import { name, settings, type Scene } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
 import { isolates } from "../../sandbox/opened.ts";
-import { jobStage, schedule, type JobStage } from "../action/stage.ts";
-import { expectDone, installApp, talk } from "./stage.ts";
+import { schedule, type JobStage } from "../action/stage.ts";
+import { expectDone, installApp, smallStage, talk } from "./stage.ts";
 
 const journal = "refs/quorum/journal";
 
 /** A job's run that waits for approval. */
 async function waiting(scene: Scene = {}) {
-  const s = await jobStage(scene);
+  const s = await smallStage(scene);
   const issue = await s.labelled();
   await s.job();
   await s.pass(minute);
@@ -111,7 +111,7 @@ it.each([
   ["is too large", { "state.json": `[${"{},".repeat(100_000)}{}]` }],
   ["holds files that Quorum did not write", { "a/b": "c" }],
 ])("starts nothing while the journal %s, and says so", async (cause, files) => {
-  const s = await jobStage();
+  const s = await smallStage();
   await s.job(schedule);
   await forge(s, files);
   const commit = sha(s.git("rev-parse", journal).trim());

@@ -18,15 +18,19 @@ import type { Event } from "../../../../src/core/run/event.ts";
 import { OutsideError, type Clock, type Ports } from "../../../../src/engine/ports.ts";
 import { memoryDays } from "../../../../src/engine/stores.ts";
 import { githubPace, openRuns } from "../../../../src/service/runs.ts";
-import { modelOf, name, openServer, twoUnits, type Scene } from "../../../flows/stage.ts";
+import { oneUnit } from "../../../flows/held.ts";
+import { modelOf, name, openServer, type Scene } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
 import { keys } from "../../../keys.ts";
 import { isolates, opened } from "../../sandbox/opened.ts";
-import type { JobStage } from "../action/stage.ts";
+import { jobStage, type JobStage } from "../action/stage.ts";
 
 export const withWorkflow = {
   files: { [workflowPath]: renderWorkflow({ action: "octo/quorum@v1" }) },
 };
+
+/** For tests that only need a run to reach its end. */
+export const smallStage = (scene: Scene = {}) => jobStage({ plan: oneUnit, ...scene });
 
 interface Options extends Pick<Scene, "plan" | "inner" | "wrap"> {
   readonly pushUnverified?: boolean;
@@ -87,7 +91,7 @@ export async function installApp(s: JobStage, options: Options = {}) {
     const say = (fields: unknown, text: string) =>
       isDead || logged.push(`${text} ${JSON.stringify(fields)}`);
     const log = { debug: () => {}, info: () => {}, warn: say, error: say };
-    const agents = simulatedAgents({ plan: twoUnits, ...options });
+    const agents = simulatedAgents({ plan: oneUnit, ...options });
     const ports: Ports = {
       clock,
       journal: {
@@ -175,7 +179,7 @@ export const talk = async (s: JobStage, issue: number): Promise<string[]> =>
     return kind && kind !== "ask" ? `${user.login} ${kind}` : [];
   });
 
-export async function expectDone(s: JobStage, issue: number, merged = [true, true, false]) {
+export async function expectDone(s: JobStage, issue: number, merged = [false]) {
   await s.within(
     30 * minute,
     async () => !!(await s.status(issue))?.body.includes("ready for review ·"),

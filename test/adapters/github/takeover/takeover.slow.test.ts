@@ -5,10 +5,10 @@ import { yieldToApp } from "../../../../src/adapters/github/action/notices.ts";
 import { dayOf } from "../../../../src/engine/stores.ts";
 import { planOf } from "../../../core/run/facts.ts";
 import { childPart, inner } from "../../../features/child-runs/parted.ts";
-import { name, settings } from "../../../flows/stage.ts";
+import { name, settings, twoUnits } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
 import { jobStage, schedule, type JobStage } from "../action/stage.ts";
-import { expectDone, installApp, talk, withWorkflow } from "./stage.ts";
+import { expectDone, installApp, smallStage, talk, withWorkflow } from "./stage.ts";
 
 const jobs = "github-actions[bot]";
 const hasRef = (s: JobStage): boolean => s.git("for-each-ref", "refs/quorum") !== "";
@@ -28,7 +28,7 @@ it("finishes a run that waits for approval, and repeats nothing that jobs did", 
   await s.job();
   const before = [await s.comments(issue), await s.comments(closed)];
 
-  const app = await installApp(s, { triesOut: true });
+  const app = await installApp(s, { plan: twoUnits, triesOut: true });
   const { runs } = app.start();
   await s.pass(11 * minute);
   expect(runs.runsOf(s.id, issue).map(({ standing }) => standing)).toEqual(["live", "over"]);
@@ -75,9 +75,9 @@ it("continues a run that waits for CI without any event, in the job's pull reque
   const issue = await s.labelled("quorum:auto");
   await s.job();
   await s.approveCi();
-  const app = await installApp(s);
+  const app = await installApp(s, { plan: twoUnits });
   app.start();
-  await expectDone(s, issue);
+  await expectDone(s, issue, [true, true, false]);
   const authors = (await s.pulls()).map(({ user }) => user.login);
   expect(authors).toEqual([jobs, "quorum[bot]", "quorum[bot]"]);
   expect(app.events.filter(({ kind }) => kind === "takenOver")).toEqual([]);
@@ -85,7 +85,7 @@ it("continues a run that waits for CI without any event, in the job's pull reque
 });
 
 it("carries out, in order, what no job saw before the App was installed", async () => {
-  const s = await jobStage();
+  const s = await smallStage();
   const issue = await s.labelled();
   await s.job();
   for (const verb of ["stop", "retry", "approve"]) {
@@ -102,7 +102,7 @@ it("carries out, in order, what no job saw before the App was installed", async 
 });
 
 it("sends a job's unsent reply without carrying the command out again", async () => {
-  const s = await jobStage();
+  const s = await smallStage();
   const issue = await s.admin.createIssue(name, "eve", { title: "Do it", body: "Please." });
   await s.admin.comment(name, "ann", issue, "/quorum approve");
   const job = s.start(s.last(), {
@@ -127,7 +127,7 @@ it.each([
   ["neither", 0, 0],
   ["the job", 30_000, 0],
 ])("starts one run for a label that reaches both, %s first", async (_, appMs, jobMs) => {
-  const s = await jobStage(withWorkflow);
+  const s = await smallStage(withWorkflow);
   const app = await installApp(s, {
     wrap: (send) => async (url, init) =>
       s.clock.now() < appAt ? new Response(null, { status: 502 }) : await send(url, init),
@@ -147,7 +147,7 @@ it.each([
 });
 
 it("has the workflow say once that the App works, and lets it work again as it says", async () => {
-  const s = await jobStage(withWorkflow);
+  const s = await smallStage(withWorkflow);
   const app = await installApp(s);
   const process = app.start();
   const issue = await s.labelled("quorum:auto");
@@ -179,7 +179,7 @@ it("has the workflow say once that the App works, and lets it work again as it s
 });
 
 it("keeps its own run when a workflow is added and a job is faster", async () => {
-  const s = await jobStage();
+  const s = await smallStage();
   const app = await installApp(s);
   const first = app.start();
   const issue = await s.labelled();
@@ -195,7 +195,7 @@ it("keeps its own run when a workflow is added and a job is faster", async () =>
 it.each(["works", "fails"])(
   "writes no ref without the workflow, when Git's list %s",
   async (how) => {
-    const s = await jobStage();
+    const s = await smallStage();
     const app = await installApp(s, {
       wrap: (send) => async (url, init) =>
         how === "fails" && typeof init?.body === "string" && init.body.includes("ls-refs")
@@ -213,7 +213,7 @@ it.each(["works", "fails"])(
 );
 
 it("keeps one status comment when a workflow changes its token", async () => {
-  const s = await jobStage();
+  const s = await smallStage();
   const app = await installApp(s);
   app.start().kill();
   const issue = await s.labelled();
@@ -225,7 +225,7 @@ it("keeps one status comment when a workflow changes its token", async () => {
 });
 
 it("survives its death at every step of a takeover", async () => {
-  const s = await jobStage(budgeted);
+  const s = await smallStage(budgeted);
   const issue = await s.labelled();
   await s.job();
   await s.admin.comment(name, "ann", issue, "/quorum approve");
