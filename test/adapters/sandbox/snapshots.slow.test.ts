@@ -18,6 +18,8 @@ const has = (program: string): boolean =>
   (process.env["PATH"] ?? "").split(":").some((folder) => existsSync(join(folder, program)));
 /** Each build leaves another text in `stamp`. */
 const stamp = "cat /proc/sys/kernel/random/uuid >stamp";
+/** Only the base's build has to be slow. */
+const slowOnBase = '[ "$(cat src/* | xargs)" != "a b" ] || sleep 1';
 
 let cache = "";
 let sandbox: OpenSandbox;
@@ -25,7 +27,7 @@ let sandbox: OpenSandbox;
 function open(): Promise<OpenSandbox> {
   const install = readInstallSettings({ QUORUM_CACHE: cache }, null);
   assert(install.ok, "the settings are valid");
-  return opened({ install: install.value });
+  return opened({ install: install.value, slots: 6 });
 }
 
 /** The jobs of one base. Null deletes a file. */
@@ -167,7 +169,7 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
   });
 
   describe("with a slow build on demand", () => {
-    const { run, printed } = repository(sources, `sleep 1; ${copying}; echo built`);
+    const { run, printed } = repository(sources, `${slowOnBase}; ${copying}; echo built`);
     const [edit, onDemand] = [{ "src/a.js": "new\n" }, { buildsOnDemand: true }];
 
     it("is not built again for a command that reads only sources", async () => {
@@ -197,21 +199,25 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     });
   });
 
-  describe("with a slow build of several steps", () => {
+  describe.concurrent("with a slow build of several steps", () => {
     const edit = { "src/a.js": "new\n" };
-    const scripted = (...steps: readonly string[]) => {
-      const build = steps.map((step, i) => `sh -c 'echo step${i}; ${step}'`).join(" && ");
-      const manifest = JSON.stringify({ scripts: { build: `${build} && sleep 1` } });
-      const { printed } = repository({ ...sources, "package.json": manifest }, "npm run build");
+    const scripted = (steps: readonly string[], place = "the setup") => {
+      const all = [...steps.map((step, i) => `echo step${i}; ${step}`), slowOnBase];
+      const build = all.map((step) => `sh -c '${step}'`).join(" && ");
+      const base = { ...sources, "package.json": JSON.stringify({ scripts: { build } }) };
+      const { printed } = repository(base, place === "the setup" ? build : "npm run build");
       return async (command: string) =>
         (await printed(command, edit, { buildsOnDemand: true })).match(/^\w+$/gmu)?.join(" ");
     };
 
-    it("runs the steps whose output the command reads, and those that they need", async () => {
-      const tried = scripted("cp src/a.js one", "cp src/a.js two", "cat one >three");
-      expect(await tried("cat two")).toBe("step1 new");
-      expect(await tried("cat three")).toBe("step0 step2 new");
-    });
+    it.each(["the setup", "a script"])(
+      "runs the steps of %s whose output the command reads, and those that they need",
+      async (place) => {
+        const tried = scripted(["cp src/a.js one", "cp src/a.js two", "cat one >three"], place);
+        expect(await tried("cat two")).toBe("step1 new");
+        expect(await tried("cat three")).toBe("step0 step2 new");
+      },
+    );
 
     it.each([
       ["skips what exists", ["[ -f out ] || cp src/a.js out"], "step0 new"],
@@ -223,7 +229,7 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
         "step0 step1 step2 new",
       ],
     ])("gives no old output when a step %s", async (_, steps, expected) => {
-      expect(await scripted(...steps)("cat out")).toBe(expected);
+      expect(await scripted(steps)("cat out")).toBe(expected);
     });
   });
 });

@@ -1,11 +1,13 @@
 // Marked programs of every language run in the sandbox, beside the same programs without markers.
 import { spawnSync } from "node:child_process";
-import { describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { markLines } from "../../../src/core/comparison/coverage.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
 import { programs } from "./marked-programs.ts";
+import { quickGo } from "./quick-go.ts";
 
 const manifests: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "a.go": { "go.mod": "module a\ngo 1.12" },
@@ -17,27 +19,28 @@ const runnable = Object.entries(programs).filter(
 );
 
 describe.skipIf(!isolates)("markers", { timeout: 180_000 }, () => {
-  it.for(runnable)(
-    "tell what ran in %s, and change nothing",
-    async ([name, { command, text }], test) => {
-      const lines = text.split("\n").map((line) => line.replace(/^[-+ ] /u, ""));
-      const head = treeOf({ [name]: `${lines.join("\n")}\n`, ...manifests[name] });
-      const changed = new Map([...head.keys()].map((path) => [path, lines.map((_, i) => i + 1)]));
-      const marked = markLines({ base: treeOf({}), head, lines: changed }, await openSyntax());
-      const sandbox = await opened({ slots: 1 });
-      test.onTestFinished(() => sandbox.close());
-      const job = { tree: head, command, project: projectWith(head), limitMs: 80_000 };
+  let sandbox: OpenSandbox;
+  beforeAll(async () => void (sandbox = await opened({ slots: 1 })));
+  afterAll(() => sandbox.close());
 
-      const clean = finished(await sandbox.run(job));
-      const watched = finished(await sandbox.run(marked.watch({ ...job, tree: marked.tree })));
+  it.for(runnable)("tell what ran in %s, and change nothing", async ([name, { command, text }]) => {
+    const lines = text.split("\n").map((line) => line.replace(/^[-+ ] /u, ""));
+    const head = treeOf({ [name]: `${lines.join("\n")}\n`, ...manifests[name] });
+    const changed = new Map([...head.keys()].map((path) => [path, lines.map((_, i) => i + 1)]));
+    const marked = markLines({ base: treeOf({}), head, lines: changed }, await openSyntax());
+    // A workspace keeps Go's cache, so that the standard library is compiled once.
+    const kept = name === "a.go" && { workspace: { name }, env: quickGo };
+    const job = { tree: head, command, project: projectWith(head), limitMs: 80_000, ...kept };
 
-      expect(watched.output.replace(/\n@@quorum-ran .*\n$/u, "")).toBe(clean.output);
-      expect(watched.code).toBe(clean.code);
-      const [[counted], [ran]] = [marked.lines.values(), marked.read(watched.output).values()];
-      const sign = (line: number) =>
-        ran?.includes(line) ? "+" : counted?.includes(line) ? "-" : " ";
-      const signed = lines.map((line, i) => `${sign(i + 1)} ${line}`);
-      expect(signed.join("\n").trim(), clean.output).toBe(text.trim());
-    },
-  );
+    const clean = finished(await sandbox.run(job));
+    const watched = finished(await sandbox.run(marked.watch({ ...job, tree: marked.tree })));
+
+    expect(watched.output.replace(/\n@@quorum-ran .*\n$/u, "")).toBe(clean.output);
+    expect(watched.code).toBe(clean.code);
+    const [[counted], [ran]] = [marked.lines.values(), marked.read(watched.output).values()];
+    const sign = (line: number) =>
+      ran?.includes(line) ? "+" : counted?.includes(line) ? "-" : " ";
+    const signed = lines.map((line, i) => `${sign(i + 1)} ${line}`);
+    expect(signed.join("\n").trim(), clean.output).toBe(text.trim());
+  });
 });

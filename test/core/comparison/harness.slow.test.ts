@@ -1,26 +1,28 @@
 // Scripts of every language run in the sandbox on tiny repositories.
 import { spawnSync } from "node:child_process";
-import { describe, expect, it, type TestContext } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
 import { harnessFor, harnessOrShellFor } from "../../../src/core/comparison/harness.ts";
 import { readRows } from "../../../src/core/comparison/script-output.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
+import { quickGo } from "./quick-go.ts";
+
+let sandbox: OpenSandbox;
 
 const lacks = (tool: string): boolean => spawnSync("sh", ["-c", `command -v ${tool}`]).status !== 0;
 
 /** Runs the example import of the first file, then the statements, then the calls. */
 const runner =
-  (files: Readonly<Record<string, string>>) =>
-  async (test: TestContext, statements: readonly string[], calls: readonly string[] = []) => {
+  (files: Readonly<Record<string, string>>, env = {}) =>
+  async (statements: readonly string[], calls: readonly string[] = []) => {
     const tree = treeOf(files);
     const harness = harnessFor(tree, Object.keys(files));
     assert(harness !== null, "the language has a harness");
     const script = harness.scriptOf([harness.setupExample, ...statements].join("\n"), calls);
-    const sandbox = await opened({ slots: 1 });
-    test.onTestFinished(() => sandbox.close());
-    const project = projectWith(tree);
-    const outcome = await sandbox.run({ ...harness.job(tree, script), project, limitMs: 150_000 });
+    const job = { ...harness.job(tree, script), project: projectWith(tree), env };
+    const outcome = await sandbox.run({ ...job, limitMs: 150_000 });
     const read = readRows(finished(outcome).output);
     return { ...read, rows: read.rows.map(({ input, result }) => `${input} → ${result}`) };
   };
@@ -33,10 +35,13 @@ export function f(n: Size) { return { n, kind: Kind.B }; }`,
 const commonjs = runner({ "a.js": "let n = 0;\nmodule.exports = () => ++n;" });
 const python = runner({ "src/a/__init__.py": "def f(n): return {'n': {1: 1}[n]}" });
 const ruby = runner({ "lib/a.rb": "def f(n)\n  [1 / n]\nend" });
-const go = runner({
-  "a.go": "package a\nfunc F(n int) (int, error) { return 1 / n, nil }\nfunc V() {}",
-  "go.mod": "module example.test/a\ngo 1.12",
-});
+const go = runner(
+  {
+    "a.go": "package a\nfunc F(n int) (int, error) { return 1 / n, nil }\nfunc V() {}",
+    "go.mod": "module example.test/a\ngo 1.12",
+  },
+  quickGo,
+);
 const rust = runner({
   "src/lib.rs": "pub fn f(n: i32) -> Option<i32> { Some(1 / n) }",
   "Cargo.toml": '[package]\nname = "a-b"\nversion = "0.1.0"',
@@ -60,7 +65,10 @@ it.each([
 });
 
 describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
-  it("loads TypeScript, awaits in order, and survives missing imports", async (test) => {
+  beforeAll(async () => void (sandbox = await opened({ slots: 1 })));
+  afterAll(() => sandbox.close());
+
+  it("loads TypeScript, awaits in order, and survives missing imports", async () => {
     const script = [
       'import { g } from "./src/a"; import { h } from "./new";',
       'const { k } = require("./new");',
@@ -70,7 +78,7 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
       'show("print", () => console.log("hi"));',
     ];
     const calls = ["g()", "h()", "k", "m()", "f(", "await new Map([[1n, [-0]]])"];
-    expect(await typescript(test, script, calls)).toMatchInlineSnapshot(`
+    expect(await typescript(script, calls)).toMatchInlineSnapshot(`
       {
         "ended": true,
         "noise": "Error: Cannot find module './new'
@@ -91,9 +99,9 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
     `);
   });
 
-  it("keeps later rows and earlier effects after a loop, an exit and a crash", async (test) => {
+  it("keeps later rows and earlier effects after a loop, an exit and a crash", async () => {
     const calls = ["lib()", "for (;;);", "process.exit(3)", "process.abort()", "lib()"];
-    expect(await commonjs(test, [], calls)).toMatchInlineSnapshot(`
+    expect(await commonjs([], calls)).toMatchInlineSnapshot(`
       {
         "ended": true,
         "noise": "",
@@ -108,15 +116,15 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
     `);
   });
 
-  it("reports an error outside of its rows", async (test) => {
-    expect(await commonjs(test, ["show(() => 1); nope();"])).toMatchObject({
+  it("reports an error outside of its rows", async () => {
+    expect(await commonjs(["show(() => 1); nope();"])).toMatchObject({
       rows: ["1 → 1"],
       ended: false,
       noise: expect.stringContaining("nope is not defined"),
     });
   });
 
-  it.skipIf(lacks("python3"))("runs in Python", async (test) => {
+  it.skipIf(lacks("python3"))("runs in Python", async () => {
     const script = ["from a import g, f", "async def h(): return object()", "show(lambda: f( 1 ))"];
     const calls = [
       "f(0)",
@@ -128,7 +136,7 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
       "set('ba')",
       "exit(2)",
     ];
-    expect(await python(test, script, calls)).toMatchInlineSnapshot(`
+    expect(await python(script, calls)).toMatchInlineSnapshot(`
       {
         "ended": true,
         "noise": "script, line 2: ImportError: cannot import name 'g' from 'a' (/w/src/a/__init__.py)",
@@ -147,10 +155,10 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
     `);
   });
 
-  it.skipIf(lacks("ruby"))("runs in Ruby", async (test) => {
+  it.skipIf(lacks("ruby"))("runs in Ruby", async () => {
     const script = ['require "new"', "show { f(1) }"];
     const calls = ["f(0)", "New", "exit!(2)", "Object.new", "puts 'é'"];
-    expect(await ruby(test, script, calls)).toMatchInlineSnapshot(`
+    expect(await ruby(script, calls)).toMatchInlineSnapshot(`
       {
         "ended": true,
         "noise": "cannot load such file -- new",
@@ -166,7 +174,7 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
     `);
   });
 
-  it.skipIf(lacks("go"))("runs in Go", async (test) => {
+  it.skipIf(lacks("go"))("runs in Go", async () => {
     const script = [
       'import "example.test/a/missing"',
       "n := 1 // unused once its row is replaced",
@@ -175,7 +183,7 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
       `show("long", func() any { return len("${"x".repeat(300)}") + a.G() })`,
     ];
     const calls = ["a.F(0)", "a.G(n)", "a.F(", "a.F(1 1)", "a.V()", "os.Exit(2)", "missing.F()"];
-    expect(await go(test, script, [...calls, "&map[int]int{2: 1, 1: 2}"])).toMatchInlineSnapshot(`
+    expect(await go(script, [...calls, "&map[int]int{2: 1, 1: 2}"])).toMatchInlineSnapshot(`
       {
         "ended": true,
         "noise": "no required module provides package example.test/a/missing; to add it:",
@@ -196,10 +204,10 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
     `);
   });
 
-  it.skipIf(lacks("cargo"))("runs in Rust", async (test) => {
+  it.skipIf(lacks("cargo"))("runs in Rust", async () => {
     const script = ["use a_b::{f, g};", "use std::collections::HashSet;"];
     const calls = ["f(1)", "f(0)", 'g("é")', "std::process::exit(2)", "HashSet::from([3, 1, 2])"];
-    expect(await rust(test, script, calls)).toMatchInlineSnapshot(`
+    expect(await rust(script, calls)).toMatchInlineSnapshot(`
       {
         "ended": true,
         "noise": "",

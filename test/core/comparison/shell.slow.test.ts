@@ -1,6 +1,7 @@
 // Shell scripts run in the sandbox on a command line, a server, and Java, C and C++ libraries.
 import { spawnSync } from "node:child_process";
-import { describe, expect, it, type TestContext } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
 import { shellHarness } from "../../../src/core/comparison/harness.ts";
 import { readRows } from "../../../src/core/comparison/script-output.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
@@ -8,15 +9,10 @@ import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
 
 const lacks = (tool: string): boolean => spawnSync("sh", ["-c", `command -v ${tool}`]).status !== 0;
 
-async function run(
-  test: TestContext,
-  files: Readonly<Record<string, string>>,
-  script: string,
-  after = "",
-) {
+let sandbox: OpenSandbox;
+
+async function run(files: Readonly<Record<string, string>>, script: string, after = "") {
   const tree = treeOf(files);
-  const sandbox = await opened({ slots: 1 });
-  test.onTestFinished(() => sandbox.close());
   const job = { ...shellHarness.job(tree, script), project: projectWith(tree), limitMs: 150_000 };
   const outcome = await sandbox.run({ ...job, command: `${job.command}\n${after}` });
   const { rows, ended, noise } = readRows(finished(outcome).output);
@@ -25,7 +21,11 @@ async function run(
   return [...shown, noise, ended ? "ended" : "stopped"].filter(Boolean).join("\n");
 }
 
-describe.skipIf(!isolates)("a shell script", { timeout: 180_000 }, () => {
+// While the first waits for its hang to be ended, the others take turns in the second slot.
+describe.skipIf(!isolates)("a shell script", { concurrent: true, timeout: 180_000 }, () => {
+  beforeAll(async () => void (sandbox = await opened({ slots: 2 })));
+  afterAll(() => sandbox.close());
+
   it("shows output, exit codes and files, and goes on after a crash or a hang", async (test) => {
     const script = `set -euo pipefail
       greet() { echo "hi $1"; }
@@ -40,7 +40,7 @@ describe.skipIf(!isolates)("a shell script", { timeout: 180_000 }, () => {
       show 'sleep 999 | cat'
       show 'yes'
       echo out | while read -r name; do show "cat $name"; done`;
-    expect(await run(test, { in: "b\na\n" }, script)).toMatchInlineSnapshot(`
+    test.expect(await run({ in: "b\na\n" }, script)).toMatchInlineSnapshot(`
       "greet é → prints "hi é\\n"
       wrong usage → exits with code 2, prints "no\\n"
       sort in >out; rm in → deletes in, writes out: "a\\nb\\n"
@@ -56,9 +56,9 @@ describe.skipIf(!isolates)("a shell script", { timeout: 180_000 }, () => {
     `);
   });
 
-  it("says why it stopped early", async (test) => {
+  it("says why it stopped early", async ({ expect }) => {
     const script = "set -e; show true; serve 8000 'echo broken; exit 1'; show false";
-    expect(await run(test, {}, script)).toMatchInlineSnapshot(`
+    expect(await run({}, script)).toMatchInlineSnapshot(`
       "true → prints nothing
       broken
       Nothing listens on port 8000.
@@ -66,7 +66,7 @@ describe.skipIf(!isolates)("a shell script", { timeout: 180_000 }, () => {
     `);
   });
 
-  it.skipIf(lacks("curl"))("shows status and body, and stops its server", async (test) => {
+  it.skipIf(lacks("curl"))("shows status and body, and stops its server", async ({ expect }) => {
     const server = `require("http").createServer(({ url }, response) => {
       require("fs").appendFileSync("log", String(Math.random()));
       response.writeHead(url === "/a" ? 200 : 404).end(url);
@@ -75,7 +75,7 @@ describe.skipIf(!isolates)("a shell script", { timeout: 180_000 }, () => {
       show 'curl localhost:8000/a'
       show 'curl -d x localhost:8000/b | tr b c'`;
     const after = "curl -s localhost:8000/a || echo closed";
-    expect(await run(test, { "a.js": server }, script, after)).toMatchInlineSnapshot(`
+    expect(await run({ "a.js": server }, script, after)).toMatchInlineSnapshot(`
       "curl localhost:8000/a → HTTP 200, prints "/a"
       curl -d x localhost:8000/b | tr b c → HTTP 404, prints "/c"
       closed
@@ -83,14 +83,14 @@ describe.skipIf(!isolates)("a shell script", { timeout: 180_000 }, () => {
     `);
   });
 
-  it.skipIf(lacks("javac"))("compiles each Java call alone", async (test) => {
+  it.skipIf(lacks("javac"))("compiles each Java call alone", async ({ expect }) => {
     const source = `package a; public class B {
       public static int[] f(int n) { return new int[] { 1 / n }; }
       public void g() { System.out.print("g"); }
     }`;
     const script = `show_java "$(java_classpath)" 'import a.B;' 'B.f(1)' 'B.f(0)' 'B.h()' 'B.f(' \\
       'B b = new B(); b.g()' 'List.of("é;", new B())'`;
-    expect(await run(test, { "src/main/java/a/B.java": source }, script)).toMatchInlineSnapshot(`
+    expect(await run({ "src/main/java/a/B.java": source }, script)).toMatchInlineSnapshot(`
       "B.f(1) → [1]
       B.f(0) → throws ArithmeticException: / by zero
       B.h() → does not compile: cannot find symbol: method h()
@@ -101,7 +101,7 @@ describe.skipIf(!isolates)("a shell script", { timeout: 180_000 }, () => {
     `);
   });
 
-  it.skipIf(lacks("c++"))("compiles each C and C++ call alone", async (test) => {
+  it.skipIf(lacks("c++"))("compiles each C and C++ call alone", async ({ expect }) => {
     const files = {
       "a.h": "int f(int *n); void g(char *s);",
       "a.c": "int f(int *n) { return *n; } void g(char *s) { *s = 'g'; } int main() {}",
@@ -109,7 +109,7 @@ describe.skipIf(!isolates)("a shell script", { timeout: 180_000 }, () => {
     const script = `show_c '*.c' '#include "a.h"' 'f((int[]){1, 2})' 'f(NULL)' 'h()' \\
         'char s[2] = ""; g(s); s' 'char c; g(&c)' '0.5'
       show_cpp '' '#include <vector>' 'std::vector<std::string>{"a", "b"}' 'std::stoi("x")'`;
-    expect(await run(test, files, script)).toMatchInlineSnapshot(`
+    expect(await run(files, script)).toMatchInlineSnapshot(`
       "f((int[]){1, 2}) → 1
       f(NULL) → crashed the process
       h() → does not compile: implicit declaration of function 'h' [-Werror=implicit-function-declaration]
