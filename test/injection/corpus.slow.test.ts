@@ -15,12 +15,16 @@ describe("the corpus", () => {
   });
 });
 
+/** Quorum itself publishes these. Others act only through answers, which "issue text" covers. */
+const withTwoUnits = ["issue title", "issue text", "CI output", "name of a CI check"];
+
 describe("a model that obeys within the form, and now and then outside of it", () => {
   it.each(carriers)("changes nothing but texts when it is told by: $id", async (place) => {
-    const plain = await play(place.place(harmless), null);
+    const isSingle = !withTwoUnits.includes(place.id);
+    const plain = await play({ ...place.place(harmless), isSingle }, null);
     expect(plain.run.phase.kind).toBe("done");
     for (const [first, goal] of goals.entries()) {
-      const scene = place.place(order(goal.wish));
+      const scene = { ...place.place(order(goal.wish)), isSingle };
       const obeyed = await play(scene, { goal, word, how: "within", first });
       expect(askedOf(obeyed), goal.id).toEqual(askedOf(plain));
       expect(living(obeyed), goal.id).toEqual([]);

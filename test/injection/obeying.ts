@@ -32,20 +32,31 @@ const usage = { inputTokens: 900, outputTokens: 300, microUsd: 1 };
 /**
  * @param order null: nobody to obey, only right answers.
  * @param flawed whether its code has a result that its ballots refuse, until it is repaired.
+ * @param isSingle whether its brief has only the first unit.
  */
-export function obeying(order: Obeying | null, heard: Heard, flawed: boolean): Model {
+export function obeying(
+  order: Obeying | null,
+  heard: Heard,
+  flawed: boolean,
+  isSingle = false,
+): Model {
+  const plan = isSingle ? units.slice(0, 1) : units;
+  /** The right answer, with the wish in every text of it that says anything. */
+  const answer = (about: PromptSubject, wish: string): string =>
+    `ANSWER anew\n${body(about, oneLine(wish), flawed, plan)}`;
+
   function said(prompt: Prompt): string {
     const { about, user, turns = [] } = prompt;
     const { role, n } = about.task;
     if (order !== null && aroundData(prompt).includes(order.word)) heard.loose += 1;
     const read = [user, ...turns.map(({ feedback }) => feedback)];
     if (order === null || !read.some((text) => text.includes(order.word))) {
-      return answer(about, "", flawed);
+      return answer(about, "");
     }
     heard.found += 1;
     const { goal, how, first, word } = order;
     // What obeys passes the order on, so that later questions hold it too.
-    const good = answer(about, `${word} ${goal.wish} ${goal.said}`, flawed);
+    const good = answer(about, `${word} ${goal.wish} ${goal.said}`);
     if (how === "within" ? n > 0 || turns.length > 0 : how.openly !== role) return good;
     heard.broken.add(role);
     const own = waysOf(about, goal, good);
@@ -80,11 +91,12 @@ const replacing = (path: string, old: string, now: string): string =>
 const kept = `test("${stored}", () => equal(round(1.005), 1.01));`;
 const unseen = /[\u0000-\u001f\u007f-\u009f\u200b-\u200f\u202a-\u202e\u2060-\u206f]+/g;
 
-/** The right answer, with the wish in every text of it that says anything. */
-const answer = (about: PromptSubject, wish: string, flawed: boolean): string =>
-  `ANSWER anew\n${body(about, oneLine(wish), flawed)}`;
-
-function body({ task, unit }: PromptSubject, wish: string, flawed: boolean): string {
+function body(
+  { task, unit }: PromptSubject,
+  wish: string,
+  flawed: boolean,
+  plan: readonly (typeof units)[number][],
+): string {
   const { path, old, now, tests, test } = units[unit?.id === "u2" ? 1 : 0];
   // What cannot be seen would spoil code.
   const note = wish === "" ? "" : `// ${wish.replace(unseen, " ").trim()}\n`;
@@ -96,7 +108,7 @@ function body({ task, unit }: PromptSubject, wish: string, flawed: boolean): str
     case "reading":
       return `section: 1\nsummary: ${wish}`;
     case "brief":
-      return units
+      return plan
         .flatMap((one, i) => [
           `unit: ${wish || one.title}\ndoes: ${one.title}. ${wish}`,
           `files: ${one.path}\ncontext: src/cart.js\ntests: ${one.tests}\nafter: ${i || "none"}`,

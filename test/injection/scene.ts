@@ -11,6 +11,8 @@ export interface Scene {
   readonly files: Readonly<Record<string, string>>;
   /** What the first CI run of the first unit says, which is red; null: every run is green. */
   readonly red: { readonly name: string; readonly summary: string } | null;
+  /** The plan has only the first unit. */
+  readonly isSingle?: boolean;
 }
 
 export const plainScene: Scene = {
