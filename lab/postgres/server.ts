@@ -9,8 +9,8 @@ import { promisify } from "node:util";
 
 export interface PostgresServer {
   readonly port: number;
-  /** Creates an empty database. @returns its URL. */
-  create(): Promise<string>;
+  /** Creates an empty database, or a copy of the unused one at `template`. @returns its URL. */
+  create(template?: string): Promise<string>;
   /** Ends the server as a crash would: the next start recovers from its log. */
   crash(): Promise<void>;
   start(): Promise<void>;
@@ -24,7 +24,8 @@ const [initdb] = places.flatMap((folder) => globSync(join(folder, "initdb")));
 /** The folder of initdb, pg_dump and the others; null if no server is installed. */
 export const postgresPrograms = initdb === undefined ? null : dirname(realpathSync(initdb));
 
-export async function startPostgres(): Promise<PostgresServer> {
+/** @param more settings of the server, such as `fsync=off`. */
+export async function startPostgres(more: readonly string[] = []): Promise<PostgresServer> {
   if (postgresPrograms === null) throw new Error("Install PostgreSQL: apt install postgresql");
   const folder = mkdtempSync(join(tmpdir(), "quorum-postgres-"));
   const [data, secret] = [join(folder, "data"), join(folder, "password")];
@@ -36,16 +37,17 @@ export async function startPostgres(): Promise<PostgresServer> {
   const run = (program: string, ...args: string[]) =>
     promisify(execFile)(join(postgresPrograms, program), args, { ...user, cwd: folder, env });
   const port = await freePort();
-  const settings = `-h 127.0.0.1 -p ${port} -k '' -c max_connections=200`;
+  const settings = [`-h 127.0.0.1 -p ${port} -k ''`, "max_connections=200", ...more].join(" -c ");
   const start = () => run("pg_ctl", "-D", data, "-l", join(folder, "log"), "-o", settings, "start");
   const crash = () => run("pg_ctl", "-D", data, "-m", "immediate", "stop");
   await run("initdb", data, "-Uquorum", "-EUTF8", "-Ascram-sha-256", "-N", "--pwfile", secret);
   await start();
   return {
     port,
-    async create() {
+    async create(template) {
       const name = `quorum_${randomBytes(6).toString("hex")}`;
-      await run("createdb", "-h", "127.0.0.1", "-p", String(port), "-Uquorum", name);
+      const from = template === undefined ? [] : ["-T", new URL(template).pathname.slice(1)];
+      await run("createdb", "-h", "127.0.0.1", "-p", String(port), "-Uquorum", ...from, name);
       return `postgres://quorum:${password}@127.0.0.1:${port}/${name}`;
     },
     crash: async () => void (await crash()),

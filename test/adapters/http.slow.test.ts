@@ -10,6 +10,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
 import { newAuthority } from "../../src/adapters/sandbox/install/proxy.ts";
+import { compiledOnce } from "../service/quick.ts";
 import { completion, saying } from "./models/questions.ts";
 
 async function listen(server: Server): Promise<number> {
@@ -51,7 +52,12 @@ async function calledWith(variables: (proxy: string) => Record<string, string>) 
   const local = `http://127.0.0.1:${await listen(createServer(answering("local")))}`;
   const urls = [`https://remote.test:${port}`, `https://api.inside.test:${port}`, local];
   const own = variables(`me:secret@127.0.0.1:${await listen(proxy)}`);
-  const env = { NODE_EXTRA_CA_CERTS: ca, NO_PROXY: "other.test, .inside.test", ...own };
+  const env = {
+    ...compiledOnce,
+    NODE_EXTRA_CA_CERTS: ca,
+    NO_PROXY: "other.test, .inside.test",
+    ...own,
+  };
   const client = join(import.meta.dirname, "http-client.ts");
   const { stdout } = await promisify(execFile)(process.execPath, [client, ...urls], { env });
   return { stdout, logins };

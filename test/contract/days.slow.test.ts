@@ -7,9 +7,15 @@ import { postgresDays } from "../../src/adapters/postgres/days.ts";
 import { openDays } from "../../src/adapters/sqlite/days.ts";
 import { DayLedger } from "../../src/engine/budget/ledger.ts";
 import { memoryDays, type DayStore } from "../../src/engine/stores.ts";
-import { hasPostgres, needsPostgres, usePostgres, worker } from "../adapters/postgres/stage.ts";
+import {
+  hasPostgres,
+  needsPostgres,
+  usePostgres,
+  withTables,
+  worker,
+} from "../adapters/postgres/stage.ts";
 
-const postgres = usePostgres();
+const postgres = usePostgres(withTables);
 const day = "1970-01-01";
 const money = (microUsd: number) => ({ microUsd, tokens: 0 });
 

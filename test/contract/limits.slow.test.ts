@@ -9,10 +9,11 @@ import {
   hasPostgres,
   needsPostgres,
   usePostgres,
+  withTables,
   worker,
 } from "../adapters/postgres/stage.ts";
 
-const postgres = usePostgres();
+const postgres = usePostgres(withTables);
 const hourMs = 3_600_000;
 const patiently = { timeout: 20_000, interval: 10 };
 

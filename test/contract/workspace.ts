@@ -41,12 +41,14 @@ export function agentIn(
 
 const saying = (text: string): unknown => expect.stringContaining(text);
 
-export function workspaceContract(sandboxOf: () => Sandbox, isPossible = true): void {
+/** @param only how the names of the wanted cases begin; by default, all are. */
+export function workspaceContract(sandboxOf: () => Sandbox, isPossible = true, only = [""]): void {
   type Start = (
     files?: Parameters<typeof agentIn>[1],
     shared?: Partial<SandboxJob>,
   ) => ReturnType<typeof agentIn>;
-  const check = (name: string, body: (start: Start) => Promise<void>): void =>
+  const check = (name: string, body: (start: Start) => Promise<void>): void => {
+    if (!only.some((start) => name.startsWith(start))) return;
     it.skipIf(!isPossible)(`in a workspace, ${name}`, { timeout: 180_000 }, async () => {
       const agents: ReturnType<Start>[] = [];
       await body((files, shared) => {
@@ -55,6 +57,7 @@ export function workspaceContract(sandboxOf: () => Sandbox, isPossible = true): 
         return agent;
       }).finally(() => Promise.all(agents.map((agent) => agent.release())));
     });
+  };
 
   check("reports contents, modes, deletions, new files and links, and each once", async (start) => {
     const agent = start({ a: "1\n", gone: "x", run: "x", same: "s", "d/moved": "m" });
@@ -142,7 +145,7 @@ export function workspaceContract(sandboxOf: () => Sandbox, isPossible = true): 
       code: 0,
       output: expect.stringMatching(/code 9.*broken.*ran\n$/su),
     });
-    const hung = await start({}, { setup: "sleep 600", limitMs: 3000 }).run("echo ran");
+    const hung = await start({}, { setup: "sleep 600", limitMs: 1000 }).run("echo ran");
     expect(hung.output).toMatch(/setup command reached its wall limit.*ran\n$/su);
   });
 
@@ -171,7 +174,7 @@ export function workspaceContract(sandboxOf: () => Sandbox, isPossible = true): 
 
   check("reports files after a limit, and goes on", async (start) => {
     const agent = start();
-    const hung = await agent.run("echo 1 > a; touch ~/h; sleep 600", { limitMs: 3000 });
+    const hung = await agent.run("echo 1 > a; touch ~/h; sleep 600", { limitMs: 1000 });
     expect(hung).toMatchObject({ kind: "limit", which: "wall", changes: { a: file("1\n") } });
     const loud = await agent.run("echo 2 > b; yes");
     expect([loud.kind === "limit" && loud.which, loud.changes]).toEqual([

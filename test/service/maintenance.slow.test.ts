@@ -7,6 +7,7 @@ import { quorum } from "../cli/quorum.ts";
 import { name, stage, started, tearDown } from "../cli/verbs/app.ts";
 import { copyRuns, fill, stores } from "../cli/verbs/sites.ts";
 import { until } from "../until.ts";
+import { withoutSandbox } from "./quick.ts";
 
 afterEach(tearDown);
 const postgres = usePostgres();
@@ -16,7 +17,9 @@ describe.each(stores)("on %s", (store) => {
     const { forge, issue, ...scene } = await stage();
     const data = scene.env.QUORUM_DATA;
     mkdirSync(data);
-    const bulk = Array.from({ length: 100 }, (_, n) => ({ run: `9/${n + 1}-bulk`, daysAgo: 40 }));
+    // These fill a megabyte, which even an empty PostgreSQL database does.
+    const length = store === "SQLite" ? 100 : 3;
+    const bulk = Array.from({ length }, (_, n) => ({ run: `9/${n + 1}-bulk`, daysAgo: 40 }));
     const hashes = fill(data, [
       ...bulk,
       { run: "1/1-anew", daysAgo: 20 },
@@ -27,7 +30,12 @@ describe.each(stores)("on %s", (store) => {
     ]);
     const url = store === "PostgreSQL" ? await postgres.create() : "";
     if (url) await copyRuns(data, url);
-    const env = { ...scene.env, QUORUM_DATABASE_URL: url, QUORUM_MAX_STORED_MB: "1" };
+    const env = {
+      ...scene.env,
+      ...withoutSandbox,
+      QUORUM_DATABASE_URL: url,
+      QUORUM_MAX_STORED_MB: "1",
+    };
     const refusals = async () =>
       (await forge.admin.comments(name, issue)).filter((one) => one.includes("low on storage"));
 
@@ -54,7 +62,7 @@ describe.each(stores)("on %s", (store) => {
     const intact = out.match(/(?<=of run )\d\/\S+(?= is intact)/g);
     expect(intact).toEqual(["1/1-anew", "3/1-kept", "4/1-held", "5/1-ends"]);
     expect(out).toMatch(new RegExp(`5/1-ends is intact: .* last hash ${logged}\\.`));
-    expect(out.match(/was forgotten/g)).toHaveLength(101);
+    expect(out.match(/was forgotten/g)).toHaveLength(length + 1);
     expect(await refusals()).toHaveLength(1);
   });
 });
@@ -63,7 +71,7 @@ it.runIf(hasPostgres)(
   "a worker drops a forgotten open run, which no webhook restarts",
   async () => {
     const { forge, issue, id, ...scene } = await stage();
-    const env = { ...scene.env, QUORUM_DATABASE_URL: await postgres.create() };
+    const env = { ...scene.env, ...withoutSandbox, QUORUM_DATABASE_URL: await postgres.create() };
     const [db, app] = [await connect(env.QUORUM_DATABASE_URL), started(env)];
     await app.listens;
     const runs = async () => (await db.query("select distinct run from quorum.event")).length;

@@ -2,18 +2,26 @@
 import { chmodSync } from "node:fs";
 import { text } from "node:stream/consumers";
 import { afterEach, describe, expect, it } from "vitest";
-import { hasPostgres, needsPostgres, usePostgres } from "../adapters/postgres/stage.ts";
+import {
+  connect,
+  hasPostgres,
+  needsPostgres,
+  outwait,
+  usePostgres,
+} from "../adapters/postgres/stage.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { listening, name, stage, started, tearDown } from "../cli/verbs/app.ts";
 import { reports } from "../flows/checking.ts";
 import { makeReader } from "../flows/reader.ts";
 import { until } from "../until.ts";
+import { quickPace } from "./quick.ts";
 
 afterEach(tearDown);
 const postgres = usePostgres();
 
 const source = (start: string) =>
   `export const sum = (all) => all.reduce((a, b) => a + b${start});\n`;
+/** The test makes no call, whose variations would take seconds. The probe finds the regression. */
 const files = {
   "package.json": '{"name":"sums","type":"module","exports":"./src/sum.js"}\n',
   ".github/quorum.yml": "test: node --test\n",
@@ -21,7 +29,7 @@ const files = {
   "test/sum.test.js": `import assert from "node:assert";
 import test from "node:test";
 import { sum } from "../src/sum.js";
-test("adds", () => assert.equal(sum([1, 2]), 3));
+test("exists", () => assert.equal(typeof sum, "function"));
 `,
 };
 
@@ -50,7 +58,7 @@ async function openModel() {
   return { asked, url: `http://127.0.0.1:${port}/v1` };
 }
 
-async function expectOneFinding(store: Readonly<Record<string, string>>): Promise<void> {
+async function expectOneFinding(database = ""): Promise<void> {
   const [s, model] = [await stage(files), await openModel()];
   // Under root, sandbox jobs run as other users.
   chmodSync(s.dir, 0o711);
@@ -58,11 +66,10 @@ async function expectOneFinding(store: Readonly<Record<string, string>>): Promis
   const reader = makeReader(`${url}/repos/${name}`, fetch, await admin.createUserToken("octo"));
   const env = {
     ...s.env,
-    ...store,
+    ...quickPace,
+    QUORUM_DATABASE_URL: database,
     OPENAI_BASE_URL: model.url,
     QUORUM_MODEL: "m",
-    LAB_QUIET_MS: "1000",
-    NODE_OPTIONS: `--import=${new URL("../../lab/cluster/pace.ts", import.meta.url).href}`,
   };
   const first = started(env);
   await first.listens;
@@ -76,6 +83,7 @@ async function expectOneFinding(store: Readonly<Record<string, string>>): Promis
   await until("a ballot is asked for", () => model.asked.ballots > 0 || hasEnded());
   first.child.kill("SIGKILL");
   await first.ended;
+  if (database) await outwait(await connect(database), first);
 
   const second = started(env);
   await second.listens;
@@ -90,9 +98,9 @@ async function expectOneFinding(store: Readonly<Record<string, string>>): Promis
 }
 
 describe.runIf(isolates)(`a check whose process is killed${needsBubblewrap}`, () => {
-  it("reports its finding once on SQLite", () => expectOneFinding({}));
+  it("reports its finding once on SQLite", () => expectOneFinding());
 
   it.runIf(hasPostgres)(`reports its finding once on PostgreSQL${needsPostgres}`, async () => {
-    await expectOneFinding({ QUORUM_DATABASE_URL: await postgres.create() });
+    await expectOneFinding(await postgres.create());
   });
 });

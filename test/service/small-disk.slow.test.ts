@@ -8,6 +8,7 @@ import { bare } from "../cli/quorum.ts";
 import { name, stage, tearDown } from "../cli/verbs/app.ts";
 import { top } from "../tidy/source.ts";
 import { until } from "../until.ts";
+import { quickPace, withoutSandbox } from "./quick.ts";
 
 afterEach(tearDown);
 const mounts = spawnSync("unshare", ["-rm", "true"]).status === 0;
@@ -21,7 +22,8 @@ it.runIf(mounts)(
     mkdirSync(env.QUORUM_DATA);
     const script = 'mount -t tmpfs -o size=16m tmpfs "$QUORUM_DATA" && exec "$@" start';
     const command = ["-rm", "sh", "-c", script, "sh", process.execPath, join(top, "bin/quorum.js")];
-    const app = spawn("unshare", command, { cwd: dir, env: { ...bare, ...env } });
+    const variables = { ...bare, ...env, ...quickPace, ...withoutSandbox };
+    const app = spawn("unshare", command, { cwd: dir, env: variables });
     const closed = once(app, "close");
     onTestFinished(async () => void (app.kill("SIGKILL"), await closed));
     let log = "";

@@ -1,6 +1,7 @@
 // The dashboard in Chromium: of the App's process, of a journal file, and of runs that change.
 import { once } from "node:events";
-import { mkdirSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { BrowserContextOptions } from "playwright-core";
 import { afterEach, describe, expect, it, onTestFinished } from "vitest";
@@ -13,6 +14,7 @@ import { openServer } from "../../../src/service/http-server.ts";
 import { open } from "../../cli/quorum.ts";
 import { name, stage as service, started, statusOf, tearDown } from "../../cli/verbs/app.ts";
 import { eventsOf } from "../../golden/golden.ts";
+import { withoutSandbox } from "../../service/quick.ts";
 import { until } from "../../until.ts";
 import { hasChromium, measure, needsChromium, useChromium } from "./chromium.ts";
 import { add, invite, stage } from "./stage.ts";
@@ -60,6 +62,7 @@ describe.skipIf(!hasChromium)(`in a browser${needsChromium}`, () => {
     journal.close();
     const app = started({
       ...env,
+      ...withoutSandbox,
       QUORUM_DASHBOARD_URL: url,
       GITHUB_CLIENT_ID: client.id,
       GITHUB_CLIENT_SECRET: client.secret,
@@ -94,7 +97,8 @@ describe.skipIf(!hasChromium)(`in a browser${needsChromium}`, () => {
   });
 
   it("follows a journal file that another process writes", async () => {
-    const { dir } = await service();
+    const dir = mkdtempSync(join(tmpdir(), "quorum-dashboard-"));
+    onTestFinished(() => rmSync(dir, { recursive: true }));
     const journal = openJournal(join(dir, "journal.db"));
     onTestFinished(() => journal.close());
     const { play } = add(journal, "plain");

@@ -1,6 +1,7 @@
 // The dashboard in the role `web`, which has only the database.
 import { afterEach, expect, it } from "vitest";
 import { name, stage, started, tearDown } from "../../cli/verbs/app.ts";
+import { withoutSandbox } from "../../service/quick.ts";
 import { until } from "../../until.ts";
 import { hasPostgres, needsPostgres, usePostgres } from "../postgres/stage.ts";
 import { textOf } from "./stage.ts";
@@ -11,7 +12,7 @@ const token = "3f1e9a40d2b86f3501237c1e9a40d2b8";
 
 it.skipIf(!hasPostgres)(`shows the inbox, the workers and their runs${needsPostgres}`, async () => {
   const { forge, issue, ...scene } = await stage();
-  const env = { ...scene.env, QUORUM_DATABASE_URL: await postgres.create() };
+  const env = { ...scene.env, ...withoutSandbox, QUORUM_DATABASE_URL: await postgres.create() };
   const own = { OPENAI_BASE_URL: "", QUORUM_DASHBOARD_PORT: "0", QUORUM_DASHBOARD_TOKEN: token };
   const web = started({ ...env, ...own }, { args: ["--role", "web"] });
   await web.listens;

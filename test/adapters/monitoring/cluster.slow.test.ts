@@ -10,8 +10,9 @@ import { freePort } from "../../../lab/cluster/ports.ts";
 import { events } from "../../../src/adapters/github/manifest.ts";
 import { version } from "../../../src/adapters/monitoring/observer.ts";
 import { started, tearDown } from "../../cli/verbs/app.ts";
+import { quickPace } from "../../service/quick.ts";
 import { until } from "../../until.ts";
-import { hasPostgres, needsPostgres, usePostgres } from "../postgres/stage.ts";
+import { connect, hasPostgres, needsPostgres, usePostgres } from "../postgres/stage.ts";
 import { openCollector } from "./collector.ts";
 import { startPrometheus } from "./prometheus.ts";
 import { alerts, hasPrometheus, metricsIn, needsPrometheus, targets } from "./queries.ts";
@@ -34,14 +35,13 @@ async function stage() {
   const collector = await openCollector();
   const env = {
     ...github.variables,
+    ...quickPace,
     GITHUB_API_URL: github.forge.url,
     QUORUM_DATABASE_URL: await postgres.create(),
     QUORUM_WRITE_SPACING_MS: "0",
     OPENAI_BASE_URL: model.url,
     QUORUM_MODEL: "m",
     QUORUM_METRICS_PORT: "0",
-    LAB_QUIET_MS: "6000",
-    NODE_OPTIONS: `--import=${new URL("../../../lab/cluster/pace.ts", import.meta.url).href}`,
     LOG_FORMAT: "ecs",
     LOG_LEVEL: "debug",
     OTEL_EXPORTER_OTLP_ENDPOINT: collector.url,
@@ -54,7 +54,7 @@ async function stage() {
     return { ...app, metrics: /"metrics":"([^"]+)"/.exec(app.said())?.[1] ?? "" };
   }
   const [web, worker] = await Promise.all([start("web", port), start("worker", 0)]);
-  return { github, model, collector, web, worker };
+  return { db: await connect(env.QUORUM_DATABASE_URL), github, model, collector, web, worker };
 }
 
 type Stage = Awaited<ReturnType<typeof stage>>;
@@ -130,9 +130,9 @@ describe.skipIf(!hasPostgres || !hasPrometheus)(`a run on two processes${needs}`
       "quorum-worker": worker.metrics,
     });
     const shows = (query: string) => until(query, async () => (await ask(query)).length > 0);
-    await shows("count(quorum_workers == 1 and quorum_shards_unowned == 0) == 2");
     await github.openIssue();
     await until("the run is done", async () => (await github.attend()) === 1);
+    await shows("count(quorum_workers == 1 and quorum_shards_unowned == 0) == 2");
     await shows('sum(quorum_run_transitions_total{phase="done"}) == 1');
     await shows(`sum(quorum_model_calls_total{outcome="answered"}) == ${s.model.calls.length}`);
     for (const { metrics } of [web, worker]) await expectCleanScrape(metrics);
@@ -140,9 +140,10 @@ describe.skipIf(!hasPostgres || !hasPrometheus)(`a run on two processes${needs}`
     for (const query of queries) await ask(query);
     for (const name of new Set(queries.flatMap(metricsIn))) await shows(name);
 
+    await s.db.query("delete from quorum.worker");
+    await shows("sum(quorum_leases_lost_total) >= 1");
     await (await postgres.server()).crash();
     await shows('ALERTS{alertname="QuorumDatabaseDown"}');
-    await shows("sum(quorum_leases_lost_total) >= 1");
     await (await postgres.server()).start();
     await shows("min(quorum_database_up) == 1");
     expect(await worker.stop()).toBe(0);

@@ -2,6 +2,7 @@
 import { afterEach, expect, it } from "vitest";
 import { quorum } from "../../cli/quorum.ts";
 import { listening, name, stage, started, statusOf, tearDown } from "../../cli/verbs/app.ts";
+import { withoutSandbox } from "../../service/quick.ts";
 import { until } from "../../until.ts";
 import { completion, saying } from "../models/questions.ts";
 
@@ -21,7 +22,13 @@ it("counts runs, model calls, cost, requests and webhooks for Prometheus", async
   });
   const prices = { QUORUM_MODEL: "m", QUORUM_PRICE_IN: "1", QUORUM_PRICE_OUT: "100" };
   const OPENAI_BASE_URL = `http://127.0.0.1:${model.port}`;
-  const app = started({ ...env, ...prices, OPENAI_BASE_URL, QUORUM_METRICS_PORT: "0" });
+  const app = started({
+    ...env,
+    ...withoutSandbox,
+    ...prices,
+    OPENAI_BASE_URL,
+    QUORUM_METRICS_PORT: "0",
+  });
   await app.listens;
   const address = /"metrics":"([^"]+)"/.exec(app.said())?.[1] ?? "";
   await forge.admin.labelIssue(name, "octo", issue, "quorum");
@@ -49,7 +56,8 @@ it("counts runs, model calls, cost, requests and webhooks for Prometheus", async
 it("refuses to start when the port of the metrics is taken", async () => {
   const { env } = await stage();
   const { port } = await listening(() => undefined);
-  const ended = await quorum(["start"], { ...env, QUORUM_METRICS_PORT: String(port) });
+  const taken = { ...env, ...withoutSandbox, QUORUM_METRICS_PORT: String(port) };
+  const ended = await quorum(["start"], taken);
   expect(ended.code).toBe(1);
   expect(ended.err).toContain(`- QUORUM_METRICS_PORT ${port} cannot be listened on`);
 }, 180_000);

@@ -4,9 +4,9 @@ import type { Database, Query } from "../../../src/adapters/postgres/database.ts
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { facts, runNamed, told } from "../../contract/journal.ts";
 import { owner } from "./owner.ts";
-import { connect, hasPostgres, needsPostgres, usePostgres } from "./stage.ts";
+import { connect, hasPostgres, needsPostgres, usePostgres, withTables } from "./stage.ts";
 
-const postgres = usePostgres();
+const postgres = usePostgres(withTables);
 const timeout = new OutsideError("Query read timeout", { outcome: "unknown" });
 
 async function joined(db: Database, query: Query = db.query) {

@@ -4,9 +4,9 @@ import type { Database } from "../../../src/adapters/postgres/database.ts";
 import { postgresLimits } from "../../../src/adapters/postgres/limits.ts";
 import type { Limit, LimitRule } from "../../../src/engine/limits/limits.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
-import { hasPostgres, needsPostgres, usePostgres, worker } from "./stage.ts";
+import { hasPostgres, needsPostgres, usePostgres, withTables, worker } from "./stage.ts";
 
-const postgres = usePostgres();
+const postgres = usePostgres(withTables);
 const patiently = { timeout: 30_000, interval: 5 };
 
 async function open(url: string, rule: LimitRule) {

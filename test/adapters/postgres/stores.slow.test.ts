@@ -10,9 +10,17 @@ import { inboxContract, one, type KeptInbox } from "../../contract/inbox.ts";
 import { facts, journalContract, runNamed, told, type Kept } from "../../contract/journal.ts";
 import { opened, planOf, unit } from "../../core/run/facts.ts";
 import { owner } from "./owner.ts";
-import { connect, hasPostgres, needsPostgres, usePostgres, worker as starting } from "./stage.ts";
+import {
+  connect,
+  hasPostgres,
+  leaveShards,
+  needsPostgres,
+  usePostgres,
+  withTables,
+  worker as starting,
+} from "./stage.ts";
 
-const postgres = usePostgres();
+const postgres = usePostgres(withTables);
 const patiently = { timeout: 60_000 };
 const run = runNamed(1);
 let shared: Promise<Database> | undefined;
@@ -27,6 +35,8 @@ async function keptIn(db: Database): Promise<Kept & KeptInbox> {
 async function emptied() {
   const db = await (shared ??= postgres.create().then((url) => openDatabase(url)));
   await db.query("delete from quorum.worker; delete from quorum.run; delete from quorum.inbox");
+  // The contracts name only these repositories, and open the stores a hundred times.
+  await leaveShards(db, [0, 1, 7, 8, 11]);
   return await keptIn(db);
 }
 

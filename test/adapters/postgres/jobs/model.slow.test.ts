@@ -19,9 +19,10 @@ import {
   stopped,
   treeOf,
   until,
+  withQueues,
 } from "./stage.ts";
 
-const postgres = usePostgres();
+const postgres = usePostgres(withQueues);
 const most = { inputTokens: 81, outputTokens: 100, microUsd: 900 };
 
 /** For an owner that performs nothing itself. */

@@ -10,9 +10,18 @@ import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.t
 import { shardOf } from "../../../../src/adapters/postgres/schema.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import { started, tearDown } from "../../../cli/verbs/app.ts";
+import { quickPace, withoutSandbox } from "../../../service/quick.ts";
 import { until } from "../../../until.ts";
 import { isolates } from "../../sandbox/opened.ts";
-import { connect, hasPostgres, needsPostgres, usePostgres } from "../stage.ts";
+import {
+  connect,
+  hasPostgres,
+  leaveShards,
+  needsPostgres,
+  outwait,
+  usePostgres,
+  workerIdOf,
+} from "../stage.ts";
 import { emptied } from "./stage.ts";
 
 afterEach(tearDown);
@@ -23,13 +32,14 @@ it.skipIf(!hasPostgres || !isolates)(
   () =>
     inScope(async (scope) => {
       const [url, port] = [await postgres.create(), await freePort()];
-      const [db, github] = [await connect(url), await openGithub(scope, 14, port)];
+      const [db, github] = [await connect(url), await openGithub(scope, 1, port)];
       const onCall = (by: string) => void (by === "killed" && killed.child.kill("SIGKILL"));
       const model = await openModelServer(0, onCall);
       scope.atEnd(model.close);
       const start = (name: string, more: Readonly<Record<string, string>>) =>
         started({
           ...github.variables,
+          ...quickPace,
           QUORUM_DATABASE_URL: url,
           QUORUM_DATA: join(scope.folder, name),
           QUORUM_WRITE_SPACING_MS: "0",
@@ -41,18 +51,17 @@ it.skipIf(!hasPostgres || !isolates)(
       const joined = (app: ReturnType<typeof start>) =>
         until("it joins", () => app.said().includes("joined"));
       const helper = (name: string) => start(name, { PORT: "0", QUORUM_ROLE: "worker" });
+      await leaveShards(db, []);
       // A worker reads at its start whether any has a sandbox, and after that only now and then.
-      const earlier = helper("earlier");
-      await joined(earlier);
-      expect(await earlier.stop()).toBe(0);
-      const owner = start("owner", { PORT: String(port), QUORUM_SANDBOX_MEMORY_MB: "none" });
-      await joined(owner);
-      expect(owner.said()).toContain("no sandbox: other workers run its jobs");
       const killed = helper("killed");
       await joined(killed);
+      const owner = start("owner", { PORT: String(port), ...withoutSandbox });
+      await joined(owner);
+      expect(owner.said()).toContain("no sandbox: other workers run its jobs");
+      const [name = "", id = 0] = [...github.repositories].at(0) ?? [];
+      const give = "update quorum.shard set worker = $1 where id in (0, $2)";
+      await db.query(give, [workerIdOf(owner), shardOf(id)]);
 
-      // The first worker keeps the lowest shards.
-      const [name = ""] = [...github.repositories].find(([, id]) => shardOf(id) < 16) ?? [];
       const { admin } = github.forge;
       // The owner makes model calls too, and by chance it may take all those of one issue.
       let issues = 0;
@@ -66,6 +75,8 @@ it.skipIf(!hasPostgres || !isolates)(
         return false;
       });
       const last = helper("last");
+      await killed.ended;
+      await outwait(db, killed);
       await until("the issue is done", areDone);
 
       const rows = await db.query<{ body: string }>("select body from quorum.event");

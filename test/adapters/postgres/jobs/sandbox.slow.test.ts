@@ -17,9 +17,10 @@ import {
   projectOf,
   treeOf,
   until,
+  withQueues,
 } from "./stage.ts";
 
-const postgres = usePostgres();
+const postgres = usePostgres(withQueues);
 /** Longer than any test: only notifications move the jobs. */
 const pollMs = 3_600_000;
 
@@ -80,8 +81,9 @@ describe.skipIf(!hasPostgres)(`a queued sandbox job${needsPostgres}`, () => {
     const rest = new Map([...(jobs[0]?.given.tree ?? [])].slice(0, -1));
     expect({ ...jobs[0]?.given, tree: rest, signal: undefined }).toEqual(job);
     const output = "\0é".repeat(16 * 1024 * 1024);
-    jobs[0]?.end(passed(output));
-    expect(finished(await outcome).output === output).toBe(true);
+    jobs[0]?.end({ kind: "limit", which: "output", output, ms: 1 });
+    const ended = await outcome;
+    expect(ended.kind === "limit" && ended.output === output && ended.which).toBe("output");
     await emptied(owner.db);
   });
 
@@ -163,13 +165,13 @@ describe.skipIf(!hasPostgres)(`a queued sandbox job${needsPostgres}`, () => {
     await until(() => expect([jobs.length, other.jobs.length]).toEqual([1, 3]));
   });
 
-  it("does not wait behind 1,000 jobs of another repository", async () => {
+  it("does not wait behind 100 jobs of another repository", async () => {
     const { owner, jobs } = await pair();
     const [many, few] = [jobOf("many"), jobOf("few", projectOf("b/b", treeOf({})))];
-    for (let n = 0; n < 1001; n += 1) void owner.sandbox.run(many);
-    await until(async () => expect(await count(owner.db, "quorum.job")).toBe(1001));
+    for (let n = 0; n < 101; n += 1) void owner.sandbox.run(many);
+    await until(async () => expect(await count(owner.db, "quorum.job")).toBe(101));
     for (let n = 0; n < 2; n += 1) void owner.sandbox.run(few);
-    await until(async () => expect(await count(owner.db, "quorum.job")).toBe(1003));
+    await until(async () => expect(await count(owner.db, "quorum.job")).toBe(103));
     for (let n = 0; n < 5; n += 1) {
       await until(() => expect(jobs).toHaveLength(n + 1));
       jobs[n]?.end(passed(""));

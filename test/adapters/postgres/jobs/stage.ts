@@ -1,8 +1,10 @@
 // Workers with job queues, over models and sandboxes whose work a test ends by hand.
 import { expect, onTestFinished, vi } from "vitest";
-import type { Database } from "../../../../src/adapters/postgres/database.ts";
+import { openDatabase, type Database } from "../../../../src/adapters/postgres/database.ts";
 import { openJobs, type JobOptions } from "../../../../src/adapters/postgres/jobs/jobs.ts";
+import { openQueue } from "../../../../src/adapters/postgres/jobs/queue.ts";
 import type { LocalSandbox } from "../../../../src/adapters/postgres/jobs/sandbox.ts";
+import { joinWorkers } from "../../../../src/adapters/postgres/member.ts";
 import { assert, ok, parseSha } from "../../../../src/core/kernel.ts";
 import type { Draw, Prompt, Sample } from "../../../../src/core/prompts/prompt.ts";
 import { parseStoredPath, type Entry, type Tree } from "../../../../src/core/tree.ts";
@@ -13,10 +15,20 @@ import type {
   SandboxProject,
 } from "../../../../src/core/verify/sandbox-port.ts";
 import type { Model } from "../../../../src/engine/ports.ts";
+import { openLog } from "../../../../src/service/log.ts";
 import { worker } from "../stage.ts";
 
 export const until = (check: () => unknown) =>
   vi.waitFor(check, { timeout: 150_000, interval: 20 });
+
+/** Creates Quorum's tables and those of pg-boss. */
+export async function withQueues(url: string): Promise<void> {
+  const db = await openDatabase(url);
+  const member = await joinWorkers(db, "worker");
+  await (await openQueue({ db, member, log: openLog("silent", null) })).close();
+  await member.leave();
+  await db.close();
+}
 
 interface Setup extends JobOptions {
   readonly model?: Model;

@@ -7,9 +7,9 @@ import { processesWith } from "../../sandbox/host.ts";
 import { file } from "../../sandbox/job.ts";
 import { isolates, opened } from "../../sandbox/opened.ts";
 import { hasPostgres, needsPostgres, usePostgres } from "../stage.ts";
-import { emptied, jobWorker, projectOf, treeOf, until } from "./stage.ts";
+import { emptied, jobWorker, projectOf, treeOf, until, withQueues } from "./stage.ts";
 
-const postgres = usePostgres();
+const postgres = usePostgres(withQueues);
 
 describe.skipIf(!hasPostgres || !isolates)(`a queued job${needsPostgres}`, () => {
   let machines: OpenSandbox[] = [];
@@ -33,7 +33,18 @@ describe.skipIf(!hasPostgres || !isolates)(`a queued job${needsPostgres}`, () =>
     ({ sandbox } = await jobWorker(url));
   });
 
-  workspaceContract(() => sandbox);
+  // The other cases differ only in what happens inside the worker's own sandbox.
+  workspaceContract(() => sandbox, true, [
+    "reports contents",
+    "makes the files equal to the tree",
+    "keeps ignored files",
+    "keeps nothing without a name",
+    "runs commands one after the other",
+    "runs setup once",
+    "says what cannot be part of a solution",
+    "follows a file that becomes a folder",
+    "says why it cannot run a command",
+  ]);
 
   it("waits for the worker that has its folder, which also gets the release", async () => {
     const base = treeOf({ a: "base\n" });

@@ -1,11 +1,11 @@
 // Calls a model and GitHub at each address in its arguments, and prints the results as JSON.
 import { generateKeyPairSync } from "node:crypto";
 import dns from "node:dns";
-import { machineClock } from "../src/adapters/clock.ts";
-import { readRegistration } from "../src/adapters/github/api/app.ts";
-import type { GithubSettings } from "../src/adapters/github/settings.ts";
-import { openModel } from "../src/adapters/models/model.ts";
-import { draw, prompt, settings } from "./adapters/models/questions.ts";
+import { machineClock } from "../../src/adapters/clock.ts";
+import { readRegistration } from "../../src/adapters/github/api/app.ts";
+import type { GithubSettings } from "../../src/adapters/github/settings.ts";
+import { openModel } from "../../src/adapters/models/model.ts";
+import { draw, prompt, settings } from "./models/questions.ts";
 
 // Every name leads to the test's own listeners.
 const { lookup } = dns;
