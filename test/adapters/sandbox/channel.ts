@@ -58,6 +58,14 @@ function pack({ name, version, files, depends = [] }: Package) {
   return { file: `${name}-${version}-0.tar.bz2`, content, record };
 }
 
+/** Many tests serve the same packages. */
+const packs = new WeakMap<Package, ReturnType<typeof pack>>();
+function packOnce(one: Package) {
+  const packed = packs.get(one) ?? pack(one);
+  packs.set(one, packed);
+  return packed;
+}
+
 function indexOf(subdir: string, packages: object) {
   const content = zstdCompressSync(JSON.stringify({ info: { subdir }, packages }));
   return [`/${subdir}/repodata.json.zst`, content] as const;
@@ -65,7 +73,7 @@ function indexOf(subdir: string, packages: object) {
 
 /** While `state.status` is not 200, every request is answered with it. */
 export async function tinyChannel(packages: readonly Package[], entry: object = {}) {
-  const packed = packages.map(pack);
+  const packed = packages.map(packOnce);
   const records = Object.fromEntries(packed.map(({ file, record }) => [file, record]));
   const served = new Map<string, string | Buffer>([
     ...["linux-64", "linux-aarch64"].map((subdir) => indexOf(subdir, {})),

@@ -9,6 +9,7 @@ import type { Recipe } from "../../../src/core/recipe/recipe.ts";
 import type { SandboxProject } from "../../../src/core/verify/sandbox-port.ts";
 import { write } from "../../cli/halves.ts";
 import { micromamba, printing, tinyChannel } from "./channel.ts";
+import { noJava } from "./install/no-java.ts";
 import { scratch } from "./install/registry.ts";
 import { job, projectWith, treeOf } from "./job.ts";
 import { finished, isolates, opened } from "./opened.ts";
@@ -21,10 +22,12 @@ const projectOf = (
   recipe: Omit<Recipe, "source">,
   files: Record<string, string> = {},
 ): SandboxProject => ({
-  ...projectWith(treeOf({ "README.md": "", ...files })),
+  ...projectWith(treeOf({ ...noJava.files, ...files })),
   install: { scripts: false },
   recipe: { source: "ci.yml", ...recipe },
 });
+
+const running = (download: string) => ({ download, files: [], path: noJava.path });
 
 /** On a host with Node 2.0.0, besides the system's and Quorum's own. */
 async function open(install: InstallSettings) {
@@ -94,14 +97,15 @@ describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
     expect(requests).toEqual([]);
   });
 
-  it.each([
-    ["3.4.1", true],
-    ["3.2.1", false],
-  ])("blames a failed install on the lack of Node %s: %s", async (node, isBlamed) => {
+  it("blames a failed install on the lack of Node 3.4.1, but not of 3.2.1", async () => {
     const { prepare } = await open((await tinyChannel(nodes)).settings());
-    const install = { download: "exit 1", files: [] };
-    const prepared = await prepare(projectOf({ toolchains: { node }, install }));
-    expect(prepared.ok ? null : prepared.error.because.includes("asks for Node")).toBe(isBlamed);
+    async function isBlamed(node: string) {
+      const prepared = await prepare(
+        projectOf({ toolchains: { node }, install: running("exit 1") }),
+      );
+      return prepared.ok ? null : prepared.error.because.includes("asks for Node");
+    }
+    expect([await isBlamed("3.4.1"), await isBlamed("3.2.1")]).toEqual([true, false]);
   });
 
   it("gives the nearest version with a warning, and reads the index once", async () => {
@@ -170,25 +174,16 @@ describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
     });
   });
 
-  it("downloads a package once, although its environment was lost", async () => {
+  it("makes an environment again after it was evicted, and downloads its package once", async () => {
     const { settings, cache, requests } = await tinyChannel(nodes);
     const { output } = await open(settings());
     const project = projectOf({ toolchains: { node: "5" } });
-    await output(project, "node");
+    expect(await output(project, "node")).toBe("node 5.0.0\n");
     for (const name of readdirSync(cache).filter((one) => !one.startsWith("downloads-"))) {
       rmSync(join(cache, name), { recursive: true });
     }
     expect(await output(project, "node")).toBe("node 5.0.0\n");
     expect(requests.filter(({ url }) => url?.includes("nodejs-5"))).toHaveLength(1);
-  });
-
-  it("makes an environment again after it was evicted", async () => {
-    const { settings, cache } = await tinyChannel(nodes);
-    const { output } = await open(settings());
-    const project = projectOf({ toolchains: { node: "5" } });
-    expect(await output(project, "node")).toBe("node 5.0.0\n");
-    for (const name of readdirSync(cache)) rmSync(join(cache, name), { recursive: true });
-    expect(await output(project, "node")).toBe("node 5.0.0\n");
   });
 
   it("gives installs and tests packages, which hide no toolchain and run no script", async () => {
@@ -208,7 +203,7 @@ describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
     const project = projectOf({
       toolchains: { node: "2" },
       packages: ["libsign=1"],
-      install: { download: "sign-config >found", files: [] },
+      install: running("sign-config >found"),
     });
     const prepared = await prepare(project);
     expect(prepared.ok && prepared.value.lines).toContain("packages: libsign 1.2 from conda-forge");
@@ -234,7 +229,7 @@ describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
   ])("a refusal names program, version and remedy if %s", async (cause, env) => {
     const { settings, requests } = await tinyChannel([printing("bun", "0.5.0")]);
     const { prepare } = await open(settings(env));
-    const install = { download: "exit 127", files: [] };
+    const install = running("exit 127");
     const prepared = await prepare(projectOf({ toolchains: { bun: "0.5" }, install }));
     expect(prepared.ok || prepared.error.because).toMatch(
       new RegExp(`ci.yml asks for Bun 0.5, which was not found.*${cause}.*Install Bun on`, "u"),

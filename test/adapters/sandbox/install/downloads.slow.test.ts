@@ -9,6 +9,7 @@ import { write } from "../../../cli/halves.ts";
 import { until } from "../../../until.ts";
 import { job, projectWith, treeOf } from "../job.ts";
 import { finished, isolates, needsBubblewrap, opened } from "../opened.ts";
+import { noJava } from "./no-java.ts";
 import { listener, scratch } from "./registry.ts";
 
 /** Each file holds `state.text`. Of a file named `slow`, only a part comes while `state.stalls`. */
@@ -31,8 +32,9 @@ async function scene() {
   function locked(lock: string, check = "", options = ""): SandboxProject {
     const get = `curl -fsS ${options} ${alias}$one >> got`;
     const download = `for one in $(cat lock); do ${get}; done; ${check}`;
-    const recipe = { source: "the settings", install: { download, files: ["lock"] } };
-    return { ...projectWith(treeOf({ lock })), install: { scripts: "offline" }, recipe };
+    const install = { download, files: ["lock"], path: noJava.path };
+    const project = projectWith(treeOf({ lock, ...noJava.files }));
+    return { ...project, install: { scripts: "offline" }, recipe: { source: "ci.yml", install } };
   }
   const asked = () =>
     requests
@@ -47,7 +49,7 @@ describe.runIf(isolates)(`the downloads of an install${needsBubblewrap}`, () => 
     const { state, requests, open, locked, asked } = await scene();
     const project = locked("a-1.0.tgz slow-1.0.tgz");
     const stop = new AbortController();
-    const first = await open(end === "an abort" ? {} : { QUORUM_INSTALL_SECONDS: "4" });
+    const first = await open(end === "an abort" ? {} : { QUORUM_INSTALL_SECONDS: "2" });
     const prepared = first.prepare?.(project, stop.signal);
     await until("the second download", () => requests.length === 2);
     if (end === "an abort") stop.abort();

@@ -1,11 +1,11 @@
-// Real npm installs in the sandbox, from a private registry on loopback.
+// Real installs in the sandbox, with npm where it matters, from a private registry on loopback.
 import { readdirSync } from "node:fs";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { sha } from "../../../../src/core/kernel.ts";
 import type { SandboxProject } from "../../../../src/core/verify/sandbox-port.ts";
 import { until } from "../../../until.ts";
-import { job, treeOf } from "../job.ts";
+import { job, projectWith, treeOf } from "../job.ts";
 import { finished, isolates, needsBubblewrap, opened } from "../opened.ts";
+import { noJava } from "./no-java.ts";
 import { listener, privateRegistry, token } from "./registry.ts";
 
 async function scene(postinstall?: string, env: Record<string, string> = {}) {
@@ -16,14 +16,20 @@ async function scene(postinstall?: string, env: Record<string, string> = {}) {
     return one;
   }
   const sandbox = await open();
-  const tree = treeOf(registry.files);
-  const base = { head: sha("a".repeat(40)), tree };
   const install = { scripts: postinstall !== undefined };
-  const project: SandboxProject = { id: "octo/hello", base, manifests: tree, install };
+  const project: SandboxProject = { ...projectWith(treeOf(registry.files)), install };
   const output = async (command: string, more: Partial<SandboxProject> = {}) =>
     finished(await sandbox.run(job(command, { project: { ...project, ...more } }))).output;
-  return { ...registry, open, sandbox, project, output };
+  const curled = installing(`curl -fsS -o sign ${registry.alias}sign/-/sign-1.2.0.tgz`);
+  return { ...registry, open, sandbox, project, curled, output };
 }
+
+/** A project whose install needs no package manager. */
+const installing = (download: string, more: { readonly build?: string } = {}) => ({
+  ...projectWith(treeOf(noJava.files)),
+  install: { scripts: "offline" as const },
+  recipe: { source: "the settings", install: { download, ...more, files: [], path: noJava.path } },
+});
 
 const failed = (text: string, lasting: boolean) => ({
   ok: false,
@@ -41,9 +47,10 @@ describe.runIf(isolates)(`an install${needsBubblewrap}`, () => {
   });
 
   it("is not repeated when an agent asks for the toolchain that the workflow did", async () => {
-    const { sandbox, project } = await scene();
+    const { sandbox, curled } = await scene();
+    const recipe = { ...curled.recipe, toolchains: { node: ">=18" } };
     const prepare = (source: string) =>
-      sandbox.prepare?.({ ...project, recipe: { source, toolchains: { node: ">=18" } } });
+      sandbox.prepare?.({ ...curled, recipe: { ...recipe, source } });
     await prepare("ci.yml");
     expect(JSON.stringify(await prepare("a setup agent"))).toMatch(/agent asks.*\(cached\)/u);
   });
@@ -58,45 +65,35 @@ describe.runIf(isolates)(`an install${needsBubblewrap}`, () => {
 
   it("can look up the machine's own name, as later jobs can", async () => {
     const lookUp = "getent hosts $(uname -n)";
-    const { output } = await scene(`${lookUp} > seen`);
-    const seen = await output(`cat node_modules/sign/seen; ${lookUp}`);
+    const { output } = await scene();
+    const seen = await output(`cat seen; ${lookUp}`, installing(`${lookUp} > seen`));
     expect(seen.match(/^127\.0\.0\.1 /gmu)).toHaveLength(2);
   });
 
   it("gives another owner neither the registry nor the cached packages", async () => {
-    const { sandbox, project, output, requests, alias } = await scene();
-    expect(await output("ls")).toBe("node_modules\n");
-    const id = "eve/hello";
+    const { sandbox, curled, output, requests, alias } = await scene();
+    expect(await output("ls", curled)).toBe("sign\n");
+    const others = { ...curled, id: "eve/library" };
     const remedy = `QUORUM_REGISTRIES_PATH allows it for this repository: ${alias}sign`;
-    expect(await sandbox.prepare?.({ ...project, id })).toEqual(failed(remedy, true));
-    expect(await output("ls", { id })).toBe("");
+    expect(await sandbox.prepare?.(others)).toEqual(failed(remedy, true));
+    expect(await output("ls", others)).toBe("");
     expect(requests).toHaveLength(1);
   });
 
   it("is retried by any job after an outage, and only by prepare after a denial", async () => {
-    const { sandbox, project, output, state } = await scene();
+    const { sandbox, curled: project, output, state } = await scene();
     state.status = 503;
     expect(await sandbox.prepare?.(project)).toEqual(failed("HTTP 503", false));
     expect(await sandbox.run(job("ls", { project }))).toMatchObject({ kind: "unavailable" });
     state.status = 401;
     expect(await sandbox.prepare?.(project)).toEqual(failed("check the credentials", true));
     state.status = 200;
-    expect(await output("ls")).toBe("");
+    expect(await output("ls", project)).toBe("");
     await sandbox.prepare?.(project);
-    expect(await output("ls")).toBe("node_modules\n");
+    expect(await output("ls", project)).toBe("sign\n");
   });
 
-  it("names the failure of each package manager", async () => {
-    const { sandbox, project, state, files } = await scene();
-    state.status = 401;
-    const tree = treeOf({ ...files, "go.mod": "not a module" });
-    const both = { ...project, base: { ...project.base, tree }, manifests: tree };
-    const result = await sandbox.prepare?.(both);
-    expect(result).toEqual(failed("npm could not install", true));
-    expect(result).toEqual(failed("go could not install", true));
-  });
-
-  it("names the error that remains after a conflict of peers was set aside", async () => {
+  it("names each manager's failure: for npm, what remains beside a conflict of peers", async () => {
     const { sandbox, project, state, files, alias } = await scene();
     state.status = 404;
     const dependencies = { sign: "1.2.0", plugin: "1.0.0" };
@@ -111,19 +108,22 @@ describe.runIf(isolates)(`an install${needsBubblewrap}`, () => {
     };
     const tree = treeOf({
       ...files,
+      "go.mod": "not a module",
       "package.json": JSON.stringify({ dependencies }),
       "package-lock.json": JSON.stringify({ lockfileVersion: 3, packages }),
     });
-    const conflicting = { ...project, base: { ...project.base, tree }, manifests: tree };
-    expect(await sandbox.prepare?.(conflicting)).toEqual(failed(".0.tgz", true));
+    const result = await sandbox.prepare?.({ ...projectWith(tree), install: project.install });
+    for (const text of ["npm could not install", ".0.tgz", "go could not install"]) {
+      expect(result).toEqual(failed(text, true));
+    }
   });
 
   it("leaves nothing when it is turned off or aborted", async () => {
-    const { sandbox, project, output, state, requests, cache } = await scene();
+    const { sandbox, curled, output, state, requests, cache } = await scene();
     expect(await output("ls", { install: { scripts: false, enabled: false } })).toBe("");
     state.status = 0;
     const stop = new AbortController();
-    const prepared = sandbox.prepare?.(project, stop.signal);
+    const prepared = sandbox.prepare?.(curled, stop.signal);
     await until("a download", () => requests.length > 0);
     stop.abort();
     expect(await prepared).toEqual(failed("aborted", false));
@@ -131,11 +131,10 @@ describe.runIf(isolates)(`an install${needsBubblewrap}`, () => {
   });
 
   it.each(["QUORUM_INSTALL_MB", "QUORUM_INSTALL_SECONDS"])("ends at %s", async (name) => {
-    const script = "head -c 3000000 /dev/urandom > large; sleep 600";
-    const { sandbox, project, cache } = await scene(script, { [name]: "1" });
+    const project = installing("head -c 3000000 /dev/urandom > large; sleep 600");
+    const { sandbox, cache } = await scene(undefined, { [name]: "1" });
     expect(await sandbox.prepare?.(project)).toEqual(failed(name, true));
-    // What was downloaded by then is kept.
-    expect(readdirSync(cache).filter((entry) => !entry.startsWith("downloads-"))).toEqual([]);
+    expect(readdirSync(cache)).toEqual([]);
   });
 });
 
@@ -146,35 +145,33 @@ describe.runIf(isolates)(`the install scripts of dependencies${needsBubblewrap}`
   } as const;
 
   it("run by default, but not if they are turned off or the run has no recipe", async () => {
-    const { output, requests } = await scene("touch built");
+    const launcher = 'basedir=$(dirname "$0"); exec node  "$basedir/../sign/index.js" "$@"';
+    const native = `mkdir ../.bin; echo '${launcher}' >../.bin/sign; rm index.js; cp /bin/sh index.js`;
+    const { output, requests } = await scene(`touch built; ${native}`);
     const isBuilt = async (more: Partial<SandboxProject>) =>
       (await output("ls node_modules/sign", more)).includes("built");
     expect(await isBuilt(byDefault)).toBe(true);
+    // They may replace a command by a native program, although pnpm starts it with Node.
+    expect(await output("sh node_modules/.bin/sign -c 'echo native'", byDefault)).toBe("native\n");
     expect(await isBuilt({ ...byDefault, install: { scripts: false } })).toBe(false);
     expect(await isBuilt({ install: byDefault.install })).toBe(false);
     expect(requests).toHaveLength(1);
   });
 
   it.each([
-    ["exit 1", false],
-    ["exit 0", true],
-  ])("that `%s` stay cached under a higher time limit: %s", async (script, staysCached) => {
-    const { open, project } = await scene(script);
-    const isCached = async (QUORUM_INSTALL_SECONDS: string) => {
-      const sandbox = await open({ QUORUM_INSTALL_SECONDS });
-      const prepared = await sandbox.prepare?.({ ...project, ...byDefault });
-      return JSON.stringify(prepared).includes("(cached)");
-    };
-    const results = [await isCached("100"), await isCached("100"), await isCached("200")];
+    ["fail", "echo Build failed: sign", false],
+    ["succeed", "true", true],
+  ])("that %s, as `%s` does, stay cached under a higher time limit: %s", async (...row) => {
+    const [, build, staysCached] = row;
+    const { sandbox, open } = await scene(undefined, { QUORUM_INSTALL_SECONDS: "100" });
+    const isCached = async (one: typeof sandbox) =>
+      JSON.stringify(await one.prepare?.(installing("true", { build }))).includes("(cached)");
+    const results = [
+      await isCached(sandbox),
+      await isCached(await open()),
+      await isCached(await open({ QUORUM_INSTALL_SECONDS: "200" })),
+    ];
     expect(results).toEqual([false, true, staysCached]);
-  });
-
-  it("may replace a command by a native program, although pnpm starts it with Node", async () => {
-    const launcher = 'basedir=$(dirname "$0"); exec node  "$basedir/../sign/index.js" "$@"';
-    const { output } = await scene(
-      `mkdir ../.bin; echo '${launcher}' >../.bin/sign; rm index.js; cp /bin/sh index.js`,
-    );
-    expect(await output("sh node_modules/.bin/sign -c 'echo native'", byDefault)).toBe("native\n");
   });
 
   it("reach no address, and a failure names the script, the address and the settings", async () => {
@@ -192,31 +189,35 @@ describe.runIf(isolates)(`the install scripts of dependencies${needsBubblewrap}`
 });
 
 describe.runIf(isolates)(`a recipe's install${needsBubblewrap}`, () => {
-  const download = "npm ci; mkdir ~/bin; echo echo $COLOUR > ~/bin/colour; chmod +x ~/bin/*";
-  const install = { download, build: "npm rebuild", files: ["package-lock.json"], path: ["~/bin"] };
-  const offline = { scripts: "offline" } as const;
-
-  it("runs scripts only in its build, and is cached by its variables", async () => {
+  it("runs scripts only in its build", async () => {
     const { output } = await scene("echo $npm_config_offline >> built");
-    const colour = (COLOUR: string) => {
-      const env = { COLOUR, NO_PROXY: "*", npm_config_https_proxy: "none" };
-      const recipe = { source: "the settings", env, install };
-      return output("colour; cat node_modules/sign/built; echo $GOPROXY", {
-        recipe,
-        install: offline,
-      });
+    const env = { NO_PROXY: "*", npm_config_https_proxy: "none" };
+    const download = "npm ci; mkdir ~/bin; echo echo own > ~/bin/own; chmod +x ~/bin/*";
+    const install = {
+      download,
+      build: "npm rebuild",
+      files: ["package-lock.json"],
+      path: ["~/bin"],
     };
-    expect([await colour("red"), await colour("blue")]).toEqual([
-      "red\ntrue\noff\n",
-      "blue\ntrue\noff\n",
-    ]);
+    const recipe = { source: "the settings", env, install };
+    const command = "own; cat node_modules/sign/built; echo $GOPROXY";
+    expect(await output(command, { recipe, install: { scripts: "offline" } })).toBe(
+      "own\ntrue\noff\n",
+    );
+  });
+
+  it("is cached by its variables", async () => {
+    const { output } = await scene();
+    const project = installing("echo $COLOUR > colour");
+    const colour = (COLOUR: string) =>
+      output("cat colour", { ...project, recipe: { ...project.recipe, env: { COLOUR } } });
+    expect([await colour("red"), await colour("blue")]).toEqual(["red\n", "blue\n"]);
   });
 
   it("fails with the output of a build that asks a registry, which it cannot reach", async () => {
-    const { sandbox, project, alias, requests } = await scene();
+    const { sandbox, alias, requests } = await scene();
     const build = `echo compiling; curl -fsS ${alias}late; echo done`;
-    const recipe = { source: "the settings", install: { download: "true", build, files: [] } };
-    const prepared = await sandbox.prepare?.({ ...project, recipe });
+    const prepared = await sandbox.prepare?.(installing("true", { build }));
     expect(prepared).toEqual(failed(`no network, and asked for ${alias}late`, true));
     expect(prepared).toMatchObject({
       error: { output: expect.stringMatching(/^compiling\n.*403\n$/u) },
