@@ -136,13 +136,15 @@ describe.skipIf(!isolates).each(places)(`hostile code in $place${needsBubblewrap
   });
 
   it("runs outside as a user who is not root", async () => {
-    const run = sandbox.run(job("sleep 86411", { limitMs: 2000 }));
+    const stop = new AbortController();
+    const run = sandbox.run(job("sleep 86411", { signal: stop.signal }));
     await eventually(() => expect(processesWith("86411").length).toBeGreaterThan(2));
     const sleepers = processesWith("86411").map((pid) => statusOf(pid));
     const uids = sleepers.map((status) => Number(/^Uid:\s+(\d+)/mu.exec(status)?.[1] ?? 1));
     if (process.getuid?.() === 0) expect(uids).not.toContain(0);
     else expect(new Set(uids)).toEqual(new Set([process.getuid?.()]));
-    expect((await run).kind).toBe("limit");
+    stop.abort();
+    expect((await run).kind).toBe("unavailable");
   });
 
   it("is stopped by the process limit in a fork bomb, which leaves nothing", async () => {

@@ -80,7 +80,9 @@ describe.skipIf(!isolates)(`services${needsBubblewrap}`, { timeout: 120_000 }, (
   });
 
   describe.skipIf(lacks("postgresql"))(`PostgreSQL${needs("postgresql")}`, () => {
-    const plain = having({ kind: "postgres", version: "9.6" });
+    /** Its data is prepared once for all tests. */
+    const first: Service = { kind: "postgres", version: "9.6" };
+    const plain = having(first);
     const psql = (sql: string) => `psql -U postgres -Atqc '${sql}'`;
     const migration = psql("create table t (id serial); insert into t default values");
 
@@ -90,9 +92,9 @@ describe.skipIf(!isolates)(`services${needsBubblewrap}`, { timeout: 120_000 }, (
       );
       expect(requests.at(-1)?.main?.ranges[0]).toBe("10");
       const identity = psql("select system_identifier from pg_control_system()");
-      const first = await printed(plain, identity);
-      expect(first).toMatch(/^\d+\n$/u);
-      expect(await printed(plain, identity)).toBe(first);
+      const id = await printed(plain, identity);
+      expect(id).toMatch(/^\d+\n$/u);
+      expect(await printed(plain, identity)).toBe(id);
       expect(readdirSync(join(cache, "dependencies"))).toHaveLength(1);
     });
 
@@ -143,7 +145,7 @@ describe.skipIf(!isolates)(`services${needsBubblewrap}`, { timeout: 120_000 }, (
 
     it("takes any text as user, password and database, beside a second server", async () => {
       const own = { user: odd, password: odd, databases: [odd, "two"], hosts: ["db"], port: 5433 };
-      const project = await prepared({ kind: "postgres" }, { kind: "postgres", ...own });
+      const project = await prepared(first, { kind: "postgres", ...own });
       const command = `${psql("show port")}
         export PGHOST=db PGPORT=5433 PGUSER="$ODD" PGDATABASE="$ODD"
         PGPASSWORD="$ODD" psql -Atc 'select current_database(), current_setting($$is_superuser$$)'
@@ -154,7 +156,7 @@ describe.skipIf(!isolates)(`services${needsBubblewrap}`, { timeout: 120_000 }, (
 
     it("says why its data cannot be prepared, and leaves jobs the other services", async () => {
       const project = having(
-        { kind: "postgres", version: "9.6" },
+        first,
         { kind: "postgres", user: "pg_x", port: 5434 },
         { kind: "redis", port: 5432 },
       );

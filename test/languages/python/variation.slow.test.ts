@@ -1,6 +1,6 @@
 // The calls of a tiny Python repository's tests are recorded and varied in the real sandbox.
 import { spawnSync } from "node:child_process";
-import { beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { z } from "zod";
 import { assert } from "../../../src/core/kernel.ts";
 import type { Tree } from "../../../src/core/tree.ts";
@@ -55,10 +55,12 @@ const change = { base, head, lines };
 const difference = z.object({ setup: z.string(), call: z.string(), isExpected: z.boolean() });
 const canRun = isolates && spawnSync("/usr/bin/python3", ["-c", "import hypothesis"]).status === 0;
 
+const sandbox = canRun ? await opened({ slots: 1 }) : null;
+afterAll(() => sandbox?.close());
+
 async function run(job: ProbeJob | null) {
-  assert(job !== null, "calls were recorded");
-  const sandbox = await opened({ slots: 1 });
-  return finished(await sandbox.run({ ...job, limitMs: 150_000 }).finally(() => sandbox.close()));
+  assert(sandbox !== null && job !== null, "calls were recorded");
+  return finished(await sandbox.run({ ...job, limitMs: 150_000 }));
 }
 
 /** Only the base's tests are recorded. The first file is the changed source. */
