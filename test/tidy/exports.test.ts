@@ -1,8 +1,9 @@
 // Every export of src and lab is imported somewhere.
+import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseSync } from "oxc-parser";
 import { expect, it } from "vitest";
-import { sources } from "./source.ts";
+import { top } from "./source.ts";
 
 /** Loaded by bin/ or by other people's programs. */
 const entries = ["src/action.ts", "src/app.ts", "src/cli.ts", "src/forge/forge.ts"];
@@ -11,13 +12,18 @@ it("has no export without a user", () => {
   const usedWhole = new Set(entries);
   const used = new Set<string>();
   const exported: { file: string; name: string }[] = [];
-  for (const { file, lines, imports } of sources("src", "lab", "test", "scripts")) {
-    const { module } = parseSync(file, lines.join("\n"));
+  for (const file of globSync("{src,lab,test,scripts}/**/*.ts", { cwd: top })) {
+    if (file.endsWith(".d.ts")) continue;
+    const text = readFileSync(join(top, file), "utf8");
+    // Unlike `sources`, this builds no syntax tree, which takes most of the time.
+    const { module } = parseSync(file, text);
     const use = (from: string, name: string | null) => {
       const target = join(dirname(file), from);
       return name === null ? usedWhole.add(target) : used.add(`${target} ${name}`);
     };
-    for (const one of imports) if (one.later) use(one.from, null);
+    for (const { moduleRequest } of module.dynamicImports) {
+      use(text.slice(moduleRequest.start + 1, moduleRequest.end - 1), null);
+    }
     for (const { moduleRequest, entries: names } of module.staticImports) {
       for (const { importName } of names) use(moduleRequest.value, importName.name);
     }
@@ -31,5 +37,6 @@ it("has no export without a user", () => {
     .filter(({ file }) => !usedWhole.has(file))
     .map(({ file, name }) => `${file} ${name}`)
     .filter((one) => !used.has(one));
+  expect(exported).not.toEqual([]);
   expect(unused).toEqual([]);
 });

@@ -40,6 +40,9 @@ const files = {
   [suite]: imports + testCase("rounds halves up", 2.5, 3),
 };
 
+/** Prints the report of the suite above at once, for tests that are about something else. */
+export const passing = String.raw`printf 'TAP version 13\nok 1 - rounds halves up\n1..1\n'`;
+
 export const fenced = (text: string): string => `\`\`\`\n${text.trim()}\n\`\`\`\n`;
 export const swap = (to: string, old = "Math.round(x)", path = source): string =>
   `@@ ${path}\n<<<<<<< old\n${old}\n=======\n${to}\n>>>>>>> new\n`;

@@ -4,7 +4,17 @@ import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import type { AnsweredSample } from "../../../src/core/prompts/tools.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
-import { ask, coding, fenced, inSandbox, right, source, swap, usage } from "./workplace.ts";
+import {
+  ask,
+  coding,
+  fenced,
+  inSandbox,
+  passing,
+  right,
+  source,
+  swap,
+  usage,
+} from "./workplace.ts";
 
 const sandboxed = await inSandbox();
 const place = sandboxed();
@@ -114,9 +124,9 @@ describe.skipIf(!isolates)("an author with a workspace", () => {
   });
 
   it("keeps the edits of a command that hangs", async () => {
-    const short = sandboxed({ limits: { testSeconds: 8 } });
+    const short = sandboxed({ config: { test: passing }, limits: { testSeconds: 3 } });
     const asked = await ask(short, coding, shell(`${fix}; sleep 600`), calling({ answer: "" }));
-    expect(resultsIn(asked)[0]).toMatch(/did not end within 8 seconds[^]*Changed: src/u);
+    expect(resultsIn(asked)[0]).toMatch(/did not end within 3 seconds[^]*Changed: src/u);
   });
 
   it("hands in its work even if it never answers", async () => {

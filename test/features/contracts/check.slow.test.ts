@@ -9,13 +9,18 @@ import { checkContracts, measureStrength } from "../../../src/features/contracts
 import { readContract, resultText } from "../../../src/features/contracts/model/text.ts";
 import { treeOf } from "../../adapters/sandbox/job.ts";
 import { isolates, opened } from "../../adapters/sandbox/opened.ts";
+import { withLessPatience } from "../sharing.ts";
 
 const real = isolates ? await opened({ slots: 1 }) : null;
 afterAll(() => real?.close());
 const sandbox: Pick<RunSandbox, "command"> = {
   command(job) {
     assert(real !== null, "there is a sandbox");
-    return real.run({ ...job, limitMs: 150_000 });
+    const hangs = languages.some(({ endless }) =>
+      [...job.tree.values()].some(({ content }) => String(content).includes(endless)),
+    );
+    const given = hangs ? withLessPatience(job, ".quorum-contracts.json") : job;
+    return real.run({ ...given, limitMs: 150_000 });
   },
 };
 
@@ -34,6 +39,8 @@ async function said(files: Readonly<Record<string, string>>, ...lines: readonly 
 }
 
 const n = "input n: integer 0..1000";
+/** For a contract that is tried on all its inputs. */
+const few = "input n: integer 0..20";
 const everyType =
   "input x: { a: number 0.5..2, b: optional boolean, " +
   'c: list 1..2 of string 2 of "é😀-", d: 1 | "k" }';
@@ -94,7 +101,7 @@ for (const { name, skips, code, ...words } of languages) {
     });
 
     it("lets a call throw only where it says so", async () => {
-      const ask = (line: string) => said(code(words.throwing), "f", n, line);
+      const ask = (line: string) => said(code(words.throwing), "f", few, line);
       expect(await ask("ensures: true")).toBe(
         `f(10) → throws ${words.thrown}. Broken: the call must not throw`,
       );
@@ -104,14 +111,14 @@ for (const { name, skips, code, ...words } of languages) {
 
     it("sees inputs before and after the call, and a generator's values", async () => {
       const lines = words.size.map((one) => `ensures: ${one}`);
-      expect(await said(code(words.lazy), "f", "input n: list of boolean", ...lines)).toMatch(
+      expect(await said(code(words.lazy), "f", "input n: list 0..3 of boolean", ...lines)).toMatch(
         /^Held/u,
       );
     });
 
     it("has not held where it checked nothing, or is itself wrong", async () => {
       const ask = (...lines: string[]) => said(code("n"), ...lines);
-      expect(await ask("f", n, "requires: n < 0", "ensures: true")).toMatch(/^vacuous: /u);
+      expect(await ask("f", few, "requires: n < 0", "ensures: true")).toMatch(/^vacuous: /u);
       expect(await ask("f", n, "ensures: reslt")).toMatch(/^contract: .*reslt/u);
       expect(await ask("f", n, "ensures: n +")).toMatch(/^contract: .*does not compile/u);
       expect(await ask("g", n, "throws: true")).toMatch(/^missing: /u);
@@ -148,7 +155,7 @@ describe.skipIf(!isolates)("a contract in TypeScript", { timeout: 180_000 }, () 
       text.replace(/__version = "[\d.]+"/u, '__version = "3.99.0"'),
     ]);
     const files = { "a.mjs": "export const f = (n) => n;", ...Object.fromEntries(own) };
-    expect(await said(files, "f", n, "ensures: true")).toContain("fast-check 3.99.0");
+    expect(await said(files, "f", few, "ensures: true")).toContain("fast-check 3.99.0");
   });
 });
 
@@ -162,9 +169,7 @@ for (const [index, [path, text, min]] of clamps.entries()) {
   test(`names the mutants of ${path} that survive`, { timeout: 180_000 }, async () => {
     const tree = treeOf({ [path]: text, ".gitattributes": "* text eol=crlf" });
     const measure = async (ensures: string) => {
-      const contract = contractOf(
-        `function: ${path}#f\ninput n: integer 0..20\nensures: ${ensures}`,
-      );
+      const contract = contractOf(`function: ${path}#f\n${few}\nensures: ${ensures}`);
       return measureStrength(sandbox, await openSyntax(), tree, contract);
     };
     const survivor = { path, line: 2, after: expect.stringContaining("n >= 9") };

@@ -7,6 +7,7 @@ import {
   ask,
   coding,
   inSandbox,
+  passing,
   right,
   source,
   swap,
@@ -16,7 +17,7 @@ import {
 const sandboxed = await inSandbox();
 
 function place(files: Scene["files"] & object, more: Scene = {}) {
-  const given = sandboxed({ files, ...more });
+  const given = sandboxed({ files, config: { test: passing }, ...more });
   const conventions = conventionsIn(given.tree, []).found;
   return { ...given, run: { ...given.run, started: { ...given.run.started, conventions } } };
 }

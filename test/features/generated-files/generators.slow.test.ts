@@ -13,6 +13,7 @@ import {
   coding,
   fenced,
   inSandbox,
+  passing,
   patchOf,
   right,
   suite,
@@ -29,7 +30,8 @@ const raise = swap("64", "20", "limit.txt");
 const byHand = (to: string) => swap(to, "20", "limit.gen");
 
 async function answer(scene: Scene, edits: string) {
-  const place = sandboxed({ ...scene, files: { ...files, ...scene.files } });
+  const config = { test: passing, ...scene.config };
+  const place = sandboxed({ ...scene, config, files: { ...files, ...scene.files } });
   const { sandbox } = place;
   assert(sandbox !== null, "the tests are skipped without a sandbox");
   const jobs: GeneratorJob[] = [];

@@ -68,7 +68,8 @@ async function played() {
     base,
     terms: { issue: { number: 7, title: "Digits", body: "Parse a digit. ".repeat(300) } },
     config: {
-      test: "node --test test/*.test.ts",
+      test: "node --test --test-isolation=none test/*.test.ts",
+      limits: { ...stage().started.config.limits, testRuns: 1 },
       vote: {
         ...stage().started.config.vote,
         unanimous: 3,

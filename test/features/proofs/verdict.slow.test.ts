@@ -37,7 +37,7 @@ describe.skipIf(!hasCoq)(`Coq${needsCoq}`, { timeout: 120_000 }, () => {
     );
 
   it("accepts a proof, and tells it from what was proved before and what is not", async () => {
-    expect(await judged(`Require Import Lia. ${statement} induction n; simpl; lia. Qed.`)).toEqual({
+    expect(await judged(`${statement} ${proof}`)).toEqual({
       kind: "passed",
       prover: "coq",
       tool: expect.stringMatching(/^Coq \d/u),
@@ -85,16 +85,16 @@ describe.skipIf(!hasCoq)(`Coq${needsCoq}`, { timeout: 120_000 }, () => {
   });
 
   it("finds a definition with the same text and another meaning, but not an import", async () => {
-    const text = (start: string, end: string) => ({
+    const text = (start: string, end: string, u = "Admitted.") => ({
       "A.v": `${start} Module M. Definition claim := Nat.add 1 1 = 2 -> False. End M.
-        Theorem t : M.claim. ${end} Theorem u : 1 + 1 = 2. ${start ? "lia. Qed." : "Admitted."}`,
+        Theorem t : M.claim. ${end} Theorem u : 1 + 1 = 2. ${u}`,
     });
     const [prover, base] = [coqProver("coq", {}), text("", "Admitted.")];
-    const captured = text("Require Import Lia. Definition False := True.", "now intro. Qed.");
+    const captured = text("Definition False := True.", "now intro. Qed.", "auto. Qed.");
     expect(await verdictOn(prover, base, captured)).toMatchObject({
       because: "the definition of A.M.claim means something else than on the base",
     });
-    const imported = text("Require Import Arith List Lia.", "Admitted.");
+    const imported = text("Require Import Arith List Lia.", "Admitted.", "lia. Qed.");
     expect(await verdictOn(prover, base, imported)).toMatchObject({ proved: [{ name: "A.u" }] });
   });
 

@@ -1,15 +1,17 @@
 // The setup agent in the real sandbox: what the fixed check refuses, and what its shell reaches.
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { SandboxOptions } from "../../../src/adapters/sandbox/sandbox.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { sha } from "../../../src/core/kernel.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import type { Sandbox } from "../../../src/core/verify/sandbox-port.ts";
 import type { CallModel } from "../../../src/engine/agents/agents.ts";
 import { findTests } from "../../../src/engine/verification/find-tests.ts";
 import { baseProject } from "../../../src/engine/verification/sandbox.ts";
 import { listener, privateRegistry, token } from "../../adapters/sandbox/install/registry.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
 import { treeOf } from "../../core/patch/trees.ts";
+import { sharingJobs } from "../sharing.ts";
 
 const files = {
   "package.json": '{"type":"module","scripts":{"test":"node --test"}}',
@@ -20,16 +22,24 @@ const files = {
     const names = (process.env.NAMES ?? "").split(" ").filter(Boolean);
     for (const name of ["one", "two", ...names]) test(name, () => a);`,
 };
-const tap = "node --test --test-reporter=tap";
+const tap = "node --test --test-isolation=none --test-reporter=tap";
 const report = String.raw`printf 'TAP version 13\nok 1 - one\nok 2 - two\n1..2\n'`;
 
 const recipe = (fields: object): string => JSON.stringify({ env: { MODE: "test" }, ...fields });
 const shell = (command: string): string => `SHELL\n\`\`\`\n${command}\n\`\`\``;
 
-/** The agent gives these replies, and then gives up. @returns also what it was told after each. */
-async function setUp(replies: readonly string[], options: SandboxOptions = {}, more = {}) {
+const real = isolates ? await opened() : null;
+afterAll(() => real?.close());
+const shared = sharingJobs(real as Sandbox);
+
+async function ownSandbox(options: SandboxOptions): Promise<Sandbox> {
   const sandbox = await opened(options);
   onTestFinished(() => sandbox.close());
+  return sandbox;
+}
+
+/** The agent gives these replies, and then gives up. @returns also what it was told after each. */
+async function setUp(replies: readonly string[], sandbox = shared(), more = {}) {
   const prompts: Prompt[] = [];
   const call: CallModel = async (prompt) => {
     const text = replies[prompts.push(prompt) - 1] ?? "ANSWER\ngiveUp: no idea";
@@ -96,7 +106,7 @@ describe.runIf(isolates)(`the setup agent${needsBubblewrap}`, { timeout: 120_000
     const test = { services: { db: { image: "postgres" } }, steps: [{ run: "npm test" }] };
     const workflow = { on: "push", jobs: { test: { "runs-on": "ubuntu-latest", ...test } } };
     const more = { ".github/workflows/ci.yml": JSON.stringify(workflow) };
-    const { result, prompts } = await setUp([], { install }, more);
+    const { result, prompts } = await setUp([], await ownSandbox({ install }), more);
     const because = expect.stringMatching(/^Tests cannot have PostgreSQL.*MICROMAMBA is off/);
     expect([result, prompts]).toEqual([{ kind: "unusable", because }, []]);
   });
@@ -142,7 +152,7 @@ describe.runIf(isolates)(`the setup agent${needsBubblewrap}`, { timeout: 120_000
         shell(`online ${forbidden}; ${direct}; ${forbidden}`),
         `ANSWER\n${recipe({ install: { download: `${forbidden}; exit 1` }, test: forbidden })}`,
       ],
-      { install: registry.settings() },
+      await ownSandbox({ install: registry.settings() }),
     );
     expect(told[0]).toContain("unreachable\nunreachable");
     expect(told[1]).toContain("status 200");

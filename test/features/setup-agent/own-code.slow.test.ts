@@ -1,8 +1,13 @@
 // A recipe's install is kept for all jobs, so nothing in it may stand in for the repository's code.
-import { describe, expect, it, onTestFinished } from "vitest";
+import { chmodSync, mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { removeFolder } from "../../../src/adapters/sandbox/folders.ts";
+import { readInstallSettings } from "../../../src/adapters/sandbox/install/registries.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
+import { assert } from "../../../src/core/kernel.ts";
 import { findTests } from "../../../src/engine/verification/find-tests.ts";
-import { privateRegistry } from "../../adapters/sandbox/install/registry.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
 
@@ -20,11 +25,21 @@ const tree = treeOf({
 const copy = "mkdir dist; tr -d ';' <src/b.js >dist/b.js";
 const cause = expect.stringContaining("The recipe's install does not get the repository's code");
 
+const cache = mkdtempSync(join(tmpdir(), "quorum-install-"));
+chmodSync(cache, 0o755);
+const installing = readInstallSettings({ QUORUM_CACHE: cache }, cache);
+assert(installing.ok, "the settings are valid");
+const sandbox = isolates ? await opened({ install: installing.value }) : null;
+afterAll(async () => {
+  await sandbox?.close();
+  await removeFolder(cache);
+});
+
 async function find(install: { download: string; build?: string; files?: string[] }, setup = ":") {
-  const sandbox = await opened({ install: (await privateRegistry()).settings() });
-  onTestFinished(() => sandbox.close());
+  assert(sandbox !== null, "the tests are skipped without a sandbox");
   const recipe = { install: { files: [], ...install } };
-  const settings = { ...defaultConfig, recipe, setup, test: "node --test --test-reporter=tap" };
+  const test = "node --test --test-isolation=none --test-reporter=tap";
+  const settings = { ...defaultConfig, recipe, setup, test };
   const project = { ...projectWith(tree), install: defaultConfig.install };
   return findTests({ project, settings, sandbox }, {});
 }

@@ -61,6 +61,19 @@ async function played(terms: Play["terms"] = {}, files: Record<string, string> =
   return { one, prompts };
 }
 
+let reviewedRun: ReturnType<typeof played> | undefined;
+
+/** One run with a review of its structure, and two documents that together exceed a batch. */
+function reviewed() {
+  const issue = { number: 7, title: "Rounding", body: "Specification: spec.md, zero.md" };
+  const filler = "So it is. ".repeat(500);
+  const documents = {
+    "spec.md": baseFiles["spec.md"] + filler,
+    "zero.md": `# The neutral element\n\n${zeroRule}\n${filler}`,
+  };
+  return (reviewedRun ??= played({ reviewsStructure: true, testsByTopic: true, issue }, documents));
+}
+
 it.skipIf(!isolates)(
   "fixes, measures, cleans up and documents without a person",
   async () => {
@@ -101,7 +114,7 @@ it.skipIf(!isolates)(
 it.skipIf(!isolates)(
   "merges a refactoring with the tests that follow it, and drops those that change a result",
   async () => {
-    const { one, prompts } = await played({ reviewsStructure: true });
+    const { one, prompts } = await reviewed();
     const run = one.run();
     expect(blockedUnits(run)).toEqual([]);
     expect(run.phase).toEqual({ kind: "done" });
@@ -126,17 +139,7 @@ it.skipIf(!isolates)(
 it.skipIf(!isolates)(
   "names conformance tests by topic, and gives all authors the helpers of the first",
   async () => {
-    const issue = { number: 7, title: "Rounding", body: "Specification: spec.md, zero.md" };
-    // Together they exceed a batch.
-    const filler = "So it is. ".repeat(500);
-    const zero = {
-      "spec.md": baseFiles["spec.md"] + filler,
-      "zero.md": `# The neutral element\n\n${zeroRule}\n${filler}`,
-    };
-    const { one, prompts } = await played(
-      { reviewsStructure: true, testsByTopic: true, issue },
-      zero,
-    );
+    const { one, prompts } = await reviewed();
     expect(blockedUnits(one.run())).toEqual([]);
     expect(one.run().phase).toEqual({ kind: "done" });
     const files = Object.fromEntries(one.summary().files);

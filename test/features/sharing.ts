@@ -1,0 +1,37 @@
+// Spares the tests of a file the jobs that an earlier test ran, and long waits for code that hangs.
+import { assert } from "../../src/core/kernel.ts";
+import { textAt, type Tree } from "../../src/core/tree.ts";
+import type { Sandbox, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
+import { jobKey } from "../../src/engine/verification/sandbox.ts";
+import { withFiles } from "../../src/languages/supervisor.ts";
+import { pathAt } from "../core/patch/trees.ts";
+
+/**
+ * @returns a maker of views of the sandbox. The n-th run of a job in one view has the outcome of
+ * its n-th run in any other, so a repetition within a view still shows what is unsteady.
+ */
+export function sharingJobs(sandbox: Sandbox): () => Sandbox {
+  const outcomes = new Map<string, Promise<SandboxOutcome>[]>();
+  return () => {
+    const times = new Map<string, number>();
+    return {
+      ...sandbox,
+      run(job) {
+        if (job.workspace?.name) return sandbox.run(job);
+        const key = JSON.stringify([jobKey(job), job.workspace, job.env]);
+        const [known, time] = [outcomes.get(key) ?? [], times.get(key) ?? 0];
+        outcomes.set(key, known);
+        times.set(key, time + 1);
+        return (known[time] ??= sandbox.run(job));
+      },
+    };
+  };
+}
+
+/** Lowers the three seconds that a supervisor gives a call, if the job has this file of one. */
+export function withLessPatience<Job extends { readonly tree: Tree }>(job: Job, path: string): Job {
+  const text = textAt(job.tree, pathAt(path));
+  if (text === null) return job;
+  assert(text.match(/\b3000\b/gu)?.length === 1, `${path} states the limit once`);
+  return { ...job, tree: withFiles(job.tree, { [path]: text.replace(/\b3000\b/u, "400") }) };
+}
