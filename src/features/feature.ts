@@ -11,10 +11,12 @@ interface AuthorField {
 }
 
 export interface Feature {
+  /** `summary/engine.ts` asks for them and reads them. Short prompts ask only for code. */
   readonly authorFields?: (run: Run) => readonly AuthorField[];
   /**
    * Paragraphs of Markdown that follow the opening of a pull request. Text from people or models
-   * must pass through `neutral`, `sentence` or `code` of core/report/markdown.ts.
+   * must pass through `neutral`, `sentence` or `code` of core/report/markdown.ts, and a list
+   * through `fitLines`, because a plan can have 300 units.
    * @param unit its index in the plan; absent for the final pull request, which has all units.
    */
   readonly pullRequestLines?: (run: Run, unit?: number) => readonly string[];

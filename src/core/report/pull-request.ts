@@ -90,7 +90,7 @@ export function unitPull(run: Run, i: number): PullText {
     (`${prefix}${subject}` || `Issue ${issue.number}`);
   const shown = parts.filter((part) => part !== "");
   const top = isOwnBranch(run.branch.name) ? "" : templateAbove(run, shown, i);
-  const head = withSummary(top, summaryMarkdown(run, run.single ? undefined : i));
+  const head = headingText(top, summaryMarkdown(run, run.single ? undefined : i));
   return { title, body: run.single ? withCoverage(run, shown, head) : head + shown.join("\n\n") };
 }
 
@@ -98,7 +98,7 @@ const featureLines = (run: Run, unit?: number): readonly string[] =>
   features.flatMap((feature) => feature.pullRequestLines?.(run, unit) ?? []);
 
 /** What stands above the evidence. A filled-in template may hold the summary already. */
-function withSummary(template: string, summary: readonly string[]): string {
+function headingText(template: string, summary: readonly string[]): string {
   return template + summary.flatMap((one) => (template.includes(one) ? [] : `${one}\n\n`)).join("");
 }
 
@@ -299,7 +299,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
   const subject = plain(issue.title, 120) || `Issue ${issue.number}`;
   return {
     title: conventionalTitleOf(run, subject) ?? subject,
-    body: withCoverage(run, parts, withSummary(templateAbove(run, parts), summary)),
+    body: withCoverage(run, parts, headingText(templateAbove(run, parts), summary)),
   };
 }
 
