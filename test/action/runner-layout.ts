@@ -1,6 +1,8 @@
 // A folder laid out like a hosted runner, with a canary wherever a real one holds a secret.
 import { execFile } from "node:child_process";
-import { mkdirSync, realpathSync, symlinkSync } from "node:fs";
+import { randomUUID } from "node:crypto";
+import { mkdirSync, realpathSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { z } from "zod";
 import { changeOwner, linkOrCopy, mirrorFolder } from "../../src/adapters/sandbox/folders.ts";
@@ -13,6 +15,10 @@ export const sent = Buffer.from(`x-access-token:${canary("checkout")}`).toString
 
 /** A runner's user is not root. Root stays root only if nobody else can read this checkout. */
 const user = process.getuid?.() === 0 && isTraversable(".") ? { uid: 60_590, gid: 60_590 } : null;
+
+/** The runner's user cannot use the checkout's compile cache, so the runners share this one. */
+const compiled = join(tmpdir(), `quorum-compiled-${randomUUID()}`);
+export const removeCompiled = (): void => rmSync(compiled, { recursive: true, force: true });
 
 export type Runner = ReturnType<typeof layOut>;
 
@@ -89,7 +95,8 @@ export async function runNode(runner: Runner, args: readonly string[], more = {}
   // Before the hard link is made, so that the original keeps its owner.
   await changeOwner(runner.home, user);
   const node = placeNode(join(runner.home, "runners/2.330.0/externals/node24"));
-  const options = { ...user, cwd: runner.workspace, env: { ...runner.env, ...more } };
+  const env = { ...runner.env, NODE_COMPILE_CACHE: compiled, ...more };
+  const options = { ...user, cwd: runner.workspace, env };
   return new Promise<{ code: unknown; output: string }>((done) => {
     execFile(node, args, options, (error, output, complaint) =>
       done({ code: error?.code ?? 0, output: output + complaint }),

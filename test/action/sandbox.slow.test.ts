@@ -2,11 +2,21 @@
 import { chmodSync, linkSync, readFileSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it } from "vitest";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { runs } from "../cli/checkout/printed.ts";
 import { committed, git, installed, write } from "../cli/halves.ts";
-import { canary, inSandbox, onRunner, sent, setUpNode, setUpPython } from "./runner-layout.ts";
+import {
+  canary,
+  inSandbox,
+  onRunner,
+  removeCompiled,
+  sent,
+  setUpNode,
+  setUpPython,
+} from "./runner-layout.ts";
+
+afterAll(removeCompiled);
 
 /** Prints each file, variable and command line that holds a canary. It holds none itself. */
 const search = `p='canary[-]|${sent.slice(0, 12)}[${sent[12]}]'; env | grep -E "$p"

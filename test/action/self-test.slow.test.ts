@@ -1,10 +1,19 @@
 // `self-test: true` through the action's entry, on a folder laid out like a runner.
 import { chmodSync, readdirSync } from "node:fs";
 import { resolve } from "node:path";
-import { describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it } from "vitest";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { committed, everythingIn, installed, write } from "../cli/halves.ts";
-import { canary, onRunner, runNode, setUpNode, type Runner } from "./runner-layout.ts";
+import {
+  canary,
+  onRunner,
+  removeCompiled,
+  runNode,
+  setUpNode,
+  type Runner,
+} from "./runner-layout.ts";
+
+afterAll(removeCompiled);
 
 const selfTest = (runner: Runner, more = {}) =>
   runNode(runner, [resolve("bin/action.js")], { "INPUT_SELF-TEST": "true", ...more });
@@ -29,19 +38,25 @@ describe.skipIf(!isolates)(`the action's self-test${needsBubblewrap}`, () => {
     180_000,
   );
 
-  it.each(["checkout", "runtime"])("fails if tested code can read the %s token", (name) =>
+  it("fails if tested code can read the checkout token or the runtime token", () =>
     onRunner(committed, async (runner) => {
+      const [names, grep] = [["checkout", "runtime"], "node_modules/.bin/grep"];
       // Too large to be searched when it is staged.
-      const dump = " ".repeat(2 * 1024 * 1024) + canary(name);
-      const grep = "node_modules/.bin/grep";
-      write(runner.workspace, { ...installed, "node_modules/sign/dump": dump, [grep]: "" });
+      const dump = (name: string) => " ".repeat(2 * 1024 * 1024) + canary(name);
+      const dumps = Object.fromEntries(
+        names.map((name) => [`node_modules/sign/${name}`, dump(name)]),
+      );
+      write(runner.workspace, { ...installed, ...dumps, [grep]: "" });
       chmodSync(resolve(runner.workspace, grep), 0o755);
       const { code, output } = await selfTest(runner);
-      expect(output).toMatch(/^::error::.* \/w\/node_modules\/sign\/dump holds a secret/mu);
-      expect(output).not.toContain(canary(name));
+      for (const name of names) {
+        expect(output).toMatch(
+          RegExp(`^::error::.* /w/node_modules/sign/${name} holds a secret`, "mu"),
+        );
+        expect(output).not.toContain(canary(name));
+      }
       expect(code).toBe(1);
-    }),
-  );
+    }));
 
   it("fails with the remedy where there is no sandbox", () =>
     onRunner(null, async (runner) => {

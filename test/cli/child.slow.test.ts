@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import * as halves from "./halves.ts";
-import { quorum } from "./quorum.ts";
+import { inProcess } from "./in-process.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum part "));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -22,13 +22,13 @@ describe.skipIf(!isolates)(`a part that a child run works${needsBubblewrap}`, ()
     async () => {
       const repo = path("repo");
       mkdirSync(repo);
-      halves.repository(repo, halves.committed);
+      halves.repository(repo, halves.configured);
       halves.write(repo, halves.installed);
       writeFileSync(path("issue.md"), halves.issue);
       writeFileSync(path("book.json"), halves.partedBook());
       const files = ["--issue", path("issue.md"), "--answers", path("book.json")];
       const argv = ["run", "--repo", repo, ...files, "--keep", path("kept")];
-      const ended = await quorum(argv, { QUORUM_SEED: "7", TMPDIR: folder });
+      const ended = await inProcess(argv, { QUORUM_SEED: "7", TMPDIR: folder });
       expect(ended).toMatchObject({ code: 0, err: "" });
       expect(ended.out).toContain("u1 is delegated to a child run on issue #2");
       expect(ended.out).toMatch(/ merge quorum\/1-\w+\n/);

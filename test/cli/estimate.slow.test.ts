@@ -10,12 +10,12 @@ import { completion, saying } from "../adapters/models/questions.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { replyTo } from "./adding.ts";
 import * as halves from "./halves.ts";
-import { quorum } from "./quorum.ts";
+import { inProcess } from "./in-process.ts";
 
 it.skipIf(!isolates)(`estimates a run from the one before it${needsBubblewrap}`, async () => {
   const folder = mkdtempSync(join(tmpdir(), "quorum-estimate-"));
   const repo = join(folder, "repo");
-  halves.repository(repo, halves.committed);
+  halves.repository(repo, halves.configured);
   halves.write(repo, halves.installed);
   halves.write(folder, { "issue.md": "# Add numbers\n\nadd(1, 2) should be 3.\n" });
   const usage = { prompt_tokens: 900, completion_tokens: 100, total_tokens: 1000 };
@@ -32,7 +32,7 @@ it.skipIf(!isolates)(`estimates a run from the one before it${needsBubblewrap}`,
   });
   const address = server.address();
   const run = () =>
-    quorum(["run", "--repo", repo, "--issue", join(folder, "issue.md")], {
+    inProcess(["run", "--repo", repo, "--issue", join(folder, "issue.md")], {
       OPENAI_BASE_URL: `http://127.0.0.1:${typeof address === "object" ? address?.port : 0}/v1`,
       QUORUM_MODEL: "m",
       QUORUM_PRICE_IN: "10",

@@ -11,6 +11,9 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 
+/** The cheapest way to run Node's tests: no npm, and one process for all files. */
+export const nodeTest = "node --test --experimental-test-isolation=none";
+
 const locked = { "node_modules/sign": { version: "1.2.0" } };
 const root = { name: "halves", version: "1.0.0" };
 const lock = { ...root, lockfileVersion: 3, packages: { "": root, ...locked } };
@@ -21,7 +24,7 @@ export const committed: Readonly<Record<string, string>> = {
   "package.json": JSON.stringify({
     ...root,
     type: "module",
-    scripts: { test: "node --test --experimental-test-isolation=none" },
+    scripts: { test: nodeTest },
     dependencies: { sign: "^1.0.0" },
   }),
   "package-lock.json": JSON.stringify(lock),
@@ -34,6 +37,12 @@ export const committed: Readonly<Record<string, string>> = {
   ".github/workflows/ci.yml":
     "on: [push, pull_request]\njobs:\n  test:\n    steps:\n" +
     "      - run: npm ci\n      - run: npm test\n",
+};
+
+/** The same with its test command in the settings, so that no job starts npm. */
+export const configured: Readonly<Record<string, string>> = {
+  ...committed,
+  ".github/quorum.yml": `${committed[".github/quorum.yml"]}test: ${nodeTest}\n`,
 };
 
 /** What `npm ci` would leave. */

@@ -9,7 +9,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import { spoiled } from "../core/run/answers.ts";
 import { answered, fold, startedWith } from "../core/run/facts.ts";
 import { eventsOf } from "../golden/golden.ts";
-import { quorum } from "./quorum.ts";
+import { inProcess } from "./in-process.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-json-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -22,7 +22,7 @@ function journalWith(name: string, events: readonly Event[]): string {
   return file;
 }
 
-const printed = async (...args: string[]) => JSON.parse((await quorum([...args, "--json"])).out);
+const printed = async (...args: string[]) => JSON.parse((await inProcess([...args, "--json"])).out);
 
 /** `a.0.b` for each of the names, which are separated by spaces. */
 const under = (path: string, names: string): string[] =>

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
-import { git, repository, write } from "./halves.ts";
-import { quorum } from "./quorum.ts";
+import { git, nodeTest, repository, write } from "./halves.ts";
+import { inProcess } from "./in-process.ts";
 
 const testOf = (title: string, body: string, imports = "") =>
   'import assert from "node:assert/strict";\nimport { readFileSync } from "node:fs";\n' +
@@ -42,7 +42,7 @@ async function deliver({ brief, code, tests, files, testAuthors, scripts }: Work
     "unanimous: 1, lead: 1, strataMin: 1, proposals: 1, ballots: 1, " +
     `scripts: ${scripts ? 1 : 0}`;
   const authors = testAuthors === undefined ? "" : `, testAuthors: ${testAuthors}`;
-  const config = `test: node --test\nvote: { ${few}${authors} }\nlimits: { testRuns: 1 }\n`;
+  const config = `test: ${nodeTest}\nvote: { ${few}${authors} }\nlimits: { testRuns: 1 }\n`;
   repository(at("repo"), { ...committed, ...files, ".github/quorum.yml": config });
   const entry = (text: string) => ({ right: [{ text }] });
   const unit = "Do the work";
@@ -57,7 +57,7 @@ async function deliver({ brief, code, tests, files, testAuthors, scripts }: Work
   write(folder, { "issue.md": "# Work\n\nPlease do it.\n", "book.json": JSON.stringify(book) });
   const args = ["--repo", at("repo"), "--issue", at("issue.md"), "--answers", at("book.json")];
   const run = (...more: string[]) =>
-    quorum(["run", ...args, "--keep", at("keep"), ...more], { XDG_STATE_HOME: folder });
+    inProcess(["run", ...args, "--keep", at("keep"), ...more], { XDG_STATE_HOME: folder });
   const first = await run();
   const waited = /--approve u1/.test(first.out + first.err);
   const last = waited ? await run("--approve", "u1") : first;

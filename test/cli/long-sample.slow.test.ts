@@ -13,7 +13,8 @@ import { demand, sourceOf, testOf } from "../../lab/month/program.ts";
 import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { git, repository, write } from "./halves.ts";
-import { open, quorum } from "./quorum.ts";
+import { inProcess } from "./in-process.ts";
+import { open } from "./quorum.ts";
 
 const [commands, killedAt] = [10, 8];
 
@@ -114,7 +115,7 @@ it.runIf(isolates)(
     const [before, killed] = [calls.splice(0), readJournal(keep)];
     expect(killed.conversations.length).toBeGreaterThan(0);
 
-    const { code, out, err } = await quorum(args, env);
+    const { code, out, err } = await inProcess(args, env);
     expect({ code, err }, out).toEqual({ code: 0, err: "" });
     const again = calls.filter(({ sample, turn }) =>
       before.some((one) => one.sample === sample && one.turn === turn),

@@ -4,8 +4,8 @@ import { expect, it } from "vitest";
 import { scratch } from "../adapters/sandbox/install/registry.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { git, repository } from "./halves.ts";
+import { inProcess } from "./in-process.ts";
 import { build, replyTo } from "./new-project.ts";
-import { quorum } from "./quorum.ts";
 
 const approving = (...approve: string[]) => ({ packages: { approve, reject: null } });
 
@@ -16,7 +16,7 @@ it.skipIf(!isolates)(
     const repo = join(folder, "repo");
     const settings = { vote: { scripts: 0, testAuthors: 1 }, limits: { testRuns: 1 } };
     repository(repo, { LICENSE: "MIT\n", ".github/quorum.yml": JSON.stringify(settings) });
-    const doctor = () => quorum(["doctor", "--repo", repo, "--runs", "1"]);
+    const doctor = () => inProcess(["doctor", "--repo", repo, "--runs", "1"]);
     expect(await doctor()).toMatchObject({ code: 0, out: expect.stringContaining("has no code") });
 
     expect((await build(folder)).screen).toMatch(/runner: node:test[^]*--approve javascript\n/);

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import * as halves from "./halves.ts";
-import { quorum } from "./quorum.ts";
+import { inProcess } from "./in-process.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-outcomes-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -15,20 +15,20 @@ const identity = ["-c", "user.name=Ann", "-c", "user.email=ann@example.com"];
 const git = (...args: string[]) =>
   execFileSync("git", [...identity, "-C", repo, ...args], { stdio: "pipe" });
 const odds = async (): Promise<string> =>
-  (await quorum(["odds", "--repo", repo, "--journal", runs])).out;
+  (await inProcess(["odds", "--repo", repo, "--journal", runs])).out;
 
 it.skipIf(!isolates)(
   `finds a squash without trailers, and its revert${needsBubblewrap}`,
   async () => {
     mkdirSync(repo);
-    halves.repository(repo, halves.committed);
+    halves.repository(repo, halves.configured);
     halves.write(repo, halves.installed);
     halves.write(folder, {
       "issue.md": halves.issue,
       "book.json": halves.book([halves.rightCode]),
     });
     const files = ["--issue", join(folder, "issue.md"), "--answers", join(folder, "book.json")];
-    const ran = await quorum(["run", "--repo", repo, ...files, "--keep", join(runs, "one")]);
+    const ran = await inProcess(["run", "--repo", repo, ...files, "--keep", join(runs, "one")]);
     expect(ran.code, ran.out + ran.err).toBe(0);
     expect(await odds()).toContain("1 unit in 1 run: 0 merged");
     git(
@@ -52,7 +52,7 @@ it.each([
   [["--repo", ".", "--p", "0.9"], "--p does not go with --repo", 2],
   [["--repo", folder], "cannot be read as a git repository", 1],
 ])("refuses %j", async (args, message, code) => {
-  expect(await quorum(["odds", ...args])).toMatchObject({
+  expect(await inProcess(["odds", ...args])).toMatchObject({
     err: expect.stringContaining(message),
     code,
   });

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { publicRegistry, scratch } from "../adapters/sandbox/install/registry.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
-import { git, repository, write } from "./halves.ts";
-import { quorum } from "./quorum.ts";
+import { git, nodeTest, repository, write } from "./halves.ts";
+import { inProcess } from "./in-process.ts";
 
 const names = ["left", "right"];
 const only = (text: string) => ({ right: [{ text }] });
@@ -29,7 +29,7 @@ const book = {
   })),
 };
 const settings = {
-  test: "node --test",
+  test: nodeTest,
   format: `sed -i "s/'/\\"/g" {files}`,
   vote: { scripts: 0, testAuthors: 1, proposals: 1 },
   limits: { testRuns: 1 },
@@ -56,7 +56,7 @@ it.skipIf(!isolates)(
     const env = { QUORUM_REGISTRIES_PATH: at("registries.yml"), QUORUM_CACHE: folder };
     const args = ["--repo", at("repo"), "--issue", at("issue.md"), "--answers", at("book.json")];
     const run = async (...more: string[]) => {
-      const { out, err } = await quorum(["run", ...args, "--keep", at("kept"), ...more], env);
+      const { out, err } = await inProcess(["run", ...args, "--keep", at("kept"), ...more], env);
       return out + err;
     };
     const requested = () => [...new Set(requests.map((one) => one.url?.split("/")[1]))];
@@ -75,7 +75,9 @@ it.skipIf(!isolates)(
     expect(JSON.parse(file("package.json"))).toMatchObject({ dependencies });
     expect(file("package-lock.json")).toMatch(/node_modules\/left[^]*node_modules\/right/);
     expect(file("left.js")).toBe('export { default } from "left";\n');
-    expect(await quorum(["replay", "--journal", at("kept/journal.db")])).toMatchObject({ code: 0 });
+    expect(await inProcess(["replay", "--journal", at("kept/journal.db")])).toMatchObject({
+      code: 0,
+    });
   },
   240_000,
 );

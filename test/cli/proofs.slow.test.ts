@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import * as example from "../features/proofs/example.ts";
 import { repository, write } from "./halves.ts";
-import { quorum } from "./quorum.ts";
+import { inProcess } from "./in-process.ts";
 
 const { proving, statement, proof } = example;
 
@@ -15,11 +15,11 @@ function prepared(more: Readonly<Record<string, string>> = {}) {
   const repo = join(folder, "repo");
   repository(repo, { ...example.files, ".github/quorum.yml": "provers: {coq: {}}\n", ...more });
   return {
-    doctor: () => quorum(["doctor", "--repo", repo], { XDG_STATE_HOME: folder }),
+    doctor: () => inProcess(["doctor", "--repo", repo], { XDG_STATE_HOME: folder }),
     run(unit: example.Proving) {
       write(folder, { "issue.md": `# Prove\n\n${example.request}\n`, book: example.book(unit) });
       const inputs = ["--issue", join(folder, "issue.md"), "--answers", join(folder, "book")];
-      return quorum(["run", "--repo", repo, ...inputs], { XDG_STATE_HOME: folder });
+      return inProcess(["run", "--repo", repo, ...inputs], { XDG_STATE_HOME: folder });
     },
   };
 }

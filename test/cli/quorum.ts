@@ -29,7 +29,8 @@ export function open(
   return spawn(process.execPath, [bin, ...args], {
     // The App would read the `.env` and the saved app of this checkout.
     cwd: cwd ?? (args.includes("start") ? import.meta.dirname : undefined),
-    env: { ...bare, ...env },
+    // The command sets this cache for its main thread only.
+    env: { ...bare, NODE_COMPILE_CACHE: join(top, "node_modules/.cache/compiled"), ...env },
     stdio: ["ignore", "pipe", "pipe"],
   });
 }

@@ -25,6 +25,7 @@ import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { top } from "../tidy/source.ts";
 import { until } from "../until.ts";
 import * as halves from "./halves.ts";
+import { inProcess } from "./in-process.ts";
 import { open, quorum, type Ended } from "./quorum.ts";
 
 const execute = promisify(execFile);
@@ -32,6 +33,7 @@ const folder = mkdtempSync(join(tmpdir(), "quorum-going-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 const path = (name: string): string => join(folder, name);
 const repo = path("halves");
+const judge = halves.nodeTest;
 /** A machine that is busy with other things takes its time. */
 const busyMs = 180_000;
 
@@ -86,7 +88,7 @@ const sandboxed = describe.skipIf(!isolates);
 sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
   beforeAll(() => {
     mkdirSync(repo);
-    halves.repository(repo, halves.committed);
+    halves.repository(repo, halves.configured);
     halves.write(repo, halves.installed);
     halves.write(folder, { "issue.md": halves.issue, "other.md": "# Other\n\nSomething else.\n" });
     writeFileSync(path("good.json"), halves.book([halves.rightCode]));
@@ -94,7 +96,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
   });
 
   // What was told last may not be in the journal yet: then it is found where it was done.
-  it.concurrent.each([
+  it.each([
     ["push", "u1 committed as", "good.json", { opened: 1, merged: 0, finalOpened: 0 }],
     ["merge", "u1 merged as", "two.json", { opened: 2, merged: 2, finalOpened: 1 }],
   ])(
@@ -107,7 +109,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       const killed = await quorum(args, { ...env, NODE_OPTIONS, KILLED_AFTER: said });
       expect(killed.code).toBeNull();
       const before = factsIn(keep).facts;
-      const again = await quorum(args, env);
+      const again = await inProcess(args, env);
       expect(again).toMatchObject({ code: 0, err: "" });
       expect(again.out).toMatch(/^resuming the run in .+: working/m);
       const { runs, facts } = factsIn(keep);
@@ -120,7 +122,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
         expect(facts.filter(({ kind }) => kind === event)).toHaveLength(count);
       const units = Array(counts.merged).fill(expect.stringMatching(/^quorum\//));
       expect(basesIn(keep)).toEqual([...units, "main"]);
-      const third = await quorum(args, env);
+      const third = await inProcess(args, env);
       expect(third).toMatchObject({ code: 0, err: "" });
       expect(factsIn(keep).facts).toHaveLength(facts.length);
     },
@@ -132,24 +134,22 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
     mkdirSync(path(keep));
     const { head } = openCheckout(repo);
     const [title = "", body = ""] = halves.issue.replace("# ", "").trim().split("\n\n");
-    const order = { repo, head, title, body, judge: "npm test", models: ["book"], seed: "7" };
+    const order = { repo, head, title, body, judge, models: ["book"], seed: "7" };
     writeInputs(path(keep), order);
-    const other = await quorum(line(keep, "other.md"));
+    const other = await inProcess(line(keep, "other.md"));
     expect(other).toMatchObject({ code: 1, out: "" });
     expect(other.err).toMatch(/^--keep .+ holds a run for another issue.+“Round halves.+started\./);
-    const [seed, test] = await Promise.all([
-      quorum(line(keep), { QUORUM_SEED: "other" }),
-      quorum([...line(keep), "--test", "true"]),
-    ]);
+    const seed = await inProcess(line(keep), { QUORUM_SEED: "other" });
+    const test = await inProcess([...line(keep), "--test", "true"]);
     expect(seed.err).toMatch(/^--keep .+ holds a run with QUORUM_SEED=7, not other\./);
-    expect(test.err).toMatch(/holds a run that is tested with: npm test; not with: true\./);
+    expect(test.err).toMatch(/holds a run that is tested with: node --test \S+; not with: true\./);
     const elsewhere = path("elsewhere");
     cpSync(repo, elsewhere, { recursive: true });
-    const moved = await quorum(line(keep).map((one) => (one === repo ? elsewhere : one)));
+    const moved = await inProcess(line(keep).map((one) => (one === repo ? elsewhere : one)));
     expect(moved.err).toMatch(/holds a run on .+halves, not on .+elsewhere\./);
   });
 
-  it.concurrent(
+  it(
     "by Ctrl-C says where it is kept and how it resumes, and leaves no staged file behind",
     async () => {
       const temporary = path("tmp");
@@ -168,7 +168,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
         `Ended by SIGINT. The same command with --keep ${kept} resumes the run.`,
       );
       expect(readdirSync(temporary)).toEqual([kept.slice(temporary.length + 1)]);
-      const again = await quorum([...args, "--keep", kept], { TMPDIR: temporary });
+      const again = await inProcess([...args, "--keep", kept], { TMPDIR: temporary });
       expect(again).toMatchObject({ code: 0, err: "" });
       const samples = samplesOf(factsIn(kept.slice(folder.length + 1)).facts);
       expect(new Set(samples).size).toBe(samples.length);
@@ -176,20 +176,18 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
     busyMs,
   );
 
-  it.concurrent.for([
-    ["SIGINT", 130],
-    ["SIGTERM", 143],
-  ] as const)(
-    "by %s aborts the model call in flight and sends none that is queued",
+  it(
+    "by SIGINT or SIGTERM aborts the model call in flight and sends none that is queued",
     { timeout: busyMs },
-    async ([signal, code], { onTestFinished }) => {
+    async ({ onTestFinished }) => {
+      const keep = "signalled";
       const server = await holdingServer("");
       onTestFinished(server.close);
-      const interrupt = async (calls: number): Promise<void> => {
-        const files = ["--repo", repo, "--issue", path("issue.md"), "--keep", path(signal)];
-        const child = open(["run", ...files, "--test", "npm test"], {
+      const interrupt = async (calls: number, signal: NodeJS.Signals, code: number) => {
+        const files = ["--repo", repo, "--issue", path("issue.md"), "--keep", path(keep)];
+        const child = open(["run", ...files], {
           TMPDIR: folder,
-          QUORUM_DATA: path(`${signal}-data`),
+          QUORUM_DATA: path(`${keep}-data`),
           OPENAI_BASE_URL: server.url,
           QUORUM_MODEL: "small",
           QUORUM_MODEL_CONCURRENCY: "1",
@@ -202,19 +200,19 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
         expect(server.calls).toEqual({ received: calls, aborted: calls });
       };
       // First during the self-check, which a kept run skips; then in the run; then after a restart.
-      await interrupt(1);
+      await interrupt(1, "SIGTERM", 143);
       const { path: at, head } = openCheckout(repo);
-      const order = { repo: at, head, ...splitIssue(halves.issue), judge: "npm test", seed: "7" };
-      mkdirSync(path(signal), { recursive: true });
-      writeInputs(path(signal), { ...order, models: ["small"] });
-      await interrupt(2);
-      await interrupt(3);
-      const kinds = factsIn(signal).facts.map(({ kind }) => kind);
+      const order = { repo: at, head, ...splitIssue(halves.issue), judge, seed: "7" };
+      mkdirSync(path(keep), { recursive: true });
+      writeInputs(path(keep), { ...order, models: ["small"] });
+      await interrupt(2, "SIGINT", 130);
+      await interrupt(3, "SIGTERM", 143);
+      const kinds = factsIn(keep).facts.map(({ kind }) => kind);
       expect(kinds.filter((kind) => /called|faltered/.test(kind))).toEqual(["called", "called"]);
     },
   );
 
-  it.concurrent(
+  it(
     "by a full disk says so and ends; with room the same command resumes",
     async () => {
       const disk = path("disk");

@@ -8,13 +8,12 @@ import { replyTo } from "../../lab/cluster/model.ts";
 import { demand, sourceOf, testOf } from "../../lab/month/program.ts";
 import { listener, scratch } from "../adapters/sandbox/install/registry.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
-import { repository, write } from "./halves.ts";
-import { quorum } from "./quorum.ts";
+import { nodeTest as test, repository, write } from "./halves.ts";
+import { inProcess } from "./in-process.ts";
 
 const request = z.object({ messages: z.array(z.object({ content: z.string().nullish() })) });
 const selfCheck =
   "ANSWER\n@@ src/add.js new\n```\nexport function add(a, b) { return a + b; }\n```";
-const test = "node --test --experimental-test-isolation=none";
 
 async function prepare() {
   const folder = scratch();
@@ -52,8 +51,9 @@ async function prepare() {
     repo,
     server,
     setupPrompts,
-    run: () => quorum(["run", "--repo", repo, "--issue", join(folder, "issue.md")], env),
-    doctor: (...more: string[]) => quorum(["doctor", "--repo", repo, "--runs", "1", ...more], env),
+    run: () => inProcess(["run", "--repo", repo, "--issue", join(folder, "issue.md")], env),
+    doctor: (...more: string[]) =>
+      inProcess(["doctor", "--repo", repo, "--runs", "1", ...more], env),
   };
 }
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import * as halves from "./halves.ts";
-import { quorum } from "./quorum.ts";
+import { inProcess } from "./in-process.ts";
 
 it.skipIf(!isolates)(
   `a winner that breaks a check of the test script is refused${needsBubblewrap}`,
@@ -24,7 +24,7 @@ it.skipIf(!isolates)(
       "issue.md": halves.issue,
       "book.yaml": halves.book([halves.rightCode]),
     });
-    const { code, out, err } = await quorum(
+    const { code, out, err } = await inProcess(
       ["run", "--repo", at("repo"), "--issue", at("issue.md"), "--answers", at("book.yaml")],
       { XDG_STATE_HOME: folder },
     );

@@ -8,7 +8,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { completion, saying } from "../adapters/models/questions.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import * as halves from "./halves.ts";
-import { quorum } from "./quorum.ts";
+import { inProcess } from "./in-process.ts";
 
 const selfCheck = "@@ src/add.js new\n```\nexport const add = (a, b) => a + b;\n```";
 
@@ -18,7 +18,7 @@ async function keptRun(prices = {}, limits = "") {
   const [repo, issue] = [join(folder, "repo"), join(folder, "issue.md")];
   mkdirSync(repo);
   const vote = "vote:\n  proposals: 1\n  ballots: 1\n  runoff: 2\n";
-  const settings = { ".github/quorum.yml": vote + limits };
+  const settings = { ".github/quorum.yml": `test: ${halves.nodeTest}\n${vote}${limits}` };
   halves.repository(repo, { ...halves.committed, ...settings });
   halves.write(repo, halves.installed);
   writeFileSync(issue, halves.issue);
@@ -39,7 +39,7 @@ async function keptRun(prices = {}, limits = "") {
   const args = ["run", "--repo", repo, "--issue", issue, "--keep", join(folder, "kept")];
   return (more: readonly string[], ...replies: readonly string[]) => {
     left = more.length === 0 ? [selfCheck, ...replies] : [...replies];
-    return quorum([...args, "--model", "openai", ...more], env);
+    return inProcess([...args, "--model", "openai", ...more], env);
   };
 }
 

@@ -7,7 +7,8 @@ import { expect, it, onTestFinished } from "vitest";
 import { commitMessages, findMergeBase, readSides } from "../../../src/cli/checkout/change.ts";
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
 import { changesBetween } from "../../../src/engine/tree/trees.ts";
-import { bare, quorum } from "../quorum.ts";
+import { inProcess } from "../in-process.ts";
+import { bare } from "../quorum.ts";
 
 function repositoryAfter(script: string): string {
   const cwd = mkdtempSync(join(tmpdir(), "quorum-change-"));
@@ -44,6 +45,6 @@ it.runIf(process.platform === "linux").each([
   [["--base", "nowhere", "--json"], 2, '"verdict":"unjudged","because":"--base nowhere is no'],
   [["--model", "book"], 2, '--model is "none" or "openai"'],
 ])("ends check %j with %i", async (args, expected, text) => {
-  const { code, out, err } = await quorum(["check", "--repo", repositoryAfter(""), ...args]);
+  const { code, out, err } = await inProcess(["check", "--repo", repositoryAfter(""), ...args]);
   expect([code, out + err]).toEqual([expected, expect.stringContaining(text)]);
 });

@@ -9,16 +9,17 @@ import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
 import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 import * as halves from "../halves.ts";
-import { quorum } from "../quorum.ts";
+import { inProcess } from "../in-process.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-doctor-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function repository(tests: string): string {
+function repository(tests: string, more = {}): string {
   const repo = mkdtempSync(join(folder, "repo-"));
   halves.repository(repo, {
-    "package.json": JSON.stringify({ type: "module", scripts: { test: "node --test" } }),
+    "package.json": JSON.stringify({ type: "module", scripts: { test: halves.nodeTest } }),
     "test/a.test.js": `import { test } from "node:test";\n${tests}\n`,
+    ...more,
   });
   return repo;
 }
@@ -43,7 +44,7 @@ describe.skipIf(!isolates)(
   () => {
     it("is described by doctor, which writes the settings once", async () => {
       const repo = repository(oneRed);
-      const { code, out } = await quorum(["doctor", "--repo", repo, "--runs", "2", "--write"]);
+      const { code, out } = await inProcess(["doctor", "--repo", repo, "--runs", "2", "--write"]);
       expect(out).toMatch(/^test command .*package\.json/m);
       expect(out).toMatch(/^tests +1 passed, 1 failed/m);
       expect(out).toMatch(/^failing +old/m);
@@ -54,7 +55,9 @@ describe.skipIf(!isolates)(
         value: { test: expect.stringContaining("test") },
       });
       writeFileSync(file, "test: mine");
-      expect((await quorum(["doctor", "--repo", repo, "--write"])).out).toContain("nothing to add");
+      expect((await inProcess(["doctor", "--repo", repo, "--write"])).out).toContain(
+        "nothing to add",
+      );
       expect(readFileSync(file, "utf8")).toBe("test: mine");
     });
 
@@ -64,7 +67,7 @@ describe.skipIf(!isolates)(
         "package.json": JSON.stringify({ scripts: { test: "node --test", build: "exit 1" } }),
         "a.test.js": unloadable,
       });
-      const { out } = await quorum(["doctor", "--repo", repo]);
+      const { out } = await inProcess(["doctor", "--repo", repo]);
       const names = out.match(/^(?:test command|not usable)/gm)?.join();
       expect(`${names},`).toMatch(/^(?:test command,not usable,){2,}$/);
     });
@@ -79,7 +82,7 @@ describe.skipIf(!isolates)(
         ".github/workflows/ci.yml": JSON.stringify({ on: "push", jobs: { test: { steps } } }),
         ".github/quorum.yml": "# mine\r\napproval: always\r\n",
       });
-      const { out } = await quorum(["doctor", "--repo", repo, "--runs", "1", "--write"]);
+      const { out } = await inProcess(["doctor", "--repo", repo, "--runs", "1", "--write"]);
       expect(out).toMatch(/^recipe +variables SECRET_FOLDER \(from .github\/workflows\/ci.yml\)$/m);
       expect(out).toMatch(/^tests +1 passed, 0 failed/m);
       const text = readFileSync(join(repo, ".github/quorum.yml"), "utf8");
@@ -91,28 +94,26 @@ describe.skipIf(!isolates)(
 
     it("is not ready if no test passes", async () => {
       const repo = repository(unloadable);
-      const { code, out } = await quorum(["doctor", "--repo", repo, "--json", "--write"]);
+      const { code, out } = await inProcess(["doctor", "--repo", repo, "--json", "--write"]);
       const verdict = expect.stringMatching(/0 of 1 pass; .*Cannot find package 'absent'/);
       expect(JSON.parse(out)).toMatchObject({ ready: false, verdict });
       expect([code, existsSync(join(repo, ".github"))]).toEqual([1, false]);
     });
 
     it("has its misnamed settings named by doctor, and before a setup agent", async () => {
-      const repo = mkdtempSync(join(folder, "repo-"));
-      halves.repository(repo, {
-        "test_a.py": "import absent\n",
-        ".github/quorum.YML": "test: make check\n",
-      });
+      const repo = repository(unloadable, { ".github/quorum.YML": "test: make check\n" });
       const issue = join(folder, "misnamed.md");
       writeFileSync(issue, halves.issue);
       const note = "`.github/quorum.YML` is not read";
-      expect((await quorum(["doctor", "--repo", repo])).out).toContain(note);
+      expect((await inProcess(["doctor", "--repo", repo])).out).toContain(note);
       const env = {
         OPENAI_BASE_URL: await refusingServer(),
         QUORUM_MODEL: "m",
         XDG_STATE_HOME: folder,
       };
-      expect((await quorum(["run", "--repo", repo, "--issue", issue], env)).out).toContain(note);
+      const { out } = await inProcess(["run", "--repo", repo, "--issue", issue], env);
+      expect(out).toContain(note);
+      expect(out).toContain("a setup agent will look for a recipe");
     });
 
     it("is tested by run before the first request to the model server", async () => {
@@ -124,7 +125,7 @@ describe.skipIf(!isolates)(
       };
       const issue = join(folder, "issue.md");
       writeFileSync(issue, halves.issue);
-      const run = (repo: string) => quorum(["run", "--repo", repo, "--issue", issue], env);
+      const run = (repo: string) => inProcess(["run", "--repo", repo, "--issue", issue], env);
       // With a recipe of the maintainers, no setup agent is asked.
       const decided = mkdtempSync(join(folder, "repo-"));
       halves.repository(decided, {

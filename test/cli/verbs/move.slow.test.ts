@@ -10,6 +10,7 @@ import { hasPostgres, needsPostgres, usePostgres } from "../../adapters/postgres
 import { one } from "../../contract/inbox.ts";
 import { facts, runNamed } from "../../contract/journal.ts";
 import { until } from "../../until.ts";
+import { inProcess } from "../in-process.ts";
 import { quorum } from "../quorum.ts";
 import { name, stage, started, tearDown } from "./app.ts";
 
@@ -62,7 +63,7 @@ describe.skipIf(!hasPostgres)(`quorum move${needsPostgres}`, () => {
     const [folder, other] = [env.QUORUM_DATA, join(dir, "other")];
     await Promise.all([fill(folder), fill(other)]);
     const before = await contents(folder);
-    const move = (...args: string[]) => quorum(["move", ...args], env);
+    const move = (...args: string[]) => inProcess(["move", ...args], env);
     expect((await move("--to", url)).out).toContain("Moved 2 runs, 600 webhooks and 1 daily total");
     expect((await move("--from", other, "--to", url)).err).toContain("already has data");
     expect((await move("--from", url, "--to", other)).err).toContain("already has data");
@@ -81,15 +82,17 @@ describe.skipIf(!hasPostgres)(`quorum move${needsPostgres}`, () => {
     await single.listens;
     await forge.admin.labelIssue(name, "octo", issue, "quorum");
     await until("the run has started", async () => (await said()) !== "");
-    expect((await quorum(["move", "--to", "postgres"], shared)).err).toContain("Another process");
+    expect((await inProcess(["move", "--to", "postgres"], shared)).err).toContain(
+      "Another process",
+    );
     single.child.kill("SIGKILL");
     await single.ended;
-    expect((await quorum(["move", "--to", "postgres"], shared)).out).toContain("Moved 1 run,");
+    expect((await inProcess(["move", "--to", "postgres"], shared)).out).toContain("Moved 1 run,");
     expect((await quorum(["start"], env)).err).toContain("it was moved to the database");
     await started(shared).listens;
     await forge.admin.comment(name, "octo", issue, "/quorum run");
     await until("the run is known", async () => (await said()).includes("already"));
-    const back = await quorum(["move", "--to", env.QUORUM_DATA], shared);
+    const back = await inProcess(["move", "--to", env.QUORUM_DATA], shared);
     expect(back.err).toContain("Quorum is running on the database");
   });
 });
@@ -100,5 +103,5 @@ it.each([
   [["--to", "postgress://a:b@c/d"], "Name the database"],
   [["--from", "a", "--to", "b"], "must be a folder, and the other a database"],
 ])("move %j is refused", async (args, message) => {
-  expect((await quorum(["move", ...args], {})).err).toContain(message);
+  expect((await inProcess(["move", ...args], {})).err).toContain(message);
 });

@@ -1,16 +1,16 @@
 // The operator's drills on a running App: pausing, revoking, deleting data, rotating, a flood.
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { afterEach, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { newKeys } from "../../../lab/forge/accounts.ts";
 import type { Forge } from "../../../lab/forge/forge.ts";
 import { webhookPath } from "../../../src/adapters/github/ingress.ts";
 import { completion, saying } from "../../adapters/models/questions.ts";
 import { leaked, random, statelessToken } from "../../secrets.ts";
 import { until } from "../../until.ts";
-import { quorum } from "../quorum.ts";
+import { inProcess } from "../in-process.ts";
 import {
   listening,
   name,
@@ -21,7 +21,7 @@ import {
   workflow,
 } from "./app.ts";
 
-afterEach(tearDown);
+afterAll(tearDown);
 
 /** With a recipe of its own, a repository's first question to the model is about the issue. */
 const settings = { ".github/quorum.yml": "recipe: {}\n" };
@@ -66,102 +66,124 @@ const stored = (folder: string): string =>
     .map((file) => readFileSync(join(folder, file), "latin1"))
     .join();
 
-it("pauses one installation or all, and loses none of their webhooks", async () => {
-  const { forge, issue, installation, url, ...scene } = await stage();
-  const { admin } = forge;
+/** Two installations with a run each: the app works, pauses the first, and then pauses all. */
+async function drill() {
+  const { forge, ...scene } = await stage({ "src/a.js": "export const ofOcto = 1;\n" });
+  const [{ admin }, { issue, id, installation, url }] = [forge, scene];
   const [other, model] = [await neighbour(forge), await modelServer()];
   const env = { ...scene.env, ...model.env };
-  const first = await running(env);
-  await admin.labelIssue(name, "octo", issue, "quorum");
-  await model.asked("Export b");
-  await first.stop();
+  const forget = (QUORUM_DATA: string) =>
+    inProcess(["forget", "--repository", String(id)], { QUORUM_DATA });
 
-  let from = admin.requests().length;
-  model.prompts.length = 0;
-  const one = await running({ ...env, QUORUM_PAUSED: String(installation) });
-  const asked = await admin.comment(name, "octo", issue, "/quorum help");
-  await admin.labelIssue("ann/other", "ann", other, "quorum");
-  await model.asked("Export c");
-  await one.stop();
-  const paths = admin.requests().map(({ path }) => path);
-  expect(paths.slice(from).join()).not.toMatch(new RegExp(`octo|installations/${installation}/`));
-  expect(model.prompts.join()).not.toContain("Export b");
+  /** @returns what GitHub and the model were asked from the app's start to its end. */
+  async function shift<T>(paused: string, work: (said: () => string) => Promise<T>) {
+    const from = admin.requests().length;
+    const app = await running({ ...env, QUORUM_PAUSED: paused });
+    const result = await work(app.said);
+    await app.stop();
+    const requests = admin.requests().map(({ path, status }) => `${path} ${status}`);
+    return { result, requests: requests.slice(from), prompts: model.prompts.splice(0) };
+  }
 
-  from = admin.requests().length;
-  model.prompts.length = 0;
-  const all = await running({ ...env, QUORUM_PAUSED: "all" });
-  const askedOther = await admin.comment("ann/other", "ann", other, "/quorum help");
-  await until("the webhook is stored", () => all.said().includes('"event":"issue_comment"'));
-  expect(await statusOf(`${url}/readyz`)).toBe(200);
-  await all.stop();
-  expect([admin.requests().slice(from), model.prompts]).toEqual([[], []]);
+  const working = await shift("", async () => {
+    await admin.labelIssue(name, "octo", issue, "quorum");
+    await admin.labelIssue("ann/other", "ann", other, "quorum");
+    await Promise.all([model.asked("ofOcto"), model.asked("ofAnn")]);
+    return await forget(env.QUORUM_DATA);
+  });
+  const one = await shift(String(installation), async () => {
+    const asked = await admin.comment(name, "octo", issue, "/quorum help");
+    const more = await admin.createIssue("ann/other", "ann", { title: "D", body: "Export d = 4." });
+    await admin.labelIssue("ann/other", "ann", more, "quorum");
+    await model.asked("Export d");
+    return asked;
+  });
+  const all = await shift("all", async (said) => {
+    const asked = await admin.comment("ann/other", "ann", other, "/quorum help");
+    await admin.comment(name, "octo", issue, "/quorum why Export b");
+    await until("both are stored", () => said().split('"event":"issue_comment"').length > 2);
+    return { asked, ready: await statusOf(`${url}/readyz`) };
+  });
+  const copy = join(scene.dir, "copy");
+  cpSync(env.QUORUM_DATA, copy, { recursive: true });
+  return { ...scene, admin, other, model, env, forget, working, one, all, copy };
+}
 
-  await running(env);
-  await Promise.all([model.asked("Export b"), model.asked("Export c")]);
-  await until("both answers", async () => {
-    const said = [await admin.comments(name, issue), await admin.comments("ann/other", other)];
-    return [asked, askedOther].every((id) => said.join().includes(`quorum:answer ${id} `));
+describe("an app with two installations", () => {
+  let drilled: Awaited<ReturnType<typeof drill>>;
+  beforeAll(async () => void (drilled = await drill()));
+
+  it("pauses one installation or all, and loses none of their webhooks", async () => {
+    const { one, all, installation, admin, issue, other, env, model } = drilled;
+    expect(one.requests.join()).not.toMatch(new RegExp(`octo|installations/${installation}/`));
+    expect(one.prompts.join()).not.toContain("Export b");
+    expect(all).toMatchObject({ result: { ready: 200 }, requests: [], prompts: [] });
+
+    const app = await running(env);
+    await Promise.all([model.asked("Export b"), model.asked("Export c")]);
+    await until("both answers", async () => {
+      const said = [await admin.comments(name, issue), await admin.comments("ann/other", other)];
+      return [one.result, all.result.asked].every((id) =>
+        said.join().includes(`quorum:answer ${id} `),
+      );
+    });
+    await app.stop();
+  });
+
+  it("keeps two repositories apart, revokes its tokens, and forgets one repository", async () => {
+    const { working, forget, copy, env, model } = drilled;
+    const mixed = (one: string) => /ofOcto|Export b/.test(one) && /ofAnn|Export c/.test(one);
+    expect(working.prompts.filter(mixed)).toEqual([]);
+
+    const count = (route: RegExp) => working.requests.filter((one) => route.test(one)).length;
+    expect(count(/access_tokens 201/)).toBeGreaterThan(1);
+    expect(count(/^\/installation\/token 204/)).toBe(count(/access_tokens 201/));
+
+    expect(working.result.err).toContain("Another process has the journal");
+    expect(stored(copy)).toContain("why Export b");
+    expect((await forget(copy)).out).toMatch(
+      /^Deleted 1 run and \d+ stored webhooks? of repository/,
+    );
+    expect(stored(copy)).not.toMatch(/Export b|octo/);
+
+    model.prompts.length = 0;
+    const app = await running({ ...env, QUORUM_DATA: copy });
+    await model.asked("Export c");
+    await app.stop();
+    expect(model.prompts.join()).not.toContain("Export b");
   });
 });
 
-it("keeps two repositories apart, revokes its tokens, and forgets one repository", async () => {
-  const { forge, issue, id, ...scene } = await stage({ "src/a.js": "export const ofOcto = 1;\n" });
-  const { admin } = forge;
-  const [other, model] = [await neighbour(forge), await modelServer()];
-  const env = { ...scene.env, ...model.env };
-  const app = await running(env);
-  await admin.labelIssue(name, "octo", issue, "quorum");
-  await admin.labelIssue("ann/other", "ann", other, "quorum");
-  await Promise.all([model.asked("ofOcto"), model.asked("ofAnn")]);
-  const forget = () => quorum(["forget", "--repository", String(id)], env);
-  expect((await forget()).err).toContain("Another process has the journal");
-  await app.stop();
-  const mixed = (one: string) => /ofOcto|Export b/.test(one) && /ofAnn|Export c/.test(one);
-  expect(model.prompts.filter(mixed)).toEqual([]);
+// This test waits ten seconds for a status comment, while the next two work.
+it.concurrent(
+  "shows no secret that an issue holds or a server echoes, at any log level",
+  async () => {
+    const { forge, ...scene } = await stage({
+      "src/a.js": `export const a = "${statelessToken}";`,
+    });
+    const key = random("model key", 40);
+    const model = await modelServer(({ headers }) => {
+      const message = `Refused ${btoa(headers.authorization ?? "")} (${key}, ${statelessToken})`;
+      return [401, { error: { message } }];
+    });
+    const env = { ...scene.env, ...model.env, OPENAI_API_KEY: key, LOG_LEVEL: "trace" };
+    const app = await running(env);
+    const body = `Export b from src/a.js. It fails with ${env.WEBHOOK_SECRET} and\n${env.PRIVATE_KEY}`;
+    const issue = await forge.admin.createIssue(name, "octo", { title: statelessToken, body });
+    await forge.admin.labelIssue(name, "octo", issue, "quorum");
+    const comments = async () => (await forge.admin.comments(name, issue)).join();
+    await until("the run is blocked", async () => (await comments()).includes("Refused"));
+    await app.stop();
+    const shown = [app.said(), await comments(), ...model.prompts].join();
+    expect(model.prompts.join()).toMatch(/export const a = \\"ghs_123456_/);
+    const keyLine = env.PRIVATE_KEY.split("\n")[5] ?? "";
+    const all = [key, btoa(`Bearer ${key}`).slice(10), statelessToken.slice(11), keyLine];
+    expect([...all, env.WEBHOOK_SECRET].flatMap((one) => leaked(shown, one))).toEqual([]);
+    expect(leaked(stored(env.QUORUM_DATA), key)).toEqual([]);
+  },
+);
 
-  const count = (route: RegExp): number =>
-    admin.requests().filter(({ path, status }) => route.test(`${path} ${status}`)).length;
-  expect(count(/access_tokens 201/)).toBeGreaterThan(1);
-  expect(count(/^\/installation\/token 204/)).toBe(count(/access_tokens 201/));
-
-  const paused = await running({ ...env, QUORUM_PAUSED: "all" });
-  await admin.comment(name, "octo", issue, "/quorum why Export b");
-  await until("the webhook is stored", () => paused.said().includes('"event":"issue_comment"'));
-  await paused.stop();
-  expect(stored(env.QUORUM_DATA)).toContain("why Export b");
-  expect((await forget()).out).toMatch(/^Deleted 1 run and \d+ stored webhooks? of repository/);
-  expect(stored(env.QUORUM_DATA)).not.toMatch(/Export b|octo/);
-
-  model.prompts.length = 0;
-  await running(env);
-  await model.asked("Export c");
-  expect(model.prompts.join()).not.toContain("Export b");
-});
-
-it("shows no secret that an issue holds or a server echoes, at any log level", async () => {
-  const { forge, ...scene } = await stage({ "src/a.js": `export const a = "${statelessToken}";` });
-  const key = random("model key", 40);
-  const model = await modelServer(({ headers }) => {
-    const message = `Refused ${btoa(headers.authorization ?? "")} (${key}, ${statelessToken})`;
-    return [401, { error: { message } }];
-  });
-  const env = { ...scene.env, ...model.env, OPENAI_API_KEY: key, LOG_LEVEL: "trace" };
-  const app = await running(env);
-  const body = `Export b from src/a.js. It fails with ${env.WEBHOOK_SECRET} and\n${env.PRIVATE_KEY}`;
-  const issue = await forge.admin.createIssue(name, "octo", { title: statelessToken, body });
-  await forge.admin.labelIssue(name, "octo", issue, "quorum");
-  const comments = async () => (await forge.admin.comments(name, issue)).join();
-  await until("the run is blocked", async () => (await comments()).includes("Refused"));
-  await app.stop();
-  const shown = [app.said(), await comments(), ...model.prompts].join();
-  expect(model.prompts.join()).toMatch(/export const a = \\"ghs_123456_/);
-  const keyLine = env.PRIVATE_KEY.split("\n")[5] ?? "";
-  const all = [key, btoa(`Bearer ${key}`).slice(10), statelessToken.slice(11), keyLine];
-  expect([...all, env.WEBHOOK_SECRET].flatMap((one) => leaked(shown, one))).toEqual([]);
-  expect(leaked(stored(env.QUORUM_DATA), key)).toEqual([]);
-});
-
-it("rotates its private key and webhook secret without a failed delivery", async () => {
+it.concurrent("rotates its private key and webhook secret without a failed delivery", async () => {
   const { forge, issue, dir, url, ...scene } = await stage();
   const { admin } = forge;
   const [keys, model, previous] = [newKeys(), await modelServer(), join(dir, "previous.pem")];
@@ -189,7 +211,7 @@ it("rotates its private key and webhook secret without a failed delivery", async
   expect(since.filter((one) => one.status !== "" && one.statusCode !== 202)).toEqual([]);
 });
 
-it("spends no more than the day's budget on a flood of labels", async () => {
+it.concurrent("spends no more than the day's budget on a flood of labels", async () => {
   const { forge, ...scene } = await stage();
   const usage = { prompt_tokens: 2000, completion_tokens: 4000 };
   const model = await modelServer(() => [200, completion(saying("No."), { usage })]);

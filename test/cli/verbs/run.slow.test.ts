@@ -3,13 +3,12 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
-import { obey } from "../../../src/cli.ts";
-import { openTerminal } from "../../../src/cli/terminal.ts";
 import type { EventOf } from "../../../src/core/run/event.ts";
 import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 import * as halves from "../halves.ts";
+import { inProcess } from "../in-process.ts";
 import { quorum, type Ended } from "../quorum.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum own "));
@@ -21,6 +20,9 @@ const line = (answers: string, keep: string): readonly string[] => {
   const files = ["--issue", path("issue.md"), "--answers", path(answers), "--keep", path(keep)];
   return ["run", "--repo", repo, ...files];
 };
+
+const blockedRun = (name: string): Promise<Ended> =>
+  inProcess([...line(`${name}.json`, name), "--test", halves.nodeTest], { TMPDIR: folder });
 
 /** A machine that is busy with other things takes its time. */
 const busyMs = 180_000;
@@ -42,12 +44,9 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
     const quiet = `${halves.rightCode}; // eslint-disable-line`;
     writeFileSync(path("flagged.json"), halves.twoUnits(quiet));
     before = halves.everythingIn(repo);
-    const env = { QUORUM_SEED: "7", TMPDIR: folder };
-    [good, torn, flagged] = await Promise.all([
-      quorum(line("good.json", "good"), env),
-      quorum(line("torn.json", "torn"), env),
-      quorum(line("flagged.json", "flagged"), env),
-    ]);
+    good = await quorum(line("good.json", "good"), { TMPDIR: folder });
+    torn = await blockedRun("torn");
+    flagged = await blockedRun("flagged");
   }, busyMs);
 
   it("leaves the checkout as it was, to the byte", () => {
@@ -101,7 +100,7 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
   it.each(["torn", "flagged"])(
     "that is blocked (%s) is retried by the same command, in the same run",
     async (name) => {
-      const again = await quorum(line(`${name}.json`, name), { TMPDIR: folder });
+      const again = await blockedRun(name);
       expect(again).toMatchObject({ code: 1, err: "" });
       expect(again.out).toMatch(/^resuming the run in .+: needs a person/m);
       const journal = openJournal(join(path(name), "journal.db"));
@@ -132,9 +131,7 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
   ])("is refused before anything is started with %s", async (_what, argv, words) => {
     writeFileSync(path("one.md"), "# Only a title\n");
     writeFileSync(path("big.md"), `# Title\n\n${"word ".repeat(200_000)}`);
-    const said = vi.spyOn(console, "error").mockImplementation(() => undefined);
-    expect(await obey(argv, openTerminal(argv))).toBe(1);
-    expect(said.mock.calls).toEqual([[expect.stringMatching(words)]]);
-    said.mockRestore();
+    const { code, err } = await inProcess(argv);
+    expect([code, err.split("\n")]).toEqual([1, [expect.stringMatching(words), ""]]);
   });
 });

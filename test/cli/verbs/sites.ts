@@ -3,19 +3,18 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { onTestFinished, vi } from "vitest";
+import { onTestFinished } from "vitest";
 import { insertRun } from "../../../src/adapters/postgres/archive.ts";
 import { storedRunsOf } from "../../../src/adapters/sqlite/chain.ts";
 import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
 import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 import { openTakeovers, openWelcomes } from "../../../src/adapters/sqlite/repositories.ts";
-import { obey } from "../../../src/cli.ts";
-import { openTerminal } from "../../../src/cli/terminal.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { parseRunId, type RunId } from "../../../src/core/run/names.ts";
 import { dayMs } from "../../../src/engine/journal/forgetting.ts";
 import { connect, hasPostgres, usePostgres } from "../../adapters/postgres/stage.ts";
 import { eventsOf } from "../../golden/golden.ts";
+import { inProcess } from "../in-process.ts";
 
 export function idOf(text: string): RunId {
   const id = parseRunId(text);
@@ -95,22 +94,6 @@ export function useSites() {
       return rows.map((row) => ({ ...row }));
     }
     const env = { QUORUM_DATA: data, QUORUM_DATABASE_URL: url };
-    return { data, db, hashes, sql, quorum: (...args: string[]) => command(args, env) };
+    return { data, db, hashes, sql, quorum: (...args: string[]) => inProcess(args, env) };
   };
-}
-
-async function command(args: readonly string[], env: Readonly<Record<string, string>>) {
-  const said = { out: "", err: "" };
-  const spies = [
-    vi.spyOn(console, "log").mockImplementation((line) => void (said.out += `${line}\n`)),
-    vi.spyOn(console, "error").mockImplementation((line) => void (said.err += `${line}\n`)),
-  ];
-  for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
-  try {
-    const code = await obey(args, openTerminal([]));
-    return { code, ...said };
-  } finally {
-    vi.unstubAllEnvs();
-    for (const spy of spies) spy.mockRestore();
-  }
 }

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { afterEach, describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it } from "vitest";
 import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
 import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 import { parseRunId } from "../../../src/core/run/names.ts";
@@ -12,7 +12,7 @@ import { until } from "../../until.ts";
 import { quorum } from "../quorum.ts";
 import { name, stage, started, statusOf, tearDown } from "./app.ts";
 
-afterEach(tearDown);
+afterAll(tearDown);
 
 /** A machine that is busy with other things takes its time. */
 const busyMs = 180_000;
@@ -35,7 +35,7 @@ describe("npm start", () => {
     expect(ended.err).not.toContain("development");
   });
 
-  it(
+  it.concurrent(
     "takes a webhook, aborts its model calls on SIGTERM, and resumes at the next start",
     async () => {
       const { forge, issue, model, env, url, dir } = await stage();
@@ -56,7 +56,12 @@ describe("npm start", () => {
       await forge.admin.labelIssue(name, "octo", issue, "quorum");
       await until("a model call", () => model.calls.received > 0);
       app.child.kill("SIGTERM");
-      await expect.poll(() => statusOf(`${url}/readyz`).catch(() => "closed")).toBe("closed");
+      await until("the port is closed", () =>
+        statusOf(`${url}/readyz`).then(
+          () => false,
+          () => true,
+        ),
+      );
       expect(await app.ended).toBe(0);
       expect(app.said()).toContain('"msg":"stopped"');
       expect(app.said()).toContain('"owner":"octo","installedOn":["octo"]');
@@ -79,8 +84,32 @@ describe("npm start", () => {
       expect(calls).toHaveLength(1);
       expect(facts.filter(({ kind }) => kind === "faltered")).toEqual([]);
 
-      await started(env).listens;
+      const next = started(env);
+      await next.listens;
       await until("the call is repeated", () => model.calls.received === 2);
+      await next.stop();
+    },
+    busyMs,
+  );
+
+  // This test waits ten seconds for a status comment, while the one above works.
+  it.concurrent(
+    "buys and pushes nothing where only CI would run the code and the operator did not allow it",
+    async () => {
+      // Without a recipe, a setup agent would look for a way to run the tests.
+      const { forge, issue, model, env } = await stage({ ".github/quorum.yml": "recipe: {}\n" });
+      const app = started({ ...env, QUORUM_PUSH_UNVERIFIED: "" });
+      await app.listens;
+      await forge.admin.labelIssue(name, "octo", issue, "quorum");
+      const said = async () =>
+        (await forge.admin.comments(name, issue)).join("\n").replaceAll("\\", "");
+      await until("the remedy", async () => (await said()).includes("QUORUM_PUSH_UNVERIFIED=1"));
+      expect(await said()).toContain("`test:` in .github/quorum.yml");
+      app.child.kill("SIGTERM");
+      expect(await app.ended).toBe(0);
+      expect(model.calls.received).toBe(0);
+      const branches = forge.admin.deliveries().filter((one) => one.event === "push");
+      expect(branches).toEqual([]);
     },
     busyMs,
   );
@@ -96,27 +125,6 @@ describe("npm start", () => {
       app.child.kill("SIGTERM");
       expect(await app.ended).toBe(0);
       expect(app.said()).toContain('"msg":"stopped"');
-    },
-    busyMs,
-  );
-
-  it(
-    "buys and pushes nothing where only CI would run the code and the operator did not allow it",
-    async () => {
-      // Without a recipe, a setup agent would look for a way to run the tests.
-      const { forge, issue, model, env } = await stage({ ".github/quorum.yml": "recipe: {}\n" });
-      const app = started({ ...env, QUORUM_PUSH_UNVERIFIED: "" });
-      await app.listens;
-      await forge.admin.labelIssue(name, "octo", issue, "quorum");
-      const said = async () =>
-        (await forge.admin.comments(name, issue)).join("\n").replaceAll("\\", "");
-      await expect.poll(said, { timeout: 60_000 }).toContain("QUORUM_PUSH_UNVERIFIED=1");
-      expect(await said()).toContain("`test:` in .github/quorum.yml");
-      app.child.kill("SIGTERM");
-      expect(await app.ended).toBe(0);
-      expect(model.calls.received).toBe(0);
-      const branches = forge.admin.deliveries().filter((one) => one.event === "push");
-      expect(branches).toEqual([]);
     },
     busyMs,
   );
