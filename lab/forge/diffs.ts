@@ -1,6 +1,7 @@
 // What lies between two commits: files, commits, and whether they merge.
 import { isNear, straight } from "./ancestry.ts";
 import { git, gitRun } from "./git.ts";
+import { readCommit } from "./objects.ts";
 import { remembering } from "./remembering.ts";
 
 export interface FileChange {
@@ -92,6 +93,8 @@ export const mergeTrees = (dir: string, ours: string, theirs: string): Promise<M
   merged(dir, [ours, theirs], () => merge(dir, ours, theirs));
 
 async function merge(dir: string, ours: string, theirs: string): Promise<Merged> {
+  const ahead = (await isNear(dir, ours, theirs)) ? await readCommit(dir, theirs) : null;
+  if (ahead !== null) return { kind: "clean", tree: ahead.tree };
   const args = ["merge-tree", "--write-tree", "--name-only", "-z", "--no-messages", ours, theirs];
   const { code, out, err } = await gitRun(dir, args);
   const [tree = "", ...paths] = out.toString("utf8").split("\0");
