@@ -25,6 +25,9 @@ async function unpackedTag(): Promise<string> {
   for (const path of ["action.yml", "app.yml", "bin", "package.json", "sample"]) {
     cpSync(join(top, path), join(clone, path), { recursive: true });
   }
+  // Prompts and templates are read where they stand.
+  const filter = (path: string): boolean => !path.endsWith(".ts");
+  cpSync(join(top, "src"), join(clone, "src"), { recursive: true, filter });
   repository(clone, { ".gitignore": readFileSync(join(top, ".gitignore"), "utf8") });
   await buildBundle(top, join(stage, "bundle"));
   const native = "node_modules/@oxc-parser";
