@@ -55,7 +55,7 @@ it("leads from the printed variables to an installed App that gets webhooks", as
   const { printed } = await started(["forge"], "npm start");
   const variables = printed(/ {2}(GITHUB_API_URL.*) npm start/).split(" ");
   const given = Object.fromEntries(variables.map((one) => one.split("=")));
-  const env = { PATH: process.env["PATH"], PORT: "0", ...given };
+  const env = { PATH: process.env["PATH"], PORT: "0", QUORUM_WRITE_SPACING_MS: "0", ...given };
   const app = await started(["start", "--setup"], "THIS-MACHINE", env);
 
   // No model is called before an issue has a label.

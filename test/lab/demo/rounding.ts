@@ -1,6 +1,7 @@
 // A library of one function, an issue of two units, and a book whose answers are all right.
 
 const fence = "```";
+const nodeTest = "node --test --experimental-test-isolation=none";
 
 export const issue = {
   title: "Round halves away from zero",
@@ -13,10 +14,11 @@ export const library = {
   "src/cents.js": "export function cents(x) {\n  return Math.round(x * 100);\n}\n",
   "test/positive.test.js": testOf("round", "round(2.5)", "3"),
   ".github/quorum.yml":
-    "test: node --test --experimental-test-isolation=none\n" +
-    "vote: { unanimous: 2, lead: 2, proposals: 1, strataMin: 1 }\n",
+    `test: ${nodeTest}\nlimits: { testRuns: 1 }\n` +
+    "vote: { unanimous: 2, lead: 2, proposals: 1, strataMin: 1, scripts: 0 }\n",
   ".github/workflows/test.yml":
-    "on: pull_request\njobs: { test: { runs-on: ubuntu-24.04, steps: [{ run: npm test }] } }\n",
+    "on: pull_request\n" +
+    `jobs: { test: { runs-on: ubuntu-24.04, steps: [{ run: ${nodeTest} }] } }\n`,
 };
 
 function testOf(name: string, call: string, result: string): string {
@@ -72,7 +74,5 @@ export const book = JSON.stringify({
     unit: `Fix ${name}`,
     code: only(`@@ src/${name}.js\n<<<<<<< old\n${before}\n=======\n${after}\n>>>>>>> new\n`),
     tests: only(`@@ test/${name}.test.js new\n${fence}\n${testOf(name, call, result)}${fence}\n`),
-    scripts: [`import { ${name} } from "./src/${name}.js";\nshow(() => ${call});\n`],
-    results: { [call]: result },
   })),
 });

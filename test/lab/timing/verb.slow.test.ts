@@ -15,7 +15,7 @@ it.skipIf(!isolates)(
   async () => {
     const folder = mkdtempSync(join(tmpdir(), "quorum-timed-"));
     const [repo, file] = [join(folder, "repo"), join(folder, "calls.jsonl")];
-    halves.repository(repo, halves.committed);
+    halves.repository(repo, halves.configured);
     halves.write(repo, halves.installed);
     halves.write(folder, { "issue.md": "# Add numbers\n\nadd(1, 2) should be 3.\n" });
     const usage = { prompt_tokens: 9000, completion_tokens: 9, prompt_cache_hit_tokens: 1 };
@@ -46,7 +46,7 @@ it.skipIf(!isolates)(
 
     expect((await timing("--record", file)).err).toContain("cannot be created");
     writeFileSync(file, "");
-    const missed = await timing("--replay", file);
+    const missed = await timing("--replay", file, "--delay", "0");
     expect([missed.code, missed.err]).toEqual([1, expect.stringContaining("has no answer to")]);
   },
   180_000,
