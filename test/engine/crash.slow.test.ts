@@ -1,5 +1,5 @@
 // A process that dies before or after any call leaves nothing lost and nothing twice.
-import { describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { eventful } from "./eventful.ts";
 import { stage, type Play, type Stage } from "./stage.ts";
 
@@ -28,32 +28,62 @@ const stories: readonly (readonly [string, () => Play])[] = [
   ["a run with much trouble", eventful],
 ];
 
+const kindOf = (call: string): string => call.split(" ")[0] ?? "";
+const lasting = ["flush", "describe", ...outside];
+
 describe.each(stories)("%s, whose process dies", (_name, story) => {
-  it.each(["before", "after"] as const)(
-    "%s any append, flush or outside effect, goes on to the same end",
-    async (when) => {
-      const whole = await played(story());
-      expect(whole.violations()).toEqual([]);
-      expect(whole.summary()).toMatchObject({ phase: { kind: "done" }, comments: 1 });
-      const kinds = new Set(whole.calls.map((call) => call.split(" ")[0]));
-      kinds.delete("describe");
-      kinds.delete("compare");
-      expect(kinds).toEqual(new Set([...inside, ...looks, ...outside]));
-      for (const [i, name] of whole.calls.entries()) {
-        const kind = name.split(" ")[0] ?? "";
-        const dies = kind === "append" || kind === "flush" || kind === "describe";
-        if (!dies && !outside.includes(kind)) continue;
-        const one = await played({ ...story(), dies: (call) => (call === i + 1 ? when : null) });
-        const where = `call ${i + 1}, ${when} ${name}`;
-        expect(one.deaths(), where).toBe(1);
-        expect(one.violations(), where).toEqual([]);
-        expect(end(one), where).toEqual(end(whole));
-      }
-    },
-  );
+  let whole: Stage;
+  /** For each call, the step of virtual time in which it is made. */
+  const steps: number[] = [];
+  /** The calls that the process follows with a write of a conversation, or of the run's end. */
+  const written = new Set<number>();
+  beforeAll(async () => {
+    const note = () => void written.add(whole.calls.length - 1);
+    whole = stage({
+      ...story(),
+      dies: () => (steps.push(whole.time.steps()), null),
+      journal: ({ conversations, ...inner }) => ({
+        ...inner,
+        conversations: { ...conversations, save: (...all) => (note(), conversations.save(...all)) },
+        end: (run) => (note(), inner.end(run)),
+      }),
+    });
+    await whole.play();
+  });
+
+  const callsOf = (kinds: readonly string[]): number[] =>
+    whole.calls.flatMap((name, i) => (kinds.includes(kindOf(name)) ? i : []));
+
+  async function expectSameEnd(when: "before" | "after", calls: readonly number[]) {
+    expect(whole.violations()).toEqual([]);
+    expect(whole.summary()).toMatchObject({ phase: { kind: "done" }, comments: 1 });
+    const kinds = new Set(whole.calls.map(kindOf));
+    kinds.delete("describe");
+    kinds.delete("compare");
+    expect(kinds).toEqual(new Set([...inside, ...looks, ...outside]));
+    for (const i of calls) {
+      const one = await played({ ...story(), dies: (call) => (call === i + 1 ? when : null) });
+      const where = `call ${i + 1}, ${when} ${whole.calls[i]}`;
+      expect(one.deaths(), where).toBe(1);
+      expect(one.violations(), where).toEqual([]);
+      expect(end(one), where).toEqual(end(whole));
+    }
+  }
+
+  // A death loses the appends that are not flushed, and flushes and effects take virtual time. So
+  // a death before any call of one step leaves the same behind.
+  it("before any append, flush or outside effect, goes on to the same end", () => {
+    const calls = callsOf(["append", ...lasting]);
+    return expectSameEnd("before", [...new Map(calls.map((i) => [steps[i], i])).values()]);
+  });
+
+  // So does a death after an append, unless the dying process still writes something.
+  it("after any append, flush or outside effect, goes on to the same end", () => {
+    const appends = callsOf(["append"]).filter((i) => written.has(i));
+    return expectSameEnd("after", [...appends, ...callsOf(lasting)]);
+  });
 
   it.each([17, 23, 31])("again and again, every %d calls, comes to the same end", async (n) => {
-    const whole = await played(story());
     const dies = (call: number) => (call % n === 0 ? (call % 2 === 0 ? "after" : "before") : null);
     const one = await played({ ...story(), dies, commitMs: 20 });
     expect(one.deaths()).toBeGreaterThan(1);

@@ -65,8 +65,12 @@ const oddAt = (role: Role, of: (prompt: Prompt) => Sample) =>
   stage({
     agents: (usual) => ({
       ...usual,
-      sample: (action, ...rest) =>
-        (action.task.role === role ? realAgents : usual).sample(action, ...rest),
+      sample(action, place, call) {
+        if (action.task.role !== role) return usual.sample(action, place, call);
+        // Conversations are saved alike in all roles, and those of 10 MB slowly.
+        const { saved: _, ...unsaved } = place;
+        return realAgents.sample(action, role === "code" ? place : unsaved, call);
+      },
     }),
     sandbox: (inner) => ({ run: (job) => inner.run({ ...job, tree: asRun(job.tree) }) }),
     model: (right) => ({

@@ -1,15 +1,17 @@
 // Whole checks in the sandbox, with and without a model.
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it } from "vitest";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { defaultConfig } from "../../../src/core/config/config.ts";
 import { sha } from "../../../src/core/kernel.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import type { Sandbox } from "../../../src/core/verify/sandbox-port.ts";
 import { baseProject } from "../../../src/engine/verification/sandbox.ts";
 import { checkChange } from "../../../src/features/check/engine/check.ts";
 import type { CheckAgent } from "../../../src/features/check/engine/context.ts";
 import type { WrittenProbe } from "../../../src/features/check/model.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
+import { sharingJobs, withLessPatience } from "../sharing.ts";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -24,6 +26,12 @@ const library: Files = {
   "test/a.test.js": testOf("first letter", 'assert.equal(initial("ab"), "A");'),
 };
 const throwing = { "index.js": source("return text[0].toUpperCase();", "return +text.length;") };
+/** Several tests check this change, and so share its jobs. */
+const careless = {
+  ...throwing,
+  "test/b.test.js": testOf("idle", 'assert.equal(initial("z"), "Z");'),
+  "bench/run.js": "console.time();\n",
+};
 
 /** A program whose tests make no call that could be varied. */
 const program = (body: string): Files => ({
@@ -50,33 +58,33 @@ function scripted(replies: Record<string, string[]>) {
   return { agent, prompts };
 }
 
+const real = isolates ? await opened() : null;
+afterAll(() => real?.close());
+const shared = sharingJobs(real as Sandbox);
+
+async function check(
+  base: Files,
+  changed: Files,
+  agent: CheckAgent | null = null,
+  probes: readonly WrittenProbe[] = [],
+  sandbox = shared(),
+) {
+  const tree = withFiles(new Map(), base);
+  const repository = { installation: 0, id: 1, owner: "a", name: "b" };
+  const change = {
+    project: baseProject(repository, { head: sha("a".repeat(40)), tree }, defaultConfig),
+    settings: defaultConfig,
+    head: withFiles(tree, changed),
+    description: "Tidy up",
+    trustsManifests: true,
+    probes,
+  };
+  return checkChange(change, { sandbox, syntax: await openSyntax(), agent });
+}
+
 describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
-  let sandbox: Awaited<ReturnType<typeof opened>>;
-  beforeAll(async () => void (sandbox = await opened()));
-  afterAll(() => sandbox.close());
-
-  async function check(
-    base: Files,
-    changed: Files,
-    agent: CheckAgent | null = null,
-    probes: readonly WrittenProbe[] = [],
-  ) {
-    const tree = withFiles(new Map(), base);
-    const repository = { installation: 0, id: 1, owner: "a", name: "b" };
-    const change = {
-      project: baseProject(repository, { head: sha("a".repeat(40)), tree }, defaultConfig),
-      settings: defaultConfig,
-      head: withFiles(tree, changed),
-      description: "Tidy up",
-      trustsManifests: true,
-      probes,
-    };
-    return checkChange(change, { sandbox, syntax: await openSyntax(), agent });
-  }
-
   it("finds a call that now throws, its line, and what proves nothing", async () => {
-    const idle = { "test/b.test.js": testOf("idle", 'assert.equal(initial("z"), "Z");') };
-    expect(await check(library, { ...throwing, ...idle })).toMatchObject({
+    expect(await check(library, careless)).toMatchObject({
       verdict: "regression",
       findings: [
         {
@@ -135,7 +143,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
   });
 
   it("keeps the script of varied calls for the next commit", async () => {
-    const { probes } = await check(library, throwing);
+    const { probes } = await check(library, careless);
     const [untested, agent] = [{ ...library, "test/a.test.js": testOf("none", "") }, null];
     const { findings } = await check(untested, throwing, agent, probes);
     expect(findings).toMatchObject([{ call: expect.stringContaining('initial("")') }]);
@@ -154,7 +162,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
   it("keeps what it has proved when the model fails", async () => {
     const call = () => () => Promise.reject(new Error("no credit"));
     const agent = { ...scripted({}).agent, call, isLasting: () => true };
-    const { verdict, notes } = await check(library, throwing, agent);
+    const { verdict, notes } = await check(library, careless, agent);
     expect([verdict, notes[0]]).toEqual(["regression", expect.stringContaining("no credit")]);
   });
 
@@ -169,7 +177,10 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
       Array.from({ length: 12 }, (_, i) => `const a${i} = ${n};\n\n`).join("");
     const hanging = source("while (!text) {} return text.charAt(0).toUpperCase();");
     const base = { ...library, "index.js": constants(1) + library["index.js"] };
-    expect(await check(base, { "index.js": constants(2) + hanging })).toMatchObject({
+    const usual = shared();
+    const run: Sandbox["run"] = (job) => usual.run(withLessPatience(job, ".quorum-run.cjs"));
+    const changed = { "index.js": constants(2) + hanging };
+    expect(await check(base, changed, null, [], { ...usual, run })).toMatchObject({
       verdict: "regression",
       findings: [{ after: "did not end in time", cause: { line: 26, isProved: true } }],
     });
@@ -217,7 +228,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
   });
 
   it("counts no line of a benchmark", async () => {
-    const { coverage } = await check(library, { ...throwing, "bench/run.js": "console.time();\n" });
+    const { coverage } = await check(library, careless);
     expect(coverage?.lines).toBe(2);
   });
 
