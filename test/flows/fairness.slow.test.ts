@@ -1,4 +1,4 @@
-// A repository with 1,000 labelled issues, and the first issue of another in its installation.
+// A repository with 500 labelled issues, and the first issue of another in its installation.
 import { afterEach, expect, it } from "vitest";
 import { defaultPacing, makeRateLimit } from "../../src/adapters/github/api/rate-limit.ts";
 import { openModel } from "../../src/adapters/models/model.ts";
@@ -24,7 +24,7 @@ async function app() {
     },
   });
   const edge = { pacing: defaultPacing, limits: localLimits(clock) };
-  const s = await stage({ plan: oneUnit, model, time, edge });
+  const s = await stage({ plan: oneUnit, model, time, edge, trustsForge: true });
   const rateLimit = makeRateLimit(clock, edge.pacing, edge.limits, s.installation);
   const { admin } = s.forge;
   delivered = () => admin.settled();
@@ -58,7 +58,8 @@ it("gives another repository's first issue its pull request within minutes", asy
   const earlier = 270;
   for (let n = 0; n < earlier; n += 1) void rateLimit.write(() => Promise.resolve());
   await time.pass(earlier * 1000);
-  for (let n = 0; n < 1000; n += 1) await label(name);
+  // More than the 50 open runs, the 130 writes left and the dispatcher's 256 deliveries together.
+  for (let n = 0; n < 500; n += 1) await label(name);
   await time.pass(10_000);
 
   await time.within(6 * minute, await newcomer("second"));

@@ -14,6 +14,7 @@ const hour = 60 * minute;
 async function busyRepository() {
   const s = await virtualStage({
     plan: planOf(unit("u1"), unit("u2"), unit("u3")),
+    trustsForge: true,
     files: {
       // Without jobs, so that the test decides when checks start and end.
       ".github/workflows/ci.yml": "on: pull_request\njobs: {}\n",

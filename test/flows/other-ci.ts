@@ -1,5 +1,6 @@
 // A CI outside GitHub Actions, which reports exactly what a test tells it to.
 import { z } from "zod";
+import { quickFetch } from "../contract/openapi/quick-fetch.ts";
 import { keys } from "../keys.ts";
 import { signJwt } from "../lab/forge/stage.ts";
 import { name, type Stage } from "./stage.ts";
@@ -19,7 +20,8 @@ export async function otherCi({ forge }: Stage, slug = "other-ci"): Promise<Othe
   const installation = await forge.admin.install(slug, [name]);
   const send = async (method: string, path: string, bearer: string, body: object) => {
     const headers = { authorization: `Bearer ${bearer}` };
-    const answer = await fetch(forge.url + path, { method, headers, body: JSON.stringify(body) });
+    const init = { method, headers, body: JSON.stringify(body) };
+    const answer = await quickFetch(forge.url + path, init);
     if (!answer.ok) throw new Error(`${method} ${path}: ${await answer.text()}`);
     return created.parse(await answer.json());
   };

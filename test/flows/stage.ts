@@ -74,6 +74,8 @@ export interface Scene {
   /** In the machine's milliseconds. */
   readonly readLagMs?: number;
   readonly apiVersion?: ForgeOptions["apiVersion"];
+  /** Holds only requests to GitHub's description; for tests that repeat them very often. */
+  readonly trustsForge?: boolean;
   /** How long the app allows reads to lag, in its own milliseconds. */
   readonly quietMs?: number;
   readonly ci?: (job: CiJob) => Promise<CiResult>;
@@ -199,7 +201,7 @@ const grantedIn = (scene: Scene): Record<string, string> =>
 export async function stage(scene: Scene = {}): Promise<Stage> {
   const { forge, id } = await openForge(scene);
   const { admin } = forge;
-  const contract = makeContract();
+  const contract = makeContract(scene.trustsForge);
   cleanups.push(() => {
     // The description is that of the version which Quorum asks for.
     if (!scene.apiVersion) expect(contract.problems(forge)).toEqual([]);

@@ -15,6 +15,7 @@ import { actionsApp } from "../../src/core/run/workflow-token.ts";
 import { openKeyedLock } from "../../src/engine/limits/queues.ts";
 import { openRuns } from "../../src/service/runs.ts";
 import { silence } from "../adapters/github/world.ts";
+import { quickFetch } from "../contract/openapi/quick-fetch.ts";
 import { fastClock } from "./fast-clock.ts";
 import { makeReader } from "./reader.ts";
 import { modelOf, name, openForge, twoUnits, type Scene } from "./stage.ts";
@@ -45,12 +46,12 @@ export async function tokenRepository(scene: TokenScene = {}) {
   const ref = { installation: 0, id, owner: "octo", name: "hello" };
   const tokens = { token: async () => token, grants: async () => true, drop() {} };
   const pacing = { ...defaultPacing, spacingMs: 0, writesPerMinuteMax: 10_000 };
-  const [octokit, rateLimit] = [makeOctokit(forge.url, fetch), makeRateLimit(clock, pacing)];
+  const [octokit, rateLimit] = [makeOctokit(forge.url, quickFetch), makeRateLimit(clock, pacing)];
   const api = makeApi({ octokit, tokens, rateLimit, clock }, ref);
   const identity = async () => ({ appId: actionsApp.id, login: actionsApp.login });
   const github = makeRepository({ api, appId: actionsApp.id, identity, apiUrl: forge.url });
   const root = `${forge.url}/repos/${name}`;
-  const reader = makeReader(root, fetch, await admin.createUserToken("octo"));
+  const reader = makeReader(root, quickFetch, await admin.createUserToken("octo"));
   return { ...reader, forge, admin, clock, ref, api, github };
 }
 

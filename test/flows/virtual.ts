@@ -34,13 +34,17 @@ export async function virtualStage(scene: Scene = {}): Promise<VirtualStage> {
   const s = await stage({ ...scene, time: { clock, send } });
   const { admin } = s.forge;
   delivered = () => admin.settled();
+  const sent: string[] = [];
+  let seen = 0;
   return {
     ...s,
     ...time,
-    sent: () =>
-      admin
-        .requests()
-        .filter(({ by }) => by === "quorum")
-        .map(({ method, path }) => `${method} ${path}`),
+    sent() {
+      for (const { by, method, path } of admin.requests().slice(seen)) {
+        if (by === "quorum") sent.push(`${method} ${path}`);
+        seen += 1;
+      }
+      return [...sent];
+    },
   };
 }

@@ -167,6 +167,8 @@ function lookUp(ref: string): unknown {
 /** Statuses that every operation may have, described or not. */
 const anywhere = new Set([304, 400, 401, 403, 404, 429, 500, 502, 503, 504]);
 
+const refusal = z.object({ message: z.string() });
+
 /** What GitHub's description has against an answer; empty when nothing. */
 export function checkAnswer(
   method: string,
@@ -181,7 +183,7 @@ export function checkAnswer(
   if (described === undefined || (status >= 400 && described === null)) {
     if (described === undefined && !anywhere.has(status))
       return [`${name}: GitHub describes no status ${status}`];
-    const message = z.object({ message: z.string() }).safeParse(body).success;
+    const message = refusal.safeParse(body).success;
     return message || status >= 500 || status === 304
       ? []
       : [`${name}: ${status} without a message`];
@@ -205,15 +207,16 @@ async function sentBy(...[input, init]: Parameters<typeof fetch>) {
   return { method: request.method, url: new URL(request.url), body: parseJson(text) };
 }
 
+const checkSent = ({ method, url, body }: Awaited<ReturnType<typeof sentBy>>) =>
+  isGraph(url.pathname) ? checkOperation(body) : checkRequest(method, url, body);
+
 /** A fetch that checks every request and tells what is wrong with it; it never changes one. */
 export function validatingRequests(
   fetcher: typeof fetch,
   onViolation: (problem: string) => void,
 ): typeof fetch {
   return async (input, init) => {
-    const { method, url, body } = await sentBy(input, init);
-    const problems = isGraph(url.pathname) ? checkOperation(body) : checkRequest(method, url, body);
-    problems.forEach(onViolation);
+    checkSent(await sentBy(input, init)).forEach(onViolation);
     return await fetcher(input, init);
   };
 }
@@ -226,10 +229,10 @@ export function validatingFetch(
   fetcher: typeof fetch,
   onViolation: (problem: string) => void,
 ): typeof fetch {
-  const asking = validatingRequests(fetcher, onViolation);
   return async (input, init) => {
     const { method, url, body } = await sentBy(input, init);
-    const response = await asking(input, init);
+    checkSent({ method, url, body }).forEach(onViolation);
+    const response = await fetcher(input, init);
     if (response.redirected) return response;
     const json = response.headers.get("content-type")?.includes("json") === true;
     const got = json ? parseJson(await response.clone().text()) : undefined;

@@ -2,7 +2,8 @@
 import { isAttachmentPath } from "../../../lab/forge/attachments.ts";
 import type { Forge } from "../../../lab/forge/forge.ts";
 import { isGitPath } from "../../../lab/forge/routes/smart-http.ts";
-import { validateWebhook, validatingFetch } from "./validate.ts";
+import { quickFetch } from "./quick-fetch.ts";
+import { validateWebhook, validatingFetch, validatingRequests } from "./validate.ts";
 
 export interface Contract {
   /** For the client: checks each request and answer, changes neither. */
@@ -11,12 +12,11 @@ export interface Contract {
   problems(forge: Forge): readonly string[];
 }
 
-export function makeContract(): Contract {
+/** @param trustsForge leaves out responses and webhooks, where other tests check the same ones. */
+export function makeContract(trustsForge = false): Contract {
   const problems: string[] = [];
-  const validating = validatingFetch(
-    (input, init) => globalThis.fetch(input, init),
-    (problem) => problems.push(problem),
-  );
+  const watch = trustsForge ? validatingRequests : validatingFetch;
+  const validating = watch(quickFetch, (problem) => problems.push(problem));
   return {
     // Git's protocol and attachments are not in the description.
     fetch: (input, init) =>
@@ -26,7 +26,8 @@ export function makeContract(): Contract {
         ? globalThis.fetch(input, init)
         : validating(input, init),
     problems(forge) {
-      const webhooks = forge.admin.deliveries().flatMap(({ event, action, body }) => {
+      const deliveries = trustsForge ? [] : forge.admin.deliveries();
+      const webhooks = deliveries.flatMap(({ event, action, body }) => {
         const payload: unknown = JSON.parse(body);
         return validateWebhook(event, action, payload) ?? [];
       });

@@ -2,6 +2,8 @@
 // The runs must end as they do without faults. Only a final refusal may need a person on the way.
 import { afterEach, expect, it } from "vitest";
 import { z } from "zod";
+import { readFailure, toOutsideError } from "../../../src/adapters/github/api/errors.ts";
+import { makeOctokit } from "../../../src/adapters/github/api/request.ts";
 import type { Pull } from "../reader.ts";
 import { name, tearDown } from "../stage.ts";
 import { minute, virtualStage, type VirtualStage } from "../virtual.ts";
@@ -103,6 +105,8 @@ async function play(
     // Without jobs, so that the test decides when checks start and end.
     files: { ".github/workflows/ci.yml": "on: pull_request\njobs: {}\n", ...files },
     readLagMs: fault.readLagMs ?? 0,
+    // Under read lag, the forge's side of every operation is checked, with and without recovery.
+    trustsForge: fault.readLagMs === undefined,
     wrap: (fetcher) => wrap(own(transport ?? fetcher)),
   });
   const people = await peopleAround(s);
@@ -124,7 +128,25 @@ async function play(
   return fired;
 }
 
-it.each(Object.entries(faults))("every operation meets %s", async (_name, fault) => {
+/** A timeout before the effect and a reset after it stand for these, as the next test shows. */
+const alike = ["reset before the effect", "timeout after the effect"];
+
+it.each(Object.entries(faults).filter(([named]) => /^(?:reset|timeout)/.test(named)))(
+  "a %s is a failure to retry, after which only a write has an unknown outcome",
+  async (_name, fault) => {
+    const octokit = makeOctokit("http://127.0.0.1", () =>
+      fault.respond(async () => new Response()),
+    );
+    const failure = readFailure(await octokit.request("GET /app").catch((error: unknown) => error));
+    expect([false, true].map((write) => toOutsideError(failure, "trying", write, 0))).toMatchObject(
+      ["none", "unknown"].map((outcome) => ({ outcome, lasting: false, retryAfterMs: null })),
+    );
+  },
+);
+
+const distinct = Object.entries(faults).filter(([named]) => !alike.includes(named));
+
+it.each(distinct)("every operation meets %s", async (_name, fault) => {
   const fired: string[] = [];
   for (const story of Object.values(stories)) fired.push(...(await play(story, fault)));
   expect([...new Set(fired)].toSorted()).toEqual(operationsInSource());
