@@ -174,7 +174,7 @@ describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
     });
   });
 
-  it("makes an environment again after it was evicted, and downloads its package once", async () => {
+  it("makes an environment again after its eviction, with no second download", async () => {
     const { settings, cache, requests } = await tinyChannel(nodes);
     const { output } = await open(settings());
     const project = projectOf({ toolchains: { node: "5" } });

@@ -146,8 +146,8 @@ describe.runIf(isolates)(`the install scripts of dependencies${needsBubblewrap}`
 
   it("run by default, but not if they are turned off or the run has no recipe", async () => {
     const launcher = 'basedir=$(dirname "$0"); exec node  "$basedir/../sign/index.js" "$@"';
-    const native = `mkdir ../.bin; echo '${launcher}' >../.bin/sign; rm index.js; cp /bin/sh index.js`;
-    const { output, requests } = await scene(`touch built; ${native}`);
+    const launching = `mkdir ../.bin; echo '${launcher}' >../.bin/sign; rm index.js`;
+    const { output, requests } = await scene(`${launching}; cp /bin/sh index.js; touch built`);
     const isBuilt = async (more: Partial<SandboxProject>) =>
       (await output("ls node_modules/sign", more)).includes("built");
     expect(await isBuilt(byDefault)).toBe(true);
