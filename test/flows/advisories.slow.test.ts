@@ -47,7 +47,7 @@ it.runIf(isolates)("holds a new package with a known advisory until a review", a
     "app/.npmrc": `registry=${alias}\n`,
     "app/round.js": rounding,
     "app/old.test.js": 'import { test } from "node:test";\ntest("old", () => {});\n',
-    ".github/quorum.yml": `${quick}projects: {app: {path: app}}\n`,
+    ".github/quorum.yml": `${quick}limits: {testRuns: 1}\nprojects: {app: {path: app}}\n`,
   };
   const packages = "package: left in app/package.json\npackage: right in app/package.json";
   const unit = `files: app/round.js\ntests: none\n${packages}`;

@@ -74,12 +74,9 @@ it("the brief comes in the language of the settings", async () => {
   expect(await s.shown()).toContain("**u1** Äpfel ergänzen");
 });
 
-const parts = {
-  agents: agentsOfParts(planOf(childPart("u1"), unit("u2", ["u1"]), childPart("u3", ["u2"]))),
-};
-
 it("the sub-issue of a part is blocked by that of the part it needs", async () => {
-  const s = await finished(parts);
+  const plan = planOf(childPart("u1"), unit("u2", ["u1"]), childPart("u3", ["u2"]));
+  const s = await finished({ agents: agentsOfParts(plan) });
   const [first = 0, second = 0] = await s.subIssues(s.number);
   expect([await s.blockedBy(first), await s.blockedBy(second)]).toEqual([[], [first]]);
 });
@@ -87,7 +84,7 @@ it("the sub-issue of a part is blocked by that of the part it needs", async () =
 it("parts are built on a server without dependencies between issues", async () => {
   let refused = 0;
   const s = await finished({
-    ...parts,
+    agents: agentsOfParts(planOf(childPart("u1"), childPart("u2", ["u1"]))),
     wrap: (send) => async (url, init) => {
       if (typeof url !== "string" || !url.endsWith("/blocked_by")) return await send(url, init);
       refused += 1;

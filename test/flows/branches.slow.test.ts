@@ -7,7 +7,7 @@ import { unit } from "../../lab/simulate/plans.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import { planOf } from "../core/run/facts.ts";
 import { until } from "../until.ts";
-import { done, held, oneUnit, phase } from "./held.ts";
+import { done, firstMerged, held, oneUnit, phase } from "./held.ts";
 import { name, settings, stage, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
@@ -29,7 +29,7 @@ describe("a branch that somebody deleted", () => {
     release();
     await anotherSecond();
     await s.command("ann", issue, "/quorum retry");
-    await done(s, issue);
+    await firstMerged(s, issue);
     const [first, second] = await s.pulls();
     expect(first?.merged_at).toBeNull();
     expect(second?.head.ref).toBe(pull.head.ref);
@@ -81,7 +81,7 @@ describe("a line that a person pushed to", () => {
     const order = { branch: line, message: "By hand" };
     await admin.pushCommit(name, "ann", order, { "hand.txt": "mine\n" });
     release();
-    await done(s, issue);
+    await firstMerged(s, issue);
     const [first] = await s.pulls();
     expect(first?.head.sha).not.toBe(pull.head.sha);
     const changed = await s.files((await s.head(line)) ?? "");
@@ -100,7 +100,7 @@ describe("a line that a person pushed to", () => {
     expect((await s.pulls())[0]?.merged_at).toBeNull();
     await admin.pushCommit(name, "ann", order, { "u1/s1.txt": null });
     await s.command("ann", issue, "/quorum retry");
-    await done(s, issue);
+    await firstMerged(s, issue);
   });
 });
 

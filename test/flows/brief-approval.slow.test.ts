@@ -35,7 +35,7 @@ describe("an issue that is edited", () => {
   });
 
   it("in a way that the run cannot follow is not approved until that is undone", async () => {
-    const s = await planning();
+    const s = await planning(() => fruit("apples"));
     await s.edit("ann", { body: `${wishes}\n\nBase: release` });
     expect(await s.say("/quorum approve")).toContain("names another base branch");
     await s.edit("eve", { body: "" });
@@ -47,7 +47,7 @@ describe("an issue that is edited", () => {
 
   it("after the approval is worked on as it was read, and the status says so once", async () => {
     const failing = { conclusion: "failure", output: "no" } as const;
-    const s = await planning(asAsked, { ci: () => Promise.resolve(failing) });
+    const s = await planning(() => fruit("apples"), { ci: () => Promise.resolve(failing) });
     await s.say("/quorum approve", "ann", 1000);
     await s.edit("ann", { body: "Only figs." });
     await s.edit("ann", { body: "Only figs, really." });
@@ -93,7 +93,7 @@ describe("an approval", () => {
     await s.pass(minute);
     expect(s.now().phase.kind).toBe("approval");
     expect(s.now().commands?.at(-1)?.refusal).toContain("written before the status comment");
-    await s.say("/quorum approve");
+    await s.say("/quorum approve", "ann", 1000);
     expect(s.now().phase.kind).not.toBe("approval");
   });
 

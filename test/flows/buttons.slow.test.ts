@@ -5,6 +5,7 @@ import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { phase } from "./held.ts";
 import { otherCi } from "./other-ci.ts";
 import { name, tearDown, twoUnits, type Scene } from "./stage.ts";
+import { hourlySweeps } from "./thrift.ts";
 import { minute, virtualStage, type VirtualStage } from "./virtual.ts";
 
 afterEach(tearDown);
@@ -45,7 +46,7 @@ async function suiteOn(s: VirtualStage, sha: string): Promise<string | undefined
 }
 
 it("Approve needs write access, and waits for CI that has started again", async () => {
-  const { s, issue, tab, gate, press, replies } = await asking();
+  const { s, issue, tab, gate, press, replies } = await asking(hourlySweeps);
   expect(tab.buttons(gate)).toEqual(["Approve", "Stop"]);
   await press("eve", "Approve");
   expect(await replies()).toBe("");

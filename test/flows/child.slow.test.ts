@@ -9,6 +9,7 @@ import { planOf, stateOf } from "../core/run/facts.ts";
 import { childPart, inner } from "../features/child-runs/parted.ts";
 import { until } from "../until.ts";
 import { stage, tearDown, type Scene, type Stage } from "./stage.ts";
+import { playedOnce } from "./thrift.ts";
 
 afterEach(tearDown);
 
@@ -28,33 +29,39 @@ async function childOf(s: Stage, issue: number): Promise<number> {
 const passed = { conclusion: "success", output: "ok" } as const;
 const isDone = (run: Run): boolean => run.phase.kind === "review";
 
-it("a child's pull request does not show its last unit's passed gate as its own", async () => {
+/** What an undisturbed run with a child run leaves on GitHub. */
+const finished = playedOnce(async () => {
   const titles: string[] = [];
   const sending = async (body: string) =>
     void titles.push(/"title":"(Wait[^"]*)/.exec(body)?.[1] ?? "");
   const s = await stage({ ...scene, sending });
   const issue = await s.labelled();
+  const child = await childOf(s, issue);
+  const [opened, subIssues] = [await s.issue(child), await s.subIssues(issue)];
   await until("the parent is done", () => isDone(s.run(issue)));
+  const all = await s.pulls();
+  const gates = await Promise.all(all.map(({ head }) => s.check(head.sha, "quorum/gate")));
+  const [status, said] = [await s.told(issue, "ready for review ·"), await s.told(child, "done ·")];
+  const [parent, own, logged] = [s.run(issue), s.run(child), [...s.logged]];
+  return { issue, child, opened, subIssues, all, gates, titles, status, said, parent, own, logged };
+});
+
+it("a child's pull request does not show its last unit's passed gate as its own", async () => {
+  const { issue, titles, gates } = await finished();
   expect(titles).toContain(`Waiting: the gate of the run in #${issue}`);
-  for (const { head } of await s.pulls()) {
-    expect((await s.check(head.sha, "quorum/gate"))?.conclusion).toBe("success");
-  }
+  for (const gate of gates) expect(gate?.conclusion).toBe("success");
 });
 
 describe("a part that is too large for its plan", () => {
   it("becomes an issue with a run of its own, and one pull request into the line", async () => {
-    const s = await stage(scene);
-    const issue = await s.labelled();
-    const child = await childOf(s, issue);
-    const opened = await s.issue(child);
+    const { issue, child, opened, subIssues, all, status, said, parent, own, logged } =
+      await finished();
     expect(opened).toMatchObject({ title: "Unit u2", user: { login: "quorum[bot]" } });
     expect(opened?.body).toContain(`Part of #${issue}: u2 of its plan`);
     expect(opened?.body).toContain("What its own units do.");
-    expect(await s.subIssues(issue)).toEqual([child]);
-    await until("the parent is done", () => isDone(s.run(issue)));
-    const [parent, own] = [s.run(issue), s.run(child)];
+    expect(subIssues).toEqual([child]);
     expect(own.started.issue.body).toContain("What its own units do.");
-    const pulls = (await s.pulls()).map((p) => ({
+    const pulls = all.map((p) => ({
       from: p.head.ref.replace(/-unit-u.*$/, ""),
       to: p.base.ref,
       merged: p.merged_at !== null,
@@ -68,16 +75,12 @@ describe("a part that is too large for its plan", () => {
       { from: `${line}.u3`, to: line, merged: true },
       { from: line, to: "main", merged: false },
     ]);
-    expect(s.logged).toEqual([]);
-    const all = await s.pulls();
+    expect(logged).toEqual([]);
     expect(all.at(-1)?.body).toContain(`Fixes #${issue}, fixes #${child}.`);
     expect(all.find((p) => p.head.ref === own.branch.name)?.body).toContain(
       `Part of #${issue}, all of #${child}.`,
     );
-    expect(await s.told(issue, "ready for review ·")).toContain(
-      "| u2 | Unit u2 | u1 | merged |  | green | #",
-    );
-    const said = await s.told(child, "done ·");
+    expect(status).toContain("| u2 | Unit u2 | u1 | merged |  | green | #");
     expect(said).toContain(`child run of #${issue}, its u2 · asked by ann`);
     expect(said.replaceAll("&#8203;", "")).toContain(`is waiting for the gate of #${issue}`);
   });
@@ -87,7 +90,7 @@ describe("a part that is too large for its plan", () => {
     // What the child's own units do hangs in CI until it is let go.
     const ci = (job: CiJob): Promise<CiResult> =>
       existsSync(join(job.dir, "11/s1.txt")) ? gate.promise : Promise.resolve(passed);
-    const s = await stage({ ...scene, ci });
+    const s = await stage({ plan: planOf(unit("u1"), childPart("u2", ["u1"])), inner, ci });
     const issue = await s.labelled();
     const child = await childOf(s, issue);
     expect(child).toBe(3);

@@ -1,9 +1,10 @@
 // Every command on the local GitHub: with the right permission, with a lower one, and misspelt.
 import { afterEach, expect, it } from "vitest";
 import { commands } from "../../src/core/command/table.ts";
-import { until } from "../until.ts";
-import { done, oneUnit, phase } from "./held.ts";
-import { name, stage, tearDown, type Stage } from "./stage.ts";
+import { phase } from "./held.ts";
+import { name, tearDown } from "./stage.ts";
+import { talk } from "./talk.ts";
+import { minute } from "./virtual.ts";
 
 afterEach(tearDown);
 
@@ -29,11 +30,9 @@ const malformed: Readonly<Record<string, string>> = {
   help: "help me out",
 };
 
-async function waiting(speed = 50): Promise<{ readonly s: Stage; readonly issue: number }> {
-  const s = await stage({ plan: oneUnit, speed });
-  const issue = await s.labelled("quorum");
-  await until("the plan waits", () => phase(s, issue) === "approval");
-  return { s, issue };
+async function waiting() {
+  const s = await talk();
+  return { s, issue: await s.reach("quorum", "approval") };
 }
 
 it("misspelt or misused, says so and what is meant, and does nothing", async () => {
@@ -64,7 +63,7 @@ it("by somebody who may only read, is not answered", async () => {
   for (const { verb } of commands) await admin.comment(name, "eve", issue, `/quorum ${verb}`);
   const asked = () =>
     admin.requests().filter((one) => one.path.endsWith("/collaborators/eve/permission"));
-  await until("each was looked at", () => asked().length === commands.length);
+  await s.within(minute, () => asked().length === commands.length);
   await s.command("ann", issue, "/quorum help");
   const ours = (await s.comments(issue)).filter((one) => one.user.login === "quorum[bot]");
   expect(ours.filter(({ body }) => !body.includes("quorum:ask"))).toHaveLength(2);
@@ -72,11 +71,10 @@ it("by somebody who may only read, is not answered", async () => {
 });
 
 it("run, approve, reject, stop and retry lead a run from state to state", async () => {
-  // An approval's time on GitHub is compared with the app's clock.
-  const { s, issue } = await waiting(1);
+  const { s, issue } = await waiting();
   const say = (text: string) => s.command("ann", issue, `/quorum ${text}`);
   await s.forge.admin.comment(name, "ann", issue, "/quorum run");
-  await until("no second run is started", async () =>
+  await s.within(minute, async () =>
     (await s.comments(issue)).some((one) => one.body.includes("is already working on this issue")),
   );
   expect(await say("retry")).toContain("is neither blocked nor stopped");
@@ -84,7 +82,7 @@ it("run, approve, reject, stop and retry lead a run from state to state", async 
   await s.told(issue, "the brief was rejected");
   expect(await say("approve")).toContain("is stopped");
   expect(await say("retry")).toMatch(/^Done/);
-  await until("another plan waits", () => phase(s, issue) === "approval");
+  await s.reaches(issue, "approval");
   expect(await say("stop")).toMatch(/^Done/);
   expect(await say("stop")).toContain("is already stopped");
   expect(await say("status")).toContain("**Quorum:** stopped");
@@ -92,7 +90,7 @@ it("run, approve, reject, stop and retry lead a run from state to state", async 
   expect(await say("retry")).toMatch(/^Done/);
   await s.told(issue, "/quorum approve");
   expect(await say("approve")).toMatch(/^Done/);
-  await done(s, issue);
+  await s.reaches(issue, "review");
   await s.forge.admin.mergePull(name, "ann", s.run(issue).final?.pull ?? 0);
   await s.told(issue, "done ·");
   expect(await say("stop")).toContain("is over");

@@ -5,6 +5,7 @@ import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
 import { until } from "../until.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
+import { playedOnce } from "./thrift.ts";
 import { tokenStage } from "./token-stage.ts";
 import { minute, virtualStage, type VirtualStage } from "./virtual.ts";
 
@@ -42,14 +43,22 @@ async function commitAt({ forge }: Pick<VirtualStage, "forge">, sha: string | nu
   return commitShape.parse(await answer.json());
 }
 
+/** Two units in a repository with Conventional Commits and a template. */
+const conventional = playedOnce(async () => {
+  const template = "## Summary\n<!-- Say it -->\n\nCloses #999\n\n- [x] I accept it\n";
+  const files = { "docs/Pull_Request_Template.md": template };
+  const { s, issue, pulls } = await ran({ plan: two, files }, typed, 3);
+  return { issue, pulls, second: await commitAt(s, pulls[1]?.head.sha) };
+});
+
 it("writes Conventional Commits where the history has them", async () => {
-  const { s, pulls } = await ran({ plan: two }, typed, 3);
+  const { pulls, second } = await conventional();
   expect(pulls.map(({ title }) => title)).toEqual([
     "fix: add a header (u1)",
     "fix: correct the footer (u2)",
     "fix: no header",
   ]);
-  expect((await commitAt(s, pulls[1]?.head.sha)).message).toMatch(/^fix: correct the footer\n\n/);
+  expect(second.message).toMatch(/^fix: correct the footer\n\n/);
 });
 
 it("makes commits that GitHub signs, with the requester as co-author", async () => {
@@ -98,9 +107,7 @@ it("signs off as the workflow's account in the Action", async () => {
 });
 
 it("fills in the template of the pull request that people review", async () => {
-  const template = "## Summary\n<!-- Say it -->\n\nCloses #999\n\n- [x] I accept it\n";
-  const files = { "docs/Pull_Request_Template.md": template };
-  const { issue, pulls } = await ran({ plan: two, files }, [], 3);
+  const { issue, pulls } = await conventional();
   expect(pulls.map(({ body }) => body?.includes("## Summary"))).toEqual([false, false, true]);
   expect(pulls[2]?.body?.split("\n\n---\n\n")).toEqual([
     `## Summary\n\n- Add a header\n- Correct the footer\n\nFixes #${issue}\n\n- [ ] I accept it`,

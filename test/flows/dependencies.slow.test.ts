@@ -28,7 +28,10 @@ it.runIf(isolates)(
       speed: 10,
       agents: openAgents(syntax, machineTimeSlices(), ["book"]),
       model: openBook({ book: answers.value, seed: 1, syntax }),
-      files: { ...registry.files, ".github/quorum.yml": "vote: {scripts: 0}\n" },
+      files: {
+        ...registry.files,
+        ".github/quorum.yml": "vote: {scripts: 0}\nlimits: {testRuns: 1}\n",
+      },
     });
     const issue = await s.labelled("quorum:auto", text);
     await done(s, issue);

@@ -10,12 +10,13 @@ import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { book, issue as text, rightCode } from "../cli/halves.ts";
 import { done } from "./held.ts";
 import { stage, tearDown } from "./stage.ts";
+import { nodeTest } from "./thrift.ts";
 
 afterEach(tearDown);
 
 const files = {
   ".github/quorum.yml": "vote: {scripts: 0}\nlimits: {testRuns: 1}\n",
-  "package.json": JSON.stringify({ type: "module", scripts: { test: "node --test" } }),
+  "package.json": JSON.stringify({ type: "module", scripts: { test: nodeTest } }),
   "src/round.js": "export function round(x) {\n  return Math.round(x);\n}\n",
   "test/round.test.js": `import assert from "node:assert/strict";
 import { test } from "node:test";

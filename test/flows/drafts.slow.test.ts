@@ -4,20 +4,21 @@ import { simulatedSandbox } from "../../lab/simulate/craft.ts";
 import { random } from "../../lab/simulate/random.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import { until } from "../until.ts";
-import { done, held } from "./held.ts";
-import { name, realTime, settings, stage, tearDown, type Stage } from "./stage.ts";
+import { done, firstMerged, held } from "./held.ts";
+import { name, settings, stage, tearDown, twoUnits, type Stage } from "./stage.ts";
+import { talk } from "./talk.ts";
+import { playedOnce } from "./thrift.ts";
+import { minute } from "./virtual.ts";
 
 afterEach(tearDown);
 
 const owned = { ".github/CODEOWNERS": "* @ann\n" };
-const lagging = { readLagMs: 400, quietMs: 60_000 };
 const workflow = (head: string) => ({
   ".github/workflows/ci.yml": `${head}\njobs: {test: {steps: [{run: check}]}}\n`,
 });
 
 async function finished(scene: Parameters<typeof stage>[0]) {
   const s = await stage(scene);
-  await until("the base shows", async () => (await s.head("main")) !== null);
   const issue = await s.labelled();
   await done(s, issue);
   return { s, issue, pulls: await s.pulls() };
@@ -40,14 +41,21 @@ it("asks code owners for the final pull request only, which has the gate's check
   expect(s.logged).toEqual([]);
 });
 
-it("does not pass the final pull request when a unit was merged by hand", async () => {
+/** A run in a repository without drafts, whose first unit a person merges. */
+const mergedByHand = playedOnce(async () => {
   const { s, issue, pull, admin, release } = await held({ policy: { withoutDrafts: true } });
   await admin.mergePull(name, "ann", pull.number);
   await until("the merge is seen", () => s.run(issue).merged === 1);
   release();
   await done(s, issue);
   const head = await s.head(runBranch(s.run(issue).started.run));
-  expect((await s.check(head ?? "", "quorum/gate"))?.conclusion).toBe("neutral");
+  const gate = await s.check(head ?? "", "quorum/gate");
+  return { gate, pulls: await s.pulls(), requests: admin.requests() };
+});
+
+it("counts a unit that was merged by hand, but does not pass the final pull request", async () => {
+  const { gate, pulls } = await mergedByHand();
+  expect([pulls.length, gate?.conclusion]).toEqual([3, "neutral"]);
 });
 
 it("finds the commit of a manual merge without `merge_commit_sha`", async () => {
@@ -59,9 +67,9 @@ it("finds the commit of a manual merge without `merge_commit_sha`", async () => 
 });
 
 it("opens them as ready where the plan has no drafts, and asks GitHub once", async () => {
-  const { s, pulls } = await finished({ policy: { withoutDrafts: true } });
+  const { pulls, requests } = await mergedByHand();
   expect(pulls.map((one) => one.draft)).toEqual([false, false, false]);
-  expect(s.forge.admin.requests().filter((one) => one.status === 422)).toHaveLength(1);
+  expect(requests.filter((one) => one.status === 422)).toHaveLength(1);
 });
 
 it("opens them as ready where a workflow skips drafts, and says so", async () => {
@@ -85,28 +93,32 @@ it("closes units that GitHub does not mark as merged", async () => {
   expect(s.run(issue).merged).toBe(2);
 });
 
-it("waits until GitHub knows a branch that was just pushed", async () => {
-  const { s } = await finished(lagging);
-  expect(s.forge.admin.requests()).toContainEqual(
-    expect.objectContaining({ method: "POST", path: `/repos/${name}/pulls`, status: 422 }),
-  );
-  expect(s.events.filter((one) => one.kind === "displaced")).toEqual([]);
-});
-
-it("does not mistake a pull request that lags behind its branch for a manual push", async () => {
+/** A run whose reads lag behind its writes, and whose first attempt fails in CI. */
+const lagging = playedOnce(async () => {
   let runs = 0;
   const ci = async () => {
     runs += 1;
     return { conclusion: runs === 1 ? "failure" : "success", output: "" } as const;
   };
-  const { s } = await finished({ ...lagging, ci });
-  expect(s.events.filter((one) => one.kind === "pushed")).toHaveLength(3);
-  expect(s.events.filter((one) => one.kind === "displaced")).toEqual([]);
+  const s = await talk({ plan: twoUnits, readLagMs: 20_000, ci });
+  await s.pass(minute);
+  await s.reaches(await s.labelled(), "review");
+  return { requests: s.admin.requests(), counts: ["pushed", "displaced"].map(s.count) };
+});
+
+it("waits until GitHub knows a branch that was just pushed", async () => {
+  expect((await lagging()).requests).toContainEqual(
+    expect.objectContaining({ method: "POST", path: `/repos/${name}/pulls`, status: 422 }),
+  );
+});
+
+it("does not mistake a pull request that lags behind its branch for a manual push", async () => {
+  expect((await lagging()).counts).toEqual([3, 0]);
 });
 
 it("starts the run branch at the base's head when its workflows have changed", async () => {
-  const s = await stage(realTime);
-  const issue = await s.labelled("quorum");
+  const s = await talk({ plan: twoUnits });
+  const issue = await s.reach("quorum", "approval");
   await s.told(issue, "/quorum approve");
   const order = { branch: "main", message: "Change CI" };
   const changed = await s.forge.admin.pushCommit(
@@ -116,9 +128,9 @@ it("starts the run branch at the base's head when its workflows have changed", a
     workflow("on: [pull_request]"),
   );
   await s.command("ann", issue, "/quorum approve");
-  await until("it moves on", () => s.run(issue).branch.head !== null || s.logged.length > 0);
+  await s.within(minute, () => s.run(issue).branch.head !== null || s.logged.length > 0);
   expect(s.run(issue).branch.heads.at(-1)).toBe(changed);
-  await done(s, issue);
+  await s.reaches(issue, "review");
 });
 
 it("continues on its branch when the base's workflows change later", async () => {
@@ -143,7 +155,7 @@ it("does not merge into a branch that somebody retargeted the pull request to", 
   expect(await s.head("main")).toBe(before);
   await s.told(issue, "its base branch was changed");
   await s.command("ann", issue, "/quorum retry");
-  await done(s, issue);
+  await firstMerged(s, issue);
   expect(await s.head("main")).toBe(before);
 });
 

@@ -4,21 +4,21 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { afterEach, expect, it, onTestFinished, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { openBook } from "../../src/adapters/book/model.ts";
 import { parseBook } from "../../src/adapters/book/parse.ts";
 import { machineTimeSlices } from "../../src/adapters/clock.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";
+import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { book, issue as text, rightCode } from "../cli/halves.ts";
 import { quorum } from "../cli/quorum.ts";
 import { until } from "../until.ts";
 import { name, openForge, openServer, stage, tearDown, type Stage } from "./stage.ts";
+import { nodeTest } from "./thrift.ts";
 import { minute, virtualStage } from "./virtual.ts";
-
-afterEach(tearDown);
 
 const run = promisify(execFile);
 
@@ -29,8 +29,8 @@ function folder(): string {
 }
 
 const project = (check: string) => ({
-  ".github/quorum.yml": "vote: {scripts: 0}\nlimits: {testRuns: 1}\n",
-  "package.json": JSON.stringify({ type: "module", scripts: { test: "node --test" } }),
+  ".github/quorum.yml": `vote: {scripts: 0}\nlimits: {testRuns: 1}\ntest: ${nodeTest}\n`,
+  "package.json": JSON.stringify({ type: "module" }),
   "src/round.js": "export function round(x) {\n  return Math.round(x);\n}\n",
   "test/base.test.js": `import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -41,9 +41,10 @@ test("the base", async () => { ${check} });
 const labelled = (s: Stage) => s.labelled("quorum:auto", text);
 
 /** The issue, solved by real agents in the real sandbox, until it is gated or blocked. */
-async function solved({ check = "", journalFile = ":memory:", begin = labelled, wrong = "" } = {}) {
-  const sandbox = await opened();
-  onTestFinished(() => sandbox.end());
+async function solved(
+  sandbox: Sandbox,
+  { check = "", journalFile = ":memory:", begin = labelled, wrong = "" },
+) {
   const syntax = await openSyntax();
   const answers = parseBook(book([rightCode], wrong));
   assert(answers.ok, "the answer book is valid");
@@ -71,73 +72,94 @@ async function solved({ check = "", journalFile = ":memory:", begin = labelled, 
 
 const gateOf = (s: Stage) => s.events.findLast((event) => event.kind === "gatePosted")?.conclusion;
 
-it.runIf(isolates)("runs a repository's code without the network and without secrets", async () => {
-  vi.stubEnv("OPENAI_API_KEY", "sk-only-for-the-app");
-  onTestFinished(() => void vi.unstubAllEnvs());
-  const { made, url } = await openServer();
-  made.edge = (await stage()).edge;
-  expect((await fetch(url)).status).toBe(405);
-  const { s, issue } = await solved({
-    check: `await assert.rejects(fetch("${url}"));
-    assert.doesNotMatch(JSON.stringify(process.env), /only-for-the-app|ghs_/);`,
+/** An issue with words that agents must not read, which is edited once its run has started. */
+async function withAsides(s: Stage): Promise<number> {
+  const { admin } = s.forge;
+  const body = `${text}<!-- HIDDEN -->`;
+  const issue = await admin.createIssue(name, "ann", { title: "Round", body });
+  await admin.comment(name, "eve", issue, "STRANGER");
+  await admin.comment(name, "octo", issue, "MAINTAINER");
+  await admin.labelIssue(name, "ann", issue, "quorum:auto");
+  await until("the run starts", () => s.events.length > 0);
+  await admin.editIssue(name, "ann", issue, { body: `${text}LATER` });
+  return issue;
+}
+
+describe.runIf(isolates)("with the real sandbox", () => {
+  let [dir, journal] = ["", ""];
+  let sandbox: Awaited<ReturnType<typeof opened>>;
+  let s: Stage, issue: number, prompts: readonly string[];
+
+  beforeAll(async () => {
+    vi.stubEnv("OPENAI_API_KEY", "sk-only-for-the-app");
+    dir = mkdtempSync(join(tmpdir(), "quorum-evidence-"));
+    journal = join(dir, "journal.db");
+    sandbox = await opened();
+    const { made, url } = await openServer();
+    const check = `await assert.rejects(fetch("${url}"));
+    assert.doesNotMatch(JSON.stringify(process.env), /only-for-the-app|ghs_/);`;
+    const begin = async (staged: Stage) => {
+      made.edge = staged.edge;
+      expect((await fetch(url)).status).toBe(405);
+      return await withAsides(staged);
+    };
+    ({ s, issue, prompts } = await solved(sandbox, { check, begin, journalFile: journal }));
   });
-  expect(await s.told(issue, "Tests on the base")).toMatch(/Tests on the base: 1 passed(?!, 1 f)/);
-});
 
-it.runIf(isolates)("shows agents no hidden text, stranger's comment or later edit", async () => {
-  const begin = async (s: Stage) => {
-    const { admin } = s.forge;
-    const body = `${text}<!-- HIDDEN -->`;
-    const issue = await admin.createIssue(name, "ann", { title: "Round", body });
-    await admin.comment(name, "eve", issue, "STRANGER");
-    await admin.comment(name, "octo", issue, "MAINTAINER");
-    await admin.labelIssue(name, "ann", issue, "quorum:auto");
-    await until("the run starts", () => s.events.length > 0);
-    await admin.editIssue(name, "ann", issue, { body: `${text}LATER` });
-    return issue;
-  };
-  const { prompts } = await solved({ begin });
-  expect(prompts.join()).toContain("MAINTAINER");
-  expect(prompts.join()).not.toMatch(/HIDDEN|STRANGER|LATER/);
-});
-
-it.runIf(isolates)(
-  "has other agents review a change that all authors and tests accept",
-  async () => {
-    const { s, issue } = await solved({ wrong: "Math.sign(x) * Math.ceil(Math.abs(x))" });
-    expect(await s.told(issue, "needs a person")).toContain("the issue asks for something else");
-    expect(await s.pulls()).toEqual([]);
-  },
-);
-
-it.runIf(isolates)("exports a run's evidence while the App is running", async () => {
-  const dir = folder();
-  const [journal, out] = [join(dir, "journal.db"), join(dir, "out")];
-  const { s, issue } = await solved({ journalFile: journal });
-  const id = s.run(issue).started.run;
-  const audit = () => quorum(["audit", "--journal", journal, "--run", id, "--out", out]);
-  expect(await audit()).toMatchObject({ code: 0, err: "" });
-
-  const read = (file: string): string => readFileSync(join(out, file), "utf8");
-  const [pull] = await s.pulls();
-  expect(JSON.parse(read("summary.json"))).toMatchObject({
-    startedBy: { login: "ann" },
-    units: [{ pull: pull?.number, head: pull?.head.sha, winner: { diff: "unit-1.diff" } }],
+  afterAll(async () => {
+    vi.unstubAllEnvs();
+    await tearDown();
+    await sandbox.end();
+    rmSync(dir, { recursive: true, force: true });
   });
-  expect(read("unit-1.diff")).toContain("src/round.js");
-  expect(read("report.md")).toMatch(/started by ann[^]*## History\n\n- \d{4}-/);
-  const events = read("events.jsonl").trimEnd().split("\n");
-  expect(events.map((line): unknown => JSON.parse(line))).toEqual(s.events.slice(0, events.length));
-  expect((await run("sha256sum", ["-c", "SHA256SUMS"], { cwd: out })).stdout).toContain("md: OK");
-  expect(await audit()).toMatchObject({ code: 1, err: expect.stringContaining("not an empty") });
-});
 
-it.runIf(isolates)("says that a short history gives no model of the risk", async () => {
-  const { s } = await solved();
-  expect((await s.pulls())[0]?.body).toContain("no model, because the history has too few");
+  it("runs a repository's code without the network and without secrets", async () => {
+    expect(await s.told(issue, "Tests on the base")).toMatch(
+      /Tests on the base: 1 passed(?!, 1 f)/,
+    );
+  });
+
+  it("shows agents no hidden text, stranger's comment or later edit", () => {
+    expect(prompts.join()).toContain("MAINTAINER");
+    expect(prompts.join()).not.toMatch(/HIDDEN|STRANGER|LATER/);
+  });
+
+  it("says that a short history gives no model of the risk", async () => {
+    expect((await s.pulls())[0]?.body).toContain("no model, because the history has too few");
+  });
+
+  it("exports a run's evidence while the App is running", async () => {
+    const out = join(dir, "out");
+    const id = s.run(issue).started.run;
+    const audit = () => quorum(["audit", "--journal", journal, "--run", id, "--out", out]);
+    expect(await audit()).toMatchObject({ code: 0, err: "" });
+
+    const read = (file: string): string => readFileSync(join(out, file), "utf8");
+    const [pull] = await s.pulls();
+    expect(JSON.parse(read("summary.json"))).toMatchObject({
+      startedBy: { login: "ann" },
+      units: [{ pull: pull?.number, head: pull?.head.sha, winner: { diff: "unit-1.diff" } }],
+    });
+    expect(read("unit-1.diff")).toContain("src/round.js");
+    expect(read("report.md")).toMatch(/started by ann[^]*## History\n\n- \d{4}-/);
+    const events = read("events.jsonl").trimEnd().split("\n");
+    expect(events.map((line): unknown => JSON.parse(line))).toEqual(
+      s.events.slice(0, events.length),
+    );
+    expect((await run("sha256sum", ["-c", "SHA256SUMS"], { cwd: out })).stdout).toContain("md: OK");
+    expect(await audit()).toMatchObject({ code: 1, err: expect.stringContaining("not an empty") });
+  });
+
+  it("has other agents review a change that all authors and tests accept", async () => {
+    const other = await solved(sandbox, { wrong: "Math.sign(x) * Math.ceil(Math.abs(x))" });
+    const status = await other.s.told(other.issue, "needs a person");
+    expect(status).toContain("the issue asks for something else");
+    expect(await other.s.pulls()).toEqual([]);
+  });
 });
 
 it.runIf(isolates)("makes a dry run in a clone, without a request to GitHub", async () => {
+  onTestFinished(tearDown);
   const { forge } = await openForge({ files: project("") });
   const dir = folder();
   const [clone, issue, answers] = [join(dir, "clone"), join(dir, "i.md"), join(dir, "book.yml")];
@@ -166,6 +188,7 @@ it.runIf(isolates)("makes a dry run in a clone, without a request to GitHub", as
 });
 
 it("explains a refusal in words that the troubleshooting page lists", async () => {
+  onTestFinished(tearDown);
   const page = readFileSync(join(import.meta.dirname, "../../docs/troubleshooting.md"), "utf8");
   const s = await virtualStage({ bare: true, files: { "README.md": "no CI\n" } });
   const issue = await s.forge.admin.createIssue(name, "ann", { title: "Do it", body: "Please." });

@@ -4,6 +4,7 @@ import { afterEach, expect, it } from "vitest";
 import { held, oneUnit } from "./held.ts";
 import { reviewing } from "./reviewing.ts";
 import { modelOf, name, tearDown, twoUnits } from "./stage.ts";
+import { hourlySweeps } from "./thrift.ts";
 import { minute } from "./virtual.ts";
 
 afterEach(tearDown);
@@ -13,7 +14,6 @@ const red = async () => ({ conclusion: "failure", output: "" }) as const;
 it.each([
   ["merge", oneUnit],
   ["squash", twoUnits],
-  ["rebase", oneUnit],
 ] as const)("is done when a person merges by %s, and says so", async (method, plan) => {
   const { s, admin, pull, status, says } = await reviewing({ plan });
   expect(await status()).toMatch(/ready for review · \d units? in #\d[^]*Review and merge/);
@@ -81,14 +81,17 @@ it("outlasts an outage of GitHub without asking for a retry", async () => {
   await s.pass(60 * minute);
   expect(phase()).toBe("review");
   isDown = false;
-  await admin.mergePull(name, "ann", pull);
+  await admin.mergePull(name, "ann", pull, "rebase");
   await says("done ·");
 });
 
 it("stops when its pull request is closed, and resumes on reopening or a retry", async () => {
-  const { s, admin, pull, branch, says, command, gate } = await reviewing();
+  const { s, admin, pull, branch, says, status, command, gate } = await reviewing();
   await admin.closePull(name, "ann", pull);
   await says(`#${pull} was closed without a merge`);
+  // Nothing is asked of somebody who closed it.
+  expect(await status()).toMatch(/stopped ·[^]*\*\*To continue:\*\*[^]*\| closed \|/u);
+  expect(await status()).not.toMatch(/Needs you|ready to merge/u);
   await admin.reopenIssue(name, "ann", pull);
   await says("ready for review ·");
   await admin.closePull(name, "ann", pull);
@@ -113,7 +116,7 @@ it("leaves its pull request alone after a stop, and catches up after a retry", a
 });
 
 it("polls a pull request that nobody touches less and less, and writes nothing", async () => {
-  const { s, issue } = await reviewing();
+  const { s, issue } = await reviewing(hourlySweeps);
   const from = s.events.length;
   await s.pass(24 * 60 * minute);
   const kinds = s.events.slice(from).map(({ kind }) => kind);

@@ -12,6 +12,13 @@ export const phase = (s: Stage, issue: number) => s.run(issue).phase.kind;
 export const done = (s: Stage, issue: number) =>
   until(`run on #${issue} is done`, () => ["review", "done"].includes(phase(s, issue)));
 
+/** Waits until the first unit is merged, for tests to which the later ones add nothing. */
+export const firstMerged = (s: Stage, issue: number) =>
+  until(
+    `a unit of #${issue} is merged`,
+    async () => s.run(issue).merged > 0 && (await s.pulls()).some((one) => one.merged_at),
+  );
+
 /** @returns the stage, the issue, the unit's pull request, and what lets CI report success. */
 export async function held(scene: Scene = {}) {
   const ci = Promise.withResolvers<void>();

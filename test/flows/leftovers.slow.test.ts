@@ -7,11 +7,12 @@ import { planOf } from "../core/run/facts.ts";
 import { childPart, inner } from "../features/child-runs/parted.ts";
 import { oneUnit } from "./held.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
+import { hourlySweeps } from "./thrift.ts";
 import { minute, virtualStage } from "./virtual.ts";
 
 async function labelled(scene: Scene) {
   onTestFinished(tearDown);
-  const s = await virtualStage(scene);
+  const s = await virtualStage({ ...hourlySweeps, ...scene });
   const { admin } = s.forge;
   const issue = await admin.createIssue(name, "eve", { title: "Do it", body: "Please." });
   await admin.labelIssue(name, "ann", issue, "quorum:auto");

@@ -7,7 +7,7 @@ import type { FaultPlan } from "../../lab/forge/forge.ts";
 import { permissions } from "../../src/adapters/github/manifest.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { oneUnit, phase } from "./held.ts";
-import { name, settings, tearDown, type Scene } from "./stage.ts";
+import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
 import { minute, virtualStage, type VirtualStage } from "./virtual.ts";
 
 afterEach(tearDown);
@@ -99,6 +99,9 @@ describe.each([
   ["with its webhook", false, 10_000, losses],
   ["without a webhook", true, sweepMs + minute, [...losses, ...restrictions]],
 ])("%s", (_how, isSilent, noticeMs, cases) => {
+  // A webhook only brings the news earlier, so the long wait and the merges are played once.
+  const [idleMs, plan] = isSilent ? [hour, twoUnits] : [3 * sweepMs, oneUnit];
+
   it.each(cases)("%s: the run is blocked at no cost", async (what, cause, lose, restore) => {
     const { s, admin, issue, silence, calls, release } = await voting({ plan: oneUnit });
     silence.on = isSilent;
@@ -110,9 +113,9 @@ describe.each([
     release();
     await s.pass(minute);
     const sent = s.sent().length;
-    await s.pass(hour);
+    await s.pass(idleMs);
     expect(calls.all).toBe(paid);
-    expect(s.sent().length - sent).toBeLessThanOrEqual((hour / sweepMs) * 10);
+    expect(s.sent().length - sent).toBeLessThanOrEqual((idleMs / sweepMs) * 10);
 
     await restore(admin, s.installation);
     await s.within(noticeMs, async () => (await s.status(issue))?.body.includes(cause) === true);
@@ -133,14 +136,14 @@ describe.each([
     ["the tokens are revoked", "main", (a) => a.revokeTokens()],
     ["the default branch is renamed", "trunk", (a) => a.renameDefaultBranch(name, "trunk")],
   ])("%s: the run continues", async (_what, base, change) => {
-    const { s, admin, issue, silence, release } = await voting();
+    const { s, admin, issue, silence, release } = await voting({ plan });
     silence.on = isSilent;
     await change(admin, s.installation);
     await s.pass(1000);
     release();
     await s.within(hour, () => phase(s, issue) === "review");
-    const unit = ["run branch", "merged"];
-    expect(await pullsOf(s)).toEqual([unit, unit, [base, "open"]]);
+    const units = isSilent ? plan.units.map(() => ["run branch", "merged"]) : [];
+    expect(await pullsOf(s)).toEqual([...units, [base, "open"]]);
     if (isSilent) return;
     expect(s.events.filter((event) => event.kind === "faltered")).toEqual([]);
   });

@@ -2,13 +2,14 @@
 import { afterEach, expect, it } from "vitest";
 import { oneUnit } from "./held.ts";
 import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
+import { hourlySweeps } from "./thrift.ts";
 import { minute, virtualStage } from "./virtual.ts";
 
 afterEach(tearDown);
 
 async function proposed(merge: string, scene: Scene = {}) {
   const files = { ".github/quorum.yml": `${settings}merge: {${merge}}\n` };
-  const s = await virtualStage({ plan: oneUnit, files, ...scene });
+  const s = await virtualStage({ ...hourlySweeps, plan: oneUnit, files, ...scene });
   const { admin } = s.forge;
   const issue = await admin.createIssue(name, "ann", { title: "Do it", body: "Please." });
   await admin.labelIssue(name, "ann", issue, "quorum:auto");

@@ -2,13 +2,11 @@
 import { afterEach, describe, expect, it } from "vitest";
 import type { EventOf } from "../../src/core/run/event.ts";
 import { runBranch } from "../../src/core/run/names.ts";
-import { until } from "../until.ts";
-import { name, realTime, settings, stage, tearDown, type Stage } from "./stage.ts";
+import { done } from "./held.ts";
+import { name, settings, stage, tearDown, twoUnits, type Stage } from "./stage.ts";
+import { talk } from "./talk.ts";
 
 afterEach(tearDown);
-
-const done = (s: Stage, issue: number) =>
-  until(`run on #${issue} is done`, () => ["review", "done"].includes(s.run(issue).phase.kind));
 
 /** One comment, edited in place: table, graph, votes, CI and pull requests. */
 async function followed(s: Stage, issue: number): Promise<void> {
@@ -87,9 +85,8 @@ describe("an issue labelled quorum:auto", () => {
 
 describe("an issue labelled quorum", () => {
   it("shows its plan and opens nothing before somebody who may write approves it", async () => {
-    const s = await stage(realTime);
-    const issue = await s.labelled("quorum");
-    await until("the plan waits", () => s.run(issue).phase.kind === "approval");
+    const s = await talk({ plan: twoUnits });
+    const issue = await s.reach("quorum", "approval");
     const body = await s.told(issue, "approval ·");
     expect(body).toMatch(/Unit u2.*u1/);
     expect(body).toContain("Comment `/quorum approve` to start");
@@ -99,18 +96,18 @@ describe("an issue labelled quorum", () => {
     expect(await s.pulls()).toEqual([]);
     expect(await s.head(runBranch(s.run(issue).started.run))).toBeNull();
     expect(await s.command("ann", issue, "/quorum approve")).toMatch(/^Done/);
-    await done(s, issue);
+    await s.reaches(issue, "review");
   });
 });
 
 describe("units that merge into the base", () => {
   it("go there one by one, without a line and without a final pull request", async () => {
     const into = { ".github/quorum.yml": `${settings}merge: {into: base}\n` };
-    const s = await stage({ ...realTime, files: into });
-    const issue = await s.labelled();
+    const s = await talk({ plan: twoUnits, files: into });
+    const issue = await s.reach("quorum:auto", "approval");
     await s.told(issue, "/quorum approve");
     await s.forge.admin.comment(name, "ann", issue, "/quorum approve");
-    await done(s, issue);
+    await s.reaches(issue, "done");
     const pulls = await s.pulls();
     expect(pulls.map((one) => one.base.ref)).toEqual(["main", "main"]);
     expect(pulls.every((one) => one.merged_at !== null)).toBe(true);

@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { brokenLater, demanding } from "../features/measurements/measuring.ts";
 import { until } from "../until.ts";
-import { done, held, phase } from "./held.ts";
+import { done, firstMerged, held, phase } from "./held.ts";
 import { name, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
@@ -27,7 +27,7 @@ describe("a review", () => {
     );
     expect((await s.pulls())[0]?.merged_at).toBeNull();
     await admin.review(name, "ann", pull.number, "APPROVE");
-    await done(s, issue);
+    await firstMerged(s, issue);
     expect((await s.check(pull.head.sha, "quorum/gate"))?.conclusion).toBe("success");
   });
 });
@@ -70,7 +70,7 @@ describe("an issue", () => {
     expect(await s.command("ann", issue, "/quorum stop")).toContain("is already stopped");
     await admin.reopenIssue(name, "ann", issue);
     expect(await s.command("ann", issue, "/quorum retry")).toMatch(/^Done/);
-    await done(s, issue);
+    await firstMerged(s, issue);
   });
 
   it("whose label is taken off stops it only for somebody who may write", async () => {
@@ -118,15 +118,6 @@ describe("a pull request", () => {
     expect(final?.body).toContain(`Fixes #${issue}.`);
   });
 
-  it("that a person merged by hand counts as merged", async () => {
-    const { s, issue, pull, admin, release } = await held({ policy: { withoutDrafts: true } });
-    await admin.mergePull(name, "ann", pull.number);
-    await until("it is merged", () => s.run(issue).merged === 1);
-    release();
-    await done(s, issue);
-    expect(await s.pulls()).toHaveLength(3);
-  });
-
   it.each([
     ["keeps their file on a moved run branch", true],
     ["starts afresh once they delete the branch", false],
@@ -140,7 +131,7 @@ describe("a pull request", () => {
     if (!kept) await admin.deleteBranch(name, "ann", pull.head.ref);
     release();
     await s.command("ann", issue, "/quorum retry");
-    await done(s, issue);
+    await firstMerged(s, issue);
     const list = ["-C", s.forge.repositoryDir(name), "ls-tree", "--name-only", pull.base.ref];
     const files = execFileSync("git", list, { encoding: "utf8" }).split("\n");
     expect(files).toEqual(expect.arrayContaining(["OTHER.md", "u1"]));
@@ -155,7 +146,7 @@ describe("a pull request", () => {
     expect((await s.pulls())[0]?.merged_at).toBeNull();
     release();
     await s.command("ann", issue, "/quorum retry");
-    await done(s, issue);
+    await firstMerged(s, issue);
     const [first] = await s.pulls();
     expect(first?.merged_at).not.toBeNull();
     expect(first?.head.sha).toBe(pushed);

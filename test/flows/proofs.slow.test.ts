@@ -16,7 +16,8 @@ import { name, stage, tearDown, type Stage } from "./stage.ts";
 afterEach(tearDown);
 
 const { facts, proof, proving, statement, unproved } = example;
-const settings = { ".github/quorum.yml": "provers: {coq: {}}\n" };
+const coq = "provers: {coq: {}}\nlimits: {testRuns: 1}\n";
+const settings = { ".github/quorum.yml": coq };
 const proved = facts.replace(unproved, `${statement}\n${proof}`);
 const path = "theories/Facts.v";
 
@@ -44,7 +45,7 @@ async function started(
     sandbox,
     bare: true,
     files: { ...example.files, ...settings, ...more },
-    speed: 10,
+    speed: 20,
     agents: openAgents(syntax, machineTimeSlices(), ["book"]),
     model: {
       ...model,
@@ -132,7 +133,7 @@ describe.skipIf(!example.hasCoq)(`proofs${example.needsCoq}`, { timeout: 240_000
     const test = `"printf 'TAP version 13\\\\nok 1 - a\\\\n1..1\\\\n'"`;
     const { s, issue } = await started([first, second("auto", "trivial", "easy", "reflexivity")], {
       ...twoFiles,
-      ".github/quorum.yml": `provers: {coq: {}}\nvote: {unanimous: 3}\ntest: ${test}`,
+      ".github/quorum.yml": `${coq}vote: {unanimous: 3}\ntest: ${test}`,
     });
     const pull = await gated(s);
     expect(pull.gate).toBe("success");

@@ -7,6 +7,7 @@ import { expectLeast } from "./least.ts";
 import { failure, mendingStage, oneUnit } from "./mending.ts";
 import { otherCi } from "./other-ci.ts";
 import { name, settings, tearDown, twoUnits } from "./stage.ts";
+import { hourlySweeps } from "./thrift.ts";
 import { minute } from "./virtual.ts";
 
 afterEach(tearDown);
@@ -71,7 +72,7 @@ it.each([
   ["one unit", oneUnit],
   ["two units", twoUnits],
 ])("waits while the check fails on the base too, and takes in its fix: %s", async (_, plan) => {
-  const s = await mendingStage({ plan, files: onBoth, ci: unlessFixed });
+  const s = await mendingStage({ ...hourlySweeps, plan, files: onBoth, ci: unlessFixed });
   await s.begin();
   expect(await s.says("test fails on main too")).toContain("Fix the check on main");
   await s.pass(70 * minute);
@@ -106,7 +107,7 @@ it.each([
   ["is cancelled", { conclusion: "cancelled", output: "" }],
   ["loses its runner", failure("##[error]The runner has received a shutdown signal.")],
 ] as const)("holds no election for a job that %s, and continues after a re-run", async (_, end) => {
-  const s = await mendingStage({ ci: onFirst(end, 1) });
+  const s = await mendingStage({ ...hourlySweeps, ci: onFirst(end, 1) });
   await s.begin();
   expect(await s.says("CI did not get to test the change")).toContain("Re-run the failed jobs");
   const asked = s.prompts.length;

@@ -46,7 +46,7 @@ describe("a repository that is renamed", () => {
 
 describe("an installation", () => {
   it("that is suspended stops the run without a call; taken up again, it says so", async () => {
-    const { s, issue, admin, release } = await held();
+    const { s, issue, admin, release } = await held({ plan: oneUnit });
     await admin.suspend(s.installation);
     release();
     await blockedOn(s, issue, "The installation is suspended");
@@ -61,7 +61,7 @@ describe("an installation", () => {
   });
 
   it("that loses the repository stops the run, and goes on when it has it again", async () => {
-    const { s, issue, admin, release } = await held();
+    const { s, issue, admin, release } = await held({ plan: oneUnit });
     await admin.takeFrom(s.installation, name);
     release();
     await blockedOn(s, issue, "The app was removed from this repository");
@@ -72,7 +72,7 @@ describe("an installation", () => {
   });
 
   it("that was removed and made anew carries the run on under its new id", async () => {
-    const { s, issue, admin, release } = await held();
+    const { s, issue, admin, release } = await held({ plan: oneUnit });
     await admin.uninstall(s.installation);
     release();
     await blockedOn(s, issue, "The app is not installed there any more");
@@ -83,7 +83,7 @@ describe("an installation", () => {
   });
 
   it("that loses a permission stops the run, and goes on once it is accepted again", async () => {
-    const { s, issue, admin, release } = await held();
+    const { s, issue, admin, release } = await held({ plan: oneUnit });
     const { statuses: _, ...less } = permissions;
     await admin.setPermissions(s.installation, less);
     release();

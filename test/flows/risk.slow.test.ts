@@ -13,6 +13,7 @@ import { book, committed, issue, rightCode } from "../cli/halves.ts";
 import { quorum } from "../cli/quorum.ts";
 import { planOf } from "../core/run/facts.ts";
 import { modelOf, name, tearDown } from "./stage.ts";
+import { nodeTest } from "./thrift.ts";
 import { minute, virtualStage } from "./virtual.ts";
 
 afterEach(tearDown);
@@ -50,9 +51,9 @@ it.runIf(isolates)("is in the summary of a local run", async () => {
   const [repo, text, answers] = [join(dir, "repo"), join(dir, "i.md"), join(dir, "book.yml")];
   execFileSync("git", ["init", "--quiet", "--initial-branch=main", repo]);
   const files = {
-    "package.json": JSON.stringify({ type: "module", scripts: { test: "node --test" } }),
+    "package.json": JSON.stringify({ type: "module" }),
     "src/round.js": committed["src/round.js"] ?? "",
-    ".github/quorum.yml": "vote: {scripts: 0}\nlimits: {testRuns: 1}\n",
+    ".github/quorum.yml": `vote: {scripts: 0}\nlimits: {testRuns: 1}\ntest: ${nodeTest}\n`,
   };
   writeHistory(join(repo, ".git"), [{ day: 0, message: "Start", files }, ...largeOnesFixed]);
   execFileSync("git", ["-C", repo, "reset", "--quiet", "--hard"]);

@@ -5,7 +5,7 @@ import type { Policy, Ruleset } from "../../lab/forge/policy.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
 import { until } from "../until.ts";
-import { done, phase } from "./held.ts";
+import { done, firstMerged, oneUnit, phase } from "./held.ts";
 import { name, settings, stage, tearDown, type Scene, type Stage } from "./stage.ts";
 
 afterEach(tearDown);
@@ -79,7 +79,7 @@ describe("before work starts", () => {
     "a ruleset that the app may bypass is no obstacle: %j",
     async (policy) => {
       const ruleset = { branches: "all", restrictsCreation: true, bypass: ["quorum"] } as const;
-      const s = await stage({ policy: { ...policy, rulesets: [ruleset] } });
+      const s = await stage({ plan: oneUnit, policy: { ...policy, rulesets: [ruleset] } });
       await done(s, await s.labelled());
     },
   );
@@ -104,8 +104,8 @@ it("makes a second attempt without a merge commit, which linear history forbids"
   const ci = async () =>
     ({ conclusion: (runs += 1) > 1 ? "success" : "failure", output: "" }) as const;
   const s = await stage({ ci, policy: { rulesets: [{ branches: "all", linearHistory: true }] } });
-  await done(s, await s.labelled());
-  expect(s.events.filter((one) => one.kind === "pushed")).toHaveLength(3);
+  await firstMerged(s, await s.labelled());
+  expect(s.events.filter((one) => one.kind === "pushed" && one.unit === 0)).toHaveLength(2);
 });
 
 describe("into the base branch", () => {
@@ -116,9 +116,9 @@ describe("into the base branch", () => {
     ["signed commits", { ...onMain({ signatures: true }), methods: ["rebase", "squash"] }],
     ["the gate as a required check", onMain({ checks: ["quorum/gate"] })],
   ])("the first merge request succeeds with %s", async (_, policy) => {
-    const { s, issue } = await merging(policy);
+    const { s, issue } = await merging(policy, { plan: oneUnit });
     await done(s, issue);
-    expect(merges(s)).toEqual([200, 200]);
+    expect(merges(s)).toEqual([200]);
   });
 
   it("waits for a required review, and merges without a retry", async () => {

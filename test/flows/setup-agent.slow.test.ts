@@ -14,12 +14,13 @@ import { conda, lacks, needs } from "../adapters/sandbox/servers.ts";
 import { book, issue as text, rightCode } from "../cli/halves.ts";
 import { done } from "./held.ts";
 import { stage, tearDown } from "./stage.ts";
+import { nodeTest } from "./thrift.ts";
 
 afterEach(tearDown);
 
 const files = {
   ".github/quorum.yml": "vote: {scripts: 0}\nlimits: {testRuns: 1}\n",
-  "package.json": JSON.stringify({ type: "module", scripts: { test: "node --test" } }),
+  "package.json": JSON.stringify({ type: "module", scripts: { test: nodeTest } }),
   "schema.sql": "create table prices as select 3 as amount;\n",
   "src/round.js": "export function round(x) {\n  return Math.round(x);\n}\n",
   "test/prices.test.js": `import assert from "node:assert/strict";

@@ -7,8 +7,11 @@ export async function talk(scene: Scene = {}) {
   const s = await virtualStage({ plan: oneUnit, ...scene });
   const { admin } = s.forge;
   const file = () => admin.createIssue(name, "eve", { title: "Do it", body: "Please." });
+  const reaches = (issue: number, phase: string) =>
+    s.within(10 * minute, () => s.run(issue).phase.kind === phase);
   return {
     ...s,
+    reaches,
     admin,
     file,
     /** Files and labels an issue, and waits for a phase of its run. @returns its number. */
@@ -16,7 +19,7 @@ export async function talk(scene: Scene = {}) {
       const issue = await file();
       await admin.labelIssue(name, "ann", issue, label);
       await s.pass(5000);
-      await s.within(10 * minute, () => s.run(issue).phase.kind === phase);
+      await reaches(issue, phase);
       return issue;
     },
     /** @returns the reactions that the comment has after five seconds. */
@@ -24,6 +27,15 @@ export async function talk(scene: Scene = {}) {
       const id = await admin.comment(name, as, issue, text);
       await s.pass(5000);
       return await s.reactions(`issues/comments/${id}`);
+    },
+    async command(as: string, issue: number, text: string): Promise<string> {
+      const id = await admin.comment(name, as, issue, text);
+      await s.pass(5000);
+      return await s.answer(issue, id);
+    },
+    async told(issue: number, words: string): Promise<string> {
+      await s.within(10 * minute, async () => !!(await s.status(issue))?.body.includes(words));
+      return await s.told(issue, words);
     },
     /** What Quorum wrote in answer to commands and labels. */
     replies: async (issue: number) =>

@@ -9,6 +9,7 @@ import type { Agents } from "../../src/engine/agents/agents.ts";
 import { oneUnit } from "./held.ts";
 import { reviewing, steadySandbox } from "./reviewing.ts";
 import { name, tearDown, twoUnits } from "./stage.ts";
+import { hourlySweeps } from "./thrift.ts";
 import { minute } from "./virtual.ts";
 
 afterEach(tearDown);
@@ -26,15 +27,17 @@ const parents = (r: Reviewing) => git(r, "log", "-1", "--format=%P", r.branch).s
 const passes = (r: Reviewing, pushes: number, conclusion = "success") =>
   r.s.within(30 * minute, async () => r.pushes() === pushes && (await r.gate()) === conclusion);
 
+const newWorkflow = { ".github/workflows/release.yml": "on: workflow_dispatch\njobs: {}\n" };
+
 it.each([
-  ["one unit", oneUnit],
-  ["two units", twoUnits],
-])("merges a burst of pushes to the base once into %s, and verifies that tree", async (_, plan) => {
+  ["one unit, with a changed workflow file", oneUnit, newWorkflow],
+  ["two units", twoUnits, {}],
+])("merges and verifies a burst of pushes to the base once: %s", async (_, plan, more) => {
   const r = await reviewing({ plan });
   const before = await r.head();
   let base = "";
   for (const n of [1, 2, 3]) {
-    base = await r.push("main", { [`other${n}.txt`]: "right" });
+    base = await r.push("main", { [`other${n}.txt`]: "right", ...more });
     await r.s.pass(20_000);
   }
   await passes(r, 1);
@@ -46,17 +49,9 @@ it.each([
   expect([r.pushes(), r.s.logged]).toEqual([1, []]);
 });
 
-const newWorkflow = { ".github/workflows/release.yml": "on: workflow_dispatch\njobs: {}\n" };
-
-it("merges a changed workflow file from the base", async () => {
-  const r = await reviewing();
-  await r.push("main", newWorkflow);
-  await passes(r, 1);
-});
-
 it("where GitHub refuses that, asks for the update only once a rule demands it", async () => {
   const policy = { workflowChanges: "always refused" } as const;
-  const r = await reviewing({ policy });
+  const r = await reviewing({ ...hourlySweeps, policy });
   await r.push("main", newWorkflow);
   await r.s.pass(30 * minute);
   expect([r.pushes(), r.phase(), await r.gate()]).toEqual([0, "review", "success"]);
@@ -70,7 +65,7 @@ it("where GitHub refuses that, asks for the update only once a rule demands it",
 });
 
 it("updates at most hourly, and after an approval only if a rule demands it", async () => {
-  const r = await reviewing();
+  const r = await reviewing(hourlySweeps);
   await r.push("main", other);
   await passes(r, 1);
   await r.push("main", { "second.txt": "right" });

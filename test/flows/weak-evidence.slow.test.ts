@@ -3,13 +3,16 @@ import { afterEach, describe, expect, it, onTestFinished } from "vitest";
 import type { Sandbox, SandboxJob } from "../../src/core/verify/sandbox-port.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { until } from "../until.ts";
-import { edit, fix, quick, request, rounding, scripted, type Script } from "./scripted.ts";
+import { edit, fix, quick as votes, request, rounding, scripted, type Script } from "./scripted.ts";
 import { name, tearDown, type Scene } from "./stage.ts";
+import { nodeTest } from "./thrift.ts";
 
 afterEach(tearDown);
 
+const quick = `${votes}limits: {testRuns: 1}\n`;
 const code = fix("round.mjs");
 const floor = edit("round.mjs", "Math.round(x)", "Math.floor(x)");
+const wrongAtFirst = { first: `ANSWER\n${floor}`, later: `ANSWER anew\n${code}` };
 const workflow = (run: string) => ({
   ".github/workflows/ci.yml": `on: pull_request
 jobs: {test: {runs-on: ubuntu-latest, steps: [{run: ${run}}]}}\n`,
@@ -46,8 +49,7 @@ process.exitCode = wrong.length;
     ["configured", { ...suite, ".github/quorum.yml": `${quick}test: node test/run.mjs\n` }],
     ["detected", detected],
   ])("counts by its exit code if it is %s, and refuses wrong code", async (_, files) => {
-    const tries = { first: `ANSWER\n${floor}`, later: `ANSWER anew\n${code}` };
-    const script = { unit, code, tests: adding("-2.5 -3"), ...tries };
+    const script = { unit, code, tests: adding("-2.5 -3"), ...wrongAtFirst };
     const { s, conclusion, gate, body } = await started(script, { files });
     expect(s.shown("code")).toContain("round(2.5) is not 3");
     expect(conclusion).toBe("success");
@@ -130,16 +132,16 @@ describe.runIf(isolates)("a suite that takes longer than the limit", () => {
     Makefile: "test:\n\tnode --test\n",
     "test/round.test.mjs": testOf("round", "it.round(2.5) === 3"),
   };
+  // Without npm, which is most of a job's time, where it does not matter what is detected.
+  const configured = { ...files, ".github/quorum.yml": `${quick}test: ${nodeTest}\n` };
   const script = {
     unit: "files: round.mjs\ntests: test/halves.test.mjs",
     code,
     tests: `@@ test/halves.test.mjs new\n\`\`\`\n${testOf("round", "it.round(-2.5) === -3").replace('"round"', '"halves"')}\`\`\`\n`,
-    first: `ANSWER\n${floor}`,
-    later: `ANSWER anew\n${code}`,
   };
 
   /** Any job with most of the test files runs into its limit. */
-  async function slow(scene: Scene) {
+  async function slow(scene: Scene, tries: Partial<Script> = {}) {
     const late: SandboxJob[] = [];
     const wrap = (inner: Sandbox): Sandbox => ({
       ...inner,
@@ -150,11 +152,11 @@ describe.runIf(isolates)("a suite that takes longer than the limit", () => {
         return { kind: "limit", which: "wall", output: "", ms: job.limitMs };
       },
     });
-    return { late, ...(await started(script, scene, wrap)) };
+    return { late, ...(await started({ ...script, ...tries }, scene, wrap)) };
   }
 
   it("is started once; then the affected tests run, and a person stands in for CI", async () => {
-    const { s, late, conclusion, gate, body } = await slow({ files });
+    const { s, late, conclusion, gate, body } = await slow({ files }, wrongAtFirst);
     expect(late).toHaveLength(1);
     expect(s.shown("code")).toMatch(/Existing tests fail with your edits:\\n[^"]*round/u);
     expect(s.shown("code")).toContain("more than 600 seconds, and a shell command is stopped");
@@ -164,14 +166,14 @@ describe.runIf(isolates)("a suite that takes longer than the limit", () => {
   });
 
   it("leaves the rest to a workflow that runs tests", async () => {
-    const scene = { files: { ...files, ...workflow("npm test") }, ci: passingCi };
+    const scene = { files: { ...configured, ...workflow("npm test") }, ci: passingCi };
     const { conclusion, gate, body } = await slow(scene);
     expect([conclusion, gate]).toEqual(["success", expect.stringContaining("CI on the exact")]);
     expect(body).toContain("CI must pass the rest");
   });
 
   it("does not count on a workflow that runs none", async () => {
-    const scene = { files: { ...files, ...workflow("npm run lint") }, ci: passingCi };
+    const scene = { files: { ...configured, ...workflow("npm run lint") }, ci: passingCi };
     expect((await slow(scene)).conclusion).toBe("action_required");
   });
 });

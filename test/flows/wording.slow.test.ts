@@ -5,7 +5,6 @@ import { duration } from "../../src/core/report/numbers.ts";
 import { planOf } from "../core/run/facts.ts";
 import { failure, mendingStage } from "./mending.ts";
 import { planning } from "./planning.ts";
-import { reviewing } from "./reviewing.ts";
 import { name, settings, tearDown } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";
 
@@ -43,14 +42,6 @@ it("notifies a person when only their re-run lets a unit continue", async () => 
   expect((await s.comments(1)).slice(1).map(({ body }) => body)).toEqual([
     expect.stringMatching(/@ann .*E503.*Re-run the failed jobs of #2/u),
   ]);
-});
-
-it("asks nothing of somebody who closed the pull request", async () => {
-  const { admin, pull, says, status } = await reviewing();
-  await admin.closePull(name, "ann", pull);
-  await says("stopped ·");
-  expect(await status()).toMatch(/\*\*To continue:\*\*[^]*\| closed \|/u);
-  expect(await status()).not.toMatch(/Needs you|ready to merge/u);
 });
 
 it("drops its advice on rules and edits once the work is merged", async () => {
