@@ -19,9 +19,9 @@ it("lets only the sandbox's own files start programs in the App", () => {
     byName.get(name)?.some(({ from }) => /^(?:node:)?(?:child_process|cluster)$/.test(from)),
   );
   expect(starting.toSorted()).toEqual([
-    "src/adapters/sandbox/host/kits.ts",
-    "src/adapters/sandbox/host/host.ts",
     "src/adapters/sandbox/folders.ts",
+    "src/adapters/sandbox/host/host.ts",
+    "src/adapters/sandbox/host/kits.ts",
     "src/adapters/sandbox/supervise.ts",
   ]);
 });
