@@ -4,7 +4,6 @@ import { createRequire } from "node:module";
 import { expect, it } from "vitest";
 import { z } from "zod";
 import { top } from "../tidy/source.ts";
-import { isPlainlyQuadratic } from "./quadratic.ts";
 
 const recheck: { check(source: string, flags: string, limits: object): Promise<unknown> } =
   createRequire(import.meta.url)("recheck");
@@ -44,7 +43,7 @@ function isSuspect(source: string): boolean {
 
 /** @returns an input that takes worse than quadratic time, or null if none is found. */
 async function attackOn(source: string, flags: string): Promise<string | null> {
-  if (!isSuspect(source) || isPlainlyQuadratic(source, flags)) return null;
+  if (!isSuspect(source)) return null;
   const verdict = verdicts.parse(await recheck.check(source, flags, limits));
   return verdict.status === "safe" || verdict.complexity.degree < 3 ? null : verdict.attack.pattern;
 }
@@ -53,26 +52,6 @@ it.each(["^(a+)+$", "^(a|a)*$", "a*b?a*$", String.raw`^(?=a)(\w+\s?)*$`, "(?<!b)
   "finds the slow input for %s",
   async (source) => expect(await attackOn(source, "")).not.toBeNull(),
 );
-
-it.each([
-  [/a*b\s*c+$/, true],
-  [/^a*a*$/, true],
-  [/a*$|(?:a*|a+)b/, true],
-  [/a*A*$/, true],
-  [/a*A*$/i, false],
-  [/^\s*\s*x/m, false],
-  [/^b|a*a*$/, false],
-  [/^a*a*a*$/, false],
-  [/a*(?:b|)a*$/, false],
-  [/a*(?:b|a)a*$/, false],
-  [/(?:a*|b)c{0,1}a*$/, false],
-  [/a*(?!b)\Ba*$/, false],
-  [/a*(?=a*b)/, false],
-  [/(a*)\1b/, false],
-  [/\p{L}*[^\0-\uffff]+$/u, false],
-])("tells from the shape of %s whether it can do without recheck: %s", (pattern, isPlain) => {
-  expect(isPlainlyQuadratic(pattern.source, pattern.flags)).toBe(isPlain);
-});
 
 const printed = execFileSync(process.execPath, ["test/security/patterns.ts"], { cwd: top });
 const patterns = z
