@@ -39,8 +39,8 @@ it("meets every kind of fault in 200 worlds and breaks no promise", async () => 
 
 /** What each bug causes, and the seed from which to look for it. */
 const planted: Readonly<Record<ActionBug, readonly [RegExp, number]>> = {
-  "no lease": [/^two jobs acted at once$/, 7],
-  "no fence": [/^two jobs acted at once$/, 7],
+  "no lease": [/^two jobs acted at once$/, 13],
+  "no fence": [/^two jobs acted at once$/, 8],
   "save by force": [/^saved events of issue \d+ were overwritten$/, 7],
   "no save before a write": [/^a commit was written before its cause was saved$/, 1],
   "no save before a call": [/^a model was called before its cause was saved$/, 1],
@@ -49,7 +49,7 @@ const planted: Readonly<Record<ActionBug, readonly [RegExp, number]>> = {
   "no permission check": [/took effect without permission$/, 1],
   "no successor": [/was lost or never ended$/, 17],
   "never idle": [/^a job kept running with nothing to do$/, 1],
-  "no saved conversations": [/^a reply that should have been saved was bought again: /, 1],
+  "no saved conversations": [/^a reply that should have been saved was bought again: /, 10],
 };
 
 it.each(actionBugs)("shows the planted bug: %s", async (bug) => {

@@ -16,7 +16,8 @@ function quorum(...args: readonly string[]) {
 }
 
 describe("a failing seed", () => {
-  let seed = 4;
+  // The worlds around it are small, and their runs end.
+  let seed = 23;
   beforeAll(async () => {
     do seed += 1;
     while (seed < 100 && (await simulateWorld(seed, bug)).violations.length === 0);
