@@ -102,6 +102,7 @@ export function openGithubEdge(
   });
   const installation = (id: number, gone: boolean): void => {
     outside.tokens.drop(id);
+    places.markGone(id, gone);
     void (gone ? lifecycle.check((ref) => ref.installation === id) : resume(id));
   };
   /** What was refused in an installation may succeed now, for instance to say so. */

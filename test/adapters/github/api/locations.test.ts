@@ -42,3 +42,14 @@ function learnFrom(places: RepositoryAddresses, payload: unknown): void {
   const found = repositoryOf(parsePayload(payload));
   if (found) places.learn(found);
 }
+
+it("does not go back to a removed installation when an old delivery is retried", () => {
+  const places = makeRepositoryAddresses();
+  places.markGone(repo.installation, true);
+  learnFrom(places, body(repo.name, 99));
+  learnFrom(places, body(repo.name));
+  expect(places.current(repo).installation).toBe(99);
+  places.markGone(repo.installation, false);
+  learnFrom(places, body(repo.name));
+  expect(places.current(repo)).toEqual(repo);
+});
