@@ -8,13 +8,12 @@ it.runIf(hasPostgres)(
   { timeout: 400_000 },
   async () => {
     const faults = ["--kills", "4", "--restarts", "1", "--partition"];
-    // Three runs are the fewest for two repositories, which share the limits of one installation.
-    const small = ["--workers", "3", "--runs", "3", "--quiet", "3", "--latency", "0.5"];
+    const small = ["--workers", "3", "--runs", "4", "--quiet", "3", "--latency", "0.5"];
     const { out, err } = await quorum(["cluster", ...faults, ...small]);
     for (const fault of ["4 × kill", "1 × restart", "1 × partition", "1 × freeze"]) {
       expect(out, err).toContain(fault);
     }
-    expect(err).toContain("3 of 3 runs over");
+    expect(err).toContain("4 of 4 runs over");
     // How soon work goes on depends on the machine's load.
     expect(err.split("\n").filter((line) => /^(?!slow)\w+: /u.test(line))).toEqual([]);
   },
