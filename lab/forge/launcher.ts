@@ -64,6 +64,8 @@ function openShell(): Shell {
   // Its outputs close in either case, which tells whoever waits.
   for (const one of [shell, shell.stdin]) one.on("error", () => undefined);
   shell.on("exit", () => idle.delete(shell));
+  // Ctrl-C ends the program, but leaves the shell for the work that follows it.
+  shell.stdin.write("trap : INT\n");
   return shell;
 }
 

@@ -33,3 +33,7 @@ it("rejects what cannot be started, and goes on after the end of a shell", async
   await expect(launch(["sh", "-c", "kill $PPID"], plain)).rejects.toThrow("has ended");
   expect((await launch(["true"], plain)).code).toBe(0);
 });
+
+it("outlasts an interrupt", async () => {
+  expect((await launch(["sh", "-c", "kill -INT $PPID $$"], plain)).code).toBe(130);
+});
