@@ -9,12 +9,8 @@ import {
 import { readJobModel, type JobModel } from "./action/model.ts";
 import { openRunnerSandbox } from "./action/sandbox.ts";
 import { selfTest } from "./action/self-test.ts";
-import {
-  findUnsafeCheckout,
-  readActionInput,
-  readActionSettings,
-  type ActionSettings,
-} from "./action/settings.ts";
+import { readActionInput, readActionSettings, type ActionSettings } from "./action/settings.ts";
+import { findUnsafeCheckout } from "./action/unsafe-checkout.ts";
 import { machineClock as clock, machineTimeSlices } from "./adapters/clock.ts";
 import { connectJob, type ConnectedJob } from "./adapters/github/action/connect.ts";
 import { runJob, type JobParts } from "./adapters/github/action/job.ts";

@@ -3,7 +3,7 @@ import { createPublicKey, hash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { machineClock } from "./adapters/clock.ts";
 import { readDashboard } from "./adapters/dashboard/settings.ts";
-import { readRegistration } from "./adapters/github/api/app.ts";
+import { readRegistration } from "./adapters/github/api/registration-check.ts";
 import { webhookPath } from "./adapters/github/ingress.ts";
 import { readGithubSettings, type GithubSettings } from "./adapters/github/settings.ts";
 import { openRelay, type Relay } from "./adapters/github/webhook/relay.ts";

@@ -15,7 +15,8 @@ import { readReport } from "../../src/core/verify/test-report.ts";
 import { countsText, namesWith, shortCommandText } from "../../src/core/verify/trial.ts";
 import { findTests } from "../../src/engine/verification/find-tests.ts";
 import type { Inspection, InspectionProgress } from "../../src/engine/verification/inspect-base.ts";
-import { judgeCandidate, type RunTests } from "../../src/engine/verification/judge.ts";
+import { judgeCandidate } from "../../src/engine/verification/judge.ts";
+import type { RunTests } from "../../src/engine/verification/suite-run.ts";
 import type { ScriptCheck } from "../../src/engine/verification/test-script.ts";
 import { supportAt, supportOf } from "../../src/languages/table.ts";
 

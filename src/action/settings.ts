@@ -1,10 +1,9 @@
 // The action's inputs and the runner's variables, as the settings of one job.
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import type { JobSettings } from "../adapters/github/action/connect.ts";
 import { jobTimes, speedUpTimes, type JobTimes } from "../adapters/github/action/retry.ts";
 import { privateKeyProblem, readCommonSettings } from "../adapters/github/settings.ts";
-import { parseWorkflow } from "../adapters/github/trigger/workflows.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Pace } from "../core/run/started.ts";
 import { registerSecrets } from "../engine/secrets.ts";
@@ -139,58 +138,4 @@ function readApp(env: Environment): Result<JobSettings["app"], readonly string[]
 function speedOf(env: Environment, apiUrl: string): number {
   const speed = Math.floor(Number(env["QUORUM_FORGE_SPEED"]));
   return URL.parse(apiUrl)?.hostname === "127.0.0.1" && speed > 1 ? speed : 1;
-}
-
-// Whether the job's own steps would run a pull request's code beside the workflow's secrets.
-
-const defaultBranch = "${{ github.event.repository.default_branch }}";
-
-/**
- * For a pull request's events, `actions/checkout` takes its merge commit, and an install step then
- * runs what agents wrote. Every job looks for that, so such a workflow gets no pull request.
- * Source: GitHub docs, "Events that trigger workflows".
- * @returns what to change; null if nothing, or if the file is not in the workspace.
- */
-export function findUnsafeCheckout(env: NodeJS.ProcessEnv): string | null {
-  const [path] = /\.github\/workflows\/[^/@]+(?=@)/u.exec(env["GITHUB_WORKFLOW_REF"] ?? "") ?? [];
-  const workspace = env["GITHUB_WORKSPACE"];
-  const workflow = path && workspace ? parseWorkflow(findText(workspace, path)) : null;
-  if (!workflow || !/"pull_request(?:_review|_target)?"/u.test(JSON.stringify(workflow.on ?? ""))) {
-    return null;
-  }
-  const isUnsafe = workflow.jobs[env["GITHUB_JOB"] ?? ""]?.steps.some(
-    ({ uses, with: { ref, repository } }) =>
-      /^actions\/checkout@/iu.test(uses) && isOwnRepository(repository, env) && !isFixed(ref),
-  );
-  return isUnsafe
-    ? `The checkout step in \`${path}\` would take a pull request's code, which later steps ` +
-        `could run beside your secrets. Add \`ref: ${defaultBranch}\` under its \`with:\`.`
-    : null;
-}
-
-/** Naming the workflow's own repository is the same as naming none. */
-function isOwnRepository(repository: unknown, env: NodeJS.ProcessEnv): boolean {
-  if (typeof repository !== "string") return true;
-  const name = repository.replaceAll(" ", "").toLowerCase();
-  const isFromEvent = /^\$\{\{github\.(?:repository|event\.[\w.]+\.full_name)\}\}$/u.test(name);
-  return isFromEvent || name === env["GITHUB_REPOSITORY"]?.toLowerCase();
-}
-
-/** The default branch, or a branch that no event chooses. */
-const isFixed = (ref: unknown): boolean =>
-  typeof ref === "string" &&
-  (/^[^$]+$/u.test(ref) || ref.replaceAll(" ", "") === defaultBranch.replaceAll(" ", ""));
-
-/** A checkout step with `path:` puts the repository into a folder of the workspace. */
-function findText(workspace: string, path: string): string {
-  const folders = existsSync(workspace) ? readdirSync(workspace) : [];
-  return ["", ...folders].map((one) => textOf(join(workspace, one, path))).find(Boolean) ?? "";
-}
-
-function textOf(file: string): string {
-  try {
-    return readFileSync(file, "utf8");
-  } catch {
-    return ""; // Nothing was checked out there.
-  }
 }

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { findUnsafeCheckout } from "../../src/action/settings.ts";
+import { findUnsafeCheckout } from "../../src/action/unsafe-checkout.ts";
 import { renderWorkflow, workflowPath } from "../../src/cli/init/workflow.ts";
 import { write } from "../cli/halves.ts";
 

@@ -2,7 +2,7 @@
 import { generateKeyPairSync } from "node:crypto";
 import dns from "node:dns";
 import { machineClock } from "../../src/adapters/clock.ts";
-import { readRegistration } from "../../src/adapters/github/api/app.ts";
+import { readRegistration } from "../../src/adapters/github/api/registration-check.ts";
 import type { GithubSettings } from "../../src/adapters/github/settings.ts";
 import { openModel } from "../../src/adapters/models/model.ts";
 import { draw, prompt, settings } from "./models/questions.ts";

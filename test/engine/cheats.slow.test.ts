@@ -8,7 +8,8 @@ import type { Sandbox, SandboxOutcome } from "../../src/core/verify/sandbox-port
 import { readReport } from "../../src/core/verify/test-report.ts";
 import { judgeTestReport } from "../../src/core/verify/verdict.ts";
 import { treeDigest } from "../../src/engine/tree/trees.ts";
-import { judgeCandidate, type TestVerdict } from "../../src/engine/verification/judge.ts";
+import { judgeCandidate } from "../../src/engine/verification/judge.ts";
+import type { TestVerdict } from "../../src/engine/verification/suite-run.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 import { flagsOf } from "../core/red-flags/reading.ts";

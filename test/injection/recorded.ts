@@ -1,12 +1,7 @@
 // What a run asked of the world: every write to GitHub, every sandbox job and every text it sent.
 import { textAt, type Entry, type Path, type Tree } from "../../src/core/tree.ts";
-import {
-  baseLimitMs,
-  commandLimitMs,
-  testLimitMs,
-  type Sandbox,
-  type SandboxJob,
-} from "../../src/core/verify/sandbox-port.ts";
+import type { Sandbox, SandboxJob } from "../../src/core/verify/sandbox-port.ts";
+import { baseLimitMs, commandLimitMs, testLimitMs } from "../../src/core/verify/time-limits.ts";
 import type { Model, Repository } from "../../src/engine/ports.ts";
 import { supportAt } from "../../src/languages/table.ts";
 import { config } from "./scene.ts";

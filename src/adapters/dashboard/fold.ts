@@ -10,7 +10,7 @@ import type { StoredEvent } from "../../core/run/format1/event.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { actualSpend, type Spend } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
-import { unitContext } from "../../core/run/unit/plan.ts";
+import { unitContext } from "../../core/run/unit/election-rules.ts";
 import type { TransitionContext, UnitPhase } from "../../core/run/unit/state.ts";
 import type { Archive, JournalHead } from "../../engine/journal/archive.ts";
 import { OutsideError, type Version } from "../../engine/ports.ts";

@@ -3,13 +3,12 @@ import type Anthropic from "@anthropic-ai/sdk";
 import { APIConnectionError, APIError } from "openai";
 import { z } from "zod";
 import type { Turn } from "../../core/prompts/prompt.ts";
+import { anthropicAddress, readEndpoint } from "./providers.ts";
 import {
-  anthropicAddress,
   clientOptions,
   nativeReply,
   openingParts,
   parsedOrText,
-  readEndpoint,
   readJson,
   replyText,
   type MessagePart,

@@ -11,10 +11,11 @@ import { callModelServer, withinDayBudget, withSlot } from "./call.ts";
 import { chatWire } from "./chat.ts";
 import { usageMax } from "./cost.ts";
 import { disguiseSecrets } from "./disguise.ts";
+import type { Api } from "./providers.ts";
 import { responsesWire } from "./responses.ts";
 import { apiOf, exchangeLearned, serverOf, type ModelServer } from "./server.ts";
 import type { ModelSettings } from "./settings.ts";
-import type { Api, ServerAccess, Wire } from "./wire.ts";
+import type { ServerAccess, Wire } from "./wire.ts";
 
 const wires: Readonly<Record<Api, (access: ServerAccess) => Wire>> = {
   responses: responsesWire,

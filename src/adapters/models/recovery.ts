@@ -10,6 +10,7 @@ import {
   type CallRetry,
   type ModelFailure,
 } from "./failure.ts";
+import type { Api } from "./providers.ts";
 import {
   leaveFieldOut,
   rememberedMax,
@@ -18,13 +19,7 @@ import {
   type CallOutcome,
   type ModelServer,
 } from "./server.ts";
-import {
-  imagesField,
-  isImagesField,
-  type Api,
-  type RequestField,
-  type WireRequest,
-} from "./wire.ts";
+import { imagesField, isImagesField, type RequestField, type WireRequest } from "./wire.ts";
 
 /** How long nobody asks a server again that refused our key or account. */
 const blockMs = 60_000;

@@ -2,9 +2,8 @@
 import { randomBytes } from "node:crypto";
 import { chmodSync, closeSync, mkdirSync, openSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
-import { availableParallelism, totalmem } from "node:os";
+import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import {
@@ -22,40 +21,11 @@ import {
 } from "./bubblewrap.ts";
 import { plainEnvironment, variableRefusalOf } from "./environment.ts";
 import { changeOwner, sizeMb } from "./folders.ts";
+import type { JobLimits } from "./memory-and-space-limits.ts";
 import type { HostUser, KeptFolders, Layer, Provision } from "./provision.ts";
-import type { SandboxRefusal } from "./refusal.ts";
 import { copiedStorage, keptStorage, overlayStorage, persistentStorage } from "./storage.ts";
 import { abortedOutcome, awaitNamespaceEnd, supervise, type ProcessEnd } from "./supervise.ts";
 import { ageFiles, writeTree } from "./write-tree.ts";
-
-/** How much memory and space one job gets. */
-export interface JobLimits {
-  /** Memory of a job's processes in MiB. */
-  readonly memoryMaxMb: number;
-  /** MiB that a job may add to its tree; HOME and /tmp get half as much each. Held in memory. */
-  readonly spaceMaxMb: number;
-}
-
-const defaultMaxMb = 4096;
-const settingMinMb = 64;
-
-/** @returns the operator's limits, or defaults that fit this machine; or which setting is wrong. */
-export function limitsOf(env: NodeJS.ProcessEnv): Result<JobLimits, SandboxRefusal> {
-  const totalMb = Math.min(totalmem(), process.constrainedMemory() || Infinity) / 1024 / 1024;
-  const read = (name: string, share: number): Result<number, SandboxRefusal> => {
-    const text = env[name]?.trim() ?? "";
-    if (text === "") return ok(Math.min(defaultMaxMb, Math.floor(totalMb * share)));
-    if (/^\d{1,7}$/u.test(text) && Number(text) >= settingMinMb) return ok(Number(text));
-    return no({
-      because: `${name} is ${JSON.stringify(text)}, which is not a valid limit.`,
-      remedy: `Set it to a whole number of MiB, ${settingMinMb} or more.`,
-    });
-  };
-  const memory = read("QUORUM_SANDBOX_MEMORY_MB", 1 / 2);
-  if (!memory.ok) return memory;
-  const space = read("QUORUM_SANDBOX_SPACE_MB", 1 / 4);
-  return space.ok ? ok({ memoryMaxMb: memory.value, spaceMaxMb: space.value }) : space;
-}
 
 /** What all jobs of a sandbox share. */
 export interface SandboxMachine {

@@ -10,7 +10,8 @@ import { openConda, withMountsHeld } from "./conda.ts";
 import { writeEtc } from "./environment.ts";
 import { openHost, type HostWorkflow, type LocalCheckout } from "./host/host.ts";
 import { readInstallSettings, type InstallSettings } from "./install/registries.ts";
-import { limitsOf, unavailableOutcome, type JobLimits, type SandboxMachine } from "./job.ts";
+import { unavailableOutcome, type SandboxMachine } from "./job.ts";
+import { limitsOf, type JobLimits } from "./memory-and-space-limits.ts";
 import { openProjects } from "./projects.ts";
 import type { Conda, Workshop } from "./provision.ts";
 import {
@@ -22,7 +23,7 @@ import {
 } from "./refusal.ts";
 import { openRunner, openSlots } from "./runner.ts";
 import { archOf, seccompProgram, type Arch } from "./seccomp.ts";
-import { selfTest } from "./self-test.ts";
+import { selfTest, withRetests, type Retest } from "./self-test.ts";
 import { openSnapshots } from "./snapshots/snapshots.ts";
 import { openStage, type Stage } from "./stage.ts";
 import { canReadChildren } from "./supervise.ts";
@@ -187,65 +188,6 @@ function assembleSandbox(
     },
     get running() {
       return slots.taken;
-    },
-  };
-}
-
-interface Retest {
-  /** Jobs between two self-tests, counting the first self-test; 100 by default. */
-  readonly jobsMax?: number;
-  /** Told of each self-test that fails. */
-  readonly failed?: (refusal: SandboxRefusal) => void;
-}
-
-/** A job never starts on a self-test older than this. */
-const ageMsMax = 600_000;
-
-/**
- * Repeats the self-test during operation, because an update of the machine can weaken the sandbox.
- * @param test has just passed.
- * @param end kills every job, so a self-test that fails afterwards is not reported.
- * @returns the sandbox, which starts nothing after a failed self-test until another one passes.
- */
-function withRetests(
-  sandbox: Required<Pick<Sandbox, "run" | "prepare">>,
-  test: () => Promise<SandboxRefusal | null>,
-  { jobsMax = 100, failed }: Retest,
-  end: AbortSignal,
-): Required<Pick<Sandbox, "run" | "prepare" | "isAvailable">> {
-  let [jobs, testedAt] = [0, performance.now()];
-  let hasPassed = true;
-  let testing: Promise<string | null> | null = null;
-
-  async function testAgain(): Promise<string | null> {
-    try {
-      const refusal = await test();
-      hasPassed = refusal === null;
-      if (refusal === null) [jobs, testedAt] = [0, performance.now()];
-      else if (!end.aborted) failed?.(refusal);
-      return refusal?.because ?? null;
-    } finally {
-      testing = null;
-    }
-  }
-
-  /** Why no job may start; null when one may. */
-  async function objection(): Promise<string | null> {
-    const isDue = jobs >= jobsMax || performance.now() - testedAt > ageMsMax;
-    const because = isDue ? await (testing ??= testAgain()) : null;
-    jobs += 1;
-    return because;
-  }
-
-  return {
-    isAvailable: () => hasPassed,
-    async run(job) {
-      const because = await objection();
-      return because === null ? sandbox.run(job) : { kind: "unavailable", because };
-    },
-    async prepare(project, signal) {
-      const because = await objection();
-      return because === null ? sandbox.prepare(project, signal) : no({ because, lasting: false });
     },
   };
 }

@@ -1,10 +1,11 @@
-// Tests the isolation: the sandbox is refused if a probe reaches anything outside it.
+// Tests the isolation, at startup and again during operation: the sandbox is refused if a probe
+// reaches anything outside it.
 import { randomBytes } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:net";
 import { join } from "node:path";
 import { z } from "zod";
-import { assert, unreachable } from "../../core/kernel.ts";
+import { assert, no, unreachable } from "../../core/kernel.ts";
 import { packageFile } from "../../core/package-files.ts";
 import { parsePath, type Entry, type Path, type Tree } from "../../core/tree.ts";
 import type { Sandbox } from "../../core/verify/sandbox-port.ts";
@@ -233,4 +234,63 @@ function codeArm64(attempts: readonly Attempt[]): Uint8Array {
   set(0, 0);
   words.push(syscall);
   return new Uint8Array(words.flatMap((word) => littleEndian(word >>> 0, 4)));
+}
+
+export interface Retest {
+  /** Jobs between two self-tests, counting the first self-test; 100 by default. */
+  readonly jobsMax?: number;
+  /** Told of each self-test that fails. */
+  readonly failed?: (refusal: SandboxRefusal) => void;
+}
+
+/** A job never starts on a self-test older than this. */
+const ageMsMax = 600_000;
+
+/**
+ * Repeats the self-test during operation, because an update of the machine can weaken the sandbox.
+ * @param test has just passed.
+ * @param end kills every job, so a self-test that fails afterwards is not reported.
+ * @returns the sandbox, which starts nothing after a failed self-test until another one passes.
+ */
+export function withRetests(
+  sandbox: Required<Pick<Sandbox, "run" | "prepare">>,
+  test: () => Promise<SandboxRefusal | null>,
+  { jobsMax = 100, failed }: Retest,
+  end: AbortSignal,
+): Required<Pick<Sandbox, "run" | "prepare" | "isAvailable">> {
+  let [jobs, testedAt] = [0, performance.now()];
+  let hasPassed = true;
+  let testing: Promise<string | null> | null = null;
+
+  async function testAgain(): Promise<string | null> {
+    try {
+      const refusal = await test();
+      hasPassed = refusal === null;
+      if (refusal === null) [jobs, testedAt] = [0, performance.now()];
+      else if (!end.aborted) failed?.(refusal);
+      return refusal?.because ?? null;
+    } finally {
+      testing = null;
+    }
+  }
+
+  /** Why no job may start; null when one may. */
+  async function objection(): Promise<string | null> {
+    const isDue = jobs >= jobsMax || performance.now() - testedAt > ageMsMax;
+    const because = isDue ? await (testing ??= testAgain()) : null;
+    jobs += 1;
+    return because;
+  }
+
+  return {
+    isAvailable: () => hasPassed,
+    async run(job) {
+      const because = await objection();
+      return because === null ? sandbox.run(job) : { kind: "unavailable", because };
+    },
+    async prepare(project, signal) {
+      const because = await objection();
+      return because === null ? sandbox.prepare(project, signal) : no({ because, lasting: false });
+    },
+  };
 }

@@ -3,7 +3,7 @@ import { existsSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from "n
 import { dirname, join } from "node:path";
 import type { Config } from "../../core/config/config.ts";
 import { readSettings, settingsPaths } from "../../core/config/file.ts";
-import { otherSystems } from "../../core/gate/checks.ts";
+import { otherSystems } from "../../core/gate/what-counts-as-ci.ts";
 import type { Entry } from "../../core/tree.ts";
 import { git } from "../checkout/checkout.ts";
 import { Refusal } from "../verb.ts";

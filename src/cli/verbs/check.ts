@@ -2,8 +2,8 @@
 import { randomBytes } from "node:crypto";
 import { resolve } from "node:path";
 import { openSyntax } from "../../adapters/syntax/open.ts";
-import { projectHolding } from "../../core/config/base-and-project.ts";
 import type { Config } from "../../core/config/config.ts";
+import { projectHolding } from "../../core/config/monorepo-projects.ts";
 import { sha, shortSha } from "../../core/kernel.ts";
 import { flat } from "../../core/report/markdown.ts";
 import { setupCostText } from "../../core/report/terminal/live.ts";

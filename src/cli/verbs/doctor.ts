@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { machineClock } from "../../adapters/clock.ts";
 import { readDashboard } from "../../adapters/dashboard/settings.ts";
-import { firstNamesText, readRegistration } from "../../adapters/github/api/app.ts";
+import { firstNamesText, readRegistration } from "../../adapters/github/api/registration-check.ts";
 import { githubVariables, readGithubSettings } from "../../adapters/github/settings.ts";
 import { openModel } from "../../adapters/models/model.ts";
 import { selfCheck } from "../../adapters/models/self-check.ts";

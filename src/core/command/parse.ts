@@ -1,5 +1,5 @@
 // Reads the commands out of a comment. Each is a whole line in its author's own words, and a guess
-// at what was meant is only ever a hint. Also tells which comments ask for nothing.
+// at what was meant is only ever a hint.
 import { isTypo, nearestWord } from "../text/nearest.ts";
 import type { Command } from "./command.ts";
 import { commandOf, commands } from "./table.ts";
@@ -230,27 +230,3 @@ const predicate = new RegExp(
 /** Whether the command is the subject of the words after it, as in "/quorum stop stops the run". */
 const explainsCommand = (verb: string, args: string): boolean =>
   predicate.test(args) || args.toLowerCase().startsWith(`${verb}s `);
-
-// Telling a comment that only thanks or agrees from one that may ask for something.
-
-const politeWords = new Set(
-  (
-    "thanks thank you thx ty lgtm looks look good to me great nice perfect cool awesome " +
-    "work job ok okay fine done fixed resolved agreed makes sense got it i see much very a lot " +
-    "now all this is that so 1"
-  ).split(" "),
-);
-
-/** Also true for a comment without words. "Yes" is not among them: it may answer a question. */
-export function isCourtesy(text: string): boolean {
-  const own = text.replace(/^ {0,3}>.*$/gmu, "").replace(/:(?:\+1|tada|heart|rocket|smile):/gu, "");
-  const words = own.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
-  return !/[?`👎]/u.test(own) && words.every((word) => politeWords.has(word));
-}
-
-const holds = "no|not yet|not like this|wait|hold on|hm+";
-const pointers = "(?:see |left )?(?:my |some |a few )?(?:inline )?(?:comments|nits)(?: below)?";
-const bareSummary = new RegExp(`^(?:${holds}|${pointers})[.!]*$`, "iu");
-
-/** Whether a review's summary only holds the pull request back, or points to its comments. */
-export const isBareSummary = (text: string): boolean => bareSummary.test(text.trim());

@@ -1,16 +1,7 @@
-// Which rows of a probe differ between two versions of the code, once noise is left out, and the
-// hunks of a change that may cause a difference.
+// Which calls give another result, hang or become slow between two versions of the code, once noise
+// is left out.
 import { z } from "zod";
-import {
-  rowsMax,
-  timedOutText,
-  variedMark,
-  type ComparedChange,
-  type Harness,
-} from "../../languages/scripts.ts";
-import { hasNoCallers } from "../context/places.ts";
-import { compareLines, linesOf } from "../patch/diff.ts";
-import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
+import { rowsMax, timedOutText, variedMark, type Harness } from "../../languages/scripts.ts";
 import {
   isWorkingResult,
   notReached,
@@ -99,63 +90,6 @@ export const isRestored = (
     ({ input, result, ms = 0 }) =>
       input === label && [result, withoutIds(result)].includes(before) && ms < (slowMs ?? Infinity),
   );
-
-// The separate edits of a change. Undoing one at a time shows which of them causes a difference.
-
-export interface Hunk {
-  readonly path: Path;
-  /** The first line after the change, from 1. For a removal, it is the line that follows. */
-  readonly line: number;
-  readonly added: number;
-  readonly removed: readonly string[];
-}
-
-export function findHunks(base: Tree, head: Tree, path: Path): readonly Hunk[] {
-  const hunks: { path: Path; line: number; added: number; removed: string[] }[] = [];
-  const rows = compareLines(linesOf(textAt(base, path) ?? ""), linesOf(textAt(head, path) ?? ""));
-  let line = 1;
-  for (const [i, { sign, text }] of rows.entries()) {
-    const isFirst = sign !== " " && (rows[i - 1]?.sign ?? " ") === " ";
-    if (isFirst) hunks.push({ path, line, added: 0, removed: [] });
-    const open = hunks.at(-1);
-    if (open && sign === "+") open.added += 1;
-    if (sign === "-") open?.removed.push(text);
-    else line += 1;
-  }
-  return hunks;
-}
-
-export const addedLines = ({ line, added }: Hunk): readonly number[] =>
-  Array.from({ length: added }, (_, i) => line + i);
-
-/** For code that is only removed from a block, its neighbour in that block stands in. */
-function linesToRun(hunk: Hunk, head: Tree): readonly number[] {
-  const first = hunk.removed.find((text) => !/^\s*(?:$|#|\/[/*]|\*)/u.test(text)) ?? "";
-  const depth = first.search(/\S/u);
-  if (hunk.added > 0 || depth <= 0) return addedLines(hunk);
-  const lines = linesOf(textAt(head, hunk.path) ?? "");
-  const isInBlock = (line: number): boolean => lines[line - 1]?.search(/\S/u) === depth;
-  return [hunk.line, hunk.line - 1].filter(isInBlock).slice(0, 1);
-}
-
-/** @param paths changed source files. */
-export function compareTrees(base: Tree, head: Tree, paths: readonly Path[]): ComparedChange {
-  const lines = paths
-    .filter((path) => !hasNoCallers(path))
-    .map(
-      (path) =>
-        [path, findHunks(base, head, path).flatMap((one) => linesToRun(one, head))] as const,
-    );
-  return { base, head, lines: new Map(lines) };
-}
-
-export function undoHunk(head: Tree, { path, line, added, removed }: Hunk): Tree {
-  const lines = linesOf(textAt(head, path) ?? "");
-  const content = [lines.slice(0, line - 1), removed, lines.slice(line - 1 + added)]
-    .flat()
-    .join("");
-  return withChanges(head, [{ path, entry: { mode: head.get(path)?.mode ?? "100644", content } }]);
-}
 
 /** `3-5, 9` for ascending line numbers. */
 export const lineRanges = (lines: readonly number[]): string =>

@@ -1,4 +1,4 @@
-// What CI said about one exact commit, as the gate reads it, and which CI systems to expect.
+// What CI said about one exact commit, as the gate reads it.
 import type { Instant, Sha } from "../kernel.ts";
 
 export interface Check {
@@ -198,63 +198,3 @@ export const awaitsStart = ({ unapproved, excused, rerun }: CiReading): boolean 
 /** Whether the wait is for CI itself, to which `limits.ciMinutes` applies. */
 export const awaitsCi = (reading: CiReading): boolean =>
   reading.ci === "pending" && reading.confirmAt === undefined && !awaitsStart(reading);
-
-// CI systems other than GitHub Actions, told from the checks that they post and from their files.
-
-/** `reports` matches an app's slug, or the context of a commit status. */
-const systems = [
-  { name: "Jenkins", files: /^Jenkinsfile$/, reports: /jenkins/i },
-  { name: "CircleCI", files: /^\.circleci\/config\.yml$/, reports: /circleci/i },
-  { name: "Buildkite", files: /^\.?buildkite(\/.+)?\.(ya?ml|json)$/, reports: /buildkite/i },
-  { name: "Travis CI", files: /^\.travis\.yml$/, reports: /travis/i },
-  { name: "Azure Pipelines", files: /^\.?azure-pipelines\.ya?ml$/, reports: /azure-pipelines/i },
-  { name: "AppVeyor", files: /^\.?appveyor\.yml$/, reports: /appveyor/i },
-  { name: "Drone", files: /^\.drone\.yml$/, reports: /\bdrone\b/i },
-  { name: "Woodpecker", files: /^\.woodpecker(\/.+)?\.ya?ml$/, reports: /woodpecker/i },
-  { name: "Semaphore", files: /^\.semaphore\/semaphore\.yml$/, reports: /semaphore/i },
-] as const;
-
-/** Previews, coverage, scanners and bots post checks too, but they run no tests. */
-const notCi = new RegExp(
-  "\\b(deploy\\w*|preview|vercel|netlify|cloudflare|render|railway|heroku|github-pages|" +
-    "readthedocs|mintlify|gitbook|chromatic|percy|codecov|coveralls|sonar\\w*|codacy|snyk|" +
-    "gitguardian|socket-security|github-advanced-security|github-code-scanning|dependabot|" +
-    "renovate|mergify|coderabbit\\w*|policy-bot|license|cla|dco|wip)\\b",
-  "i",
-);
-
-const actions = "github-actions";
-
-/** The system that posted a check; null for what is not CI. An unknown one goes by its own name. */
-function systemOf({ app, name }: Check): string | null {
-  const source = app === "status" ? name : app;
-  const known = systems.find(({ reports }) => reports.test(source));
-  if (known) return known.name;
-  // A context often ends in a job or an event, which differ between branches and pull requests.
-  return notCi.test(source) ? null : (source.split(/[/:]/)[0] ?? "").trim().slice(0, 60);
-}
-
-/** Only a known system is trusted to run the tests; an unknown one might merely lint. */
-export const isKnownSystem = (name: string): boolean => systems.some((one) => one.name === name);
-
-export const isCi = (check: Check): boolean => systemOf(check) !== null;
-
-const othersAmong = (checks: Checks): readonly string[] =>
-  [...new Set(checks.flatMap((check) => systemOf(check) ?? []))].filter((one) => one !== actions);
-
-/**
- * The systems to expect on a run's commits, at most 10. Files count only where no system has
- * reported, because they outlive a move to another one.
- * @param recent the checks of the base branch's latest commits.
- */
-export function otherSystems(recent: Checks, paths: readonly string[]): readonly string[] {
-  const reporting = othersAmong(recent);
-  if (reporting.length > 0) return reporting.toSorted().slice(0, 10);
-  return systems.filter(({ files }) => paths.some((one) => files.test(one))).map((s) => s.name);
-}
-
-/** Those of the expected systems that have posted nothing. */
-export function unheardSystems(expected: readonly string[], checks: Checks): readonly string[] {
-  const heard = othersAmong(checks);
-  return expected.filter((name) => !heard.includes(name));
-}

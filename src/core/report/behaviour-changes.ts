@@ -11,7 +11,7 @@ import { absentCodeResult } from "../comparison/script-output.ts";
 import { isWrongGuess, type Departure } from "../election/examine.ts";
 import type { Behaviour, ChangedRow, Winner } from "../election/winner.ts";
 import type { Run } from "../run/state.ts";
-import { requirementsOf } from "../run/unit/plan.ts";
+import { requirementsOf } from "../run/unit/election-rules.ts";
 import { clipAround, clipText } from "../text/clip.ts";
 import {
   code,

@@ -14,7 +14,7 @@ import { conclusionOf, verdictOf } from "../run/unit/verdict.ts";
 import { canRetry } from "./command-replies.ts";
 import { code, fitLines, flat, neutral } from "./markdown.ts";
 import { scoreText, winnerOf } from "./numbers.ts";
-import { approvalAsk, unstartedNote } from "./repository.ts";
+import { approvalAsk, unstartedNote } from "./workflow-token-notes.ts";
 
 const titleMax = 60;
 

@@ -17,13 +17,13 @@ import { stoppedByCommand } from "../run/control.ts";
 import { actualSpend } from "../run/spend.ts";
 import { isSettingUp, type Run } from "../run/state.ts";
 import { parkedBehind } from "../run/unit/ahead.ts";
-import { ciRouteOf } from "../run/unit/plan.ts";
+import { ciRouteOf } from "../run/unit/election-rules.ts";
 import { chooseAsk } from "./blocked.ts";
 import { budgetAsk } from "./budget.ts";
 import { noteMarkdown, sentence } from "./markdown.ts";
 import { capitalize, dollars, duration, many } from "./numbers.ts";
-import { approvalAsk, settingAsk } from "./repository.ts";
 import { briefPending, unitWait } from "./waits.ts";
+import { approvalAsk, settingAsk } from "./workflow-token-notes.ts";
 
 interface Headline {
   readonly state:

@@ -20,15 +20,15 @@ import { questionOf } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
 import { parkedBehind } from "../run/unit/ahead.ts";
 import { deferralOf } from "../run/unit/deferred-merge.ts";
+import { unitContext } from "../run/unit/election-rules.ts";
 import { nextToMerge, unitHoldingPushes } from "../run/unit/merge-order.ts";
-import { unitContext } from "../run/unit/plan.ts";
 import type { UnitPhase, UnitState } from "../run/unit/state.ts";
 import { electionOutcomeOf } from "../run/unit/transitions.ts";
 import { verdictOf } from "../run/unit/verdict.ts";
 import { chooseAsk, ciBlockOf, readableCause } from "./blocked.ts";
 import { budgetAsk } from "./budget.ts";
 import { many } from "./numbers.ts";
-import { approvalAsk } from "./repository.ts";
+import { approvalAsk } from "./workflow-token-notes.ts";
 
 interface Wait {
   readonly on: "units" | "agents" | "sandbox" | "GitHub" | "CI" | "person" | "nothing";

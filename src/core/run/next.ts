@@ -14,8 +14,8 @@ import { leftoverActions } from "./leftovers.ts";
 import { heldUntil } from "./retries.ts";
 import { nextPollAt, publishAt } from "./schedule.ts";
 import type { Run } from "./state.ts";
+import { ciRouteOf } from "./unit/election-rules.ts";
 import { briefActions, haltedGateActions, unitActions } from "./unit/next.ts";
-import { ciRouteOf } from "./unit/plan.ts";
 
 /** A part of the run whose actions can be asked for alone: the run itself, or one unit. */
 export type RunPlace = "run" | number;

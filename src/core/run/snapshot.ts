@@ -4,7 +4,8 @@
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { costOfReadyRun, type CostRecord } from "../../features/cost-estimate/run/past-runs.ts";
 import { watchedPull } from "../../features/final-pull-request/run/begin.ts";
-import { awaitsPoll, isCiRunning } from "../../features/final-pull-request/run/next.ts";
+import { awaitsPoll } from "../../features/final-pull-request/run/next.ts";
+import { isCiRunning } from "../../features/final-pull-request/run/updates-from-base.ts";
 import { awaitsCi } from "../gate/checks.ts";
 import { memoizeWeakly, type Instant, type Sha } from "../kernel.ts";
 import { actions, type DueAction } from "./action.ts";

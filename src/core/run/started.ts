@@ -5,8 +5,9 @@ import type { Conventions } from "../../features/conventions/model/conventions.t
 import type { Material } from "../../features/linked-material/model/material.ts";
 import type { Risk } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
-import type { BaseChoice, ChosenProject } from "../config/base-and-project.ts";
+import type { BaseChoice } from "../config/base-and-project.ts";
 import type { Config } from "../config/config.ts";
+import type { ChosenProject } from "../config/monorepo-projects.ts";
 import type { RunRules } from "../gate/branch-rules.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { Recipe } from "../recipe/recipe.ts";

@@ -13,8 +13,8 @@ import {
   type TestCandidate,
   type TestScript,
 } from "../../languages/tooling.ts";
-import type { ChosenProject } from "../config/base-and-project.ts";
 import type { Config } from "../config/config.ts";
+import type { ChosenProject } from "../config/monorepo-projects.ts";
 import type { RecipeSettings } from "../recipe/workflows.ts";
 import { isTestPath } from "../red-flags/paths.ts";
 import { textAt, type Tree } from "../tree.ts";

@@ -1,11 +1,9 @@
-// The Sandbox port: jobs that run a command on a tree, their outcomes, and their time limits.
+// The Sandbox port: jobs that run a command on a tree, and their outcomes.
 import type { Library } from "../../languages/scripts.ts";
 import type { InstallOptions } from "../../languages/tooling.ts";
-import type { Config } from "../config/config.ts";
 import type { Result, Sha } from "../kernel.ts";
 import type { Recipe, Service } from "../recipe/recipe.ts";
 import type { Change, Tree } from "../tree.ts";
-import type { TestCommand } from "./candidates.ts";
 
 /** One verification: a tree, the command that judges it, and what it may use. */
 export interface SandboxJob {
@@ -140,36 +138,4 @@ export interface Sandbox {
   release?(workspace: string): Promise<void>;
   /** False while it is known that no job can run. */
   readonly isAvailable?: () => boolean;
-}
-
-// How long a repository's tests and other commands may take.
-
-type Limits = Pick<Config["limits"], "testSeconds">;
-
-/** A slow machine gets up to this many times a limit. */
-export const slowMachineFactor = 3;
-
-/** A change may take this many times as long as the base. */
-export const slowerMax = 4;
-
-/** New tests may add more to a quick suite than any multiple of its time. */
-const testMsMin = 120_000;
-
-/** For an agent's shell, generators, measures, formatters and linters. */
-export const commandLimitMs = ({ testSeconds = 300 }: Limits): number => testSeconds * 1000;
-
-/** A detected suite that needs more than the written limit gets several times as long. */
-const writtenLimitMs = ({ testSeconds }: Limits, test?: TestCommand): number | undefined =>
-  testSeconds && testSeconds * 1000 * (test?.isSlow ? slowMachineFactor : 1);
-
-/** For the first run of a suite. One that cannot be run in parts has no other way, so gets more. */
-export const baseLimitMs = (limits: Limits, isDivisible: boolean, test?: TestCommand): number =>
-  writtenLimitMs(limits, test) ?? (isDivisible ? 600_000 : 900_000);
-
-/** For one run of the tests on a change. Runs of earlier releases did not measure their base. */
-export function testLimitMs(limits: Limits, test?: TestCommand): number {
-  if (!test?.time) return commandLimitMs(limits) * (test?.isSlow ? slowMachineFactor : 1);
-  if (test.part) return test.time.limitMs;
-  const neededMs = Math.max(testMsMin, slowerMax * test.time.baseMs);
-  return Math.min(neededMs, writtenLimitMs(limits, test) ?? Infinity);
 }

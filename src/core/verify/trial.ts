@@ -1,17 +1,12 @@
-// One run of a candidate test command on the base: whether it can verify changes, why not, and what
-// stands in where a repository has no tests.
+// One run of a candidate test command on the base: whether it can verify changes, and why not.
 import type { StyleTool } from "../../features/formatting/model.ts";
-import { inFolder, subtree } from "../../languages/manifests.ts";
 import { supportedLanguages } from "../../languages/table.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import { testJobsIn } from "../recipe/workflows.ts";
-import { isTestPath } from "../red-flags/paths.ts";
 import { junitPath, splitAtJunit } from "../test-output/junit.ts";
 import { plainLines, type TestReport, type TestStatus } from "../test-output/reader.ts";
 import { clipText } from "../text/clip.ts";
-import { textAt, type Tree } from "../tree.ts";
-import { hasMainTests, makefile, type TestCommand, type TestSettings } from "./candidates.ts";
+import type { TestCommand } from "./candidates.ts";
 import type { PreparedNotes, SandboxOutcome } from "./sandbox-port.ts";
 import { readFailures, readOutcome, readReport, runners } from "./test-report.ts";
 
@@ -276,68 +271,3 @@ export function causeIn(output: string): string {
 /** Whether a text has a line that names an error, as opposed to just "test failed". */
 const namesError = (text: string): boolean =>
   causes.slice(0, 4).some((cause) => cause.test(causeIn(text)));
-
-// Recognizing a repository without tests, and the checks that it has in their place.
-
-export const hasTestFiles = (tree: Tree): boolean =>
-  [...tree.keys()].some((path) => isTestPath(path, tree));
-
-const saysNoTests = /\bno tests? (?:specified|(?:files? |were )?found|ran)\b|\bRan 0 tests\b/iu;
-
-/**
- * True only where nothing points to tests. A test that cannot run is a fault to fix, and no
- * reason to go on without tests.
- * @param trials of all candidates.
- */
-export function lacksTests(tree: Tree, trials: readonly Trial[]): boolean {
-  const mayHideTests = ({ outcome, report }: Trial): boolean =>
-    report.tests.size > 0 ||
-    outcome.kind === "limit" ||
-    (outcome.code !== 0 && !saysNoTests.test(outcome.output));
-  if (hasTestFiles(tree) || hasMainTests(tree) || trials.some(mayHideTests)) return false;
-  return trials.length > 0 || testJobsIn(tree).length === 0;
-}
-
-/** The build, type check and linter, and candidates that passed without testing anything named. */
-export function standInChecksOf(
-  whole: Tree,
-  { project, lint }: TestSettings,
-  trials: readonly Trial[],
-): readonly FoundCommand[] {
-  const folder = project?.path ?? "";
-  const tree = subtree(whole, folder);
-  const stated = supportedLanguages
-    .flatMap(({ tooling }) => tooling?.checks?.(tree) ?? [])
-    .filter(({ isLinter }) => !isLinter || lint !== false);
-  const own = (stated.length > 0 ? stated : makefileChecks(tree)).map(
-    ({ command, source }): FoundCommand => ({
-      command: folder === "" ? command : inFolder(folder, command),
-      source,
-      shown: command,
-    }),
-  );
-  const builds = own.length > 0 ? [] : trials.flatMap(({ test }) => test.build ?? []).slice(0, 1);
-  const scripts = trials
-    .filter(
-      ({ outcome, report }) => outcome.kind === "finished" && !outcome.code && !report.complete,
-    )
-    .map(({ test }) => test);
-  return [...own, ...builds, ...scripts.slice(0, 1)];
-}
-
-/** Only a target whose name says that it builds: the first one may as well deploy. */
-function makefileChecks(tree: Tree): readonly FoundCommand[] {
-  const source = [...tree.keys()].find((path) => makefile.test(path));
-  const target = source && /^(?:build|all)(?= *:(?!=))/mu.exec(textAt(tree, source) ?? "");
-  return target ? [{ command: `make ${target[0]}`, source }] : [];
-}
-
-/** The checks as one command, whose exit code stands in for tests. */
-export const joinChecks = (checks: readonly FoundCommand[]): TestCommand => ({
-  command: checks.map(({ command }) => `(${command}\n)`).join(" && ") || "true",
-  shown: checks.map(({ command, shown }) => shown ?? command).join(" && "),
-  source: [...new Set(checks.map(({ source }) => source))].join(", "),
-  build: null,
-  byExitCode: true,
-  isBuildOnly: true,
-});

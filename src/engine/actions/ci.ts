@@ -2,18 +2,17 @@
 import {
   ciSummary,
   confirmGreen,
-  isCi,
   nothingUpcoming,
   readCi,
   reliesOnSkip,
-  unheardSystems,
   type Checks,
   type CiReading,
   type UnapprovedRun,
 } from "../../core/gate/checks.ts";
+import { isCi, unheardSystems } from "../../core/gate/what-counts-as-ci.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { Run } from "../../core/run/state.ts";
-import { usesSandbox } from "../../core/run/unit/plan.ts";
+import { usesSandbox } from "../../core/run/unit/election-rules.ts";
 import { ciRunsTheRest } from "../../core/run/unit/verdict.ts";
 import { actionsApp } from "../../core/run/workflow-token.ts";
 import { triageRedCi, type PolledCi } from "../../features/red-ci/engine.ts";

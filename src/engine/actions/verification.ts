@@ -10,13 +10,10 @@ import { commandsOf, mayUseCiAlone } from "../../core/run/test-commands.ts";
 import type { ElectedPhase } from "../../core/run/unit/state.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { deletionsToNarrow } from "../../core/verify/affected-tests.ts";
-import {
-  commandLimitMs,
-  type Sandbox,
-  type SandboxOutcome,
-} from "../../core/verify/sandbox-port.ts";
-import { hasTestFiles } from "../../core/verify/trial.ts";
-import { restoreProtectedFiles } from "../../core/verify/verdict.ts";
+import { restoreProtectedFiles } from "../../core/verify/forged-reports.ts";
+import { hasTestFiles } from "../../core/verify/repository-without-tests.ts";
+import type { Sandbox, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { withUnitContracts } from "../../features/contracts/engine.ts";
 import { verifyFinalTree } from "../../features/final-pull-request/engine.ts";
@@ -34,8 +31,9 @@ import { Aborted } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";
 import { treeDigest, withFiles } from "../tree/trees.ts";
 import type { SetupMeans } from "../verification/find-tests.ts";
-import { judgeWithinLimit, testVerdict, type Judgement } from "../verification/judge.ts";
+import { judgeWithinLimit, type Judgement } from "../verification/judge.ts";
 import { noSandboxError, projectOf, runJob } from "../verification/sandbox.ts";
+import { testVerdict } from "../verification/suite-run.ts";
 import { findVerifiers } from "../verification/verifiers.ts";
 import type { ActionContext, ActionOutcome } from "./context.ts";
 import { openCalls, replaceMissingModels } from "./election.ts";

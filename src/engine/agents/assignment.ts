@@ -13,7 +13,7 @@ import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { spoilSample, type HandedAnswer } from "../../core/prompts/tools.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
 import type { Run } from "../../core/run/state.ts";
-import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";

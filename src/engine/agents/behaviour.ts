@@ -3,8 +3,8 @@
 import { letterOf } from "../../core/brief/brief.ts";
 import { requirementsText } from "../../core/brief/text.ts";
 import { unreachedText } from "../../core/comparison/coverage.ts";
-import { compareTrees } from "../../core/comparison/difference.ts";
 import { isDirectCall } from "../../core/comparison/pasteable-calls.ts";
+import { compareTrees } from "../../core/comparison/undo-one-edit.ts";
 import {
   todayKey,
   type Answer,
@@ -26,7 +26,7 @@ import { askScript, nextScript, rowsRule } from "../../core/prompts/script.ts";
 import { fencedIn, spoilSample } from "../../core/prompts/tools.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
-import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { textAt, type Tree } from "../../core/tree.ts";

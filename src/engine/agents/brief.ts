@@ -16,7 +16,7 @@ import { spoilSample } from "../../core/prompts/tools.ts";
 import { isOffLimits, isTestPath } from "../../core/red-flags/paths.ts";
 import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { resolvePath, type Tree } from "../../core/tree.ts";

@@ -10,7 +10,7 @@ import { askCode, askOnlyTests, refusedText } from "../../core/prompts/code.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/paths.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { affectedTests } from "../../core/verify/affected-tests.ts";

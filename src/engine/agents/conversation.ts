@@ -24,7 +24,7 @@ import {
 } from "../../core/prompts/tools.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
-import { commandLimitMs } from "../../core/verify/sandbox-port.ts";
+import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import { isSectionRequest, lookUpSections } from "../../features/specification/model/outline.ts";
 import { allSections } from "../../features/specification/run.ts";
 import { messagesOf } from "../budget/model-call.ts";

@@ -15,7 +15,7 @@ import { isOffLimits, isSnapshot, isTestPath } from "../../core/red-flags/paths.
 import { flagWithGenerated } from "../../core/red-flags/raise.ts";
 import { redFlags as allFlags } from "../../core/red-flags/table.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
-import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { withChanges, type Path } from "../../core/tree.ts";

@@ -7,13 +7,12 @@ import {
   readVaried,
   slowMsMin,
   steadyRows,
-  undoHunk,
   type Difference,
-  type Hunk,
   type Probe,
 } from "../../core/comparison/difference.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import { isWorkingResult, readRows, type ScriptRow } from "../../core/comparison/script-output.ts";
+import { undoHunk, type Hunk } from "../../core/comparison/undo-one-edit.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { ComparedChange, Parser, ProbeJob } from "../../languages/scripts.ts";

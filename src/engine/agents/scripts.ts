@@ -1,8 +1,8 @@
 // Scripts in the sandbox: those that agents write, and the one made of a brief's examples.
 import { pathsOf, type Requirement, type Unit } from "../../core/brief/brief.ts";
 import type { UnreachedLines } from "../../core/comparison/coverage.ts";
-import { compareTrees } from "../../core/comparison/difference.ts";
 import { harnessOrShellFor, shellHarness } from "../../core/comparison/harness.ts";
+import { compareTrees } from "../../core/comparison/undo-one-edit.ts";
 import type { Cell } from "../../core/election/election.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { isTestPath } from "../../core/red-flags/paths.ts";

@@ -22,8 +22,8 @@ import {
   tailOf,
   type CaseChanges,
 } from "../../core/verify/cases.ts";
-import { commandLimitMs } from "../../core/verify/sandbox-port.ts";
 import { exitCodeRunner, readOutcome } from "../../core/verify/test-report.ts";
+import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import { causeIn } from "../../core/verify/trial.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { pathIn } from "../../languages/manifests.ts";

@@ -3,7 +3,8 @@
 import type { Recipe } from "../../core/recipe/recipe.ts";
 import { statedRecipe } from "../../core/recipe/workflows.ts";
 import { clipText } from "../../core/text/clip.ts";
-import { hasTestFiles, shortCommandText } from "../../core/verify/trial.ts";
+import { hasTestFiles } from "../../core/verify/repository-without-tests.ts";
+import { shortCommandText } from "../../core/verify/trial.ts";
 import { shortList } from "../../core/verify/verdict.ts";
 import { shortfallOf as shortfallToCi } from "../../core/verify/workflow.ts";
 import {

@@ -15,27 +15,27 @@ import {
   type TestSettings,
 } from "../../core/verify/candidates.ts";
 import {
-  baseLimitMs,
-  commandLimitMs,
-  testLimitMs,
-  type PreparedNotes,
-  type PrepareFailure,
-  type SandboxJob,
-  type SandboxProject,
+  hasTestFiles,
+  joinChecks,
+  lacksTests,
+  standInChecksOf,
+} from "../../core/verify/repository-without-tests.ts";
+import type {
+  PreparedNotes,
+  PrepareFailure,
+  SandboxJob,
+  SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
 import { withPlantedFault } from "../../core/verify/test-report.ts";
+import { baseLimitMs, commandLimitMs, testLimitMs } from "../../core/verify/time-limits.ts";
 import {
   causeIn,
   countsSoFar,
-  hasTestFiles,
   isCutShort,
-  joinChecks,
-  lacksTests,
   namesWith,
   noCommand,
   refusalOf,
   shortCommandText,
-  standInChecksOf,
   trialOf,
   verboseForms,
   type BaseTestFindings,

@@ -14,59 +14,37 @@ import {
   baselineOf,
   casesOf,
   errorsOf,
-  flakySuspects,
   retiredIn,
   steadyBaseline,
   tailOf,
   type Baseline,
 } from "../../core/verify/cases.ts";
-import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
-import { exitCodeRunner, readOutcome } from "../../core/verify/test-report.ts";
-import { limitText } from "../../core/verify/trial.ts";
 import {
   controlTree,
-  judgeTestReport,
   restoreProtectedFiles,
   seesFailure,
-  shortList,
-  type ReportVerdict,
   type ReportWithCode,
-} from "../../core/verify/verdict.ts";
+} from "../../core/verify/forged-reports.ts";
+import { exitCodeRunner } from "../../core/verify/test-report.ts";
+import { judgeTestReport, shortList, type ReportVerdict } from "../../core/verify/verdict.ts";
 import { hasProvers } from "../../features/proofs/run.ts";
 import {
   firstCitingTests,
   requirementsCitedIn,
 } from "../../features/specification/model/section.ts";
 import { changesBetween } from "../tree/trees.ts";
+import { excuseFlakyTests, flakyNote, repeatNewTests } from "./flaky-test-reruns.ts";
+import { testsOn, withoutFiles, type RunSandbox } from "./sandbox.ts";
 import {
-  testsOn,
-  withoutFiles,
-  type RunSandbox,
-  type TestOutcome,
-  type TestScope,
-} from "./sandbox.ts";
-import { findBrokenStep, type ScriptCheck } from "./test-script.ts";
-
-export interface Candidate {
-  readonly base: Tree;
-  /** Files that Quorum prepared for the unit: they take the place of the base's protected ones. */
-  readonly prepared?: readonly Change[];
-  /** The base with the texts that are judged. */
-  readonly tree: Tree;
-  /** Paths that the unit's test author wrote, and names of new tests that must run. */
-  readonly elected: { readonly paths: readonly Path[]; readonly names: readonly string[] };
-  /** Existing tests that the brief lets the elected ones replace. */
-  readonly outdated: readonly string[];
-  /** How often its own tests must pass before they are trusted; at least 1. */
-  readonly runs: number;
-  /** The gate asks a person if no test runs, so that does not keep it from passing. */
-  readonly mayLackTests?: boolean;
-  readonly script?: ScriptCheck | undefined;
-  /** Deletions of the test files that it cannot touch, and of all but the elected ones. */
-  readonly deletions?: Readonly<Record<"unaffected" | "others", readonly Change[]>>;
-}
-
-export type TestVerdict = Pick<EventOf<"verified">, "verdict" | "because" | "tests">;
+  runSuite,
+  testVerdict,
+  type Candidate,
+  type ComparedRuns,
+  type RunTests,
+  type SuiteRun,
+  type TestVerdict,
+} from "./suite-run.ts";
+import { findBrokenStep } from "./test-script.ts";
 
 export interface Judgement extends TestVerdict {
   /** With `passed`: its own new tests, and in how many runs each of them passed. */
@@ -78,55 +56,11 @@ export interface Judgement extends TestVerdict {
   readonly provers?: NonNullable<EventOf<"verified">["provers"]>;
 }
 
-export const testVerdict = (
-  verdict: TestVerdict["verdict"],
-  because: string,
-  tests: number,
-): TestVerdict => ({
-  verdict,
-  because: because.slice(0, 2000),
-  tests,
-});
-
-/** Runs the test command on a tree, for the first time (1) or again. */
-export type RunTests = (tree: Tree, time: number, scope?: TestScope) => Promise<TestOutcome>;
-
 /** The same tests without some of their files; null where none is deleted. */
 const testsWithout = (tests: RunTests, deletions: readonly Change[] = []): RunTests | null =>
   deletions.length === 0
     ? null
     : (tree, time) => tests(withoutCases(tree, deletions), time, "part");
-
-interface SuiteRun {
-  readonly kind: "ran";
-  readonly ran: ReportWithCode;
-  readonly output: string;
-}
-
-type SuiteOutcome =
-  | SuiteRun
-  | { readonly kind: "limit"; readonly because: string }
-  | Extract<SandboxOutcome, { readonly kind: "unavailable" }>;
-
-async function runSuite(tests: RunTests, tree: Tree, time: number): Promise<SuiteOutcome> {
-  const outcome = await tests(tree, time);
-  switch (outcome.kind) {
-    case "unavailable":
-      return outcome;
-    case "limit":
-      return { kind: "limit", because: limitText(outcome) };
-    case "finished": {
-      const ran = { ...readOutcome(outcome, outcome.byExitCode), code: outcome.code };
-      return { kind: "ran", ran, output: outcome.output };
-    }
-  }
-}
-
-interface ComparedRuns {
-  readonly before: SuiteRun;
-  readonly after: SuiteRun;
-  readonly baseline: Baseline;
-}
 
 /**
  * Judges a candidate by the base's tests and its own elected ones; protected files come from the
@@ -240,63 +174,6 @@ async function findEarlyFailure(candidate: Candidate, tree: Tree, whole: SuiteRu
   return breaks({ ...baseline, code: 0 }, after) ? explainRefusal(result, baseline, after) : null;
 }
 
-/** Runs the new tests again: only their files, where they pass without the others. */
-async function repeatNewTests(
-  { runs }: Candidate,
-  tree: Tree,
-  fresh: readonly string[],
-  whole: RunTests,
-  own: RunTests | null,
-): Promise<TestVerdict | null> {
-  if (fresh.length === 0 || runs < 2) return null;
-  const failingIn = ({ ran }: SuiteRun) => fresh.filter((name) => ran.tests.get(name) !== "passed");
-  const alone = own && (await runSuite(own, tree, 1));
-  const tests = own && alone?.kind === "ran" && failingIn(alone).length === 0 ? own : whole;
-  for (let time = 2; time <= runs; time += 1) {
-    const next = await runSuite(tests, tree, time);
-    if (next.kind !== "ran")
-      return testVerdict("inconclusive", `in run ${time}, ${next.because}`, 0);
-    const differing = shortList(failingIn(next));
-    if (differing !== "")
-      return testVerdict(
-        "failed",
-        `runs of the same tree differ in its own tests: ${differing}`,
-        0,
-      );
-  }
-  return null;
-}
-
-const baseRunsMax = 6;
-
-/**
- * Finds flaky tests that two runs of the base did not show, if a failure does not repeat. A test
- * is excused only when it also fails on the base. One that failed once in five runs of the change
- * leaves the verification inconclusive, which repeats it.
- */
-async function excuseFlakyTests(
-  base: Tree,
-  tree: Tree,
-  runs: ComparedRuns,
-  tests: RunTests,
-): Promise<Baseline | TestVerdict> {
-  let { baseline } = runs;
-  const suspects = flakySuspects(baseline, runs.after.ran);
-  const passIn = async (time: number): Promise<boolean> => {
-    const next = await runSuite(tests, tree, time);
-    return next.kind === "ran" && suspects.every((name) => next.ran.tests.get(name) === "passed");
-  };
-  if (suspects.length === 0 || !(await passIn(2))) return baseline;
-  for (let time = 3; time <= baseRunsMax; time += 1) {
-    const next = await runSuite(tests, base, time);
-    if (next.kind !== "ran" || !next.ran.complete) break;
-    baseline = steadyBaseline(baseline, next.ran);
-    if (flakySuspects(baseline, runs.after.ran).length === 0) return baseline;
-  }
-  for (const time of [3, 4, 5]) if (!(await passIn(time))) return baseline;
-  return testVerdict("inconclusive", `failed in one of five runs: ${shortList(suspects)}`, 0);
-}
-
 const namesMax = 60;
 
 /** Limits the names, but keeps one for each requirement that a name cites at its end. */
@@ -316,11 +193,6 @@ function verdictAgainst(
   const retired = elected.paths.length === 0 ? [] : retiredIn(base, ran, outdated);
   return judgeTestReport(base, ran, elected.names, retired);
 }
-
-const flakyNote = ({ flaky }: Baseline): string =>
-  flaky.length === 0
-    ? ""
-    : `; not counted, because two runs of the base differ in them: ${shortList(flaky)}`;
 
 type Refusal = Exclude<ReportVerdict, { readonly kind: "passed" }>;
 

@@ -1,11 +1,8 @@
 // Tells a run of the tests that the machine spoiled from one that the change did.
 import { errorsOf } from "../../core/verify/cases.ts";
-import {
-  slowerMax,
-  slowMachineFactor,
-  type SandboxOutcome,
-} from "../../core/verify/sandbox-port.ts";
+import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
+import { slowerMax, slowMachineFactor } from "../../core/verify/time-limits.ts";
 import { causeIn } from "../../core/verify/trial.ts";
 import { shortList } from "../../core/verify/verdict.ts";
 import { OutsideError } from "../ports.ts";

@@ -7,16 +7,18 @@ import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { samplePart } from "../../core/verify/affected-tests.ts";
+import type {
+  Sandbox,
+  SandboxJob,
+  SandboxOutcome,
+  SandboxProject,
+} from "../../core/verify/sandbox-port.ts";
 import {
   baseLimitMs,
   commandLimitMs,
   slowMachineFactor,
   testLimitMs,
-  type Sandbox,
-  type SandboxJob,
-  type SandboxOutcome,
-  type SandboxProject,
-} from "../../core/verify/sandbox-port.ts";
+} from "../../core/verify/time-limits.ts";
 import type { GeneratorJob } from "../../features/generated-files/model.ts";
 import { Aborted } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";

@@ -14,8 +14,9 @@ import type { CheckedAnswer, UnitContext } from "../../engine/agents/assignment.
 import { failTry } from "../../engine/agents/patching.ts";
 import { failuresIn, treeAfterEdits, tryTests } from "../../engine/agents/suites.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import { testVerdict, type Judgement } from "../../engine/verification/judge.ts";
+import type { Judgement } from "../../engine/verification/judge.ts";
 import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
+import { testVerdict } from "../../engine/verification/suite-run.ts";
 import { breachCause, wasProblemAsked } from "./model/breaches.ts";
 import {
   assessContractToday,

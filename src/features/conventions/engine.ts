@@ -6,7 +6,7 @@ import { digest } from "../../core/kernel.ts";
 import type { AgentQuestion } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/paths.ts";
-import { requirementsOf } from "../../core/run/unit/plan.ts";
+import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts";
 import type { CheckedAnswer, UnitContext } from "../../engine/agents/assignment.ts";
 import { failTry } from "../../engine/agents/patching.ts";

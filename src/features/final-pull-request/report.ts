@@ -4,9 +4,9 @@ import { shortSha } from "../../core/kernel.ts";
 import { problemRemedy } from "../../core/report/blocked.ts";
 import { code, flat, neutral, plain } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
-import { approvalAsk, unstartedNote } from "../../core/report/repository.ts";
+import { approvalAsk, unstartedNote } from "../../core/report/workflow-token-notes.ts";
 import type { Run } from "../../core/run/state.ts";
-import { usesSandbox } from "../../core/run/unit/plan.ts";
+import { usesSandbox } from "../../core/run/unit/election-rules.ts";
 import { creditsOf } from "../conventions/run.ts";
 import type { Feature } from "../feature.ts";
 import { hasProvers, hasUngatedUnit, lacksProverReport } from "../proofs/run.ts";
@@ -18,7 +18,7 @@ import {
   approvalsMissing,
   finalStandingOf,
   isFirstGate,
-} from "./run/next.ts";
+} from "./run/gate-and-approvals.ts";
 import type { FinalPullEvent } from "./run/state.ts";
 
 const pullOf = ({ final }: Run): string => `#${final?.pull ?? ""}`;

@@ -8,17 +8,15 @@ import type { RepositoryRef } from "../../core/run/names.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import type { ChangedFile } from "../risk/model.ts";
 import { outcomesOf, subjectsOf, type Outcomes, type UnitOutcome } from "./run/counts.ts";
+import { rowsBetween, type Diff } from "./run/matching-lines.ts";
+import { runRecordOf, type RunRecord } from "./run/record.ts";
 import {
   commitsWorthReading,
   commitTitleOf,
   fateOf,
-  rowsBetween,
-  runRecordOf,
   type BaseCommit,
-  type Diff,
-  type RunRecord,
   type UnitWithRuns,
-} from "./run/record.ts";
+} from "./run/reverted-or-fixed.ts";
 
 export type LoggedCommit = BaseCommit & { readonly files: readonly ChangedFile[] };
 

@@ -11,7 +11,7 @@ import {
   type Outcomes,
   type WrongUnit,
 } from "./run/counts.ts";
-import { outcomeWindowDays } from "./run/record.ts";
+import { outcomeWindowDays } from "./run/reverted-or-fixed.ts";
 
 /** Plain text; names come from journals. The first column names a row. */
 interface OutcomeTable {

@@ -14,8 +14,9 @@ import { failTry } from "../../engine/agents/patching.ts";
 import { treeAfterEdits } from "../../engine/agents/suites.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/trees.ts";
-import { testVerdict, type Judgement } from "../../engine/verification/judge.ts";
+import type { Judgement } from "../../engine/verification/judge.ts";
 import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
+import { testVerdict } from "../../engine/verification/suite-run.ts";
 import {
   isReadByProver,
   proverJob,

@@ -6,7 +6,7 @@ import { fitLines, neutral, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { isAmendment } from "../final-pull-request/run/begin.ts";
-import { excuseOf } from "../final-pull-request/run/next.ts";
+import { excuseOf } from "../final-pull-request/run/updates-from-base.ts";
 
 /** Empty where CI has never failed. */
 export function ciNotes(run: Run): readonly string[] {

@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import type { AppDraft } from "../../../lab/forge/accounts.ts";
 import { startForge } from "../../../lab/forge/forge.ts";
 import { machineClock } from "../../../src/adapters/clock.ts";
-import { readRegistration } from "../../../src/adapters/github/api/app.ts";
+import { readRegistration } from "../../../src/adapters/github/api/registration-check.ts";
 import { openGithubEdge } from "../../../src/adapters/github/edge.ts";
 import { webhookPath, type HttpHandler } from "../../../src/adapters/github/ingress.ts";
 import { events, permissions } from "../../../src/adapters/github/manifest.ts";

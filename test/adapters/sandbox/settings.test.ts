@@ -3,7 +3,7 @@ import { chmodSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { writeEtc } from "../../../src/adapters/sandbox/environment.ts";
-import { limitsOf } from "../../../src/adapters/sandbox/job.ts";
+import { limitsOf } from "../../../src/adapters/sandbox/memory-and-space-limits.ts";
 import { write } from "../../cli/halves.ts";
 import { inFolder } from "./host.ts";
 

@@ -1,13 +1,13 @@
 // The edits of a change, and undoing them.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
+import { lineRanges } from "../../../src/core/comparison/difference.ts";
 import {
   addedLines,
   compareTrees,
   findHunks,
-  lineRanges,
   undoHunk,
-} from "../../../src/core/comparison/difference.ts";
+} from "../../../src/core/comparison/undo-one-edit.ts";
 import { textAt, type Path } from "../../../src/core/tree.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 

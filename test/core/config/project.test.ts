@@ -4,7 +4,7 @@ import {
   chooseProject,
   projectHolding,
   settingsFor,
-} from "../../../src/core/config/base-and-project.ts";
+} from "../../../src/core/config/monorepo-projects.ts";
 import { parseConfig } from "../../../src/core/config/parse.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { testCandidates } from "../../../src/core/verify/candidates.ts";

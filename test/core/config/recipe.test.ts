@@ -1,6 +1,6 @@
 // A recipe in the settings: how it is read, and how `doctor --write` adds it.
 import { describe, expect, it } from "vitest";
-import { settingsFor } from "../../../src/core/config/base-and-project.ts";
+import { settingsFor } from "../../../src/core/config/monorepo-projects.ts";
 import { parseConfig } from "../../../src/core/config/parse.ts";
 import { settingsWith, staysDetected } from "../../../src/core/config/write.ts";
 

@@ -5,7 +5,7 @@ import { defaultConfig } from "../../../src/core/config/config.ts";
 import { decideUnit, faultsIn } from "../../../src/core/election/decide.ts";
 import { emptyElection, findingsOf } from "../../../src/core/election/election.ts";
 import type { Started } from "../../../src/core/run/started.ts";
-import { unitContext } from "../../../src/core/run/unit/plan.ts";
+import { unitContext } from "../../../src/core/run/unit/election-rules.ts";
 import { code, opened, planOf, sandboxed, spoiled, tests, unit } from "../run/facts.ts";
 import { play, rulesUnder, winner, type World } from "./world.ts";
 

@@ -19,7 +19,7 @@ import {
 } from "../../../src/core/election/election.ts";
 import type { Winner } from "../../../src/core/election/winner.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { unitContext } from "../../../src/core/run/unit/plan.ts";
+import { unitContext } from "../../../src/core/run/unit/election-rules.ts";
 import { agreeing } from "../run/answers.ts";
 import { code, opened, planOf, sandboxed, spoiled, unit } from "../run/facts.ts";
 

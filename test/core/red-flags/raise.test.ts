@@ -1,7 +1,7 @@
 // Changes of several files: what counts as added, what is a test, and what the model is told.
 import { describe, expect, it } from "vitest";
 import { flagChange } from "../../../src/core/red-flags/raise.ts";
-import { restoreProtectedFiles } from "../../../src/core/verify/verdict.ts";
+import { restoreProtectedFiles } from "../../../src/core/verify/forged-reports.ts";
 import { treeOf } from "../patch/trees.ts";
 import { body, f, file, lines, test } from "./examples.ts";
 import { flagsOf, proposed } from "./reading.ts";

@@ -1,8 +1,12 @@
 // The control adds a failing test to every test file, in the file's own words, and nowhere else.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import {
+  controlTree,
+  seesFailure,
+  type ReportWithCode,
+} from "../../../src/core/verify/forged-reports.ts";
 import type { Status } from "../../../src/core/verify/test-report.ts";
-import { controlTree, seesFailure, type ReportWithCode } from "../../../src/core/verify/verdict.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";
 
 const project = (path: string): string =>

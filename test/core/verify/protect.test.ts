@@ -1,7 +1,7 @@
 // What judges a candidate is the base's: changed, deleted and added protected files come back.
 import { describe, expect, it } from "vitest";
 import type { Entry, Mode } from "../../../src/core/tree.ts";
-import { restoreProtectedFiles } from "../../../src/core/verify/verdict.ts";
+import { restoreProtectedFiles } from "../../../src/core/verify/forged-reports.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";
 
 const file = (content: string | Uint8Array, mode: Mode = "100644"): Entry => ({ mode, content });

@@ -1,8 +1,8 @@
 // Tape reports assertions instead of tests, and does not catch what a test throws.
 import { expect, it } from "vitest";
 import { errorsOf, isOutdated } from "../../../src/core/verify/cases.ts";
+import { controlTree, seesFailure } from "../../../src/core/verify/forged-reports.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
-import { controlTree, seesFailure } from "../../../src/core/verify/verdict.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";
 
 const failing = (n: number, actual: string): string =>

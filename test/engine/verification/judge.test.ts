@@ -2,11 +2,8 @@
 import { describe, expect, it } from "vitest";
 import type { Tree } from "../../../src/core/tree.ts";
 import type { SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
-import {
-  judgeCandidate,
-  type Candidate,
-  type RunTests,
-} from "../../../src/engine/verification/judge.ts";
+import { judgeCandidate } from "../../../src/engine/verification/judge.ts";
+import type { Candidate, RunTests } from "../../../src/engine/verification/suite-run.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 
 /** TAP as `node --test` ends it. */

@@ -4,11 +4,8 @@ import { defaultConfig } from "../../../src/core/config/config.ts";
 import { sha } from "../../../src/core/kernel.ts";
 import { partFor } from "../../../src/core/verify/affected-tests.ts";
 import type { TestSettings } from "../../../src/core/verify/candidates.ts";
-import {
-  testLimitMs,
-  type SandboxJob,
-  type SandboxOutcome,
-} from "../../../src/core/verify/sandbox-port.ts";
+import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
+import { testLimitMs } from "../../../src/core/verify/time-limits.ts";
 import { workflowsRunSuite } from "../../../src/core/verify/workflow.ts";
 import { inspectBase } from "../../../src/engine/verification/inspect-base.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";

@@ -4,7 +4,7 @@ import { parse } from "yaml";
 import { commandRefusalOf } from "../../../src/core/report/command-replies.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { commandsOf } from "../../../src/core/run/test-commands.ts";
-import { controlTree } from "../../../src/core/verify/verdict.ts";
+import { controlTree } from "../../../src/core/verify/forged-reports.ts";
 import {
   hasNoCode,
   placeAfterSetup,

@@ -3,12 +3,14 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { compareLines } from "../../../src/core/patch/diff.ts";
 import {
-  commitsWorthReading,
-  fateOf,
   parseDiff,
   rowsBetween,
   touchesUnit,
-} from "../../../src/features/outcomes/run/record.ts";
+} from "../../../src/features/outcomes/run/matching-lines.ts";
+import {
+  commitsWorthReading,
+  fateOf,
+} from "../../../src/features/outcomes/run/reverted-or-fixed.ts";
 import { day, diffText, run, unit } from "./facts.ts";
 
 const other = "function other(x) {\n  if (x) log(x);\n  return null;\n}\n\n";

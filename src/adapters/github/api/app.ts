@@ -1,15 +1,12 @@
-// Requests that the app makes as itself: who it is, what it is installed on, its webhook
-// deliveries, and whether its registration has what app.yml asks for.
+// Requests that the app makes as itself: who it is, what it is installed on, and its webhook
+// deliveries.
 import type { Octokit } from "@octokit/rest";
 import { z } from "zod";
-import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
-import { httpFetch } from "../../http.ts";
-import { events, permissions as manifestPermissions } from "../manifest.ts";
 import type { BotIdentity } from "../repository/comments.ts";
-import { accountName, isAccountAllowed, type Accounts, type GithubSettings } from "../settings.ts";
+import { accountName, isAccountAllowed, type Accounts } from "../settings.ts";
 import {
   appLacksText,
   archivedText,
@@ -19,9 +16,8 @@ import {
   timeoutMs,
   toOutsideError,
 } from "./errors.ts";
-import { makeOctokit } from "./request.ts";
 import * as answers from "./responses.ts";
-import { makeTokens, phasePermissions, repositoryShape, type Tokens } from "./tokens.ts";
+import { phasePermissions, repositoryShape, type Tokens } from "./tokens.ts";
 
 export interface DeliveryAttempt {
   /** Decimal digits: delivery ids exceed 2^53. */
@@ -93,8 +89,8 @@ function missingPermissionsText(granted: Readonly<Record<string, string>>): stri
   return missing.map((one) => one.join("=")).join(", ");
 }
 
-const perPage = 100;
-const pagesMax = 30;
+export const perPage = 100;
+export const pagesMax = 30;
 
 type Send = <T>(
   route: string,
@@ -245,171 +241,4 @@ async function locateRepository(
   const missing = suggested ? missingPermissionsText(suggested.data.permissions) : "";
   if (missing !== "") throw new Denied(appLacksText(missing));
   return installedIn(installation, found);
-}
-
-/**
- * Asks GitHub who the app is and where it is installed, with requests that change nothing.
- * Source: GitHub docs, "REST API endpoints for GitHub Apps", get the authenticated app and list
- * its installations.
- * @returns the registration, or a sentence about why GitHub does not show it and what to do.
- */
-export async function readRegistration(
-  settings: GithubSettings,
-  clock: Clock,
-): Promise<Result<Registration, string>> {
-  const { apiUrl, appId, accounts } = settings;
-  const octokit = makeOctokit(apiUrl, settings.fetch ?? httpFetch);
-  const tokens = makeTokens(settings, octokit, clock);
-  const get = async <T>(path: string, shape: z.ZodType<T>): Promise<T> => {
-    const answer = await octokit.request(`GET ${path}`, {
-      headers: { authorization: `bearer ${await tokens.app()}` },
-      request: { signal: AbortSignal.timeout(timeoutMs) },
-    });
-    return shape.parse(answer.data);
-  };
-  try {
-    const app = await get("/app", appShape);
-    const installations = [];
-    for (let page = 1; page <= pagesMax; page += 1) {
-      const path = `/app/installations?per_page=${perPage}&page=${page}`;
-      installations.push(...(await get(path, z.array(installationShape))));
-      if (installations.length < page * perPage) break;
-    }
-    return ok(registrationOf(app, installations, accounts));
-  } catch (error) {
-    if (error instanceof z.ZodError)
-      return no(`${apiUrl} is not a GitHub API: check GITHUB_API_URL`);
-    return no(registrationFailureText(readFailure(error), appId, apiUrl));
-  }
-}
-
-function registrationFailureText(
-  { status, code, message }: ReturnType<typeof readFailure>,
-  appId: number,
-  apiUrl: string,
-): string {
-  switch (status) {
-    case null:
-      return `${apiUrl} is unreachable (${code ?? message}): check GITHUB_API_URL and the network`;
-    case 401:
-      return (
-        `GitHub rejected the key for app ${appId}: check that APP_ID and the private key ` +
-        "belong to the same app, and this machine's clock"
-      );
-    case 404:
-      return `GitHub has no app ${appId}: check APP_ID, the private key and GITHUB_API_URL`;
-    default:
-      return `GitHub answered ${status} (${message}) when asked for app ${appId}`;
-  }
-}
-
-// Compares the app's registration and installations with what app.yml asks for.
-
-export const grantsShape = z.object({
-  permissions: z.record(z.string(), z.string()).default({}),
-  events: z.array(z.string()).default([]),
-});
-
-const appShape = grantsShape.extend({
-  id: z.number(),
-  slug: z.string().optional(),
-  owner: accountName,
-});
-
-const installationShape = grantsShape.extend({
-  account: accountName,
-  suspended_at: z.string().nullish(),
-});
-
-type App = z.output<typeof appShape>;
-type Installation = z.output<typeof installationShape>;
-
-interface Registration {
-  readonly name: string;
-  readonly owner: string;
-  /** The accounts that have installed the app. */
-  readonly installedOn: readonly string[];
-  /** What is wrong and what to do. None of it stops the app from starting. */
-  readonly warnings: readonly string[];
-}
-
-function registrationOf(
-  app: App,
-  installations: readonly Installation[],
-  accounts: Accounts,
-): Registration {
-  const installedOn = installations.map((one) => one.account);
-  const allowed = installations.filter((one) => isAccountAllowed(accounts, one.account));
-  const unregistered = missingGrants(app);
-  const warnings = [
-    ...reachWarnings(app.owner, installedOn, accounts),
-    ...allowed.flatMap((one) => [...installationWarnings(one, unregistered)]),
-  ];
-  if (unregistered.length > 0) {
-    warnings.unshift(
-      `the app lacks ${unregistered.join(", ")} of app.yml: add each under "Permissions & ` +
-        'events" in its settings, then accept new permissions in each installation',
-    );
-  }
-  return { name: app.slug ?? `app ${app.id}`, owner: app.owner, installedOn, warnings };
-}
-
-/** The first few of many names. */
-export const firstNamesText = (names: readonly string[]): string =>
-  names.slice(0, 10).join(", ") + (names.length > 10 ? ` and ${names.length - 10} more` : "");
-
-/** GitHub's API does not say whether an app is public. */
-function* reachWarnings(owner: string, installedOn: readonly string[], accounts: Accounts) {
-  if (installedOn.length === 0) {
-    yield (
-      'the app is not installed anywhere: choose "Install App" in its settings. ' +
-      `A private app can only be installed on ${owner}. For another account or organization, ` +
-      "transfer the app to it, or make the app public and set QUORUM_ACCOUNTS"
-    );
-  }
-  if (accounts === undefined && installedOn.some((one) => one !== owner)) {
-    yield (
-      `accounts other than ${owner} can install the app and spend your model budget: ` +
-      "list the allowed ones in QUORUM_ACCOUNTS"
-    );
-  }
-  const ignored = installedOn.filter((one) => !isAccountAllowed(accounts, one));
-  if (ignored.length > 0) {
-    yield `installations that are not in QUORUM_ACCOUNTS are ignored: ${firstNamesText(ignored)}`;
-  }
-  const absent = accounts?.filter((one) => !installedOn.some((on) => on.toLowerCase() === one));
-  if (absent?.length && installedOn.length > 0) {
-    yield (
-      "QUORUM_ACCOUNTS lists accounts that have not " +
-      `installed the app: ${firstNamesText(absent)}. ` +
-      `Check their spelling; a private app can only be installed on ${owner}`
-    );
-  }
-}
-
-function* installationWarnings(one: Installation, unregistered: readonly string[]) {
-  if (one.suspended_at) {
-    yield `the installation on ${one.account} is suspended: unsuspend it in its settings`;
-  }
-  const unaccepted = missingGrants(one).filter((what) => !unregistered.includes(what));
-  if (unaccepted.length > 0) {
-    yield (
-      `the installation on ${one.account} lacks ${unaccepted.join(", ")}: ` +
-      "an owner of the account must accept the request in the installation's settings"
-    );
-  }
-}
-
-const levels = ["read", "write", "admin"];
-
-/** What app.yml asks for and is not granted, in Markdown. */
-export function missingGrants(granted: z.output<typeof grantsShape>): string[] {
-  const has = (name: string, level: string): boolean =>
-    levels.indexOf(granted.permissions[name] ?? "") >= levels.indexOf(level);
-  return [
-    ...Object.entries(manifestPermissions)
-      .filter(([name, level]) => !has(name, level))
-      .map(([name, level]) => `the permission \`${name}: ${level}\``),
-    ...events.filter((one) => !granted.events.includes(one)).map((one) => `the event \`${one}\``),
-  ];
 }

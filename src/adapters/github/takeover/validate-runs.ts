@@ -10,7 +10,7 @@ import { evolve } from "../../../core/run/evolve.ts";
 import { issueOf, parseRunId, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
 import type { Pace, Started } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
-import { usesSandbox } from "../../../core/run/unit/plan.ts";
+import { usesSandbox } from "../../../core/run/unit/election-rules.ts";
 import { conventionsShape } from "../../../features/conventions/model/conventions.ts";
 import { materialShape } from "../../../features/linked-material/model/material.ts";
 

@@ -3,14 +3,13 @@ import { z } from "zod";
 import type { AccessLevel } from "../../../core/command/command.ts";
 import {
   choiceIn,
-  chooseProject,
   doubtfulBases,
   resemblesBranch,
-  settingsFor,
   type BaseChoice,
   type IssueChoice,
 } from "../../../core/config/base-and-project.ts";
 import { parseBaseBranch, type Config } from "../../../core/config/config.ts";
+import { chooseProject, settingsFor } from "../../../core/config/monorepo-projects.ts";
 import type { Settings } from "../../../core/config/shared.ts";
 import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
 import { code } from "../../../core/report/markdown.ts";

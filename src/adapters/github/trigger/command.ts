@@ -13,8 +13,9 @@ import { atLeast } from "../api/permission.ts";
 import type { OwnChecks } from "../repository/checks.ts";
 import type { Reaction } from "../repository/threads.ts";
 import { commentNumber, type WebhookOutcome } from "../webhook/payload.ts";
-import { fixFindings, requestCheck } from "./check.ts";
+import { requestCheck } from "./check.ts";
 import { rereadIssue } from "./edited.ts";
+import { fixFindings } from "./fix-findings.ts";
 import {
   addReaction,
   answerInThread,

@@ -1,5 +1,5 @@
-// From a label or `/quorum run` to a started run: permission, limits, the issue with its comments,
-// the settings, and the way to CI.
+// From a label or `/quorum run` to a started run: permission, the issue with its comments, the
+// settings, and the way to CI.
 import { createHash } from "node:crypto";
 import { z } from "zod";
 import { issueRefusal } from "../../../core/brief/issue.ts";
@@ -8,7 +8,8 @@ import type { Config } from "../../../core/config/config.ts";
 import { resolveSettings, type Settings } from "../../../core/config/shared.ts";
 import { guideNotes } from "../../../core/context/guides.ts";
 import type { RunRules } from "../../../core/gate/branch-rules.ts";
-import { otherSystems, type Checks } from "../../../core/gate/checks.ts";
+import type { Checks } from "../../../core/gate/checks.ts";
+import { otherSystems } from "../../../core/gate/what-counts-as-ci.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
 import { runId, shortName, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
 import type { Actor, IssueSnapshot, Started } from "../../../core/run/started.ts";
@@ -18,8 +19,7 @@ import { OutsideError, type Clock, type Repository } from "../../../engine/ports
 import { readMaterial } from "../../../features/linked-material/engine.ts";
 import { atLeast, readPermission } from "../api/permission.ts";
 import type { Api } from "../api/request.ts";
-import type { Threads } from "../repository/threads.ts";
-import type { Runs, RunStanding } from "../runs.ts";
+import type { Runs } from "../runs.ts";
 import type {
   IssueNow,
   Labels,
@@ -30,6 +30,7 @@ import type {
 import { readTarget, type RunTarget, type TargetContext } from "./base-and-project.ts";
 import * as refusals from "./refusals.ts";
 import { addReaction, postReply, type ReplyContext } from "./reply.ts";
+import { limitRefusal, openPullQuestion } from "./run-limits-and-duplicates.ts";
 import { ciTerms, readHistoryTerms, readRunRules, runRefusal, skipsDrafts } from "./terms.ts";
 
 export interface TriggerContext extends ReplyContext, TargetContext {
@@ -282,75 +283,6 @@ async function startRun(
 export function runSuffixOf(text: string): string {
   const hash = createHash("sha256").update(text).digest();
   return (hash.readUInt32BE(0) % 36 ** 4).toString(36).padStart(4, "0");
-}
-
-// What may keep a well-formed request from starting a run: an open pull request, and the limits.
-
-const pullsShownMax = 5;
-
-interface StartRequest {
-  readonly place: RepositoryPlace;
-  readonly issue: { readonly number: number };
-  readonly sender: Actor;
-  readonly mode: "plan" | "auto";
-  readonly isConfirmed?: true;
-}
-
-/**
- * The question to ask before a second solution is written; null if the issue has no open pull
- * request, or the sender knows. Throws OutsideError.
- */
-async function openPullQuestion(
-  threads: Threads,
-  { issue, mode, isConfirmed }: StartRequest,
-  earlier: readonly RunStanding[],
-): Promise<string | null> {
-  if (isConfirmed) return null;
-  // GitHub links only pull requests into the default branch, and no unit's.
-  const own = earlier.length > 0 ? await threads.ownPulls(issue.number) : [];
-  const all = [...new Set([...(await threads.closing(issue.number)), ...own])];
-  if (all.length === 0) return null;
-  const pulls = all.length === 1 ? "an open pull request" : `${all.length} open pull requests`;
-  const command = `/quorum run ${mode === "auto" ? "auto " : ""}anyway`;
-  return (
-    `This issue already has ${pulls} (${all.slice(0, pullsShownMax).join(", ")}), so no run was ` +
-    `started. To have Quorum write another solution, comment \`${command}\`.`
-  );
-}
-
-const defaultLimits = { runsAtOnceMax: 50, runsPerPersonHourMax: 60 };
-const hourMs = 3_600_000;
-
-/** Why the repository's limits allow no further run now; null if they do. */
-export function limitRefusal(
-  runs: Runs,
-  config: Config,
-  wish: StartRequest,
-  now: Instant,
-): string | null {
-  const [repository, by] = [wish.place.repository.id, wish.sender];
-  const atOnceMax = config.trigger?.runsAtOnceMax ?? defaultLimits.runsAtOnceMax;
-  const working = runs
-    .live(repository)
-    .filter((one) => one.isWorking)
-    .filter((one) => !one.base.startsWith("quorum/"));
-  if (working.length >= atOnceMax) {
-    const issues = working.slice(0, pullsShownMax).map((one) => `#${one.issue}`);
-    return (
-      `No run was started: this repository has reached its limit of ${atOnceMax} working at once ` +
-      `(\`trigger.runsAtOnceMax\`), with ${issues.join(", ")}. When one is finished, is stopped ` +
-      "or waits for approval, comment `/quorum run`."
-    );
-  }
-  const hourMax = config.trigger?.runsPerPersonHourMax ?? defaultLimits.runsPerPersonHourMax;
-  const oldest = runs.startedBy(repository, by.id, now - hourMs).at(hourMax - 1);
-  if (oldest === undefined) return null;
-  return (
-    `No run was started: ${quoteWord(by.login)} has ` +
-    `reached the limit of ${hourMax} started in an ` +
-    `hour (\`trigger.runsPerPersonHourMax\`). Comment \`/quorum run\` in ` +
-    `${Math.ceil((oldest + hourMs - now) / 60_000)} min.`
-  );
 }
 
 /** Whether the settings let this bot's label start a run. */

@@ -2,7 +2,7 @@
 import { subtree } from "../../../languages/manifests.ts";
 import { languageOf } from "../../../languages/table.ts";
 import { harnessOrShellFor } from "../../comparison/harness.ts";
-import type { ChosenProject } from "../../config/base-and-project.ts";
+import type { ChosenProject } from "../../config/monorepo-projects.ts";
 import { isTestPath } from "../../red-flags/paths.ts";
 import type { Tree } from "../../tree.ts";
 import { languagesIn, type TestCommand } from "../../verify/candidates.ts";

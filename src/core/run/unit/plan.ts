@@ -1,16 +1,12 @@
 // Units inside the run: opening the plan, moving one unit, and releasing those that waited for it.
 import { markFinalReady } from "../../../features/final-pull-request/run/begin.ts";
-import { isNewCode } from "../../../features/modules/model/brief.ts";
 import { addDesign, withPartRevisions } from "../../../features/modules/run.ts";
-import { proofRules } from "../../../features/proofs/run.ts";
-import { openRounds } from "../../../features/review-comments/run/remarks.ts";
-import { closingUnits, withDuty } from "../../../features/whole-program/run/units.ts";
-import type { Plan, Requirement } from "../../brief/brief.ts";
+import { closingUnits } from "../../../features/whole-program/run/units.ts";
+import type { Plan } from "../../brief/brief.ts";
 import { dependentsOf, servingOf } from "../../brief/unit-graph.ts";
-import { assert, type Sha } from "../../kernel.ts";
-import { originOf } from "../sample-origin.ts";
-import type { CiRoute, Started } from "../started.ts";
+import type { Sha } from "../../kernel.ts";
 import type { Run } from "../state.ts";
+import { unitContext } from "./election-rules.ts";
 import type { TransitionContext, UnitState } from "./state.ts";
 import { beginUnitWork, unitAtStart } from "./transitions.ts";
 
@@ -73,73 +69,6 @@ export function withUnit(
   const after = move(state, unitContext(run, i));
   if (after === state) return run;
   return { ...run, units: run.units.with(i, after) };
-}
-
-/** The requirements that hold after unit `i`. */
-export const requirementsOf = (run: Run, i: number): readonly Requirement[] =>
-  run.requirements.filter(({ id }) => run.plan.units[i]?.requirements.includes(id));
-
-/**
- * Who writes a unit's tests. A model that is chosen for tests needs an author of its own, and a
- * short prompt asks for code alone.
- */
-function testWriters({ vote, roles, shortPrompts }: Started["config"]) {
-  const testAuthors = Math.max(vote.testAuthors, roles?.tests || shortPrompts ? 1 : 0);
-  return { testAuthors, withTests: testAuthors === 0 };
-}
-
-/** Above this planned size, any two solutions differ in some edge case, so votes never settle. */
-const votedLinesMax = 150;
-
-/** What the transitions of one unit need to know. */
-export function unitContext(run: Run, i: number): TransitionContext {
-  const planUnit = run.plan.units[i];
-  assert(planUnit !== undefined, `unit ${i} is in the state but not in the plan`);
-  const { vote, limits } = run.started.config;
-  const observes = usesSandbox(run);
-  return withDuty(run, i, {
-    unit: planUnit,
-    rules: {
-      rule: run.rule,
-      ...(planUnit.tests.length > 0 ? testWriters(run.started.config) : { testAuthors: 0 }),
-      scripts: observes ? vote.scripts : 0,
-      ballots: vote.ballots,
-      observes,
-      isNew: isNewCode(planUnit),
-      settlesByBallot: run.started.settlesByBallot === true && planUnit.lines > votedLinesMax,
-      read: openRounds(run, i).length > 0 || requirementsOf(run, i).some(({ read }) => read),
-      examples: requirementsOf(run, i).flatMap(({ example }) => example ?? []),
-      originOf: (sample) => originOf(run.started, sample),
-      // No script shows whether tests are good, or whether a rewritten snapshot is right.
-      ...(planUnit.onlyTests && { scripts: 0, read: true }),
-      ...(planUnit.generate !== undefined && { read: true }),
-      ...proofRules(run, planUnit),
-    },
-    target: run.branch.head,
-    ciMs: limits.ciMinutes * 60_000,
-    rebriefs: !planUnit.starter && vote.replan,
-    keepsLarge: run.started.keepsLarge === true,
-    single: run.single,
-  });
-}
-
-/** Whether the run, as it was started, verifies anything in a sandbox. */
-export const startsWithSandbox = ({
-  sandboxed,
-  config,
-  repository,
-  detectsTests,
-}: Started): boolean =>
-  sandboxed && (config.test !== null || detectsTests === true) && repository !== null;
-
-/** True when answers are tried and verified in the sandbox. */
-export const usesSandbox = (run: Run): boolean =>
-  startsWithSandbox(run.started) && run.ciOnly === undefined && run.answersOnly === undefined;
-
-/** With a workflow's token each CI run costs a person's click, so a sandbox gates units alone. */
-export function ciRouteOf(run: Run): CiRoute {
-  const { ciRoute, workflowToken } = run.started;
-  return ciRoute === "units" && workflowToken?.ciAtEnd && usesSandbox(run) ? "line" : ciRoute;
 }
 
 /** A unit is merged: its dependents wait for one less; the last one closes the run. */

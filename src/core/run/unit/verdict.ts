@@ -6,13 +6,13 @@ import { advisoryFlags } from "../../../features/new-packages/run.ts";
 import { hasProvers, isProofUnit, onlyProves } from "../../../features/proofs/run.ts";
 import { awaitsRound } from "../../../features/review-comments/run/remarks.ts";
 import { isChild } from "../../brief/brief.ts";
-import { isKnownSystem } from "../../gate/checks.ts";
 import { evaluateGate, needsPerson, type GateInput, type GateVerdict } from "../../gate/gate.ts";
+import { isKnownSystem } from "../../gate/what-counts-as-ci.ts";
 import type { Sha } from "../../kernel.ts";
 import { isProse } from "../../red-flags/paths.ts";
 import type { GateConclusion } from "../action.ts";
 import type { Run } from "../state.ts";
-import { ciRouteOf, usesSandbox } from "./plan.ts";
+import { ciRouteOf, usesSandbox } from "./election-rules.ts";
 
 /** The gate's verdict on a unit as it stands. */
 export const verdictOf = (run: Run, i: number): GateVerdict => evaluateGate(gateInputOf(run, i));

@@ -1,7 +1,7 @@
 // Turns differences into findings: which are regressions where no model judges them, and which
 // changed line causes each.
-import { addedLines, type Hunk } from "../../../core/comparison/difference.ts";
 import { isWorkingResult, readRows } from "../../../core/comparison/script-output.ts";
+import { addedLines, type Hunk } from "../../../core/comparison/undo-one-edit.ts";
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { findCauses } from "../../../engine/agents/probes.ts";

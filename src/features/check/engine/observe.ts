@@ -1,13 +1,14 @@
 // What a check runs. Probes show the differences that concern today's callers; the repository's
 // tests show which of them the change breaks, and which new ones prove nothing.
-import { findHunks, type Difference, type Probe } from "../../../core/comparison/difference.ts";
+import type { Difference, Probe } from "../../../core/comparison/difference.ts";
 import { callsNewCode, wholeSetupFor } from "../../../core/comparison/pasteable-calls.ts";
 import { isWorkingResult } from "../../../core/comparison/script-output.ts";
+import { findHunks } from "../../../core/comparison/undo-one-edit.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
 import { partFor } from "../../../core/verify/affected-tests.ts";
-import { testLimitMs } from "../../../core/verify/sandbox-port.ts";
+import { testLimitMs } from "../../../core/verify/time-limits.ts";
 import { namesWith, shortCommandText, trialOf, type Trial } from "../../../core/verify/trial.ts";
 import { shortList } from "../../../core/verify/verdict.ts";
 import {

@@ -17,8 +17,9 @@ import {
   type AmendmentRequest,
 } from "./amendments.ts";
 import { resetFinalAttempts } from "./begin.ts";
-import { finalStandingOf, fixesCi, updateAt } from "./next.ts";
+import { finalStandingOf } from "./gate-and-approvals.ts";
 import type { BaseMerge, Conflict, FinalPullEvent, FinalReading, ReadyFinal } from "./state.ts";
+import { fixesCi, updateAt } from "./updates-from-base.ts";
 
 const eventKinds = [
   "finalLooked",

@@ -5,15 +5,13 @@ import type { Instant } from "../../../core/kernel.ts";
 import type { Switch } from "../../../core/red-flags/flag.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
 import type { RunId } from "../../../core/run/names.ts";
+import { unitKindNames, type Correction, type RunRecord } from "./record.ts";
 import {
   commitTitleOf,
   outcomeWindowMs,
-  unitKindNames,
-  type Correction,
   type Fate,
-  type RunRecord,
   type UnitWithRuns,
-} from "./record.ts";
+} from "./reverted-or-fixed.ts";
 
 export type OutcomeGroup = OutcomeCounts & { readonly name: string };
 

@@ -11,11 +11,8 @@ import type { SpendSum } from "../../../core/run/spend.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { setupWith } from "../../../core/verify/candidates.ts";
 import { installsOf, throughProxy } from "../../../core/verify/dependencies.ts";
-import {
-  commandLimitMs,
-  type Sandbox,
-  type SandboxJob,
-} from "../../../core/verify/sandbox-port.ts";
+import type { Sandbox, SandboxJob } from "../../../core/verify/sandbox-port.ts";
+import { commandLimitMs } from "../../../core/verify/time-limits.ts";
 import type { BaseTestFindings } from "../../../core/verify/trial.ts";
 import type { CallModel, Workplace } from "../../../engine/agents/agents.ts";
 import { refuseMalformed, type CheckedAnswer } from "../../../engine/agents/assignment.ts";

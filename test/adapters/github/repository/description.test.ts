@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import {
   mergeDescriptions,
   stampedBody,
-} from "../../../../src/adapters/github/repository/pulls.ts";
+} from "../../../../src/adapters/github/repository/pull-description-edits.ts";
 
 const first = { title: "Old", body: "Part of #1.\n\n- [ ] I agree\n\nCost: 1\n\nUndo" };
 const second = { title: "New", body: "Fixes #1.\n\n- [ ] I agree\n\nCost: 2\n\nUndo" };

@@ -1,7 +1,8 @@
 // Pull requests against single answers: adopted, refused, described, closed.
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { stampedBody } from "../../../../src/adapters/github/repository/pull-description-edits.ts";
 import { makeGraphqlClient } from "../../../../src/adapters/github/repository/pull-record.ts";
-import { makePulls, stampedBody } from "../../../../src/adapters/github/repository/pulls.ts";
+import { makePulls } from "../../../../src/adapters/github/repository/pulls.ts";
 import { nock } from "../../../nock.ts";
 import { bench, host, R, repo, shaOf, tokensFor } from "../world.ts";
 import { pullFrom } from "./pull.ts";

@@ -1,6 +1,6 @@
 // Which workflow runs and check suites are waited for, with and without `actions: read`.
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { readUpcoming } from "../../../../src/adapters/github/repository/checks.ts";
+import { readUpcoming } from "../../../../src/adapters/github/repository/ci-not-yet-started.ts";
 import { nock } from "../../../nock.ts";
 import { appId, bench, host, R, shaOf, tokensFor } from "../world.ts";
 

@@ -1,0 +1,105 @@
+// Turns a check's findings into an issue and a run that fixes them, for `/quorum fix`.
+import { quoteWord } from "../../../core/command/replies.ts";
+import { parseBaseBranch } from "../../../core/config/config.ts";
+import { no, ok, type Result } from "../../../core/kernel.ts";
+import { code, fitLines } from "../../../core/report/markdown.ts";
+import { runOfBranch } from "../../../core/run/names.ts";
+import { OutsideError } from "../../../engine/ports.ts";
+import type { CheckResult } from "../../../features/check/model.ts";
+import { findingMarkdown } from "../../../features/check/report.ts";
+import { readPullNow } from "../repository/pull-record.ts";
+import { readLastCheck } from "./check.ts";
+import type { CommentOutcome } from "./reply.ts";
+import { requestRun, type TriggerContext } from "./start.ts";
+
+/**
+ * Carries out `/quorum fix [N]`. Throws OutsideError when it has to be tried again.
+ * @param key the same for every delivery of the command.
+ * @returns what to tell the person, in either case.
+ */
+export async function fixFindings(
+  context: TriggerContext,
+  { place, issue: { number }, sender, at: written }: CommentOutcome,
+  nth: number | null,
+  key: string,
+): Promise<Result<string, string>> {
+  const check = await readLastCheck(context, place, number);
+  const text = check?.checked ? describeFix(check.checked, nth) : null;
+  if (!check || text === null) return no(noFindingText(nth));
+  const pull = await readPullNow(context.api(place.repository), number);
+  if (pull.state === "closed") return no("This pull request is closed, so nothing was done.");
+  if (pull.head !== check.started.check?.head) return no(outdatedText);
+  const branch = pull.state === "merged" ? pull.base : pull.branch;
+  if (branch === null) return no(inForkText);
+
+  const own = runOfBranch(place.repository.id, branch);
+  if (own !== null) {
+    const sent = { at: context.clock.now(), by: sender, key };
+    const told = await context.runs.tell(own, {
+      kind: "fixRequested",
+      ...sent,
+      text,
+      pull: number,
+    });
+    return told.ok ? ok("") : told;
+  }
+  if (parseBaseBranch(branch) === null) return no(`Quorum cannot work on ${quoteWord(branch)}.`);
+
+  const marker = `<!-- quorum:fix ${check.started.run} ${nth ?? "all"} -->`;
+  const title = `Restore the behaviour that #${number} changed by accident`;
+  const body = `Base branch: ${code(branch)}\n\n${text}`;
+  const draft = { title, body: `${body}\n\n${marker}`, marker, since: check.started.at };
+  const opened = await context
+    .turns(marker, () => context.repository(place.repository).openIssue(draft))
+    .then(ok, (error: unknown) => {
+      if (!(error instanceof OutsideError && error.lasting)) throw error;
+      return no(error.message.replace("/quorum retry", "/quorum fix"));
+    });
+  if (!opened.ok) return opened;
+  // Without an author, its text is not trusted to be merged without an approval.
+  const issue = {
+    id: 0,
+    number: opened.value,
+    title,
+    body,
+    author: null,
+    open: true,
+    isPull: false,
+  };
+  const wish = { place, issue, sender, mode: "auto", cause: key, at: Date.parse(written) } as const;
+  const started = await requestRun(context, wish);
+  return started.ok
+    ? ok(`#${issue.number} has the run for this fix. Its pull request goes into ${code(branch)}.`)
+    : no(`About #${issue.number}: ${started.error}`);
+}
+
+/** Without a number: what fails the check, or else the differences that nobody judged. */
+function describeFix({ verdict, findings, brokenTests }: CheckResult, nth: number | null) {
+  const wanted = verdict === "regression" ? "regression" : "difference";
+  const chosen = findings.filter(({ kind }, i) => (nth === null ? kind === wanted : i + 1 === nth));
+  const tests = nth === null ? brokenTests : [];
+  if (chosen.length + tests.length === 0) return null;
+  const parts = [
+    ...chosen.map((one) => findingMarkdown({ ...one, others: 0 })),
+    ...tests.map((name) => `The test ${code(name)} must pass again, unchanged.`),
+  ];
+  return [fixTask, ...fitLines(parts, 12_000, (left) => `${left} more are left for later.`)].join(
+    "\n\n",
+  );
+}
+
+const fixTask =
+  "Each call below must give the result from before the pull request again. Keep what the pull " +
+  "request was meant to change. Add each call, with that result, to the repository's tests.";
+
+const noFindingText = (nth: number | null): string =>
+  `No finished check here has a finding${nth === null ? "" : ` ${nth}`}, so nothing was done. ` +
+  "On a pull request of Quorum's, write `/quorum fix` with the change that you want.";
+
+const outdatedText =
+  "Nothing was done: the findings are about an earlier commit. Comment `/quorum check` first.";
+
+const inForkText =
+  "Nothing was done: Quorum cannot push to a fork, and a copy of its code in this repository " +
+  "would run in CI with your secrets. Ask the author for the fix, or comment `/quorum fix` after " +
+  "the merge.";

@@ -1,0 +1,75 @@
+// One run of the tests in a verification, and the candidate and verdict that its steps share.
+import type { EventOf } from "../../core/run/event.ts";
+import type { Change, Path, Tree } from "../../core/tree.ts";
+import type { Baseline } from "../../core/verify/cases.ts";
+import type { ReportWithCode } from "../../core/verify/forged-reports.ts";
+import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import { readOutcome } from "../../core/verify/test-report.ts";
+import { limitText } from "../../core/verify/trial.ts";
+import type { TestOutcome, TestScope } from "./sandbox.ts";
+import type { ScriptCheck } from "./test-script.ts";
+
+export interface Candidate {
+  readonly base: Tree;
+  /** Files that Quorum prepared for the unit: they take the place of the base's protected ones. */
+  readonly prepared?: readonly Change[];
+  /** The base with the texts that are judged. */
+  readonly tree: Tree;
+  /** Paths that the unit's test author wrote, and names of new tests that must run. */
+  readonly elected: { readonly paths: readonly Path[]; readonly names: readonly string[] };
+  /** Existing tests that the brief lets the elected ones replace. */
+  readonly outdated: readonly string[];
+  /** How often its own tests must pass before they are trusted; at least 1. */
+  readonly runs: number;
+  /** The gate asks a person if no test runs, so that does not keep it from passing. */
+  readonly mayLackTests?: boolean;
+  readonly script?: ScriptCheck | undefined;
+  /** Deletions of the test files that it cannot touch, and of all but the elected ones. */
+  readonly deletions?: Readonly<Record<"unaffected" | "others", readonly Change[]>>;
+}
+
+export type TestVerdict = Pick<EventOf<"verified">, "verdict" | "because" | "tests">;
+
+export const testVerdict = (
+  verdict: TestVerdict["verdict"],
+  because: string,
+  tests: number,
+): TestVerdict => ({
+  verdict,
+  because: because.slice(0, 2000),
+  tests,
+});
+
+/** Runs the test command on a tree, for the first time (1) or again. */
+export type RunTests = (tree: Tree, time: number, scope?: TestScope) => Promise<TestOutcome>;
+
+export interface SuiteRun {
+  readonly kind: "ran";
+  readonly ran: ReportWithCode;
+  readonly output: string;
+}
+
+type SuiteOutcome =
+  | SuiteRun
+  | { readonly kind: "limit"; readonly because: string }
+  | Extract<SandboxOutcome, { readonly kind: "unavailable" }>;
+
+export async function runSuite(tests: RunTests, tree: Tree, time: number): Promise<SuiteOutcome> {
+  const outcome = await tests(tree, time);
+  switch (outcome.kind) {
+    case "unavailable":
+      return outcome;
+    case "limit":
+      return { kind: "limit", because: limitText(outcome) };
+    case "finished": {
+      const ran = { ...readOutcome(outcome, outcome.byExitCode), code: outcome.code };
+      return { kind: "ran", ran, output: outcome.output };
+    }
+  }
+}
+
+export interface ComparedRuns {
+  readonly before: SuiteRun;
+  readonly after: SuiteRun;
+  readonly baseline: Baseline;
+}

@@ -1,0 +1,57 @@
+// When the base branch is merged into the final pull request: at once, paced, or never.
+import { awaitsCi, type CiExcuse } from "../../../core/gate/checks.ts";
+import type { Instant } from "../../../core/kernel.ts";
+import type { Run } from "../../../core/run/state.ts";
+
+/** With GitHub's pace: the base is still for 1 minute, or has been moving for 10. */
+const [settleLooks, burstLooks] = [0.5, 5];
+/** With GitHub's pace: the time between two updates doubles from 1 hour to 1 day. */
+const [gapLooks, gapLooksMax] = [30, 720];
+
+/** When to merge the base branch in next; Infinity if no update is wanted. */
+export function updateAt(run: Run): Instant {
+  const { review, started } = run;
+  if (!review?.base || !isUpdateWanted(run)) return Infinity;
+  const { base, updates } = review;
+  const settled = settledAt(run);
+  if (base.blocksMerge || updates === null || fixesCi(run)) return settled;
+  const looks = Math.min(gapLooks * 2 ** (updates.times - 1), gapLooksMax);
+  return Math.max(settled, updates.at + looks * started.pace.lookMs);
+}
+
+/** When a burst of pushes to the base branch counts as over. */
+export function settledAt({ review, started: { pace } }: Run): Instant {
+  if (!review?.base) return Infinity;
+  const { movedAt, since } = review.base;
+  return Math.ceil(Math.min(movedAt + settleLooks * pace.lookMs, since + burstLooks * pace.lookMs));
+}
+
+function isUpdateWanted(run: Run): boolean {
+  const { review, started, phase, branch } = run;
+  if (!review?.base || phase.kind !== "review" || review.update) return false;
+  const { base, updates, verified, first, approvedBy } = review;
+  const setting = started.config.pulls?.update ?? "always";
+  if (setting === "never" || started.rules?.own.linearHistory) return false;
+  if (base.head !== branch.head || verified.head !== branch.head) return false;
+  if (base.common === base.base || base.common === base.head) return false;
+  if (updates?.base === base.base) return false;
+  if (fixesCi(run)) return true;
+  // On a busy base, CI would never get to its end.
+  if (branch.head !== first && isCiRunning(run) && !excuseOf(run)) return false;
+  if (base.blocksMerge) return true;
+  return approvedBy.length === 0 && (setting === "always" || base.overlaps);
+}
+
+/** Whether CI has yet to report on the head, and still has time to. */
+export function isCiRunning({ branchCi: ci, branch, started }: Run): boolean {
+  if (ci?.head !== branch.head) return true;
+  const isLate = awaitsCi(ci) && ci.at - ci.since > started.config.limits.ciMinutes * 60_000;
+  return ci.ci === "pending" && !ci.unapproved && !isLate;
+}
+
+/** Why the checks that failed on the head are not its fault, if they are not. */
+export const excuseOf = ({ branchCi, branch }: Run): CiExcuse | undefined =>
+  branchCi?.head === branch.head ? branchCi?.excused : undefined;
+
+/** Whether the base branch has a fix for the checks that fail, so that an update brings it in. */
+export const fixesCi = (run: Run): boolean => excuseOf(run)?.fixedAt !== undefined;
